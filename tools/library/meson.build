@@ -27,8 +27,9 @@ foreach header : public_headers.stdout().strip().split('\n')
 endforeach
 
 # As words, not as the target: that would ask for the packages of all that it was built with, header-only ones too.
+static_needs = ['fmt', 'libxxhash', 'nettle', 'zlib'] + (yaml_dep.found() ? ['yaml-0.1'] : [])
 import('pkgconfig').generate(name: 'orrery', subdirs: ['.', 'orrery'], libraries: ['-L${libdir}', '-lorrery'],
-  requires: get_option('default_library') == 'static' ? ['fmt', 'libxxhash', 'nettle', 'zlib'] + (yaml_dep.found() ? ['yaml-0.1'] : []) : [],
+  requires: get_option('default_library') == 'static' ? static_needs : [],
   description: 'Deterministic simulation of distributed systems')
 
 # Both files find the rest from where they are, so that the whole can be moved.
