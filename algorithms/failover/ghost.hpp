@@ -2,7 +2,6 @@
 // for each node what its journal has.
 #pragma once
 
-#include <bit>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -62,13 +61,6 @@ struct CastVote {
   Epoch epoch{};
   NodeId to = no_node;
   Lsn lsn{};
-};
-
-/// How the last operations ended.
-struct LastOnes {
-  std::uint32_t bits = 0;
-  void add(bool ok) { bits = (bits << 1U | (ok ? 0U : 1U)) & 0x3ffU; }
-  [[nodiscard]] bool well() const { return std::popcount(bits) <= 5; }
 };
 
 struct Ghost {

@@ -52,7 +52,8 @@ def is_script(path: str, language: str) -> bool:
     if "." in os.path.basename(path):
         return False
     with open(path, "rb") as file:
-        return language.encode() in file.readline()
+        first = file.readline()
+    return first.startswith(b"#!") and language.encode() in first
 
 
 class Unit(NamedTuple):

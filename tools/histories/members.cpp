@@ -187,6 +187,7 @@ std::optional<Member> meaning_named(std::string_view meaning) {
 
 std::vector<std::string> meanings() {
   std::vector<std::string> all;
+  all.reserve(plain_meanings.size());
   for (const KnownMember& each : plain_meanings) all.emplace_back(each.names);
   return all;
 }

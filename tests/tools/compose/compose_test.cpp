@@ -119,7 +119,6 @@ TEST_CASE("what is wrong is said where it stands, with what was meant") {
         {"a: 1\n---\nb: 1", "a second document begins here"},
         {"- a", "this is no compose file; expected \"services\""},
         {"", "this is no compose file"}}) {
-    CAPTURE(text);
     CHECK_THROWS_WITH_AS(static_cast<void>(read_compose("x", text, folder.str())), doctest::Contains(error),
                          scenario::BadScenario);
   }

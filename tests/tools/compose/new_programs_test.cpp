@@ -12,7 +12,7 @@
 #include "tools/input/needed_programs.hpp"
 
 #ifdef ORRERY_PROGRAMS
-#include "tools/programs/start.hpp"
+#include "tests/tools/programs/can_run.hpp"
 #endif
 
 namespace orrery::tools::new_programs_test {
@@ -24,18 +24,7 @@ bool has(const std::string& text, std::string_view part) { return text.find(part
 
 #ifdef ORRERY_PROGRAMS
 
-/// Whether this machine lets calls be caught; a container may not.
-bool can_run() {
-  try {
-    const programs::Started started = programs::start({"true", "/", {}});
-    close(started.listener);
-    close(started.output);
-    return missing_program("python3").empty();
-  } catch (const programs::NotAllowed& error) {
-    MESSAGE(error.what());
-    return false;
-  }
-}
+using programs_test::can_run;
 
 Json scenario_of(const std::string& project) { return Json::parse(read_file(project + "/scenario.json").value()); }
 

@@ -57,7 +57,8 @@ TEST_CASE("a text is taken apart as docker compose does it") {
   CHECK(words_in("redis-server --save ''  \"a b\"'c' d\\ e\n") == Words{"redis-server", "--save", "", "a bc", "d e"});
   CHECK(words_in("  ").empty());
   CHECK(words_in("sh -c 'a && b'") == Words{"sh", "-c", "a && b"});
-  for (const char* bad : {"a 'b", "a && b", "a > b", "a \\"}) CHECK_THROWS_AS(words_in(bad), BadText);
+  for (const char* bad : {"a 'b", "a && b", "a > b", "a \\"})
+    CHECK_THROWS_AS(static_cast<void>(words_in(bad)), BadText);
 }
 
 }  // namespace

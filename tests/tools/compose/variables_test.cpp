@@ -23,7 +23,6 @@ TEST_CASE("a variable has its value, its default or what stands instead") {
                                      {"${NOT:-${EMPTY:-{\"a\": {}}}}", "{\"a\": {}}"},
                                      {"${SET:-${NOT?never asked}}", "1"},
                                      {"$$SET $${SET} 5$ $5 $", "$SET ${SET} 5$ $5 $"}}) {
-    CAPTURE(text);
     CHECK(variables.filled_in(text) == filled);
   }
   CHECK(variables.unset().empty());
