@@ -37,6 +37,7 @@ struct HistoryCall {
   std::string key;        ///< the object
   HistoryValue argument;  ///< cas: what is expected
   HistoryValue second;    ///< cas: what replaces it
+  std::string_view model{};  ///< of the object, where that is not the HistorySpec's
 };
 
 /// How a system's operations are judged. Without a model they are not.

@@ -108,6 +108,14 @@ struct GaugesSpec {
   std::vector<Line> lines;
 };
 
+/// The beginning or the end of an operation that nobody has asked its node for.
+struct ToldOperation {
+  std::string process;               ///< who does it there, one at a time
+  std::string words;                 ///< `write x 1`
+  std::optional<Outcome> outcome{};  ///< nothing: it begins
+  Message result{};
+};
+
 struct System;
 
 /// What a folder exports beside its System, if anything.
@@ -121,6 +129,8 @@ struct Showing {
   std::vector<const Type*> refusals{};  ///< facts that a node said no to somebody, who learns it from its next message
   /// What a server has collected of what it strives for, such as votes; nothing: it strives for none. Null: for all.
   std::optional<Tally> (*tally)(const Process& process) = nullptr;
+  /// What a fact tells of such an operation; null: none does.
+  std::optional<ToldOperation> (*told_operation)(const Message& fact) = nullptr;
 };
 
 /// What there is to show of a system besides what it declares; nothing for one that declares none.

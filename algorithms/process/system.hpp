@@ -19,6 +19,7 @@
 #include "algorithms/process/history.hpp"
 #include "algorithms/process/initial.hpp"
 #include "algorithms/process/measure.hpp"
+#include "algorithms/process/node_machine.hpp"
 #include "algorithms/process/options.hpp"
 #include "algorithms/process/process.hpp"
 #include "algorithms/process/rare_path.hpp"
@@ -170,6 +171,7 @@ struct SystemSetup {
   std::map<NodeId, OptionValues> per_node;  ///< what differs there
   std::uint64_t mutants = 0;                ///< bit i: mutant i of the System's list is on
   std::uint64_t rare_paths = 0;             ///< bit i: rare path i of the System's list is armed
+  std::uint32_t pct_depth = 0;              ///< above 0: the run is one of pct, and so is any order within a node
 
   /// How many nodes there are, of whatever kind: their ids are below this.
   [[nodiscard]] std::uint32_t node_count() const {
@@ -214,6 +216,8 @@ struct Parts {
   std::function<std::unique_ptr<Process>(NodeId node)> added{};  ///< for nodes of System::added
   /// What is in a node's journal before its first boot, where the scenario says nothing of that. Absent: no record.
   std::function<std::vector<Message>(NodeId node)> founding{};
+  /// Of a system whose servers are programs: the machine of a node, for the life of these parts; null: it has none.
+  std::function<NodeMachine*(NodeId node)> machine{};
 };
 
 /// Nothing here is checked when it is declared: see check_system().
@@ -249,6 +253,8 @@ struct System {
   std::function<Parts(const SystemSetup& setup)> bind;
   /// What it has that deserves a picture of its own (showing.hpp); null: nothing.
   const Showing& (*showing)() = nullptr;
+  /// Its servers are programs: they keep files (Parts::machine), can't be copied, and a run of them takes seconds.
+  bool runs_programs = false;
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants. Free when off: one test of a bit.

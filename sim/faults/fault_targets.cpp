@@ -32,6 +32,7 @@ bool harms_nodes(const Plan& plan, Verb verb) {
     case Verb::disk_full:
     case Verb::disk_lie:
     case Verb::disk_wipe:
+    case Verb::disk_error:
       return true;
     default:
       return false;

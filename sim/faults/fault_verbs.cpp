@@ -1,5 +1,8 @@
 // Fault verbs: what each does when it begins, and how it is undone.
 #include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -39,6 +42,23 @@ std::string jump_text(Duration by) {
   if (by < Duration(0)) by = -by;
   constexpr std::int64_t ms = 1'000'000;
   return sign + (by.count() < ms ? print_duration(by) : fmt::format("{} ms", by.count() / ms));
+}
+
+/// What the action is for a machine; nothing: it is not about disks.
+std::optional<DiskFault> disk_fault_of(const Action& action) {
+  using Kind = DiskFault::Kind;
+  constexpr std::array<std::pair<Verb, Kind>, 9> kinds{{{Verb::disk_lie, Kind::lie},
+                                                        {Verb::disk_stall, Kind::stall},
+                                                        {Verb::disk_slow, Kind::slow},
+                                                        {Verb::disk_full, Kind::full},
+                                                        {Verb::disk_error, Kind::error},
+                                                        {Verb::disk_rot, Kind::rot},
+                                                        {Verb::disk_lose, Kind::lose},
+                                                        {Verb::disk_misdirect, Kind::misdirect},
+                                                        {Verb::disk_wipe, Kind::wipe}}};
+  for (const auto& [verb, kind] : kinds)
+    if (verb == action.verb) return DiskFault{kind, action.key, action.path, action.sync, action.records, action.calls};
+  return std::nullopt;
 }
 
 LinkChange cut() {
@@ -124,6 +144,7 @@ void Faults::harm_disk(World& world, NodeId node, const Action& action) {
       break;
     }
     case Verb::disk_full:
+    case Verb::disk_error:  // which counts against the budget as that does
       world.disk(node).full = true;
       break;
     default:
@@ -219,7 +240,9 @@ void Faults::apply(World& world, Instance& instance, std::uint32_t unit) {
     case Verb::disk_misdirect:
     case Verb::disk_full:
     case Verb::disk_wipe:
+    case Verb::disk_error:
       harm_disk(world, node, action);
+      if (instance.states[unit] != Instance::Unit::active) world.begin_disk_fault(node, *disk_fault_of(action));
       break;
     case Verb::clock_jump:
       jump_clock(world, instance, unit);
@@ -288,6 +311,7 @@ void Faults::undo(World& world, Instance& instance, std::uint32_t unit) {
       world.set_sync(node, plan_->nodes[node.value].sync);
       break;
     case Verb::disk_full:
+    case Verb::disk_error:
       world.disk(node).full = false;
       break;
     case Verb::clock_drift:
@@ -307,6 +331,7 @@ void Faults::undo(World& world, Instance& instance, std::uint32_t unit) {
     case Verb::op:
       break;
   }
+  if (disk_fault_of(action)) world.end_disk_fault(node, action.key);
 }
 
 void Faults::set_load(World& world, std::string_view workload, std::optional<Duration> interval) const {
@@ -319,7 +344,7 @@ void Faults::reapply(World& world, const Instance& ended, std::uint32_t unit) {
   const Verb verb = action.verb;
   const bool overwrites = verb == Verb::slow || verb == Verb::erring || verb == Verb::disk_slow ||
                           verb == Verb::disk_lie || verb == Verb::disk_full || verb == Verb::clock_drift ||
-                          verb == Verb::load;
+                          verb == Verb::load || verb == Verb::disk_error;
   if (!overwrites) return;
   for (auto at = instances_.rbegin(); at != instances_.rend(); ++at) {
     Instance& other = at->second;
@@ -434,10 +459,13 @@ std::string Faults::label_of(const World& world, const Instance& instance,
     case Verb::op:
       label += " " + plan_->scripts[action.script].operations.front().text;
       break;
+    case Verb::disk_error:
+      label += fmt::format(" ({})", name_of(action.calls));
+      break;
     default:
       break;
   }
-  return label;
+  return action.path.empty() ? label : label + " " + action.path;
 }
 
 /// Tells the observer, in words.

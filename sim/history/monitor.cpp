@@ -21,14 +21,18 @@ void Monitor::invoke(std::uint32_t process, const HistoryCall& call, Duration no
   if (broken_) return;
   if (process >= open_.size()) open_.resize(process + 1, nobody);
   ENSURE(open_[process] == nobody);
-  const auto name = objects_by_name_.find(call.key);
+  // Where objects of several kinds are, each kind has names of its own.
+  const std::string full = call.model.empty() ? std::string() : fmt::format("{} {}", call.model, call.key);
+  const std::string& name_of_object = full.empty() ? call.key : full;
+  const auto name = objects_by_name_.find(name_of_object);
   std::uint32_t key = 0;
   if (name != objects_by_name_.end()) {
     key = name->second;
   } else {
     key = static_cast<std::uint32_t>(objects_.size());
-    objects_by_name_.emplace(call.key, key);
-    objects_.push_back({call.key, Frontier(*model_, model_->initial(values_, Values::nil), limit_), {}, false});
+    objects_by_name_.emplace(name_of_object, key);
+    const Model& model = call.model.empty() ? *model_ : *model_named(call.model);
+    objects_.push_back({call.key, &model, Frontier(model, model.initial(values_, Values::nil), limit_), {}, false});
   }
   std::uint32_t entry = 0;
   if (free_.empty()) {
@@ -81,7 +85,7 @@ void Monitor::advance(Object& object) {
     object.waiting.pop_front();
     Operation& own = entry.operation;
     if (!event.returns) {
-      model_->normalize(own, values_);
+      object.model->normalize(own, values_);
       const bool says_something =
           own.outcome == Outcome::ok || (own.outcome == Outcome::unknown && !only_reads(own.call));
       if (says_something) entry.slot = object.frontier.invoke(own, values_);
@@ -108,7 +112,7 @@ void Monitor::tell_broken(const Object& object, const Operation& operation, std:
   std::string states;
   const std::vector<State> seen = object.frontier.states_tried(slot);
   for (std::size_t i = 0; i < seen.size() && i < states_shown; ++i)
-    states += (states.empty() ? "" : " or ") + model_->print(seen[i], values_, {});
+    states += (states.empty() ? "" : " or ") + object.model->print(seen[i], values_, {});
   if (seen.size() > states_shown) states += fmt::format(" or {} more", seen.size() - states_shown);
   broken_ = Broken{operation, object.name, text_of(names, own), states};
 }

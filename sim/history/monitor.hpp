@@ -20,7 +20,7 @@ class Monitor {
   /// long run a return that takes a second is no loss, in a short one it would be most of its time.
   explicit Monitor(const Model& model, std::uint64_t limit = 20'000) : model_(&model), limit_(limit) {}
 
-  /// An operation begins. REQUIRES: the process has none that is open.
+  /// An operation begins. What an object is, its first call says. REQUIRES: the process has none that is open.
   void invoke(std::uint32_t process, const HistoryCall& call, Duration now);
   /// Whether an operation of the process is open.
   [[nodiscard]] bool has_open(std::uint32_t process) const {
@@ -61,6 +61,7 @@ class Monitor {
   };
   struct Object {
     std::string name;
+    const Model* model;
     Frontier frontier;
     std::deque<Event> waiting;
     bool gave_up = false;

@@ -50,6 +50,7 @@ enum class Verb : std::uint8_t {
   pin,
   load,
   op,
+  disk_error,
 };
 
 /// How a partition divides the nodes.
@@ -96,7 +97,9 @@ struct Action {
   ClockKind clock{};              ///< clock_jump
   IntegerRange ppm;               ///< clock_drift: drawn for each node
   Spread sync;                    ///< disk_slow
-  std::uint32_t records = 1;      ///< disk_rot, disk_lose
+  std::uint32_t records = 1;      ///< disk_rot, disk_lose, disk_error
+  FailingCalls calls{};           ///< disk_error
+  std::string path;               ///< disk verbs, of programs: which files; empty: all
   Pin pin;
   std::string workload;      ///< load: its id
   Duration interval{};       ///< load: how long the slots of each of its clients are

@@ -14,9 +14,11 @@ namespace orrery::sim {
 namespace {
 
 std::shared_ptr<const WorldSetup> setup_of(const Plan& plan, std::uint64_t seed,
-                                           std::shared_ptr<const ChoiceSource> choices) {
+                                           std::shared_ptr<const ChoiceSource> choices,
+                                           const Scheduler* scheduler = nullptr) {
   auto setup = std::make_shared<WorldSetup>(plan);
-  setup->parts = plan.system->bind(plan.system_setup);
+  setup->system_setup.pct_depth = scheduler == nullptr ? 0 : scheduler->pct_depth();
+  setup->parts = plan.system->bind(setup->system_setup);
   if (choices == nullptr) {
     if (plan.quiet)
       choices = std::make_shared<Quiet>();
@@ -53,7 +55,7 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
   const std::shared_ptr<const Plan> shared(std::shared_ptr<const Plan>(), &plan);  // it outlives the world
   std::optional<World> made;
   try {
-    made.emplace(setup_of(plan, seed, drive.choices),
+    made.emplace(setup_of(plan, seed, drive.choices, drive.scheduler),
                  std::make_unique<PlanDirector>(shared, drive.scheduler == nullptr), observer);
     World& world = *made;
     RunDriver driver(shared, drive.scheduler);

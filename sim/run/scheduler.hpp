@@ -16,6 +16,8 @@ class Scheduler {
   [[nodiscard]] virtual std::optional<EventId> choose(const World& world, Duration until) = 0;
   /// Whether it would take everything in the order of time from now on: the world does that quicker by itself.
   [[nodiscard]] virtual bool leaves_it_to_time(const World&) const { return false; }
+  /// Above 0: it orders by random priorities, with this depth, and so should whoever has an order of its own to choose.
+  [[nodiscard]] virtual std::uint32_t pct_depth() const { return 0; }
 };
 
 /// The event that is due first: the same order as World::step().

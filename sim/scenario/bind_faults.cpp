@@ -263,6 +263,11 @@ class ActionBinder {
       action_.direction = read_.enumerator<sim::Direction>(*value, "direction").value_or(action_.direction);
     if (const JsonValue* value = parameter("clock"))
       action_.clock = read_.enumerator<sim::ClockKind>(*value, "clock").value_or(action_.clock);
+    if (const JsonValue* value = parameter("calls"))
+      action_.calls = read_.enumerator<FailingCalls>(*value, "kind of calls").value_or(action_.calls);
+    if (const JsonValue* value = parameter("path"))
+      action_.path = read_.text(*value, "a pattern of files").value_or("");
+    if (!binding_.system.runs_programs) refuse_files(spec, parameter("path"));
     if (const JsonValue* value = parameter("factor")) factor(*value);
     if (const JsonValue* value = parameter("share")) action_.share = read_.chance(*value).value_or(action_.share);
     if (const JsonValue* value = parameter("records"))
@@ -288,6 +293,14 @@ class ActionBinder {
           }))
         read_.fail(element_, fmt::format("degrade needs at least one of {}", listed(spec.parameters)));
     }
+  }
+
+  void refuse_files(const VerbSpec& spec, const JsonValue* path) {
+    const std::string why = fmt::format("a node of \"{}\" has a journal and no files", binding_.system.name);
+    if (spec.verb == Verb::disk_error)
+      read_.fail(element_, fmt::format("disk_error is for programs: {}; disk_full fails its next append", why));
+    else if (path != nullptr)
+      read_.fail(*path, fmt::format("\"path\" is for programs: {}", why));
   }
 
   void factor(const JsonValue& value) {

@@ -317,7 +317,7 @@ class Schema {
         return reference("text");
       case OptionKind::texts: {
         const Json text = reference("text");
-        const Json lines{{"type", "array"}, {"items", text}};
+        const Json lines{{"type", "array"}, {"items", {{"type", "string"}}}};
         return {{"type", "object"}, {"additionalProperties", {{"anyOf", {text, lines}}}}};
       }
     }

@@ -80,6 +80,7 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
     {Value::lose, "lose", "what a crash takes from the disk", "", "torn", "", enum_names<sim::Lose>},
     {Value::direction, "direction", "which messages of a node are cut off", "", "in", "", enum_names<sim::Direction>},
     {Value::clock_kind, "clock_kind", "which clock of a node", "", "wall", "", enum_names<sim::ClockKind>},
+    {Value::failing_calls, "failing_calls", "which calls a disk fails", "", "sync", "", enum_names<FailingCalls>},
     {Value::heal_order, "heal_order", "the order in which nodes come back", "", "same", "", kHealOrders},
     {Value::budget_nodes, "budget_nodes", "how many servers may be broken at once", "NUMBER | \"minority\"", "2", ""},
 

@@ -45,6 +45,7 @@ enum class Value : std::uint8_t {
   lose,
   direction,
   clock_kind,
+  failing_calls,
   heal_order,
   budget_nodes,
   // names of systems and of what they declare

@@ -1,5 +1,6 @@
 // The failing run is taken once to see how long it is, and once more to keep copies of its world on the way: a future
-// begins with a copy, since forks cost next to nothing.
+// begins with a copy, since forks cost next to nothing. Programs can't be copied: each of their futures begins with
+// the run itself, taken again up to that moment, and so they have few.
 #include "sim/search/futures.hpp"
 
 #include <algorithm>
@@ -24,6 +25,7 @@ constexpr std::size_t copies_kept = 256;
 constexpr std::size_t moments_at_first = 16;
 constexpr std::uint32_t depth_of_orders = 3;
 constexpr std::uint32_t futures_least = 10;
+constexpr std::uint32_t moments_of_programs = 8;
 
 /// Luck that can be exchanged while worlds go on. Forks share it: one of them moves at a time.
 class ExchangedLuck final : public ChoiceSource {
@@ -111,10 +113,16 @@ class FailingRun {
     const std::uint64_t affordable = limits_.events / (moments_at_first / 2 * (events_ + 1));
     limits_.futures = static_cast<std::uint32_t>(
         std::min<std::uint64_t>(limits_.futures, std::max<std::uint64_t>(affordable, futures_least)));
+    if (!has_copies()) {
+      limits_.futures = std::min(limits_.futures, futures_least);
+      limits_.moments = std::min(limits_.moments, moments_of_programs);
+      limits_.events = ~std::uint64_t{0};
+    }
     if (standing.world.violation() != nullptr) evidence_ = standing.world.violation()->evidence;
     if (ending_ != Ending{}) keep_copies();
   }
 
+  [[nodiscard]] bool has_copies() const { return !plan_->system->runs_programs; }
   [[nodiscard]] const Ending& ending() const { return ending_; }
   [[nodiscard]] const std::string& evidence() const { return evidence_; }
   /// Turns of the crank; in each one event is taken, or several that come at once.
@@ -132,10 +140,11 @@ class FailingRun {
       moment.failed = limits_.futures;
       return moment;
     }
-    const Standing standing = at(turn);
-    for (std::uint32_t i = 1; i <= limits_.futures; ++i)
-      if (future(standing, moment.step, i) == ending_) ++moment.failed;
-    luck_->put(own_);
+    const std::optional<Standing> kept = has_copies() ? std::optional(at(turn)) : std::nullopt;
+    for (std::uint32_t i = 1; i <= limits_.futures; ++i) {
+      if (future(kept ? Standing(*kept) : at(turn), moment.step, i) == ending_) ++moment.failed;
+      luck_->put(own_);
+    }
     return moment;
   }
 
@@ -163,20 +172,21 @@ class FailingRun {
     EventWords words;
     Standing standing = beginning();
     moments_.push_back({standing.world.events(), standing.world.now(), "", std::nullopt, 0});
-    copies_.push_back(standing);
+    if (has_copies()) copies_.push_back(standing);
     standing.world.watch(&words);
     for (std::size_t turn = 1; turn <= turns_; ++turn) {
       static_cast<void>(ending_of(standing.world, [&] { standing.follower.advance(standing.world, plan_->duration); }));
       const std::size_t step = standing.follower.done();
       moments_.push_back({standing.world.events(), standing.world.now(), words.take(),
                           step < plan_->steps.size() ? std::optional(step) : std::nullopt, 0});
-      if (turn % stride_ == 0) copies_.push_back(standing);
+      if (has_copies() && turn % stride_ == 0) copies_.push_back(standing);
     }
   }
 
   [[nodiscard]] Standing at(std::size_t turn) {
-    Standing standing = copies_[turn / stride_];
-    for (std::size_t i = turn % stride_; i > 0; --i) standing.follower.advance(standing.world, plan_->duration);
+    Standing standing = has_copies() ? Standing(copies_[turn / stride_]) : beginning();
+    for (std::size_t i = has_copies() ? turn % stride_ : turn; i > 0; --i)
+      standing.follower.advance(standing.world, plan_->duration);
     return standing;
   }
 
@@ -262,7 +272,7 @@ std::optional<Decision> decided(const Plan& plan, std::uint64_t seed, const Futu
   };
   look_at(0);
   look_at(run.turns());
-  const std::size_t spread = run.turns() <= limits.moments ? run.turns() : moments_at_first;
+  const std::size_t spread = run.turns() <= limits.moments ? run.turns() : run.has_copies() ? moments_at_first : 1;
   for (std::size_t i = 1; i < spread && !run.spent(); ++i) look_at(run.turns() * i / spread);
   // Two neighbours between which the share rises most; `apart`: that have moments between them.
   const auto steepest = [&](bool apart) {

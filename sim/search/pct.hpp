@@ -32,6 +32,7 @@ class Pct final : public Scheduler {
 
   [[nodiscard]] std::optional<EventId> choose(const World& world, Duration until) override;
   [[nodiscard]] bool leaves_it_to_time(const World& world) const override { return world.quiet_since() <= world.now(); }
+  [[nodiscard]] std::uint32_t pct_depth() const override { return setting_.depth; }
 
   /// n: the chains seen so far.
   [[nodiscard]] std::uint64_t chains() const { return chains_.size(); }

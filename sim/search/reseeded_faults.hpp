@@ -15,6 +15,8 @@ namespace orrery::sim {
 
 /// Whether a pick belongs to the schedule of faults: when, how long, whom, whether at all.
 [[nodiscard]] bool is_fault_site(const Site& site);
+/// Whether a search changes it: the schedule of faults, and the order of a program's threads (sites `order.*`).
+[[nodiscard]] bool is_searched_site(const Site& site);
 
 struct Reseed {
   std::uint64_t subject = 0;  ///< the key of an action; 0: of all

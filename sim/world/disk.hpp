@@ -7,19 +7,15 @@
 #include <optional>
 
 #include "algorithms/process/journal.hpp"
+#include "algorithms/process/node_machine.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/process/spread.hpp"
 #include "algorithms/process/types.hpp"
 
 namespace orrery::sim {
 
-/// What a crash takes from the disk.
-enum class Lose : std::uint8_t {
-  nothing,   ///< all that was appended survives, synced or not
-  unsynced,  ///< any part of the unsynced suffix; the usual luck: all of it
-  torn,      ///< as unsynced, and the first record that is lost remains as a corrupt one
-  all,       ///< everything: a wiped disk
-};
+/// Of a journal a prefix survives; a torn one ends in a corrupt record.
+using Lose = orrery::Lose;
 
 class Disk {
  public:

@@ -42,6 +42,7 @@ World::World(std::shared_ptr<const WorldSetup> setup, std::unique_ptr<Director> 
     node.disk.size = each.disk_size;
     node.disk.blocks = each.disk_blocks;
     const NodeId id{static_cast<std::uint32_t>(nodes_.size() - 1)};
+    if (NodeMachine* const machine = machine_of(id)) machine->equip(each.sync, each.disk_size.value_or(0));
     const bool founded = each.initial.empty() && setup_->parts.founding;
     for (const Message& record : founded ? setup_->parts.founding(id) : each.initial) node.disk.append(record);
     node.disk.complete(node.disk.appended(), true);
@@ -207,7 +208,7 @@ bool World::may_take(Event& event) {
     } else if (seen.status == Status::paused) {
       nodes_[event.node.value].write().parked.push_back(std::move(event));
     } else if (event.kind == EventKind::deliver) {
-      lose({event.from, event.node}, event.message, {event.argument}, Loss::crashed, true);
+      lose_at_crashed(event);
     } else if (event.kind == EventKind::arrival) {
       arrive(static_cast<std::uint32_t>(event.argument));
     }

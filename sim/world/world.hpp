@@ -204,6 +204,9 @@ class World final : public WorldView {
   void set_sync(NodeId node, Spread sync) { nodes_[node.value].write().sync = sync; }
   void stall_disk(NodeId node);
   void unstall_disk(NodeId node);
+  /// Tells the node's machine, if it has one: a journal is harmed through disk().
+  void begin_disk_fault(NodeId node, const DiskFault& fault);
+  void end_disk_fault(NodeId node, std::uint64_t key);
   [[nodiscard]] Disk& disk(NodeId node) { return nodes_[node.value].write().disk; }
   [[nodiscard]] Network& change_network() { return network_.write(); }
   // To a message on its way. REQUIRES: `event` is a delivery in pending().
@@ -300,6 +303,11 @@ class World final : public WorldView {
     Duration to;
   };
   class NodePicker;
+  /// Null: the node keeps a journal.
+  [[nodiscard]] NodeMachine* machine_of(NodeId node) const;
+  void crash_machine(NodeId node, Lose lose);
+  /// A message has come to a node that is down.
+  void lose_at_crashed(const Event& event);
 
   /// Brings a live event to the top of the queue. False: nothing is pending.
   bool drop_stale() { return !queue_.empty() && (queue_.top().kind != EventKind::timer || drop_stale_timers()); }

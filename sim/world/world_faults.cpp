@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/world/world.hpp"
+#include "sim/world/world_handle.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -66,6 +67,41 @@ void World::crash(NodeId id, Lose lose) {
     survivors = pick_at(site_survivors, id.value, 0, 0, static_cast<std::uint32_t>(unsynced) + 1);
   node.disk.crash(lose, survivors);
   go_down(id, Status::crashed, name_of(lose));
+  crash_machine(id, lose);
+}
+
+NodeMachine* World::machine_of(NodeId id) const { return setup_->parts.machine ? setup_->parts.machine(id) : nullptr; }
+
+void World::crash_machine(NodeId id, Lose lose) {
+  NodeMachine* const machine = machine_of(id);
+  if (machine == nullptr) return;
+  NodePicker luck(*this, id);
+  for (const Send& last : machine->crash(lose, luck)) transmit(id, last.to, last.message);
+}
+
+void World::lose_at_crashed(const Event& event) {
+  lose({event.from, event.node}, event.message, {event.argument}, Loss::crashed, true);
+  const NodeMachine* const machine = machine_of(event.node);
+  if (machine == nullptr || network_->link(event.from, event.node).cut) return;
+  const Moment moment(*scratch_);
+  if (const Message answer = machine->answer(event.message); !answer.empty()) transmit(event.node, event.from, answer);
+}
+
+void World::begin_disk_fault(NodeId id, const DiskFault& fault) {
+  NodeMachine* const machine = machine_of(id);
+  if (machine == nullptr) return;
+  using Kind = DiskFault::Kind;
+  if (fault.kind == Kind::rot || fault.kind == Kind::lose || fault.kind == Kind::misdirect) disk(id).mark_damaged();
+  NodePicker luck(*this, id);
+  machine->begin(fault, luck);
+}
+
+void World::end_disk_fault(NodeId id, std::uint64_t key) {
+  NodeMachine* const machine = machine_of(id);
+  if (machine == nullptr) return;
+  machine->end(key);
+  Node& node = nodes_[id.value].write();
+  if (node.status == Status::up || node.status == Status::paused) set_timer(id, node, NodeMachine::disk_answers, {});
 }
 
 void World::restart(NodeId id) {
@@ -112,6 +148,7 @@ void World::resume(NodeId id) {
 void World::replace(NodeId id) {
   if (nodes_[id.value]->status != Status::crashed) go_down(id, Status::crashed, "replaced");
   nodes_[id.value].write().disk.wipe();
+  crash_machine(id, Lose::all);
   boot(id);
 }
 

@@ -28,8 +28,9 @@ std::vector<Action> faults(const std::string& list) { return lamp_plan("\"faults
 
 }  // namespace
 
-TEST_CASE("every verb has an example") {
-  for (std::size_t i = 0; i < enum_names<sim::Verb>.size(); ++i) CHECK(example(static_cast<Verb>(i)).id.size() > 1);
+TEST_CASE("every verb has an example, but the one that is for programs") {
+  for (std::size_t i = 0; i < enum_names<sim::Verb>.size(); ++i)
+    if (static_cast<Verb>(i) != Verb::disk_error) CHECK(example(static_cast<Verb>(i)).id.size() > 1);
 }
 
 TEST_CASE("a load has the slot of each client, an operation a script of its own") {

@@ -155,10 +155,11 @@ void offer_keys(Words& words, const std::string& where, std::span<const Keyword>
 Words language() {
   Words words;
   for (const VerbSpec& spec : verb_specs()) {
+    if (spec.verb == sim::Verb::disk_error) continue;  // it and `path` are for programs, which keep files
     const std::string verb(orrery::name_of(spec.verb));
     words.insert(verb);
     for (const Keyword& parameter : action_parameters())
-      if (has_word(spec.parameters, parameter.name))
+      if (has_word(spec.parameters, parameter.name) && parameter.name != "path")
         offer(words, verb + "." + std::string(parameter.name), parameter.value);
   }
   for (const std::string_view shape : sim::partition_shape_names) words.insert("partition " + std::string(shape));
