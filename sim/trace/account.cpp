@@ -76,6 +76,9 @@ void Account::end_round() {
   open_ = std::exchange(following_, 0);
 }
 
-void Account::on_fact(const sim::World&, NodeId node, const Message& fact) { told_.push_back({present(), node, fact}); }
+void Account::on_fact(const sim::World& world, NodeId node, const Message& fact) {
+  Turns::on_fact(world, node, fact);
+  told_.push_back({present(), node, fact});
+}
 
 }  // namespace orrery::trace

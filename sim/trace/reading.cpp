@@ -2,6 +2,7 @@
 #include "sim/trace/reading.hpp"
 
 #include <string_view>
+#include <variant>
 
 #include "sim/measure/path_value.hpp"
 
@@ -19,7 +20,7 @@ std::string rank_value(const System& system, const FaceBox& face) {
   sim::PathValue rank;
   const bool is_ranked = !face.empty() && !system.rank_field.empty() &&
                          sim::find_value([&](Visitor& visitor) { face.visit_with(visitor); }, {&field, 1}, rank);
-  return is_ranked ? sim::text_of(rank) : std::string();
+  return is_ranked && !std::holds_alternative<std::monostate>(rank) ? sim::text_of(rank) : std::string();
 }
 
 std::string rank_of(const System& system, const FaceBox& face) {

@@ -405,6 +405,19 @@ void TraceWriter::on_fact(const sim::World& world, NodeId node, const Message& f
   add_key("body");
   append_json(line_, fact, name_of_);
   write();
+  if (showing_.told_operation == nullptr) return;
+  if (const std::optional<ToldOperation> told = showing_.told_operation(fact)) write_told(world, node, *told);
+}
+
+void TraceWriter::write_told(const sim::World& world, NodeId node, const ToldOperation& told) {
+  const std::pair key(node, told.process);
+  if (const auto open = told_.extract(key))  // who begins anew has crashed
+    on_finish(world, node, {open.mapped(), told.outcome.value_or(Outcome::unknown), told.result});
+  if (told.outcome) return;
+  constexpr std::uint64_t first_told = std::uint64_t{1} << 48U;  // beyond those that the world numbers
+  const OperationId id{first_told + told_count_++};
+  told_.emplace(key, id);
+  write_invoke(world, node, id, told.words);
 }
 
 void TraceWriter::on_status(const sim::World& world, NodeId node, sim::Status status, std::string_view why) {
@@ -418,12 +431,15 @@ void TraceWriter::on_status(const sim::World& world, NodeId node, sim::Status st
 }
 
 void TraceWriter::on_invoke(const sim::World& world, NodeId node, const Operation& operation) {
+  write_invoke(world, node, operation.id, operation_text(plan_.system->operations, operation.command));
+}
+
+void TraceWriter::write_invoke(const sim::World& world, NodeId node, OperationId id, std::string text) {
   catch_up(world, nullptr);
-  std::string& words = operations_[operation.id.value];
-  words = operation_text(plan_.system->operations, operation.command);
+  const std::string& words = operations_[id.value] = std::move(text);
   begin("op", world);
   add("n", node.value);
-  add("id", fmt::format("{}", operation.id.value));
+  add("id", fmt::format("{}", id.value));
   add("phase", "invoke");
   add("label", words);
   write();

@@ -9,6 +9,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "algorithms/process/claim.hpp"
@@ -76,6 +77,8 @@ class TraceWriter final : public sim::Observer {
   void on_note(const sim::World& world, std::string_view text) override;
 
  private:
+  void write_invoke(const sim::World& world, NodeId node, OperationId id, std::string text);
+  void write_told(const sim::World& world, NodeId node, const ToldOperation& told);
   void write_header(const TraceOrigin& origin);
   /// What was written during the event that began last.
   void write_output();
@@ -129,6 +132,8 @@ class TraceWriter final : public sim::Observer {
   std::string moment_;                               // the text of both, kept for the next record of the same event
   VectorClocks clocks_;
   std::map<std::uint64_t, std::string> operations_;  // by operation in progress: its words
+  std::map<std::pair<NodeId, std::string>, OperationId> told_;  // that are open, by who does them
+  std::uint64_t told_count_ = 0;
   struct WrittenMessage {
     Message message;
     std::string text;

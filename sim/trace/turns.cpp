@@ -74,6 +74,7 @@ std::string Turns::sentence_of(const Turn& turn) const {
     case Turn::Kind::note:
     case Turn::Kind::message:
     case Turn::Kind::request:
+    case Turn::Kind::fact:
       break;
   }
   return turn.text;
@@ -95,6 +96,13 @@ void Turns::on_face(const sim::World& world, NodeId node) {
   shown = std::move(now);
 }
 
+void Turns::on_fact(const sim::World& world, NodeId node, const Message& fact) {
+  if (!plan_.system->runs_programs) return;
+  for (const FactSpec& spec : plan_.system->facts)
+    if (const std::string label = spec.type == &fact.type() ? spec.label(fact) : std::string(); !label.empty())
+      add(world, Turn::Kind::fact, node, fmt::format("{}: {}", name(node), label));
+}
+
 void Turns::on_status(const sim::World& world, NodeId node, sim::Status status, std::string_view why) {
   if (world.now() == Duration(0) && status == sim::Status::up) return;  // everybody boots at the beginning
   if (status == sim::Status::up && why == "boot") shown_[node.value] = {};
@@ -108,9 +116,9 @@ void Turns::on_violation(const sim::World& world, const sim::Violation& violatio
 void Turns::on_fault(const sim::World& world, const FaultNote& note) {
   const std::string key = fmt::format("{} {}", note.id, note.label);
   if (!note.start) {
-    if (const auto began = open_.extract(key); !began.empty()) turns_[began.mapped()].until = world.now();
+    if (open_.contains(key)) turns_[open_.extract(open_.lower_bound(key)).mapped()].until = world.now();
   } else if (!note.once) {
-    open_[key] = turns_.size();
+    open_.emplace(key, turns_.size());
   }
   const NodeId node = note.nodes.size() == 1 ? note.nodes.front() : no_node;
   Turn& turn = add(world, Turn::Kind::fault, node, note.verb, order(note.verb, note.label));

@@ -16,7 +16,7 @@
 namespace orrery::trace {
 
 struct Turn {
-  enum class Kind : std::uint8_t { role, status, fault, note, violation, message, request };
+  enum class Kind : std::uint8_t { role, status, fault, note, violation, message, request, fact };
 
   Kind kind{};
   std::uint32_t in = 0;  ///< the event, counted from 0 since somebody watches
@@ -46,6 +46,8 @@ class Turns : public sim::Observer {
 
   void on_event(const sim::World& world, const sim::Event& event) override;
   void on_face(const sim::World& world, NodeId node) override;
+  /// Of programs, whose faces tell little: the facts that are worth drawing.
+  void on_fact(const sim::World& world, NodeId node, const Message& fact) override;
   void on_status(const sim::World& world, NodeId node, sim::Status status, std::string_view why) override;
   void on_violation(const sim::World& world, const sim::Violation& violation) override;
   void on_fault(const sim::World& world, const FaultNote& note) override;
@@ -64,8 +66,8 @@ class Turns : public sim::Observer {
 
   const sim::Plan& plan_;
   std::vector<Turn> turns_;
-  std::vector<Shown> shown_;                 // by node: what it was last seen to be
-  std::map<std::string, std::size_t> open_;  // by fault that lasts: its beginning
+  std::vector<Shown> shown_;                      // by node: what it was last seen to be
+  std::multimap<std::string, std::size_t> open_;  // by fault that lasts: its beginning; like ones end in their order
   std::uint32_t events_ = 0;
 };
 

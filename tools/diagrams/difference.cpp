@@ -108,7 +108,7 @@ class Telling {
     if (!trace_.header.rank) return {};
     const Json fields = face.face.parse();
     const auto rank = fields.find(trace_.header.rank->field);
-    return rank == fields.end() ? std::string() : " " + trace_.header.rank->letter + rank->dump();
+    return rank == fields.end() || rank->is_null() ? std::string() : " " + trace_.header.rank->letter + rank->dump();
   }
 
   [[nodiscard]] const Sent& sent_of(const Delivered& delivered) const {

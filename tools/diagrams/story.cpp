@@ -136,7 +136,8 @@ class Teller {
       if (role.name == changed.role) mark.style = role.style;
     }
     if (header_.rank) {
-      if (const auto rank = changed.face.member(header_.rank->field)) mark.rank = header_.rank->letter + *rank;
+      if (const auto rank = changed.face.member(header_.rank->field); rank && *rank != "null")
+        mark.rank = header_.rank->letter + *rank;
     }
     std::optional<FaceMark>& last = last_face_[mark.node];
     mark.role_changed = !last || last->role != mark.role;

@@ -24,22 +24,37 @@ std::string json_line(const trace::Json& item) {
 
 }  // namespace
 
-HistoryWriter::HistoryWriter(const sim::Plan& plan, Sink sink) : plan_(plan), sink_(std::move(sink)) {
-  sink_(json_line({{"orrery", "history/1"}, {"model", plan.system->history.model}}));
+void HistoryWriter::begin(std::string_view model) {
+  model_ = model;
+  sink_(json_line({{"orrery", "history/1"}, {"model", model}}) + before_);
+}
+
+void HistoryWriter::finish() {
+  if (model_.empty()) begin(plan_.system->history.model);
+}
+
+void HistoryWriter::write(const std::string& line) {
+  if (model_.empty())
+    before_ += line;
+  else
+    sink_(line);
 }
 
 void HistoryWriter::on_invoke(const sim::World& world, NodeId client, const orrery::Operation& operation) {
   const std::optional<HistoryCall> asked = plan_.system->history.call(operation.command);
   if (!asked) return;
-  open_.insert(client);
   const HistoryCall& call = *asked;
+  const std::string_view model = call.model.empty() ? plan_.system->history.model : call.model;
+  if (model_.empty()) begin(model);
+  if (model != model_) return;
+  open_.insert(client);
   trace::Json item{{"process", world.name(client)}, {"type", "invoke"}, {"op", name_of(call.call)}, {"key", call.key}};
   if (call.call == Call::cas)
     item["value"] = trace::Json::array({json_of(call.argument), json_of(call.second)});
   else if (!std::holds_alternative<std::monostate>(call.argument))
     item["value"] = json_of(call.argument);
   item["at"] = world.now().count();
-  sink_(json_line(item));
+  write(json_line(item));
 }
 
 void HistoryWriter::on_finish(const sim::World& world, NodeId client, const Finish& finish) {
@@ -50,7 +65,7 @@ void HistoryWriter::on_finish(const sim::World& world, NodeId client, const Fini
     if (!std::holds_alternative<std::monostate>(result)) item["result"] = json_of(result);
   }
   item["at"] = world.now().count();
-  sink_(json_line(item));
+  write(json_line(item));
 }
 
 void HistoryWriter::on_fault(const sim::World& world, const FaultNote& note) {
@@ -61,7 +76,7 @@ void HistoryWriter::on_fault(const sim::World& world, const FaultNote& note) {
     for (std::size_t j = 0; j < note.groups[i].size(); ++j)
       text += fmt::format("{}{}", j == 0 ? "" : " ", world.name(note.groups[i][j]));
   }
-  sink_(json_line({{"type", note.start ? "fault" : "healed"},
+  write(json_line({{"type", note.start ? "fault" : "healed"},
                    {"id", note.id},
                    {"text", std::move(text)},
                    {"at", world.now().count()}}));

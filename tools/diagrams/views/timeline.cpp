@@ -93,10 +93,10 @@ class Timeline : StripPicture {
         node_rows_[node].push_back({kind, node, of});
       }
       static_cast<void>(node_rows_[node]);
-      if (!client) continue;
       const OperationLanes lanes = operation_lanes(story_, node, window_);
+      if (!client && lanes.count == 0) continue;  // a program may be a client, too
       for (std::size_t i = 0; i < std::max<std::size_t>(lanes.count, 1); ++i) {
-        const bool first = i == 0 && node_rows_[node].empty();
+        const bool first = client && i == 0 && node_rows_[node].empty();
         rows.push_back({first ? name(node) : "", kOperationRow, client, !first});
       }
       lanes_[node] = lanes;
@@ -208,9 +208,10 @@ class Timeline : StripPicture {
            }});
     explain_statuses(entries);
     for (const TraceInterval& each : trace_.header.intervals)
-      entries.push_back(
-          box_entry(each.name + (each.truth ? " (so it is)" : " (as the node believes)"),
-                    {each.truth ? theme_.message(0, false).line : theme_.background, theme_.operation, 0.9}));
+      if (std::ranges::any_of(intervals_, [&](const Interval& drawn) { return &spec(drawn) == &each; }))
+        entries.push_back(
+            box_entry(each.name + (each.truth ? " (so it is)" : " (as the node believes)"),
+                      {each.truth ? theme_.message(0, false).line : theme_.background, theme_.operation, 0.9}));
     if (conflicts_ > 0)
       entries.push_back(box_entry("two believe it at once", {"", theme_.violation, 1.4, false, true}, 12, 16));
     for (LegendEntry& entry : operation_entries(story_, nodes_, window_)) entries.push_back(std::move(entry));
