@@ -5,6 +5,7 @@
 #ifdef ORRERY_PROGRAMS
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <string>
 
 #include <fmt/format.h>
@@ -13,6 +14,7 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
+#include "algorithms/process/ensure.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "tools/input/needed_programs.hpp"
@@ -23,12 +25,19 @@
 namespace orrery::bench {
 namespace {
 
-const programs::Command many_calls{
-    "exec python3 -c 'import os\nfor _ in range(200000): os.times()'", "/", {"PATH=/usr/bin:/bin"}};
+programs::Command many_calls(programs::Folders& folders) {
+  return {"exec python3 -c 'import os\nfor _ in range(200000): os.times()'", folders.of("n1"), {"PATH=/usr/bin:/bin"}};
+}
+
+class UsualLuck final : public Picker {
+ public:
+  std::uint32_t pick(const Site&, std::uint32_t) override { return 0; }
+};
 
 /// The same program, whose calls are heard and let go at once.
 void let_all_go() {
-  const programs::Started started = programs::start(many_calls);
+  programs::Folders folders;
+  const programs::Started started = programs::start(many_calls(folders));
   const programs::Descriptor listener(started.listener);
   const programs::Descriptor output(started.output);
   for (pollfd call{listener.get(), POLLIN, 0}; poll(&call, 1, -1) > 0 && (call.revents & POLLIN) != 0;) {
@@ -41,9 +50,13 @@ void let_all_go() {
 }
 
 void answer_all() {
+  programs::Folders folders;
+  const programs::Command command = many_calls(folders);
   programs::Tcp tcp({0}, 1);
-  programs::Program program(many_calls, {"n1", "", [] { return std::uint64_t{1}; }}, programs::Addresses({0}, 1), tcp);
-  program.run({}, {});
+  programs::NodeDisk disk(programs::FileSystemKind::ext4, command.places);
+  programs::Program program(command, {"n1", "", programs::Addresses({0}, 1)}, tcp, disk);
+  UsualLuck luck;
+  while (!program.status()) program.run(program.next_time(), {}, luck);
 }
 
 void bench_scenario(std::vector<Figure>& figures, const std::string& program, double bar, const std::string& system) {
@@ -51,14 +64,17 @@ void bench_scenario(std::vector<Figure>& figures, const std::string& program, do
   if (!tools::missing_program(program).empty()) return;
   const std::array<const System*, 1> systems{&programs::system()};
   const sim::Plan plan = scenario::load("programs.json",
-                                        R"json({"orrery": 1, "name": "programs", "duration": "20s",
+                                        R"json({"orrery": 1, "name": "programs", "duration": "60s",
     "network": {"latency": "0.2ms..2ms"}, "check": ["programs"],
     "workload": [{"id": "load", "kind": "kv", "clients": 5, "rate": "100/s", "from": "3s"}], "system": )json" +
                                             system + "}",
                                         systems)
                              .front();
-  const double took = seconds([&] { keep(sim::run(plan, 1).events); });
-  figures.push_back({what, 20 / took, "simulated s/s", "", bar, true});
+  sim::RunResult result;
+  const double took = seconds([&] { result = sim::run(plan, 1); });
+  ENSURE(result.outcome == sim::RunOutcome::pass);
+  figures.push_back(
+      {what, std::chrono::duration<double>(result.simulated).count() / took, "simulated s/s", "", bar, true});
 }
 
 }  // namespace
@@ -66,8 +82,8 @@ void bench_scenario(std::vector<Figure>& figures, const std::string& program, do
 void bench_programs(std::vector<Figure>& figures) {
   programs::Processor processor;
   processor.take();
-  std::vector<double> ratios;
-  for (int i = 0; i < 7; ++i) ratios.push_back(seconds(answer_all) / seconds(let_all_go));
+  std::array<double, 7> ratios{};
+  for (double& ratio : ratios) ratio = seconds(answer_all) / seconds(let_all_go);
   std::sort(ratios.begin(), ratios.end());
   figures.push_back({"a program's call that is answered", ratios[3], "times", "an empty round trip", 1.5, false});
   bench_scenario(figures, "etcd", 15, R"json({"kind": "programs", "client": "etcd", "nodes": {"n1..n3":

@@ -134,12 +134,12 @@ unpack_programs() {
       rm -rf -- "$folder"
       return 0
     fi
-    for package in "$folder"/*.deb; do dpkg -x "$package" "$folder/root"; done
+    for package in "$folder"/*.deb; do dpkg -x "$package" "$folder/unpacked"; done
     rm -- "$folder"/*.deb
-    for program in "$folder"/root/usr/bin/* "$folder"/root/usr/sbin/*; do
+    for program in "$folder"/unpacked/usr/bin/* "$folder"/unpacked/usr/sbin/*; do
       [ -x "$program" ] || continue
       printf '#!/bin/sh\nLD_LIBRARY_PATH=%s exec %s "$@"\n' \
-        "'$folder/root/usr/lib/$(gcc -print-multiarch)'" "'$program'" >"$folder/bin/${program##*/}"
+        "'$folder/unpacked/usr/lib/$(gcc -print-multiarch)'" "'$program'" >"$folder/bin/${program##*/}"
       chmod +x "$folder/bin/${program##*/}"
     done
     printf '%s\n' "$wanted" >"$folder/packages"

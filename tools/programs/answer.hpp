@@ -1,6 +1,10 @@
 // What comes of a call that was caught: an answer, a new descriptor, or that its thread has to wait.
 #pragma once
 
+#include <utility>
+
+#include <sys/socket.h>
+
 #include "tools/programs/descriptors.hpp"
 #include "tools/programs/thread.hpp"
 
@@ -10,7 +14,8 @@ struct Answer {
   enum class Kind : std::uint8_t {
     reply,
     gives,  ///< a new descriptor, whose number is the call's result
-    waits   ///< what it asks for is not there yet
+    waits,  ///< what it asks for is not there yet
+    syncs   ///< it waits for the disk, whatever signals come
   };
   Kind kind{};
   Reply reply{};
@@ -24,5 +29,11 @@ struct Answer {
   return {Answer::Kind::gives, {}, std::move(descriptor), closes_on_exec, number};
 }
 [[nodiscard]] inline Answer waits() { return {Answer::Kind::waits}; }
+[[nodiscard]] inline Answer syncs() { return {Answer::Kind::syncs}; }
+
+/// Of setsockopt(): whether it says how long a read waits. The kernel keeps that, and is asked when one does.
+[[nodiscard]] inline bool sets_patience(const Thread& thread) {
+  return thread.argument(1) == SOL_SOCKET && thread.argument(2) == SO_RCVTIMEO;
+}
 
 }  // namespace orrery::programs

@@ -51,6 +51,15 @@ bool takes_signal(pid_t id, int signal) {
   return has_signal(id, "SigCgt:", signal) && !has_signal(id, "SigBlk:", signal);
 }
 
+/// Of one that calls sigtimedwait().
+bool is_awaited_signal_there(const Thread& thread) {
+  const std::uint64_t awaited = thread.memory().get<std::uint64_t>(thread.argument(0)).value_or(0);
+  std::uint64_t there = 0;
+  for (const std::string_view word : {"SigPnd:", "ShdPnd:"})
+    for (const std::uint64_t bits : status_numbers(thread.id, word, 16)) there |= bits;
+  return (awaited & there) != 0;
+}
+
 /// Whether the process ends by a signal that it does nothing about.
 bool is_deadly(pid_t id, int signal) {
   static constexpr std::array harmless{0, SIGCHLD, SIGCONT, SIGURG, SIGWINCH, SIGSTOP, SIGTSTP, SIGTTIN, SIGTTOU};
@@ -101,9 +110,9 @@ Thread* Program::numbered(pid_t id) {
 }
 
 void Program::interrupt(Thread& thread, int signal) {
-  if (thread.state != Thread::State::waits || !takes_signal(thread.id, signal)) return;
+  if (thread.state != Thread::State::waits || thread.syncs || !takes_signal(thread.id, signal)) return;
   // Its handler runs as soon as the call is over.
-  make_ready(thread, std::exchange(thread.waits_for_signal, false) ? proceed() : fails(EINTR));
+  make_ready(thread, thread.waits_for_signal ? proceed() : fails(EINTR));
 }
 
 /// `thread`: whom it was sent to; null: to any of the process.
@@ -115,12 +124,22 @@ void Program::signalled(pid_t process, Thread* thread, int signal) {
     return process_ended(process);
   }
   for (const std::unique_ptr<Thread>& each : threads_)
+    if (each->process == process && each->state == Thread::State::waits && each->number() == SYS_rt_sigtimedwait &&
+        is_awaited_signal_there(*each))
+      return make_ready(*each, proceed());
+  for (const std::unique_ptr<Thread>& each : threads_)
     if (thread != nullptr ? each.get() == thread : each->process == process && takes_signal(each->id, signal))
       return interrupt(*each, signal);
 }
 
+bool Program::is_read(const Thread& target, int signal, pid_t sender) {
+  return has_signal(target.id, "SigBlk:", signal) && signals_.tell(target.process, signal, sender);
+}
+
 void Program::ring(const Timers::Ring& ring) {
   Thread* const thread = ring.thread == 0 ? nullptr : called(ring.thread);
+  if (const Thread* const main = numbered(ring.process); main != nullptr && is_read(*main, ring.info.si_signo, 0))
+    return;
   siginfo_t info = ring.info;
   if (thread == nullptr)
     syscall(SYS_rt_sigqueueinfo, ring.process, info.si_signo, &info);
@@ -130,7 +149,10 @@ void Program::ring(const Timers::Ring& ring) {
 }
 
 void Program::process_ended(pid_t process) {
+  const Thread* const main = numbered(process);
+  const pid_t own_id = main == nullptr ? 0 : main->own_id;
   clocks_.erase(process);
+  draws_.erase(process);
   timers_.forget(process);
   descriptors_.forget(process);
   for (const std::unique_ptr<Thread>& each : threads_)
@@ -141,7 +163,7 @@ void Program::process_ended(pid_t process) {
     if (each->process == parent->process && each->state == Thread::State::waits &&
         (each->number() == SYS_wait4 || each->number() == SYS_waitid))
       make_ready(*each, std::nullopt);
-  interrupt(*parent, SIGCHLD);
+  if (!is_read(*parent, SIGCHLD, own_id)) signalled(parent->process, nullptr, SIGCHLD);
 }
 
 bool Program::has_running_children_only(pid_t process) const {
@@ -154,14 +176,15 @@ bool Program::has_running_children_only(pid_t process) const {
   return runs;
 }
 
-std::int64_t Program::wake(std::uint64_t address, std::int64_t most) {
+std::vector<Thread*> Program::waiting_at(const Thread& caller) {
+  const bool is_shared = (caller.argument(1) & FUTEX_PRIVATE_FLAG) == 0;  // then at the same address of a copy, too
   std::vector<Thread*> waiting;
   for (const std::unique_ptr<Thread>& thread : threads_)
-    if (thread->state == Thread::State::waits && thread->futex == address) waiting.push_back(thread.get());
+    if (thread->state == Thread::State::waits && thread->futex == caller.argument(0) &&
+        (is_shared || thread->process == caller.process))
+      waiting.push_back(thread.get());
   std::sort(waiting.begin(), waiting.end(), [](const Thread* a, const Thread* b) { return a->order < b->order; });
-  const auto count = std::min<std::int64_t>(most, static_cast<std::int64_t>(waiting.size()));
-  for (std::int64_t i = 0; i < count; ++i) make_ready(*waiting[static_cast<std::size_t>(i)], Reply{});
-  return count;
+  return waiting;
 }
 
 void Program::answer_futex(Thread& thread) {
@@ -182,20 +205,28 @@ void Program::answer_futex(Thread& thread) {
     thread.futex = address;
     return;
   }
-  if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) return send(thread, {wake(address, count)});
-  if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) {
-    if (operation == FUTEX_CMP_REQUEUE &&
-        memory.get<std::uint32_t>(address) != static_cast<std::uint32_t>(thread.argument(5)))
-      return send(thread, fails(EAGAIN));
-    std::int64_t moved = wake(address, count);
-    for (const std::unique_ptr<Thread>& each : threads_)
-      if (each->state == Thread::State::waits && each->futex == address) {
-        each->futex = thread.argument(4);
-        ++moved;
-      }
-    return send(thread, {moved});
+  const bool requeues = operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE;
+  if (!requeues && operation != FUTEX_WAKE && operation != FUTEX_WAKE_BITSET) return refuse(thread);
+  if (operation == FUTEX_CMP_REQUEUE &&
+      memory.get<std::uint32_t>(address) != static_cast<std::uint32_t>(thread.argument(5)))
+    return send(thread, fails(EAGAIN));
+  std::int64_t moved = 0;
+  for (Thread* const each : waiting_at(thread)) {
+    if (moved >= count && !requeues) break;
+    if (moved++ < count)
+      make_ready(*each, Reply{});
+    else
+      each->futex = thread.argument(4);
   }
-  send(thread, fails(ENOSYS));
+  if (moved > 0 && surroundings_.order.preempts()) return make_ready(thread, Reply{moved});
+  send(thread, {moved});
+}
+
+void Program::answer_signal_wait(Thread& thread) {
+  if (is_awaited_signal_there(thread)) return send(thread, proceed());
+  const auto limit = thread.memory().get<timespec>(thread.argument(2));
+  park(thread, limit ? clock_ + std::chrono::seconds(limit->tv_sec) + Duration(limit->tv_nsec) : Duration::max(),
+       fails(EAGAIN));
 }
 
 /// Who waits until another has become a program goes on together with it, and makes its next call whenever the kernel
@@ -223,8 +254,8 @@ bool Program::answer_threads(Thread& thread) {
       answer_futex(thread);
       return true;
     case SYS_sched_yield:
-      clock_ += std::chrono::microseconds(1);
-      make_ready(thread, Reply{});
+      clock_ += time_of_spinning(thread.repeats);
+      give_way(thread, {});
       return true;
     case SYS_clone:
     case SYS_clone3:
@@ -276,12 +307,19 @@ bool Program::answer_threads(Thread& thread) {
     case SYS_tgkill: {
       const int signal = static_cast<int>(thread.argument(thread.number() == SYS_tgkill ? 2 : 1));
       const auto target = static_cast<pid_t>(thread.argument(thread.number() == SYS_tgkill ? 1 : 0));
-      send(thread, proceed());
       Thread* const meant = called(target);
+      if (meant != nullptr && is_read(*meant, signal, thread.own_id)) {
+        send(thread, {});
+        return true;
+      }
+      send(thread, proceed());
       if (signal == 0 || meant == nullptr || meant == &thread) return true;
       signalled(meant->process, thread.number() == SYS_kill ? nullptr : meant, signal);
       return true;
     }
+    case SYS_rt_sigtimedwait:
+      answer_signal_wait(thread);
+      return true;
     case SYS_rt_sigsuspend:
     case SYS_pause:
       park(thread, Duration::max(), {});

@@ -3,15 +3,20 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <climits>
 #include <ctime>
 #include <vector>
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <unistd.h>
 
 #include "tools/programs/program.hpp"
+#include "tools/programs/transfer.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -59,6 +64,7 @@ void clear_answers(const Thread& thread) {
     const Bits none{};
     for (const std::size_t place : {1U, 2U, 3U})
       if (thread.argument(place) != 0) memory.write(thread.argument(place), none.data(), size_of_bits(thread));
+    memory.put(thread.argument(4), timespec{});  // what is left of the time
   }
   if (thread.number() != SYS_poll && thread.number() != SYS_ppoll) return;
   std::vector<pollfd> asked(thread.argument(1));
@@ -74,7 +80,50 @@ Duration longer_if_again(const Thread& thread, Duration asked) {
   return asked > Duration(0) && thread.repeats > 0 ? std::max(asked, millisecond) : asked;
 }
 
+bool is_in_a_hurry(const Thread& thread) {
+  const int call = thread.number();
+  return (call == SYS_recvfrom || call == SYS_recvmsg) &&
+         (thread.argument(call == SYS_recvmsg ? 2 : 3) & MSG_DONTWAIT) != 0;
+}
+
 }  // namespace
+
+void Program::park_at_descriptors(Thread& thread, std::vector<Watched> watched) {
+  timeval limit{};
+  socklen_t size = sizeof limit;
+  if (watched.front().events == POLLIN)
+    getsockopt(watched.front().descriptor.get(), SOL_SOCKET, SO_RCVTIMEO, &limit, &size);
+  const Duration patience = std::chrono::seconds(limit.tv_sec) + std::chrono::microseconds(limit.tv_usec);
+  park(thread, patience > Duration(0) ? thread.since + patience : Duration::max(), fails(EAGAIN));
+  thread.watched = std::move(watched);
+}
+
+/// To a pipe between two processes: the writer waits here for room, and then writes as much as is sure to fit.
+bool Program::answer_write(Thread& thread) {
+  const bool may_be_our_pipe = thread.descriptor() <= STDERR_FILENO;
+  std::vector<Watched> watched = watched_by(thread);
+  const int pipe = watched.front().descriptor.get();
+  struct stat end {};
+  struct stat output {};
+  if (fstat(pipe, &end) != 0 || !S_ISFIFO(end.st_mode) || (fcntl(pipe, F_GETFL) & O_NONBLOCK) != 0) return false;
+  if (may_be_our_pipe && fstat(output_.get(), &output) == 0 && output.st_ino == end.st_ino) return false;
+  pollfd room{pipe, POLLOUT, 0};
+  if (poll(&room, 1, 0) == 0) {
+    park_at_descriptors(thread, std::move(watched));
+    return true;
+  }
+  const Transfer transfer = transfer_of(thread);
+  if (room.revents != POLLOUT || transfer.size() <= PIPE_BUF) return false;
+  const std::string part = transfer.read(thread.memory(), PIPE_BUF);
+  send(thread, {write(pipe, part.data(), part.size())});
+  return true;
+}
+
+void Program::end_waiting(Thread& thread) {
+  if (is_any_ready(thread.watched)) return make_ready(thread, std::nullopt);  // what came in time counts
+  clear_answers(thread);
+  make_ready(thread, thread.when_over);
+}
 
 std::vector<Watched> Program::watched_by(const Thread& thread) {
   const Memory& memory = thread.memory();
@@ -84,8 +133,10 @@ std::vector<Watched> Program::watched_by(const Thread& thread) {
   };
   switch (thread.number()) {
     case SYS_read:
+    case SYS_readv:
     case SYS_recvfrom:
     case SYS_recvmsg:
+    case SYS_recvmmsg:
     case SYS_accept:
     case SYS_accept4:
     case SYS_epoll_wait:
@@ -94,6 +145,8 @@ std::vector<Watched> Program::watched_by(const Thread& thread) {
       watch(thread.descriptor(), POLLIN);
       break;
     case SYS_connect:
+    case SYS_write:
+    case SYS_writev:
       watch(thread.descriptor(), POLLOUT);
       break;
     case SYS_poll:
@@ -134,14 +187,20 @@ bool Program::answer_waiting(Thread& thread) {
       park(thread, std::max(until, clock_), {});
       return true;
     }
+    case SYS_write:
+    case SYS_writev:
+      return answer_write(thread);
     case SYS_read:
+    case SYS_readv:
     case SYS_recvfrom:
-    case SYS_recvmsg: {
+    case SYS_recvmsg:
+    case SYS_accept:
+    case SYS_accept4: {
+      if (is_in_a_hurry(thread)) return false;
       std::vector<Watched> watched = watched_by(thread);
       const int flags = fcntl(watched.front().descriptor.get(), F_GETFL);
       if (flags < 0 || (flags & O_NONBLOCK) != 0 || is_any_ready(watched)) return false;
-      park(thread, Duration::max(), {});
-      thread.watched = std::move(watched);
+      park_at_descriptors(thread, std::move(watched));
       return true;
     }
     case SYS_epoll_wait:
@@ -161,9 +220,8 @@ bool Program::answer_waiting(Thread& thread) {
   if (limit == Duration(0) && thread.repeats < few_looks) return false;
   std::vector<Watched> watched = watched_by(thread);
   if (is_any_ready(watched)) return false;
-  clear_answers(thread);
   const Duration least = std::chrono::milliseconds(limit == Duration(0) ? 1 : 0);
-  park(thread, limit == Duration::max() ? limit : clock_ + std::max(limit, least), {});
+  park(thread, limit == Duration::max() ? limit : thread.since + std::max(limit, least), {});
   thread.watched = std::move(watched);
   return true;
 }

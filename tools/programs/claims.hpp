@@ -1,12 +1,14 @@
-// What is claimed of any program: that it runs on, and that those who say that they lead agree who does.
+// What is claimed of any programs, by what is seen of them from outside.
 #pragma once
 
 #include <memory>
 
 #include "algorithms/process/claim.hpp"
+#include "tools/programs/config.hpp"
 
 namespace orrery::programs {
 
-[[nodiscard]] std::unique_ptr<Judge> make_judge();
+/// `config` outlives it.
+[[nodiscard]] std::unique_ptr<Judge> make_judge(const Config& config);
 
 }  // namespace orrery::programs

@@ -6,12 +6,13 @@
 #include <vector>
 
 #include "algorithms/kv/commands.hpp"
-#include "tools/programs/protocols.hpp"
+#include "algorithms/locking/commands.hpp"
 
 namespace orrery::programs {
 namespace {
 
 constexpr TimerId next_time{0};
+constexpr Duration between_attempts = std::chrono::milliseconds(50);  // at a lock that is held
 
 }  // namespace
 
@@ -29,15 +30,15 @@ void Client::on_operation(Context& context, const Operation& operation) {
     const auto& servers = config_->servers;
     server_ = static_cast<std::uint32_t>(std::find(servers.begin(), servers.end(), operation.to) - servers.begin());
   }
-  if (request_for(config_->options.client, operation.command).empty()) {
+  const auto* const release = operation.command.as<locking::Release>();
+  const bool has_nothing = release != nullptr && !locks_.contains(release->lock);
+  if (has_nothing || request_for(config_->options, operation.command, context.self()).empty()) {
     finish(context, Outcome::fail);
   } else if (is_open_) {
     ask(context);
   } else if (!connection_) {
-    const std::uint32_t port = config_->options.port;
     constexpr std::uint16_t own_port = 40'000;
-    connection_ = tcp_->open(server(), port != 0 ? static_cast<std::uint16_t>(port) : port_of(config_->options.client),
-                             own_port, context.now());
+    connection_ = tcp_->open(server(), port_of(config_->options), own_port, context.now());
   }
   go_on(context);
 }
@@ -45,7 +46,7 @@ void Client::on_operation(Context& context, const Operation& operation) {
 void Client::ask(Context& context) {
   if (!is_greeted_) return;
   asked_ = true;
-  tcp_->write(*connection_, request_for(config_->options.client, operation_->command), context.now());
+  tcp_->write(*connection_, request_for(config_->options, operation_->command, context.self()), context.now());
 }
 
 void Client::on_message(Context& context, NodeId from, const Message& message) {
@@ -57,6 +58,10 @@ void Client::on_message(Context& context, NodeId from, const Message& message) {
 void Client::on_timer(Context& context, TimerId) {
   tcp_->on_time(context.now());
   take_news(context);
+  if (operation_ && again_at_ <= context.now() && is_open_) {
+    again_at_ = Monotonic::max();
+    ask(context);
+  }
   if (operation_ && deadline_ <= context.now()) {
     const bool asked = asked_;
     leave(context);
@@ -85,15 +90,16 @@ void Client::take_news(Context& context) {
           if (is_greeted_ && operation_) ask(context);
           break;
         }
-        if (!operation_ || !asked_) break;
-        if (const auto answer = take_answer(config_->options.client, operation_->command, came_)) {
-          const bool is_good = answer->outcome == Outcome::ok;
-          finish(context, answer->outcome, answer->result);
-          if (!is_good) leave(context);  // another server may take it
-        }
+        hear(context, false);
+        break;
+      case Kind::ended:
+        hear(context, true);
+        if (operation_)
+          leave(context);
+        else
+          hang_up(context);
         break;
       case Kind::refused:
-      case Kind::ended:
       case Kind::broken:
         leave(context);
         break;
@@ -103,28 +109,62 @@ void Client::take_news(Context& context) {
   }
 }
 
-void Client::leave(Context& context) {
+void Client::hear(Context& context, bool ended) {
+  if (!operation_ || !asked_) return;
+  std::optional<ServiceAnswer> answer = take_answer(config_->options, operation_->command, came_, ended);
+  if (!answer) return;
+  const auto* const release = operation_->command.as<locking::Release>();
+  if (answer->result.as<locking::Refused>() == nullptr) {
+    finish(context, answer->outcome, answer->result);
+  } else if (release != nullptr) {
+    // The server knows of no such lock: then this client had none, or has lost it.
+    finish(context, locks_.at(release->lock) ? Outcome::ok : Outcome::fail, Message::of(kv::Done{}));
+  } else {
+    asked_ = false;
+    again_at_ = context.now() + between_attempts;
+  }
+  if (answer->outcome != Outcome::ok)
+    leave(context);  // another server may take it
+  else if (answer->closes)
+    hang_up(context);
+}
+
+void Client::hang_up(Context& context) {
   if (connection_) {
     tcp_->finish(*connection_, context.now());
     tcp_->stop_reading(*connection_);
   }
   connection_.reset();
   came_.clear();
+  is_open_ = false;
+}
+
+void Client::leave(Context& context) {
+  const bool was_open = is_open_;
+  hang_up(context);
   ++server_;
-  const bool was_open = std::exchange(is_open_, false);
   if (operation_ && (was_open || !asked_)) finish(context, asked_ ? Outcome::unknown : Outcome::fail);
 }
 
 void Client::finish(Context& context, Outcome outcome, Message result) {
   const bool is_read = operation_->command.as<kv::Get>() != nullptr;
+  if (const auto* acquire = operation_->command.as<locking::Acquire>(); acquire != nullptr && outcome != Outcome::fail)
+    locks_[acquire->lock] = outcome == Outcome::ok;
+  if (const auto* release = operation_->command.as<locking::Release>()) {
+    if (outcome == Outcome::unknown)
+      locks_[release->lock] = false;
+    else
+      locks_.erase(release->lock);
+  }
   context.finish(operation_->id, is_read && outcome == Outcome::unknown ? Outcome::fail : outcome, std::move(result));
   operation_.reset();
   deadline_ = Monotonic::max();
+  again_at_ = Monotonic::max();
 }
 
 void Client::go_on(Context& context) {
   for (Tcp::Sent& sent : tcp_->take_sent()) context.send_now(sent.to, Message::of(std::move(sent.segment)));
-  const Monotonic next = std::min(deadline_, tcp_->next_time());
+  const Monotonic next = std::min({deadline_, again_at_, tcp_->next_time()});
   if (next == Monotonic::max())
     context.cancel_timer(next_time);
   else

@@ -1,8 +1,9 @@
-// A client of a store that is a program: it speaks the store's own protocol over one connection, one operation at a
+// A client of a service that is a program: it speaks the service's own protocol over one connection, one operation at a
 // time, and says honestly how each ended.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,7 @@
 
 #include "algorithms/process/process.hpp"
 #include "tools/programs/config.hpp"
+#include "tools/programs/protocols.hpp"
 #include "tools/programs/tcp.hpp"
 
 namespace orrery::programs {
@@ -43,7 +45,10 @@ class Client final : public Process {
   [[nodiscard]] NodeId server() const { return config_->servers[server_ % config_->servers.size()]; }
   void ask(Context& context);
   void take_news(Context& context);
+  /// What has come may be an answer, `ended`: and no more comes.
+  void hear(Context& context, bool ended);
   void finish(Context& context, Outcome outcome, Message result = {});
+  void hang_up(Context& context);
   /// The connection is no good any more; another server may be.
   void leave(Context& context);
   /// Sends what is to be sent, and wakes when there is something to do.
@@ -59,6 +64,8 @@ class Client final : public Process {
   std::optional<Operation> operation_;
   bool asked_ = false;  // the request has left
   Monotonic deadline_ = Monotonic::max();
+  Monotonic again_at_ = Monotonic::max();  // the lock was held: it asks again
+  std::map<std::string, bool> locks_;      // that it has; false: that it may have
 };
 
 }  // namespace orrery::programs

@@ -1,5 +1,4 @@
-// An entry is a line of JSON as tools/histories/FORMAT.md has it: {"process", "type", "op", "key", "value", "result"}.
-// Lines that are none are a program's own business.
+// Entries are judged as they come, by the checker that judges built-in clients.
 #include "tools/programs/client_history.hpp"
 
 #include <algorithm>
@@ -15,7 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/history/monitor.hpp"
-#include "tools/programs/node.hpp"
+#include "tools/programs/facts.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -41,18 +40,16 @@ std::optional<Call> call_of(const std::string& word) {
   return other != other_names.end() ? std::optional(other->second) : value_named<Call>(word);
 }
 
-HistoryValue value_of(const Json& entry, const char* name) {
-  const auto found = entry.find(name);
-  if (found == entry.end() || found->is_null()) return {};
-  if (found->is_boolean()) return found->get<bool>();
-  if (found->is_number_integer()) return found->get<std::int64_t>();
-  return found->is_string() ? found->get<std::string>() : found->dump();
+HistoryValue value_of(const Json& value) {
+  if (value.is_null() || value.is_discarded()) return {};
+  if (value.is_boolean()) return value.get<bool>();
+  if (value.is_number_integer()) return value.get<std::int64_t>();
+  return value.is_string() ? value.get<std::string>() : value.dump();
 }
 
-/// A process, or a key, by its text or number.
-std::string name_in(const Json& entry, const char* name) {
-  const auto found = entry.find(name);
-  return found == entry.end() ? std::string() : found->is_string() ? found->get<std::string>() : found->dump();
+const Operated* entry_in(const Effect& effect) {
+  const auto* const observed = std::get_if<Observe>(&effect);
+  return observed == nullptr ? nullptr : observed->fact.as<Operated>();
 }
 
 class HistoryJudge final : public Judge {
@@ -61,55 +58,63 @@ class HistoryJudge final : public Judge {
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return history_infos; }
   [[nodiscard]] bool concerns(const Step& step) const override {
-    return std::any_of(step.effects.begin(), step.effects.end(), [](const Effect& effect) {
-      const auto* const observed = std::get_if<Observe>(&effect);
-      const auto* const printed = observed == nullptr ? nullptr : observed->fact.as<Printed>();
-      return printed != nullptr && printed->line.starts_with('{');
-    });
+    return std::any_of(step.effects.begin(), step.effects.end(), entry_in);
   }
   void judge(const Step& step, Verdicts& verdicts) override {
     for (const Effect& effect : step.effects) {
-      const auto* const observed = std::get_if<Observe>(&effect);
-      const auto* const printed = observed == nullptr ? nullptr : observed->fact.as<Printed>();
-      if (printed == nullptr) continue;
-      const Json entry = Json::parse(printed->line, nullptr, false);
-      if (!entry.is_object() || !entry.contains("process") || !entry.contains("type")) continue;
-      const std::string trouble = take(entry, step.now);
+      const Operated* const entry = entry_in(effect);
+      if (entry == nullptr) continue;
+      const std::string trouble = take(*entry, step.now);
       const std::optional<history::Monitor::Broken>& broken = monitor_.broken();
       verdicts.check(linearizable, trouble.empty() && !broken, step.node, [&] {
-        return broken ? fmt::format("{} of {} has no place in any order: it may have been {}", broken->text,
-                                    broken->key.empty() ? "the object" : broken->key, broken->states)
-                      : fmt::format("{} has printed {}: {}", step.world.name(step.node), printed->line, trouble);
+        return broken ? words_of(*broken)
+                      : fmt::format("{} has printed an entry of {}: {}", step.world.name(step.node), entry->process,
+                                    trouble);
       });
     }
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<HistoryJudge>(*this); }
 
  private:
+  /// With the names that the programs have given their processes.
+  [[nodiscard]] std::string words_of(const history::Monitor::Broken& broken) const {
+    std::string states = broken.states + " ";
+    std::string who;
+    for (const auto& [name, number] : processes_) {
+      const std::string numbered = fmt::format("process {} ", number);
+      for (std::size_t at = 0; (at = states.find(numbered, at)) != std::string::npos; at += name.size())
+        states.replace(at, numbered.size() - 1, name);
+      if (number == broken.operation.process) who = name;
+    }
+    states.pop_back();
+    return fmt::format("`{}` of {} has no place in any order: {} can only have been {}", broken.text, who,
+                       broken.key.empty() ? "the object" : broken.key, states);
+  }
+
   /// Returns what is wrong with the entry; empty: nothing.
-  std::string take(const Json& entry, Duration now) {
+  std::string take(const Operated& entry, Duration now) {
     const std::uint32_t process =
-        processes_.try_emplace(name_in(entry, "process"), static_cast<std::uint32_t>(processes_.size())).first->second;
-    const std::string type = name_in(entry, "type");
+        processes_.try_emplace(entry.process, static_cast<std::uint32_t>(processes_.size())).first->second;
+    const std::string& type = entry.type;
     if (type != "invoke") {
       const std::optional<Outcome> outcome =
           type == "info" ? std::optional(Outcome::unknown) : value_named<Outcome>(type);
       if (!outcome) return fmt::format("expected the type invoke, ok, fail or info, found {}", type);
       if (!monitor_.has_open(process)) return "it ends what had not begun";
-      monitor_.finish(process, *outcome, value_of(entry, "result"), now);
+      monitor_.finish(process, *outcome, value_of(Json::parse(entry.result, nullptr, false)), now);
       return {};
     }
-    const std::string word = name_in(entry, "op");
+    const std::string& word = entry.op;
     const std::optional<Call> call = call_of(word);
     if (!call || !model_->knows(*call)) return fmt::format("a {} has no operation \"{}\"", model_->name(), word);
     // Whoever has crashed begins anew.
     if (monitor_.has_open(process)) monitor_.finish(process, Outcome::unknown, {}, now);
-    HistoryCall asked{*call, name_in(entry, "key"), value_of(entry, "value"), {}};
+    const Json value = Json::parse(entry.value, nullptr, false);
+    HistoryCall asked{*call, entry.key, value_of(value), {}};
     if (*call == Call::cas) {
-      const Json both = entry.value("value", Json::array());
-      if (!both.is_array() || both.size() != 2) return "expected [EXPECTED, NEW] as the value of a cas";
-      asked.argument = value_of(Json{{"value", both[0]}}, "value");
-      asked.second = value_of(Json{{"value", both[1]}}, "value");
+      if (!value.is_array() || value.size() != 2) return "expected [EXPECTED, NEW] as the value of a cas";
+      asked.argument = value_of(value[0]);
+      asked.second = value_of(value[1]);
     }
     monitor_.invoke(process, asked, now);
     return {};

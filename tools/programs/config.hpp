@@ -1,16 +1,15 @@
-// What a scenario says of its programs, and the folder that they write to.
+// What a scenario says of its programs and of the clients that ask them.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
-#include <filesystem>
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "algorithms/process/options.hpp"
-#include "tools/programs/processor.hpp"
+#include "tools/programs/survival.hpp"
+#include "tools/programs/thread_order.hpp"
 
 namespace orrery::programs {
 
@@ -19,7 +18,8 @@ enum class Protocol : std::uint8_t {
   redis,
   redis_primary,  ///< likewise, and only to a server that is no replica
   etcd,
-  memcached
+  memcached,
+  http  ///< by `requests`
 };
 
 struct Options {
@@ -27,35 +27,23 @@ struct Options {
   Protocol client = Protocol::redis;
   std::uint32_t port = 0;  ///< 0: the protocol's own
   Duration timeout = std::chrono::seconds(1);
+  Texts requests;                           ///< of HTTP, by the names of operations
+  std::string answer;                       ///< the member of an HTTP answer that is its value; empty: all of it
   std::string leader, candidate, follower;  ///< patterns of lines that a program writes
+  Texts facts;                              ///< likewise, by their names
   Texts files;                              ///< that each node finds in its folder at first
+  Texts needs;                              ///< for whoever looks before a run what is installed
   std::string history = "key-value";        ///< the model of what programs print of their operations
-};
-
-/// A folder for each node of one world, gone with the last of its programs.
-class Folders {
- public:
-  Folders() = default;
-  Folders(const Folders&) = delete;
-  Folders& operator=(const Folders&) = delete;
-  ~Folders();
-  /// It is there, with what the node has written before.
-  [[nodiscard]] std::string of(const std::string& node);
-
- private:
-  static void remove_abandoned(const std::filesystem::path& base);
-
-  std::filesystem::path all_;
-  Descriptor in_use_;
+  FileSystemKind file_system = FileSystemKind::ext4;
+  ThreadStrategy threads = ThreadStrategy::random;
 };
 
 struct Config {
   Options options;
   std::vector<NodeId> servers;
-  std::vector<std::string> names;  ///< of all nodes
-  std::map<NodeId, std::string> commands;
-  std::shared_ptr<Folders> folders = std::make_shared<Folders>();
-  std::shared_ptr<Processor> processor = std::make_shared<Processor>();
+  std::vector<std::string> names;   ///< of all nodes
+  std::map<NodeId, Options> own{};  ///< of each server
+  std::uint32_t pct_depth = 0;      ///< above 0: whatever `threads` says, they go by pct
 };
 
 }  // namespace orrery::programs

@@ -14,6 +14,8 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 
+#include "tools/programs/transfer.hpp"
+
 namespace orrery::programs {
 namespace {
 
@@ -21,10 +23,7 @@ constexpr std::size_t longest = 65'507;
 
 /// The places of memory that a message goes to or comes from.
 std::vector<iovec> places_of(const Memory& memory, const msghdr& header) {
-  std::vector<iovec> places(std::min<std::size_t>(header.msg_iovlen, 1024));
-  const auto at = reinterpret_cast<std::uint64_t>(header.msg_iov);
-  if (!memory.read(at, places.data(), places.size() * sizeof(iovec))) places.clear();
-  return places;
+  return places_at(memory, reinterpret_cast<std::uint64_t>(header.msg_iov), header.msg_iovlen);
 }
 
 /// What a call returns that has moved a message: for one of several messages their count, and its size beside it.
@@ -134,7 +133,7 @@ std::optional<Answer> Datagrams::take(const Thread& thread) {
       Addresses::write(memory, thread.argument(1), thread.argument(2), socket.family, *socket.peer);
       return with(0);
     case SYS_setsockopt:
-      return with(0);
+      return with(sets_patience(thread) ? proceed() : Reply{});
     case SYS_getsockopt: {
       const bool is_type = thread.argument(1) == SOL_SOCKET && thread.argument(2) == SO_TYPE;
       memory.put(thread.argument(3), is_type ? int{SOCK_DGRAM} : 0);
@@ -204,6 +203,10 @@ Answer Datagrams::send(const Socket& socket, const Thread& thread) {
 
 void Datagrams::send(const Socket& socket, const Endpoint& to, std::string bytes) {
   if (to.node != no_node) sent_.push_back({to.node, {to.port, socket.port, std::move(bytes)}});
+}
+
+bool Datagrams::has_socket(std::uint16_t port) const {
+  return std::any_of(sockets_.begin(), sockets_.end(), [&](const Socket& each) { return each.port == port; });
 }
 
 void Datagrams::hear(NodeId from, const Datagram& datagram) {

@@ -45,6 +45,7 @@ class Datagrams {
   /// Takes up what programs have written without saying to whom, and forgets what they have closed.
   void collect();
   [[nodiscard]] std::vector<Sent> take_sent() { return std::exchange(sent_, {}); }
+  [[nodiscard]] bool has_socket(std::uint16_t port) const;
 
  private:
   struct Socket {

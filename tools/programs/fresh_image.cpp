@@ -16,6 +16,7 @@
 #include <elf.h>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -26,7 +27,7 @@ namespace {
 using Bytes = std::vector<unsigned char>;
 
 constexpr std::uint64_t room_of_clocks = 64;
-constexpr std::uint64_t room_of_reader = 64;
+constexpr std::uint64_t room_of_reader = 96;
 
 struct Range {
   std::uint64_t begin = 0;
@@ -35,6 +36,7 @@ struct Range {
 
 struct Maps {
   Range vdso;
+  Range stack;
   Range code;  ///< of the program itself
 };
 
@@ -48,6 +50,7 @@ Maps maps_of(pid_t process) {
     std::string rights;
     words >> std::hex >> range.begin >> dash >> range.end >> rights;
     if (line.ends_with("[vdso]")) maps.vdso = range;
+    if (line.ends_with("[stack]")) maps.stack = range;
     if (maps.code.end == 0 && rights.starts_with("r-x") && !line.ends_with(']')) maps.code = range;
   }
   return maps;
@@ -113,6 +116,17 @@ Bytes jump(std::uint64_t distance) {
   std::memcpy(code.data() + 1, &behind, sizeof behind);
   return code;
 }
+
+/// Each 256th time it asks by a call: a thread that waits for a time by looking at the clock would never see it come.
+Bytes counted(std::uint64_t counter, long call, const Bytes& reader) {
+  Bytes code{0x48, 0xb8, 0, 0, 0, 0, 0, 0, 0, 0,  // mov rax, counter
+             0xfe, 0x00,                          // inc byte [rax]
+             0x75, 0x08};                         // jnz reader
+  std::memcpy(code.data() + 2, &counter, sizeof counter);
+  for (const Bytes& part : {asking(call), reader}) code.insert(code.end(), part.begin(), part.end());
+  return code;
+}
+constexpr std::uint64_t size_of_counting = 22;
 
 /// gettimeofday(to, zone), from the same place.
 Bytes reading_time_of_day(std::int32_t clocks) {
@@ -224,6 +238,26 @@ void ClockPage::tell(Duration monotonic, Duration wall) {
   told_ = monotonic;
 }
 
+Descriptor without_hardware_luck(const std::string& library) {
+  static std::map<std::string, Descriptor> copies;
+  const auto [copy, is_new] = copies.try_emplace(library);
+  if (is_new) {
+    const Descriptor original(open(library.c_str(), O_RDONLY | O_CLOEXEC));
+    struct stat known {};
+    if (fstat(original.get(), &known) != 0) return Descriptor();
+    Bytes bytes = read_range(original.get(), {0, static_cast<std::uint64_t>(known.st_size)});
+    // cmp ebx, "Genu" and "Auth": it uses the instructions of these two makers alone.
+    for (const std::string_view maker : {"\x81\xfbGenu", "\x81\xfb\x41uth"}) {
+      const Bytes test(maker.begin(), maker.end());
+      for (auto at = bytes.begin(); (at = std::search(at, bytes.end(), test.begin(), test.end())) != bytes.end();)
+        at[2] = '?';
+    }
+    copy->second = Descriptor(memfd_create("libstdc++.so.6", MFD_CLOEXEC));
+    write_at(copy->second.get(), 0, bytes.data(), bytes.size());
+  }
+  return Descriptor(open(fmt::format("/proc/self/fd/{}", copy->second.get()).c_str(), O_RDONLY | O_CLOEXEC));
+}
+
 ClockPage prepare(pid_t process, const std::array<std::uint64_t, 2>& luck) {
   ClockPage page;
   page.memory_ = open(fmt::format("/proc/{}/mem", process).c_str(), O_RDWR | O_CLOEXEC);
@@ -239,8 +273,14 @@ ClockPage prepare(pid_t process, const std::array<std::uint64_t, 2>& luck) {
   const auto replace = [&](std::uint64_t function, const Bytes& code) {
     write_at(page.memory_, maps.vdso.begin + function, code.data(), code.size());
   };
-  replace(reader - maps.vdso.begin, reading(static_cast<std::int32_t>(page.at_ - reader)));
-  replace(reader_of_day - maps.vdso.begin, reading_time_of_day(static_cast<std::int32_t>(page.at_ - reader_of_day)));
+  const std::uint64_t counter =
+      maps.stack.end - 1;  // the last word of the first stack marks its end, and is never read
+  const auto distance = [&](std::uint64_t code) {
+    return static_cast<std::int32_t>(page.at_ - code - size_of_counting);
+  };
+  replace(reader - maps.vdso.begin, counted(counter, SYS_clock_gettime, reading(distance(reader))));
+  replace(reader_of_day - maps.vdso.begin,
+          counted(counter, SYS_gettimeofday, reading_time_of_day(distance(reader_of_day))));
   for (const auto& [name, function] : functions_of(vdso)) {
     if (name == "clock_gettime") replace(function, jump(reader - (maps.vdso.begin + function)));
     if (name == "gettimeofday") replace(function, jump(reader_of_day - (maps.vdso.begin + function)));

@@ -4,11 +4,13 @@
 
 #include <array>
 #include <cstdint>
+#include <string>
 #include <utility>
 
 #include <sys/types.h>
 
 #include "algorithms/process/types.hpp"
+#include "tools/programs/descriptors.hpp"
 
 namespace orrery::programs {
 
@@ -35,5 +37,9 @@ class ClockPage {
 /// Prepares a program that has just taken the place of another, or none, and has not done anything yet. `luck`: the 16
 /// bytes that the kernel gives.
 [[nodiscard]] ClockPage prepare(pid_t process, const std::array<std::uint64_t, 2>& luck);
+
+/// A copy of GCC's C++ library whose std::random_device asks the kernel, and not the processor; not open: there is none
+/// at the path.
+[[nodiscard]] Descriptor without_hardware_luck(const std::string& library);
 
 }  // namespace orrery::programs

@@ -7,18 +7,21 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <regex>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "tools/programs/name_server.hpp"
 
 namespace orrery::programs {
 namespace {
 
 constexpr Site luck_site{"programs.luck"};
-constexpr TimerId next_turn{0};
+constexpr TimerId next_turn = NodeMachine::disk_answers;
+constexpr std::uint32_t connections_a_millisecond = 64;      // at most: none has the number of one before the boot
 constexpr Duration to_wake = std::chrono::microseconds(20);  // from what a thread waits for until it runs
 
 std::string replaced(std::string text, std::string_view from, std::string_view to) {
@@ -54,33 +57,50 @@ const std::vector<std::string>& environment() {
                                               "PYTHONHASHSEED=0",
                                               "PYTHONDONTWRITEBYTECODE=1",
                                               "PYTHONUNBUFFERED=1",
+                                              "OPENSSL_ia32cap=~0x4000000000000000:~0x40000",  // no RDRAND, RDSEED
                                               "GODEBUG=asyncpreemptoff=1"};  // no signals between threads
   return words;
 }
 
+/// The luck of the present event, for those who know no context.
+class ContextLuck final : public Picker {
+ public:
+  explicit ContextLuck(Context& context) : context_(context) {}
+  std::uint32_t pick(const Site& site, std::uint32_t count) override { return context_.pick(site, count); }
+
+ private:
+  Context& context_;
+};
+
 }  // namespace
+
+void Node::lay_files(NodeId self) const {
+  for (const auto& [file, text] : config_.own.at(self).files) {
+    const std::filesystem::path path = std::filesystem::path(machine_.places().home.kept) / file;
+    std::error_code failed;
+    if (std::filesystem::exists(path, failed)) continue;  // it may have been changed since
+    std::filesystem::create_directories(path.parent_path(), failed);
+    std::ofstream(path) << filled_in(text, config_, self);
+  }
+}
 
 void Node::on_start(Context& context, const Durable&) {
   const NodeId self = context.self();
   const auto bits = [&context] { return std::uint64_t{context.pick(luck_site, 0xffff'ffffU)}; };
-  const std::uint64_t seed = bits() << 32U | bits();
+  const std::uint64_t upper = bits();
+  const std::uint64_t seed = mix(upper << 32U | bits(), self.value);
   // The same moment everywhere would be the same seed everywhere, for those that take it from the clock.
-  constexpr Duration today = std::chrono::seconds(1'700'000'000);
-  wall_ahead_ = today + Duration(static_cast<std::int64_t>(seed % 1'000'000));
+  wall_ahead_ = first_day + Duration(static_cast<std::int64_t>(seed % 1'000'000));
   const auto boot = static_cast<std::uint32_t>(context.wall().time_since_epoch() / std::chrono::milliseconds(1));
-  tcp_.emplace(self, boot);
-  const std::string& name = config_->names[self.value];
-  Machine machine{name, hosts_of(*config_), [seed, count = std::uint64_t{0}]() mutable { return mix(seed, ++count); }};
-  for (const auto& [file, text] : config_->options.files) {
-    const std::filesystem::path path = std::filesystem::path(config_->folders->of(name)) / file;
-    if (std::filesystem::exists(path)) continue;  // it may have been changed since
-    std::filesystem::create_directories(path.parent_path());
-    std::ofstream(path) << filled_in(text, *config_, self);
-  }
-  config_->processor->take();
-  program_ = std::make_unique<Program>(
-      Command{filled_in(config_->commands.at(self), *config_, self), config_->folders->of(name), environment()},
-      std::move(machine), Addresses(self, static_cast<std::uint32_t>(config_->names.size())), *tcp_);
+  const Options& options = config_.own.at(self);
+  constexpr std::uint32_t usual_depth = 3;
+  const ThreadOrder order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth)
+                                                  : ThreadOrder(options.threads, usual_depth);
+  lay_files(self);
+  machine_.boot({filled_in(options.run, config_, self), machine_.places(), environment()},
+                {config_.names[self.value], hosts_of(config_),
+                 Addresses(self, static_cast<std::uint32_t>(config_.names.size())), seed, order},
+                boot * connections_a_millisecond);
   face_ = {true, Role::none, {}};
   turn(context);
 }
@@ -90,11 +110,11 @@ void Node::on_message(Context& context, NodeId from, const Message& message) {
   notice_stop(now);
   const auto* const datagram = message.as<Datagram>();
   if (datagram != nullptr)
-    program_->datagrams().hear(from, *datagram);
+    machine_.program().datagrams().hear(from, *datagram);
   else
-    tcp_->take(from, *message.as<Segment>(), now);
-  if (datagram != nullptr || tcp_->has_news()) wake_at_ = std::min(wake_at_, now + to_wake);
-  program_->sockets().collect(now);  // what was heard may have made room
+    machine_.tcp().take(from, *message.as<Segment>(), now);
+  if (datagram != nullptr || machine_.tcp().has_news()) wake_at_ = std::min(wake_at_, now + to_wake);
+  machine_.program().collect(now);  // what was heard may have made room
   pass_on(context);
   wait(context);
 }
@@ -102,7 +122,9 @@ void Node::on_message(Context& context, NodeId from, const Message& message) {
 void Node::on_timer(Context& context, TimerId) {
   const Monotonic now = context.now();
   notice_stop(now);
-  tcp_->on_time(now);
+  machine_.on_time(now);
+  machine_.tcp().on_time(now);
+  if (machine_.tcp().has_news()) wake_at_ = std::min(wake_at_, now);
   if (turn_at_ <= now) return turn(context);
   pass_on(context);
   wait(context);
@@ -115,62 +137,78 @@ void Node::notice_stop(Monotonic now) {
 void Node::turn(Context& context) {
   const Monotonic now = context.now();
   wake_at_ = Monotonic::max();
-  for (const Tcp::News& each : tcp_->take_news()) program_->sockets().hear(each);
-  program_->run(now, context.wall() + wall_ahead_);
-  program_->sockets().collect(now);
-  program_->datagrams().collect();
+  for (const Tcp::News& each : machine_.tcp().take_news()) machine_.program().sockets().hear(each);
+  ContextLuck luck(context);
+  machine_.program().run(now, context.wall() + wall_ahead_, luck);
+  machine_.program().collect(now);
   pass_on(context);
-  tell_lines(context);
+  tell_facts(context);
   wait(context);
 }
 
 void Node::pass_on(Context& context) {
   const Monotonic now = context.now();
-  for (std::vector<Tcp::Sent> sent = tcp_->take_sent(); !sent.empty(); sent = tcp_->take_sent())
+  for (std::vector<Tcp::Sent> sent = machine_.tcp().take_sent(); !sent.empty(); sent = machine_.tcp().take_sent())
     for (Tcp::Sent& each : sent) {
       if (each.to == context.self())
-        tcp_->take(each.to, each.segment, now);
+        machine_.tcp().take(each.to, each.segment, now);
       else
         context.send_now(each.to, Message::of(std::move(each.segment)));
     }
-  bool is_news = tcp_->has_news();
-  for (Datagrams::Sent& each : program_->datagrams().take_sent()) {
+  bool is_news = machine_.tcp().has_news();
+  for (Datagrams::Sent& each : machine_.program().datagrams().take_sent()) {
     if (each.to != context.self()) {
       context.send_now(each.to, Message::of(std::move(each.datagram)));
       continue;
     }
-    program_->datagrams().hear(each.to, each.datagram);
+    Datagram& datagram = each.datagram;
+    if (datagram.port == name_server_port && !machine_.program().datagrams().has_socket(name_server_port))
+      datagram = {datagram.own_port, name_server_port, answer_of_name_server(datagram.bytes, config_.names)};
+    machine_.program().datagrams().hear(each.to, datagram);
     is_news = true;
   }
   if (is_news) wake_at_ = std::min(wake_at_, now + to_wake);
 }
 
 void Node::wait(Context& context) {
-  turn_at_ = std::max(std::min(wake_at_, program_->next_time()), not_before_);
-  const Monotonic next = std::min(turn_at_, tcp_->next_time());
+  turn_at_ = std::max({std::min(wake_at_, machine_.program().next_time()), not_before_, context.now()});
+  const Monotonic next = std::min({turn_at_, machine_.tcp().next_time(), machine_.next_time()});
   if (next == Monotonic::max())
     context.cancel_timer(next_turn);
   else
     context.set_timer(next_turn, std::max(next - context.now(), Duration(1)));
 }
 
-void Node::tell_lines(Context& context) {
-  const Options& options = config_->options;
-  for (const std::string& line : program_->take_lines()) {
-    constexpr std::size_t most = 2000;
-    last_ = last_.substr(last_.size() > most ? last_.size() - most : 0) + (last_.empty() ? "" : " | ") + line;
-    for (const auto& [role, pattern] : {std::pair{Role::leader, &options.leader},
-                                        {Role::candidate, &options.candidate},
-                                        {Role::follower, &options.follower}}) {
-      std::smatch found;
-      if (pattern->empty() || !std::regex_search(line, found, std::regex(*pattern))) continue;
-      face_.role = role;
-      face_.rank.reset();
-      if (found.size() > 1) face_.rank = std::strtoull(found[1].str().c_str(), nullptr, 10);
-    }
-    context.observe(Printed{line});
+void Node::remember(const std::string& line) {
+  constexpr std::size_t most = 600;  // letters, of whole lines
+  constexpr std::string_view between = " | ";
+  if (line.empty() || line.starts_with("  ") || line.starts_with('\t')) return;  // the frames of a stack
+  last_ += (last_.empty() ? "" : std::string(between)) + line.substr(0, most / 2);
+  if (last_.size() > most) last_.erase(0, last_.find(between, last_.size() - most) + between.size());
+}
+
+void Node::tell_line(Context& context, const std::string& line) {
+  remember(line);
+  context.observe(Printed{line});
+  operations_.take(context, line);
+  for (const LinePattern& pattern : patterns_) {
+    std::optional<LinePattern::Match> match = pattern.match(line);
+    if (!match) continue;
+    if (const std::optional<Role> role = pattern.role())
+      face_ = {face_.runs, *role, match->has_number ? std::optional(match->fact.number) : std::nullopt};
+    context.observe(std::move(match->fact));
   }
-  if (program_->status() && std::exchange(face_.runs, false)) context.observe(Ended{*program_->status(), last_});
+}
+
+void Node::tell_facts(Context& context) {
+  Program& program = machine_.program();
+  if (const std::vector<std::string> losses = machine_.take_losses(); !losses.empty())
+    context.observe(
+        DiskLost{fmt::format("{}", fmt::join(losses, "; ")), "disk " + config_.names[context.self().value]});
+  for (UnknownCall& call : program.take_unknown_calls()) context.observe(std::move(call));
+  for (const std::string& line : program.take_lines()) tell_line(context, line);
+  for (std::string& file : program.files().take_begun()) context.observe(Syncing{std::move(file)});
+  if (program.status() && std::exchange(face_.runs, false)) context.observe(Ended{*program.status(), last_});
 }
 
 }  // namespace orrery::programs

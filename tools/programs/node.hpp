@@ -3,41 +3,24 @@
 
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "algorithms/process/process.hpp"
 #include "tools/programs/config.hpp"
-#include "tools/programs/program.hpp"
-#include "tools/programs/tcp.hpp"
+#include "tools/programs/facts.hpp"
+#include "tools/programs/line_patterns.hpp"
+#include "tools/programs/machine.hpp"
+#include "tools/programs/printed_operations.hpp"
 
 namespace orrery::programs {
 
-/// What its lines say of a program, by the patterns of the scenario.
-enum class Role : std::uint8_t { none, follower, candidate, leader };
-
-struct Face {
-  bool runs = false;
-  Role role{};
-  std::optional<std::uint64_t> rank{};  ///< the number in the line that made it what it is: a term
-  ORRERY_DESCRIBE_AS("Program", Face, runs, role, rank);
-};
-
-/// A program has written a line.
-struct Printed {
-  std::string line;
-  ORRERY_DESCRIBE(Printed, line);
-};
-/// A program has ended by itself.
-struct Ended {
-  std::int32_t status = 0;
-  std::string last;  ///< lines
-  ORRERY_DESCRIBE(Ended, status, last);
-};
-
 class Node final : public Process {
  public:
-  explicit Node(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
+  /// All outlive it.
+  Node(const Config& config, const std::vector<LinePattern>& patterns, Machine& machine)
+      : config_(config), patterns_(patterns), machine_(machine) {}
 
   void on_start(Context& context, const Durable& durable) override;
   void on_message(Context& context, NodeId from, const Message& message) override;
@@ -53,7 +36,14 @@ class Node final : public Process {
   bool visit_with(Visitor&) const override { return false; }
   [[nodiscard]] const void* tag() const override { return &tag_of<Node>; }
 
+  /// Where it listens.
+  [[nodiscard]] std::vector<std::uint16_t> ports() const { return machine_.ports(); }
+  /// What it has written last, in one line.
+  [[nodiscard]] const std::string& last_lines() const { return last_; }
+
  private:
+  /// What the scenario has for its folder, and is not there.
+  void lay_files(NodeId self) const;
   /// Gives the program what has come, and lets it run until it waits.
   void turn(Context& context);
   /// Sends what is to be sent.
@@ -62,17 +52,20 @@ class Node final : public Process {
   void wait(Context& context);
   /// After a stop of the whole machine its programs run when all is there that came meanwhile.
   void notice_stop(Monotonic now);
-  void tell_lines(Context& context);
+  void tell_facts(Context& context);
+  void tell_line(Context& context, const std::string& line);
+  void remember(const std::string& line);
 
-  std::shared_ptr<const Config> config_;
-  std::optional<Tcp> tcp_;
-  std::unique_ptr<Program> program_;      // goes before tcp_
+  const Config& config_;
+  const std::vector<LinePattern>& patterns_;
+  Machine& machine_;
   std::string last_;                      // lines
   Duration wall_ahead_{};                 // of the world's
   Monotonic wake_at_ = Monotonic::max();  // something has come for the program
   Monotonic not_before_{};                // its next turn, after a stop
   Monotonic turn_at_ = Monotonic::max();  // its next turn
   Face face_;
+  PrintedOperations operations_;
 };
 
 }  // namespace orrery::programs

@@ -34,6 +34,13 @@ std::vector<std::uint64_t> status_numbers(pid_t id, std::string_view word, int b
   return numbers;
 }
 
+std::string name_of_process(pid_t id) {
+  std::ifstream file(fmt::format("/proc/{}/comm", id));
+  std::string name;
+  std::getline(file, name);
+  return name;
+}
+
 std::optional<long> sleeps_in(pid_t id) {
   std::ifstream file(fmt::format("/proc/{}/syscall", id));
   long call = -1;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -15,6 +16,9 @@ namespace orrery::programs {
 
 /// The numbers behind a word of its status, such as "PPid:"; none: it is gone.
 [[nodiscard]] std::vector<std::uint64_t> status_numbers(pid_t id, std::string_view word, int base = 10);
+
+/// The name of the program that it runs, cut to 15 letters.
+[[nodiscard]] std::string name_of_process(pid_t id);
 
 /// The number of the call that it sleeps in; nothing: it does not sleep.
 [[nodiscard]] std::optional<long> sleeps_in(pid_t id);

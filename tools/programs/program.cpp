@@ -1,5 +1,5 @@
 // A thread runs in the kernel's hands from the answer to one call to the next call: meanwhile nothing else moves. Who
-// goes next is who was ready first; who waits for a descriptor is asked about in the order of waiting.
+// goes next, of those that can, is up to the order of threads.
 #include "tools/programs/program.hpp"
 
 #include <algorithm>
@@ -9,6 +9,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
 #include <utility>
 
 #include <fcntl.h>
@@ -20,6 +21,7 @@
 #include <unistd.h>
 
 #include "algorithms/process/ensure.hpp"
+#include "tools/programs/caught_calls.hpp"
 #include "tools/programs/proc_files.hpp"
 
 namespace orrery::programs {
@@ -27,19 +29,35 @@ namespace {
 
 constexpr Duration moment = std::chrono::microseconds(1);  // what a few calls take
 constexpr std::uint64_t calls_a_moment = 10;
+constexpr std::uint32_t endless = 1000;                          // times the same call: it waits for something
+constexpr Duration longest_turn = std::chrono::milliseconds(1);  // then the world catches up
 constexpr int patience = 20'000;  // milliseconds that a thread may compute without a call
+constexpr int most_waiting = 10;  // times that, if it does not compute
 constexpr int look_after = 5;     // milliseconds, then somebody looks what keeps it
+
+/// Those that a busy program can't do without. Others take none, such as looking for a file: how often it does that
+/// depends on the machine, and a clock that differs by a microsecond seeds another run.
+bool takes_time(int call) {
+  static constexpr std::array timed{SYS_futex,       SYS_clock_gettime, SYS_gettimeofday, SYS_time,     SYS_epoll_wait,
+                                    SYS_epoll_pwait, SYS_epoll_pwait2,  SYS_poll,         SYS_ppoll,    SYS_select,
+                                    SYS_pselect6,    SYS_write,         SYS_writev,       SYS_pwrite64, SYS_recvfrom,
+                                    SYS_recvmsg,     SYS_sendto,        SYS_sendmsg,      SYS_accept,   SYS_accept4,
+                                    SYS_connect,     SYS_wait4,         SYS_waitid};
+  return std::find(timed.begin(), timed.end(), call) != timed.end();
+}
 
 }  // namespace
 
-Program::Program(const Command& command, Machine machine, Addresses addresses, Tcp& tcp)
-    : machine_(std::move(machine)),
+Program::Program(const Command& command, Surroundings surroundings, Tcp& tcp, NodeDisk& disk)
+    : surroundings_(std::move(surroundings)),
       started_(start(command)),
       listener_(started_.listener),
       output_(started_.output),
-      sockets_(addresses, tcp, descriptors_),
-      datagrams_(addresses, descriptors_),
+      sockets_(surroundings_.addresses, tcp, descriptors_),
+      datagrams_(surroundings_.addresses, descriptors_),
       timers_(descriptors_),
+      signals_(descriptors_),
+      files_(disk, descriptors_),
       running_(1) {
   // Since Linux 6.6 a thread that is answered may go on where this one runs: half the time of a call. Older ones
   // refuse.
@@ -49,11 +67,14 @@ Program::Program(const Command& command, Machine machine, Addresses addresses, T
 }
 
 Program::~Program() {
-  kill(started_.process, SIGKILL);
-  for (const std::unique_ptr<Thread>& thread : threads_)  // where they have no room of their own
-    if (thread->state != Thread::State::gone) kill(thread->process, SIGKILL);
-  listener_ = Descriptor();
-  if (!status_) waitpid(started_.process, nullptr, 0);
+  if (status_) return;
+  for (const std::unique_ptr<Thread>& thread : threads_)
+    if (!started_.has_room && thread->state != Thread::State::gone) kill(thread->process, SIGKILL);
+  stop(started_);
+}
+
+void Program::begin_end() const {
+  if (!status_) begin_stop(started_);
 }
 
 Thread& Program::known(pid_t id) {
@@ -68,7 +89,9 @@ Thread& Program::known(pid_t id) {
 }
 
 Thread* Program::hear() {
-  for (int waited = 0; waited < patience; waited += look_after) {
+  // Counted is the processor's time, which a busy machine does not lengthen.
+  std::optional<Duration> used_at_first;
+  for (int waited = 0; waited < most_waiting * patience; waited += look_after) {
     pollfd call{listener_.get(), POLLIN, 0};
     const int ready = poll(&call, 1, look_after);
     if (ready > 0 && (call.revents & POLLIN) != 0) {
@@ -77,19 +100,34 @@ Thread* Program::hear() {
       Thread& thread = known(static_cast<pid_t>(heard.pid));
       thread.repeats = heard.data.nr == thread.number() ? thread.repeats + 1 : 0;
       thread.call = heard;
+      thread.since = clock_;
       thread.state = Thread::State::ready;
       return &thread;
     }
     if (look_at_running()) {
-      sockets_.collect(Monotonic(clock_));
+      sockets_.make_room();
       datagrams_.collect();
       take_output();
     }
     if (running_ == 0 || (ready > 0 && (call.revents & POLLHUP) != 0)) return nullptr;
+    const Duration used = time_of_running();
+    if (!used_at_first) used_at_first = used;
+    if (used - *used_at_first >= std::chrono::milliseconds(patience)) break;
   }
   const std::string what =
-      fmt::format("{}: a thread computes for {} s and asks the kernel nothing", machine_.name, patience / 1000);
+      fmt::format("{}: a thread computes for {} s and asks the kernel nothing", surroundings_.name, patience / 1000);
   ensure_failed(what.c_str(), "a program");
+}
+
+Duration Program::time_of_running() const {
+  for (const std::unique_ptr<Thread>& thread : threads_) {
+    clockid_t clock{};
+    timespec used{};
+    if (thread->state == Thread::State::runs && clock_getcpuclockid(thread->process, &clock) == 0 &&
+        clock_gettime(clock, &used) == 0)
+      return std::chrono::seconds(used.tv_sec) + Duration(used.tv_nsec);
+  }
+  return {};
 }
 
 bool Program::is_called() const {
@@ -149,7 +187,7 @@ void Program::attend() {
     // One goes on, and whoever is new waits for its turn.
     std::sort(heard.begin(), heard.end(), [](const Thread* a, const Thread* b) { return a->own_id < b->own_id; });
     for (Thread* const thread : heard) make_ready(*thread, std::nullopt);
-    if (Thread* const first = heard.front(); heard.size() == 1) {
+    if (Thread* const first = heard.front(); heard.size() == 1 && clock_ < turn_end_) {
       first->state = Thread::State::runs;
       handle(*first);
     }
@@ -172,16 +210,25 @@ void Program::forget_dead() {
   });
 }
 
-void Program::run(Monotonic now, Wall wall) {
+void Program::wake_by_time() {
+  for (const Timers::Ring& each : timers_.on_time(clock_)) ring(each);
+  for (const auto& [id, reply] : files_.on_time(clock_))
+    if (Thread* const thread = numbered(id)) make_ready(*thread, reply);
+  for (const std::unique_ptr<Thread>& thread : threads_)
+    if (thread->state == Thread::State::waits && thread->until <= clock_) end_waiting(*thread);
+}
+
+void Program::run(Monotonic now, Wall wall, Picker& luck) {
   if (status_) return;
   forget_dead();
+  luck_ = &luck;
   clock_ = std::max(clock_, now.time_since_epoch());
+  turn_end_ = clock_ + longest_turn;
   wall_ahead_ = wall.time_since_epoch() - now.time_since_epoch();
+  surroundings_.order.begin_turn(clock_, luck);
   attend();
-  for (const Timers::Ring& each : timers_.on_time(clock_)) ring(each);
-  for (const std::unique_ptr<Thread>& thread : threads_)
-    if (thread->state == Thread::State::waits && thread->until <= clock_)  // what came in time counts
-      make_ready(*thread, is_any_ready(thread->watched) ? std::nullopt : std::optional(thread->when_over));
+  wake_by_time();
+  wake_by_descriptors();
   while (Thread* const thread = next()) {
     if (const std::optional<Reply> reply = std::exchange(thread->reply, std::nullopt)) {
       send(*thread, *reply);
@@ -201,14 +248,7 @@ void Program::run(Monotonic now, Wall wall) {
   if (!text_.empty()) lines_.push_back(std::exchange(text_, {}));
 }
 
-Thread* Program::next() {
-  Thread* first = nullptr;
-  const auto consider = [&first](Thread& thread) {
-    if (first == nullptr || thread.order < first->order) first = &thread;
-  };
-  for (const std::unique_ptr<Thread>& thread : threads_)
-    if (thread->state == Thread::State::ready) consider(*thread);
-  if (first != nullptr) return first;
+void Program::wake_by_descriptors() {
   std::vector<pollfd> asked;
   std::vector<Thread*> asking;
   for (const std::unique_ptr<Thread>& thread : threads_)
@@ -216,19 +256,41 @@ Thread* Program::next() {
       asked.push_back({each.descriptor.get(), each.events, 0});
       asking.push_back(thread.get());
     }
-  if (asked.empty() || poll(asked.data(), asked.size(), 0) <= 0) return nullptr;
+  if (asked.empty() || poll(asked.data(), asked.size(), 0) <= 0) return;
   for (std::size_t i = 0; i < asked.size(); ++i)
-    if (asked[i].revents != 0) consider(*asking[i]);
-  make_ready(*first, std::nullopt);
-  return first;
+    if (asked[i].revents != 0 && asking[i]->state == Thread::State::waits) make_ready(*asking[i], std::nullopt);
+}
+
+Thread* Program::next() {
+  std::vector<Thread*> ready;
+  const auto collect = [&] {
+    ready.clear();
+    for (const std::unique_ptr<Thread>& thread : threads_)
+      if (thread->state == Thread::State::ready && surroundings_.order.not_before(*thread) <= clock_)
+        ready.push_back(thread.get());
+  };
+  collect();
+  if (clock_ >= turn_end_ ||
+      std::all_of(ready.begin(), ready.end(), [](const Thread* each) { return each->gives_way; })) {
+    wake_by_descriptors();
+    collect();
+  }
+  return ready.empty() || clock_ >= turn_end_ ? nullptr : &surroundings_.order.choose(ready);
 }
 
 Monotonic Program::next_time() const {
   if (running_ > 0) return Monotonic(clock_);
-  Duration next = timers_.next_time();
-  for (const std::unique_ptr<Thread>& thread : threads_)
+  Duration next = std::min(timers_.next_time(), files_.next_time());
+  for (const std::unique_ptr<Thread>& thread : threads_) {
     if (thread->state == Thread::State::waits) next = std::min(next, thread->until);
-  return Monotonic(next);
+    if (thread->state == Thread::State::ready) next = std::min(next, surroundings_.order.not_before(*thread));
+  }
+  return Monotonic(std::max(next, clock_));
+}
+
+void Program::collect(Monotonic now) {
+  if (sockets_.collect(now)) wake_by_descriptors();
+  datagrams_.collect();
 }
 
 std::vector<std::string> Program::take_lines() { return std::exchange(lines_, {}); }
@@ -240,6 +302,18 @@ void Program::make_ready(Thread& thread, std::optional<Reply> reply) {
   thread.watched.clear();
   thread.until = Duration::max();
   thread.order = ++ready_;
+  thread.syncs = thread.gives_way = thread.waits_for_signal = false;
+}
+
+void Program::give_way(Thread& thread, Reply reply) {
+  make_ready(thread, reply);
+  thread.gives_way = true;
+}
+
+void Program::refuse(Thread& thread) {
+  if (kind_of_call(thread.number()) != CallKind::spared && refused_.insert(thread.number()).second)
+    unknown_.push_back({name_of_process(thread.process), name_of_call(thread.number())});
+  send(thread, fails(ENOSYS));
 }
 
 void Program::park(Thread& thread, Duration until, Reply when_over) {
@@ -265,9 +339,10 @@ void Program::send(Thread& thread, const Reply& reply) {
 
 void Program::settle(Thread& thread, Answer answer) {
   if (answer.kind == Answer::Kind::reply) return send(thread, answer.reply);
-  if (answer.kind == Answer::Kind::waits) {
+  if (answer.kind == Answer::Kind::waits) return park_at_descriptors(thread, watched_by(thread));
+  if (answer.kind == Answer::Kind::syncs) {
     park(thread, Duration::max(), {});
-    thread.watched = watched_by(thread);
+    thread.syncs = true;
     return;
   }
   clocks_[thread.process].tell(clock_, wall());
@@ -287,22 +362,33 @@ void Program::settle(Thread& thread, Answer answer) {
     send(thread, fails(EMFILE));
 }
 
+std::uint64_t Program::random_bits(const Thread& thread) {
+  const Thread* const main = numbered(thread.process);
+  const auto own_id = static_cast<std::uint64_t>(main == nullptr ? thread.own_id : main->own_id);
+  return mix(mix(surroundings_.seed, own_id), ++draws_[thread.process]);
+}
+
 void Program::handle(Thread& thread) {
-  if (++calls_ % calls_a_moment == 0) clock_ += moment;
+  if ((takes_time(thread.number()) || thread.repeats > endless) && ++calls_ % calls_a_moment == 0) clock_ += moment;
   if (const auto fresh = is_fresh_.find(thread.process); fresh != is_fresh_.end()) {
     timers_.forget(thread.process);
     thread.opened_memory.reset();
-    clocks_[thread.process] = prepare(thread.process, {machine_.luck(), machine_.luck()});
+    draws_.erase(thread.process);
+    clocks_[thread.process] = prepare(thread.process, {random_bits(thread), random_bits(thread)});
     is_fresh_.erase(fresh);
   } else if (!clocks_.contains(thread.process)) {
     begin_process(thread);
   }
   if (std::optional<Answer> answer = timers_.take(thread, clock_, wall_ahead_))
     return settle(thread, *std::move(answer));
+  if (std::optional<Answer> answer = signals_.take(thread)) return settle(thread, *std::move(answer));
   if (std::optional<Answer> answer = datagrams_.take(thread)) return settle(thread, *std::move(answer));
   if (std::optional<Answer> answer = sockets_.take(thread, Monotonic(clock_)))
     return settle(thread, *std::move(answer));
+  if (std::optional<Answer> answer = files_.take(thread, {clock_, wall()}, *luck_))
+    return settle(thread, *std::move(answer));
   if (answer_time(thread) || answer_machine(thread) || answer_waiting(thread) || answer_threads(thread)) return;
+  if (kind_of_call(thread.number()) != CallKind::known) return refuse(thread);
   send(thread, proceed());
 }
 

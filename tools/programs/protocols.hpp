@@ -1,5 +1,4 @@
-// How a built-in client asks a store: the text of a request, and what an answer means. Commands and results are those
-// of algorithms/kv, so that histories are judged as ever.
+// How a built-in client asks a service: the text of a request, and what an answer means.
 #pragma once
 
 #include <cstdint>
@@ -12,19 +11,23 @@
 
 namespace orrery::programs {
 
-struct StoreAnswer {
+struct ServiceAnswer {
   Outcome outcome{};
   Message result{};
+  bool closes = false;  ///< the server takes no more by this connection
 };
 
-[[nodiscard]] std::uint16_t port_of(Protocol protocol);
+/// Where built-in clients ask.
+[[nodiscard]] std::uint16_t port_of(const Options& options);
 /// What a client asks first, to know whether the server takes requests; empty: each does.
 [[nodiscard]] std::string greeting_for(Protocol protocol);
 /// Whether it does, by its answer, which is taken out of what came; nothing: that is not whole yet.
 [[nodiscard]] std::optional<bool> take_greeting(std::string& came);
-/// Empty: the store has no such command.
-[[nodiscard]] std::string request_for(Protocol protocol, const Message& command);
-/// Takes a whole answer out of what came; nothing: it is not whole yet.
-[[nodiscard]] std::optional<StoreAnswer> take_answer(Protocol protocol, const Message& command, std::string& came);
+/// Empty: the service has no such command.
+[[nodiscard]] std::string request_for(const Options& options, const Message& command, NodeId client);
+/// Takes a whole answer out of what came, which is all that comes if the server has `ended` the connection. Nothing: it
+/// is not whole yet.
+[[nodiscard]] std::optional<ServiceAnswer> take_answer(const Options& options, const Message& command,
+                                                       std::string& came, bool ended = false);
 
 }  // namespace orrery::programs

@@ -21,7 +21,9 @@
 namespace orrery::programs {
 namespace {
 
-constexpr int room = 1 << 20;  // bytes that a socket holds each way
+constexpr int room = 1 << 20;                 // bytes that a socket holds each way
+constexpr std::size_t may_have_filled = 256;  // bytes: the kernel counts hundreds for each write, however small
+thread_local std::array<char, 65'536> moved;
 constexpr std::size_t most_unheard = std::size_t{1} << 22U;
 
 }  // namespace
@@ -173,7 +175,7 @@ std::optional<Answer> Sockets::take(const Thread& thread, Monotonic now) {
       return std::nullopt;
   }
   const std::optional<Place> place = place_of(thread);
-  if (!place) return with(proceed());
+  if (!place) return std::nullopt;
   Socket& socket = sockets_.at(*place);
   const auto tell = [&](const Endpoint& endpoint) {
     Addresses::write(thread.memory(), thread.argument(1), thread.argument(2), socket.family, endpoint);
@@ -203,7 +205,7 @@ std::optional<Answer> Sockets::take(const Thread& thread, Monotonic now) {
     case SYS_setsockopt:
       if (thread.argument(1) == IPPROTO_IPV6 && thread.argument(2) == IPV6_V6ONLY)
         socket.only_ipv6 = thread.memory().get<int>(thread.argument(3)).value_or(0) != 0;
-      return with(0);
+      return with(sets_patience(thread) ? proceed() : Reply{});
     default:
       return with(0);  // what is set makes no difference here
   }
@@ -292,13 +294,29 @@ void Sockets::remove(Place place, Monotonic now) {
   if (listener(port) == nullptr) tcp_.stop_listening(port);
 }
 
+void Sockets::make_room() {
+  for (auto& [place, socket] : sockets_)
+    for (ssize_t got = 0;
+         !socket.is_connecting && (got = recv(socket.ours.get(), moved.data(), moved.size(), MSG_DONTWAIT)) > 0;)
+      socket.outbox.append(moved.data(), static_cast<std::size_t>(got));
+}
+
 bool Sockets::take_up(Socket& socket, Monotonic now) {
-  static thread_local std::array<char, 65'536> part;
+  if (!socket.outbox.empty()) {
+    // All of it at once: how far the writer had come at each look is no part of the run.
+    make_room();
+    if (socket.connection) tcp_.write(*socket.connection, socket.outbox, now);
+    socket.outbox.clear();
+  }
+  std::size_t taken = 0;
   while (!socket.finished && (!socket.connection || tcp_.unheard(*socket.connection) < most_unheard)) {
-    const ssize_t got = recv(socket.ours.get(), part.data(), part.size(), MSG_DONTWAIT);
+    const ssize_t got = recv(socket.ours.get(), moved.data(), moved.size(), MSG_DONTWAIT);
     if (got < 0) return true;
-    if (got > 0 && socket.connection) tcp_.write(*socket.connection, {part.data(), static_cast<std::size_t>(got)}, now);
+    if (got > 0 && socket.connection)
+      tcp_.write(*socket.connection, {moved.data(), static_cast<std::size_t>(got)}, now);
     socket.finished = got == 0;
+    taken += static_cast<std::size_t>(got);
+    has_made_room_ = has_made_room_ || taken >= may_have_filled;
   }
   pollfd end{socket.ours.get(), 0, 0};
   if (!socket.finished) return true;
@@ -312,14 +330,17 @@ bool Sockets::take_up(Socket& socket, Monotonic now) {
   return true;
 }
 
-void Sockets::collect(Monotonic now) {
-  std::array<epoll_event, 64> events{};
+bool Sockets::collect(Monotonic now) {
+  std::vector<epoll_event> events(sockets_.size() + 1);
   const int count = epoll_wait(watch_.get(), events.data(), static_cast<int>(events.size()), 0);
   std::vector<std::pair<std::uint64_t, Place>> written;
   for (int i = 0; i < count; ++i) {
     const auto socket = sockets_.find(events[static_cast<std::size_t>(i)].data.u64);
-    if (socket != sockets_.end()) written.emplace_back(socket->second.order, socket->first);
+    if (socket != sockets_.end() && socket->second.outbox.empty())
+      written.emplace_back(socket->second.order, socket->first);
   }
+  for (const auto& [place, socket] : sockets_)
+    if (!socket.outbox.empty()) written.emplace_back(socket.order, place);
   std::sort(written.begin(), written.end());
   for (const auto& [order, place] : written)
     if (Socket& socket = sockets_.at(place); !socket.is_connecting && !take_up(socket, now)) remove(place, now);
@@ -327,6 +348,7 @@ void Sockets::collect(Monotonic now) {
   for (auto& [place, socket] : sockets_)
     if (!socket.inbox.empty()) waiting.emplace(socket.order, &socket);
   for (const auto& [order, socket] : waiting) flush(*socket);
+  return std::exchange(has_made_room_, false) || !waiting.empty();
 }
 
 }  // namespace orrery::programs

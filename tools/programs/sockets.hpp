@@ -29,8 +29,11 @@ class Sockets {
   [[nodiscard]] std::optional<Answer> take(const Thread& thread, Monotonic now);
   /// Brings a program what came for it.
   void hear(const Tcp::News& news);
-  /// Takes up what programs have written and closed.
-  void collect(Monotonic now);
+  /// Takes up what programs have written and closed. Returns whether one may have waited for that: for room to write,
+  /// or for more to read.
+  bool collect(Monotonic now);
+  /// For a thread that the kernel holds in the middle of a write: what it has written so far waits for collect().
+  void make_room();
 
  private:
   struct Arrived {
@@ -51,6 +54,7 @@ class Sockets {
     std::size_t filler = 0;    // bytes that keep it from being writable before it is connected
     int error = 0;             // what SO_ERROR tells
     std::string inbox;         // what the program has no room for yet
+    std::string outbox;        // what it has written, and Tcp has not got yet
     bool ended = false;        // nothing follows it
     bool finished = false;     // the program writes no more
   };
@@ -85,6 +89,7 @@ class Sockets {
   std::uint64_t added_ = 0;
   std::uint16_t next_port_ = 32'768;
   int next_quiet_ = 0;
+  bool has_made_room_ = false;
 };
 
 }  // namespace orrery::programs

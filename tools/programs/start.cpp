@@ -30,6 +30,8 @@
 namespace orrery::programs {
 namespace {
 
+constexpr int clearing_signal = SIGPWR;
+constexpr rlim_t most_descriptors = 16'384;
 constexpr int output_room = 1 << 20;  // bytes that may be written before anybody reads them
 
 void write_text(const char* path, const std::string& text) {
@@ -39,36 +41,62 @@ void write_text(const char* path, const std::string& text) {
   close(file);
 }
 
-/// As fork(), into a room of its own where that is allowed.
-pid_t fork_apart(bool& needs_identity) {
-  constexpr int apart_with_mounts = CLONE_NEWPID | CLONE_NEWNS;
-  for (const int apart : {apart_with_mounts, apart_with_mounts | CLONE_NEWUSER, CLONE_NEWPID, 0}) {
+/// As fork(), into a room of its own where that is allowed. `apart`: what is its own there.
+pid_t fork_apart(int& apart) {
+  constexpr int all = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC;
+  constexpr int least = CLONE_NEWPID | CLONE_NEWNS;
+  for (const int each : {all, all | CLONE_NEWUSER, least, least | CLONE_NEWUSER, CLONE_NEWPID, 0}) {
+    apart = each;
     const auto process = static_cast<pid_t>(syscall(SYS_clone, apart | SIGCHLD, nullptr, nullptr, nullptr, nullptr));
-    if (process < 0) continue;
-    needs_identity = (apart & CLONE_NEWUSER) != 0;
-    return process;
+    if (process >= 0) return process;
   }
   return -1;
 }
 
-/// Gives the folder the same name in every run, if the room has mounts of its own, and returns it. What programs write
-/// to the machine's own places stays beside the folder: it lies over them.
-std::string furnish(const std::string& folder) {
-  if (mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return folder;
-  const std::string beside = folder + ".places";
-  mkdir(beside.c_str(), 0777);
-  for (const std::string place : {"tmp", "var", "run"}) {
-    const std::string written = fmt::format("{}/{}", beside, place);
-    const std::string work = written + ".work";
-    mkdir(written.c_str(), 0777);
+void set_read_only(const std::string& path, bool is_so, unsigned flags) {
+  mount_attr change{};
+  (is_so ? change.attr_set : change.attr_clr) = MOUNT_ATTR_RDONLY;
+  syscall(SYS_mount_setattr, AT_FDCWD, path.c_str(), flags, &change, sizeof change);
+}
+
+/// As the options of a mount have it.
+std::string escaped(const std::string& path) {
+  std::string text;
+  for (const char letter : path)
+    text += letter == ',' || letter == ':' || letter == '\\' ? std::string{'\\', letter} : std::string{letter};
+  return text;
+}
+
+/// If the room has mounts of its own, all of the machine is read-only there, and the node's places lie over it. Returns
+/// where the program begins.
+std::string furnish(const Places& places) {
+  if (mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return places.home.kept;
+  std::vector<std::string> own;
+  for (const Place& place : places.over) {
+    const std::string work = place.kept + ".work";
     mkdir(work.c_str(), 0777);
-    const std::string options = fmt::format("lowerdir=/{},upperdir={},workdir={}", place, written, work);
+    const std::string options =
+        fmt::format("lowerdir={},upperdir={},workdir={}", escaped(place.seen), escaped(place.kept), escaped(work));
     struct stat known {};
-    if (stat(("/" + place).c_str(), &known) == 0) chmod(written.c_str(), known.st_mode & 07777);
-    mount("overlay", ("/" + place).c_str(), "overlay", 0, options.c_str());
+    if (stat(place.seen.c_str(), &known) == 0) chmod(place.kept.c_str(), known.st_mode & ALLPERMS);
+    if (mount("overlay", place.seen.c_str(), "overlay", 0, options.c_str()) == 0) own.push_back(place.seen);
   }
-  constexpr const char* home = "/dev/shm";
-  return mount(folder.c_str(), home, nullptr, MS_BIND, nullptr) == 0 ? home : folder;
+  if (mount(places.home.kept.c_str(), places.home.seen.c_str(), nullptr, MS_BIND, nullptr) != 0)
+    return places.home.kept;
+  own.push_back(places.home.seen);
+  set_read_only("/", true, AT_RECURSIVE);
+  for (const std::string& each : own) set_read_only(each, false, 0);
+  mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr);
+  return places.home.seen;
+}
+
+/// The same on every machine that allows as much.
+void set_limit(__rlimit_resource resource, rlim_t most) {
+  rlimit limit{};
+  getrlimit(resource, &limit);
+  limit.rlim_cur = std::min(limit.rlim_max, most);
+  if (resource == RLIMIT_NOFILE) limit.rlim_max = limit.rlim_cur;
+  setrlimit(resource, &limit);
 }
 
 void pass(int channel, int descriptor, int error) {
@@ -115,10 +143,7 @@ int receive(int channel, int& error) {
   dup2(output, STDERR_FILENO);
   if (chdir(folder.c_str()) != 0) _exit(127);
   for (int each = 1; each < NSIG; ++each) signal(each, SIG_DFL);  // what is ignored here would be there too
-  sigset_t none{};
-  sigemptyset(&none);
-  sigprocmask(SIG_SETMASK, &none, nullptr);
-  constexpr unsigned long same_addresses = 0x0040000;  // ADDR_NO_RANDOMIZE
+  constexpr unsigned long same_addresses = 0x0040000;             // ADDR_NO_RANDOMIZE
   if (personality(same_addresses) < 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {
     pass(channel, -1, errno);
     _exit(127);
@@ -128,14 +153,11 @@ int receive(int channel, int& error) {
   environment.push_back(nullptr);
   std::array<char*, 4> words{const_cast<char*>("sh"), const_cast<char*>("-c"), const_cast<char*>(command.line.c_str()),
                              nullptr};
-  rlimit memory{};  // what a seed may take is no concern of theirs
-  getrlimit(RLIMIT_AS, &memory);
-  memory.rlim_cur = memory.rlim_max;
-  setrlimit(RLIMIT_AS, &memory);
-  rlimit files{};
-  getrlimit(RLIMIT_NOFILE, &files);
-  files.rlim_cur = std::max<rlim_t>(files.rlim_cur, std::min<rlim_t>(files.rlim_max, end_of_quiet_descriptors));
-  setrlimit(RLIMIT_NOFILE, &files);
+  set_limit(RLIMIT_AS, RLIM_INFINITY);  // what a seed may take is no concern of theirs
+  set_limit(RLIMIT_STACK, rlim_t{8} << 20U);
+  set_limit(RLIMIT_CORE, 0);
+  set_limit(RLIMIT_NOFILE, most_descriptors);
+  umask(022);
   const int quiet = fcntl(channel, F_DUPFD, first_quiet_descriptor);  // the call that passes it is caught elsewhere
   syscall(SYS_close_range, STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
   const int listener = catch_calls();
@@ -151,6 +173,11 @@ bool can_look_into(pid_t copy) {
   return Memory(copy).get<std::uint64_t>(reinterpret_cast<std::uint64_t>(&mark)) == mark;
 }
 
+/// In the first process of a room, and nowhere else: it means all that may be reached.
+extern "C" void clear_room(int) {
+  if (getpid() == 1) kill(-1, SIGKILL);
+}
+
 /// The first process of the room: it waits until the others are gone, and ends as the program did.
 [[noreturn]] void keep_room(pid_t program) {
   syscall(SYS_close_range, 0, ~0U, 0);
@@ -163,6 +190,17 @@ bool can_look_into(pid_t copy) {
 
 }  // namespace
 
+void begin_stop(const Started& started) {
+  // The time that they have used is counted only if somebody waits for them.
+  kill(started.process, started.has_room ? clearing_signal : SIGKILL);
+}
+
+void stop(const Started& started) {
+  begin_stop(started);
+  while (waitpid(started.process, nullptr, 0) < 0 && errno == EINTR) {
+  }
+}
+
 Started start(const Command& command) {
   std::array<int, 2> channel{};
   std::array<int, 2> output{};
@@ -172,16 +210,24 @@ Started start(const Command& command) {
   fcntl(output[0], F_SETFL, O_NONBLOCK);
   const std::string identity = fmt::format("{0} {0} 1", geteuid());
   const std::string group = fmt::format("{0} {0} 1", getegid());
-  bool needs_identity = false;
-  const pid_t room = fork_apart(needs_identity);
+  rlimit files{};  // the world holds the other end of each socket, and each file that is not synced
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = files.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &files);
+  int apart = 0;
+  const pid_t room = fork_apart(apart);
   if (room == 0) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (needs_identity) {
+    if ((apart & CLONE_NEWUSER) != 0) {
       write_text("/proc/self/setgroups", "deny");
       write_text("/proc/self/uid_map", identity);
       write_text("/proc/self/gid_map", group);
     }
-    const std::string folder = furnish(command.folder);
+    const std::string folder = (apart & CLONE_NEWNS) != 0 ? furnish(command.places) : command.places.home.kept;
+    signal(clearing_signal, clear_room);
+    sigset_t none{};
+    sigemptyset(&none);
+    sigprocmask(SIG_SETMASK, &none, nullptr);
     const pid_t program = fork();
     if (program == 0) become(command, folder, output[1], channel[1]);
     keep_room(program);
@@ -191,7 +237,7 @@ Started start(const Command& command) {
   int error = 0;
   const int listener = room < 0 ? -1 : receive(channel[0], error);
   close(channel[0]);
-  if (listener >= 0 && can_look_into(room)) return {room, listener, output[0]};
+  if (listener >= 0 && can_look_into(room)) return {room, listener, output[0], (apart & CLONE_NEWPID) != 0};
   if (listener >= 0) {
     close(listener);
     error = EPERM;

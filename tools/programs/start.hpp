@@ -7,6 +7,8 @@
 
 #include <sys/types.h>
 
+#include "tools/programs/folders.hpp"
+
 namespace orrery::programs {
 
 /// The kernel, or the container that this runs in, does not allow what is needed; what() names it, and what gives it.
@@ -16,18 +18,23 @@ class NotAllowed : public std::runtime_error {
 };
 
 struct Command {
-  std::string line;    ///< for a shell
-  std::string folder;  ///< where it begins; it has to be there
+  std::string line;  ///< for a shell
+  Places places;     ///< they have to be there
   std::vector<std::string> environment;
 };
 
 struct Started {
-  pid_t process = 0;  ///< with it end all processes that came of the command
-  int listener = -1;  ///< of the calls that are caught
-  int output = -1;    ///< what they write to standard output and error
+  pid_t process = 0;      ///< with it end all processes that came of the command
+  int listener = -1;      ///< of the calls that are caught
+  int output = -1;        ///< what they write to standard output and error
+  bool has_room = false;  ///< else its processes are among those of the machine
 };
 
 /// Throws NotAllowed.
 [[nodiscard]] Started start(const Command& command);
+/// As stop(), without waiting.
+void begin_stop(const Started& started);
+/// Ends all processes of its room, and waits for that. REQUIRES: nobody has waited for it.
+void stop(const Started& started);
 
 }  // namespace orrery::programs

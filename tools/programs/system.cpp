@@ -2,28 +2,55 @@
 #include "tools/programs/system.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
-#include <unistd.h>
+#include <fmt/ranges.h>
 
-#include "algorithms/kv/operations.hpp"
 #include "tools/programs/claims.hpp"
 #include "tools/programs/client.hpp"
 #include "tools/programs/client_history.hpp"
 #include "tools/programs/node.hpp"
+#include "tools/programs/operations.hpp"
+#include "tools/programs/processor.hpp"
 
 namespace orrery::programs {
 namespace {
 
-namespace fs = std::filesystem;
+/// All that the programs of one world have in common. Nothing is made before the first boots.
+class Park {
+ public:
+  Park(Config config, std::vector<LinePattern> patterns) : config_(std::move(config)), patterns_(std::move(patterns)) {}
+  Park(const Park&) = delete;
+  Park& operator=(const Park&) = delete;
+  ~Park() {
+    for (const auto& [node, machine] : machines_) machine.begin_end();
+  }
+
+  [[nodiscard]] const Config& config() const { return config_; }
+  /// Null: the node is a built-in client.
+  Machine* machine(NodeId node) {
+    const auto options = config_.own.find(node);
+    if (options == config_.own.end()) return nullptr;
+    if (const auto found = machines_.find(node); found != machines_.end()) return &found->second;
+    processor_.take();
+    return &machines_.try_emplace(node, options->second.file_system, folders_.of(config_.names[node.value]))
+                .first->second;
+  }
+  std::unique_ptr<Process> boot(NodeId node) { return std::make_unique<Node>(config_, patterns_, *machine(node)); }
+
+ private:
+  Config config_;
+  std::vector<LinePattern> patterns_;
+  Processor processor_;
+  Folders folders_;
+  std::map<NodeId, Machine> machines_;  // they go first
+};
 
 std::vector<OptionSpec> option_specs() {
   return {
@@ -31,12 +58,25 @@ std::vector<OptionSpec> option_specs() {
              "the command line of each node; {node} and {ip} stand for its name and address, {ip:n2} for another's, "
              "{cwd} for the folder where orrery was called"),
       option("client", &Options::client, "what built-in clients speak"),
+      option("requests", &Options::requests,
+             "of the client http, by the names of operations: METHOD PATH, then headers, an empty line and the body; "
+             "{key}, {value}, {expected} and {client} stand for the operation's"),
+      option("answer", &Options::answer,
+             "the member of its answers that is the value, as a JSON pointer such as /node/value; else it is the body"),
       option("port", &Options::port, "where they find the servers; 0: the protocol's own", 0, 65'535),
       option("timeout", &Options::timeout, "how long they wait for an answer"),
       option("leader", &Options::leader,
              "a pattern: who writes such a line leads from then on; its first group is a number that ranks leaders"),
       option("candidate", &Options::candidate, "likewise of who wants to lead"),
       option("follower", &Options::follower, "likewise of who does not lead any more"),
+      option(
+          "facts", &Options::facts,
+          "patterns by their names: a line that fits one is a fact Logged; of its groups the first number, and those "
+          "called index and value are kept"),
+      option("needs", &Options::needs,
+             "by the path of a file, or the name of a program: the package of Debian that has it"),
+      option("file_system", &Options::file_system, "whose rules say what a power failure takes"),
+      option("threads", &Options::threads, "which thread of a program goes next, where several could"),
       option("files", &Options::files,
              "files that each node finds in its folder when it first begins: a text or its lines by their names"),
       option("history", &Options::history,
@@ -49,18 +89,61 @@ bool holds_role(const FaceBox& box) {
   return face != nullptr && face->runs && face->role == role;
 }
 
-Parts bind(const SystemSetup& setup) {
-  const std::vector<OptionSpec> specs = option_specs();
-  auto config = std::make_shared<Config>();
-  config->options = read_options<Options>(specs, setup.options);
-  config->servers = setup.servers;
-  for (std::uint32_t i = 0; i < setup.node_count(); ++i) config->names.push_back(setup.name_of({i}));
-  for (const NodeId server : setup.servers) {
-    const std::string command = read_options<Options>(specs, setup.options_of(server)).run;
-    if (command.empty() && !setup.names.empty())
-      throw OptionError("run", fmt::format("{} has no command", setup.name_of(server)));
-    config->commands[server] = command;
+void check_requests(const Options& options) {
+  std::vector<std::string> known;
+  for (const OperationSpec& each : operations()) known.push_back(each.name);
+  for (const auto& [name, text] : options.requests)
+    if (std::find(known.begin(), known.end(), name) == known.end())
+      throw OptionError("requests", fmt::format("expected operations ({}), found {}", fmt::join(known, ", "), name));
+  if (options.client == Protocol::http && options.requests.empty())
+    throw OptionError("client", "http needs \"requests\", such as {\"get\": \"GET /items/{key}\"}");
+  if (!options.answer.empty() && options.answer.front() != '/')
+    throw OptionError("answer",
+                      fmt::format("expected a JSON pointer such as /{}, found {}", options.answer, options.answer));
+}
+
+void check_files(const Options& options) {
+  for (const auto& [name, text] : options.files) {
+    const std::filesystem::path path = std::filesystem::path(name).lexically_normal();
+    if (!path.has_filename() || path.is_absolute() || *path.begin() == ".." || path == ".")
+      throw OptionError(
+          "files",
+          fmt::format("expected the name of a file in the node's folder, such as conf/my.conf, found \"{}\"", name));
   }
+}
+
+std::vector<LinePattern> patterns_of(const Options& options) {
+  std::vector<LinePattern> patterns;
+  for (const auto& [role, text] : {std::pair{Role::leader, &options.leader},
+                                   {Role::candidate, &options.candidate},
+                                   {Role::follower, &options.follower}}) {
+    const std::string name(name_of(role));
+    if (!text->empty()) patterns.emplace_back(name, name, *text, role);
+  }
+  for (const auto& [name, text] : options.facts) patterns.emplace_back("facts", name, text, std::nullopt);
+  return patterns;
+}
+
+Config config_of(const SystemSetup& setup) {
+  const std::vector<OptionSpec> specs = option_specs();
+  Config config{read_options<Options>(specs, setup.options), setup.servers, {}, {}, setup.pct_depth};
+  check_requests(config.options);
+  for (std::uint32_t i = 0; i < setup.node_count(); ++i) config.names.push_back(setup.name_of({i}));
+  for (const NodeId server : setup.servers) {
+    Options& own = config.own[server] = read_options<Options>(specs, setup.options_of(server));
+    if (own.run.empty() && !setup.names.empty())
+      throw OptionError("run", fmt::format("{} has no command", setup.name_of(server)));
+    own.files.insert(config.options.files.begin(), config.options.files.end());
+    check_files(own);
+  }
+  return config;
+}
+
+Parts bind(const SystemSetup& setup) {
+  Config own = config_of(setup);
+  std::vector<LinePattern> patterns = patterns_of(own.options);
+  const auto park = std::make_shared<Park>(std::move(own), std::move(patterns));
+  const std::shared_ptr<const Config> config(park, &park->config());
   const history::Model* const model = history::model_named(config->options.history);
   if (model == nullptr) {
     std::vector<std::string_view> known;
@@ -69,25 +152,32 @@ Parts bind(const SystemSetup& setup) {
                       fmt::format("expected one of {}, found {}", fmt::join(known, ", "), config->options.history));
   }
   Parts parts;
-  const std::shared_ptr<const Config> shared = std::move(config);
-  parts.server = [shared](NodeId) { return std::make_unique<Node>(shared); };
-  parts.client = [shared, clients = setup.clients](NodeId node) {
+  parts.server = [park](NodeId node) { return park->boot(node); };
+  parts.machine = [park](NodeId node) { return park->machine(node); };
+  parts.client = [config, clients = setup.clients](NodeId node) {
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();
-    return std::make_unique<Client>(shared, static_cast<std::uint32_t>(rank));
+    return std::make_unique<Client>(config, static_cast<std::uint32_t>(rank));
   };
-  parts.judges = [model] {
+  parts.judges = [config, model] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(make_judge());
+    judges.push_back(make_judge(*config));
     judges.push_back(make_history_judge(*model));
     return judges;
   };
   return parts;
 }
 
-Message generate(Picker& picker, const WorkloadShape& shape, NodeId client, std::uint64_t slot) {
-  WorkloadShape with_mix = shape;
-  if (with_mix.mix.empty()) with_mix.mix = {{"get", 1}, {"put", 1}};
-  return kv::workloads().front().generate(picker, with_mix, client, slot);
+/// A role is drawn as such, and what has an index comes too often.
+std::string label_of_logged(const Message& fact) {
+  const Logged& logged = *fact.as<Logged>();
+  if (value_named<Role>(logged.what) || !logged.index.empty()) return {};
+  return logged.number == 0 ? logged.what : fmt::format("{} {}", logged.what, logged.number);
+}
+
+std::string label_of_loss(const Message& fact) {
+  const std::string& what = fact.as<DiskLost>()->what;
+  const auto more = std::count(what.begin(), what.end(), ';');
+  return fmt::format("lost {}{}", what.substr(0, what.find(';')), more == 0 ? "" : fmt::format(", and {} more", more));
 }
 
 System make_system() {
@@ -104,55 +194,35 @@ System make_system() {
   system.rank_letter = "T";
   system.messages = {{&type_of<Segment>(), 0, false, label_of, "a stretch of a TCP connection"},
                      {&type_of<Datagram>(), 1, false, label_of_datagram, "a datagram of UDP"}};
-  system.facts = {{&type_of<Printed>(), "writes a line", [](const Message&) { return std::string(); }},
+  const auto not_drawn = [](const Message&) { return std::string(); };
+  system.facts = {{&type_of<Printed>(), "writes a line", not_drawn},
+                  {&type_of<Logged>(), "writes a line that fits a pattern", label_of_logged},
+                  {&type_of<Operated>(), "prints an entry of a history", not_drawn},
+                  {&type_of<Holds>(), "has printed that it has got a lock", not_drawn},
+                  {&type_of<LetsGo>(), "has printed that it gives a lock up", not_drawn},
+                  {&type_of<Syncing>(), "begins to sync a file", not_drawn},
+                  {&type_of<DiskLost>(), "its disk has lost something", label_of_loss},
+                  {&type_of<UnknownCall>(), "makes a call that is not known here",
+                   [](const Message& fact) { return "no call " + fact.as<UnknownCall>()->call; }},
                   {&type_of<Ended>(), "ends by itself",
                    [](const Message& fact) { return fmt::format("ends with {}", fact.as<Ended>()->status); }}};
   system.timers = {"turn"};
   system.client_timers = {"wait"};
-  system.records = kv::types();
-  system.bundles = {{"programs", {"programs.runs_on", "programs.one_leader", "programs.history"}}};
-  system.operations = kv::operations();
-  system.workloads = kv::workloads();
-  for (WorkloadSpec& workload : system.workloads) workload.generate = generate;
-  system.history = kv::history();
+  system.records = records();
+  system.bundles = {{"programs",
+                     {"programs.runs_on", "programs.no_report", "programs.calls_known", "programs.one_leader",
+                      "programs.agree", "programs.comes_back", "programs.answers", "programs.history"}}};
+  system.operations = operations();
+  system.workloads = workloads();
+  system.history = history();
+  system.result_text = result_text;
   system.bind = bind;
+  system.showing = showing;
+  system.runs_programs = true;
   return system;
 }
 
 }  // namespace
-
-/// What runs have left that were killed: nobody holds its lock.
-void Folders::remove_abandoned(const fs::path& base) {
-  std::error_code failed;
-  for (const fs::directory_entry& each : fs::directory_iterator(base, failed)) {
-    const auto age = fs::file_time_type::clock::now() - each.last_write_time(failed);
-    const bool may_be_abandoned = age > std::chrono::minutes(1);  // a new one is not locked yet
-    if (!each.path().filename().string().starts_with("orrery-nodes-") || !may_be_abandoned) continue;
-    const Descriptor folder(open(each.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (folder.is_open() && flock(folder.get(), LOCK_EX | LOCK_NB) == 0) fs::remove_all(each.path(), failed);
-  }
-}
-
-Folders::~Folders() {
-  std::error_code ignored;
-  if (!all_.empty()) fs::remove_all(all_, ignored);
-}
-
-std::string Folders::of(const std::string& node) {
-  if (all_.empty()) {
-    std::error_code failed;
-    const fs::path memory = "/dev/shm";
-    const fs::path base = access(memory.c_str(), W_OK) == 0 ? memory : fs::temp_directory_path(failed);
-    remove_abandoned(base);
-    std::string name = (base / "orrery-nodes-XXXXXX").string();
-    if (mkdtemp(name.data()) != nullptr) all_ = name;
-    in_use_ = Descriptor(open(all_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    flock(in_use_.get(), LOCK_EX | LOCK_NB);
-  }
-  std::error_code failed;
-  fs::create_directories(all_ / node, failed);
-  return (all_ / node).string();
-}
 
 const System& system() {
   static const System the_system = make_system();

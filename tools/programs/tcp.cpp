@@ -39,6 +39,19 @@ void Tcp::send(const ConnectionId& id, Segment segment) {
   sent_.push_back({id.peer, std::move(segment)});
 }
 
+void Tcp::listen(std::uint16_t port) {
+  if (!listens(port)) listening_.push_back(port);
+}
+
+bool Tcp::listens(std::uint16_t port) const {
+  return std::find(listening_.begin(), listening_.end(), port) != listening_.end();
+}
+
+void Tcp::reset_all() {
+  for (const auto& [id, connection] : std::exchange(connections_, {}))
+    if (id.peer != self_) send(id, {Segment::Kind::reset});
+}
+
 ConnectionId Tcp::open(NodeId to, std::uint16_t port, std::uint16_t own_port, Monotonic now) {
   const ConnectionId id{to, next_++, true};
   Connection& connection = connections_[id];
@@ -114,6 +127,7 @@ void Tcp::tell(const ConnectionId& id, Connection& connection) {
 
 void Tcp::hear(Connection& connection, std::uint64_t upto, Monotonic now) {
   if (upto <= connection.heard || upto > connection.end()) return;
+  connection.end_is_heard = connection.finished && upto == connection.end();
   connection.unheard.erase(0, upto - connection.heard);
   connection.heard = upto;
   connection.attempts = 0;

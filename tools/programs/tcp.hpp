@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -48,9 +47,11 @@ class Tcp {
   /// `first`: the number of the first connection; another one after each boot.
   Tcp(NodeId self, std::uint32_t first) : self_(self), next_(first) {}
 
-  void listen(std::uint16_t port) { listening_.insert(port); }
-  void stop_listening(std::uint16_t port) { listening_.erase(port); }
-  [[nodiscard]] bool listens(std::uint16_t port) const { return listening_.contains(port); }
+  void listen(std::uint16_t port);
+  void stop_listening(std::uint16_t port) { std::erase(listening_, port); }
+  [[nodiscard]] bool listens(std::uint16_t port) const;
+  /// In the order in which that began.
+  [[nodiscard]] const std::vector<std::uint16_t>& listening() const { return listening_; }
 
   ConnectionId open(NodeId to, std::uint16_t port, std::uint16_t own_port, Monotonic now);
   void write(const ConnectionId& id, std::string_view bytes, Monotonic now);
@@ -58,6 +59,8 @@ class Tcp {
   void finish(const ConnectionId& id, Monotonic now);
   /// Nobody reads what still comes: whoever sends it is told.
   void stop_reading(const ConnectionId& id);
+  /// All connections are over, and other nodes are told.
+  void reset_all();
   /// The port at the other end, and the one here; 0: the connection is over.
   [[nodiscard]] std::pair<std::uint16_t, std::uint16_t> ports(const ConnectionId& id) const;
   /// Bytes that the other side has not heard yet.
@@ -87,6 +90,7 @@ class Tcp {
     std::uint64_t heard = 0;
     std::uint64_t sent = 0;  // up to this place
     bool finished = false;   // nothing follows `unheard`
+    bool end_is_heard = false;
     std::uint32_t attempts = 0;
     Monotonic send_again = Monotonic::max();
     Duration patience = std::chrono::seconds(1);
@@ -101,7 +105,7 @@ class Tcp {
     std::uint32_t untold = 0;              // segments that the sender has not been told of
     Monotonic tell_at = Monotonic::max();
 
-    [[nodiscard]] std::uint64_t end() const { return heard + unheard.size() + (finished ? 1 : 0); }
+    [[nodiscard]] std::uint64_t end() const { return heard + unheard.size() + (finished && !end_is_heard ? 1 : 0); }
   };
 
   void send(const ConnectionId& id, Segment segment);
@@ -115,7 +119,7 @@ class Tcp {
 
   NodeId self_;
   std::uint32_t next_;
-  std::set<std::uint16_t> listening_;
+  std::vector<std::uint16_t> listening_;
   std::map<ConnectionId, Connection> connections_;
   std::vector<News> news_;
   std::vector<Sent> sent_;

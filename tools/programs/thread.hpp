@@ -2,6 +2,8 @@
 // the next one.
 #pragma once
 
+#include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -25,6 +27,11 @@ struct Reply {
 [[nodiscard]] constexpr Reply proceed() { return {0, 0, true}; }
 [[nodiscard]] constexpr Reply fails(int error) { return {-1, error, false}; }
 
+/// How much time passes for a thread that spins, at the call that it makes once more: up to a quarter of a millisecond.
+[[nodiscard]] constexpr Duration time_of_spinning(std::uint32_t repeats) {
+  return std::chrono::microseconds(std::int64_t{1} << std::min(repeats / 4, 8U));
+}
+
 struct Thread {
   enum class State : std::uint8_t {
     runs,
@@ -38,6 +45,7 @@ struct Thread {
   pid_t process = 0;
   State state = State::runs;
   seccomp_notif call{};
+  Duration since{};  ///< when it made the call
   std::optional<Reply> reply{};
   Duration until = Duration::max();  ///< waits: on the program's monotonic clock
   Reply when_over{};                 ///< if nothing else comes by then
@@ -45,6 +53,8 @@ struct Thread {
   std::uint64_t futex = 0;           ///< waits: at this address; 0: at none
   std::vector<Watched> watched{};    ///< waits: for any of these
   bool waits_for_signal = false;
+  bool syncs = false;         ///< waits: for the disk
+  bool gives_way = false;     ///< ready: it has nothing to do before others have done something
   std::uint32_t repeats = 0;  ///< how often in a row it has made the same call before
   pid_t blocks = 0;           ///< a thread that goes on when this one has become another program, or ended
 

@@ -1,0 +1,82 @@
+// What is seen of a program from outside: its face, and the facts that its node tells.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "algorithms/process/message.hpp"
+
+namespace orrery::programs {
+
+/// What its lines say of a program, by the patterns of the scenario.
+enum class Role : std::uint8_t { none, follower, candidate, leader };
+
+struct Face {
+  bool runs = false;
+  Role role{};
+  std::optional<std::uint64_t> rank{};  ///< the number in the line that made it what it is: a term
+  ORRERY_DESCRIBE_AS("Program", Face, runs, role, rank);
+};
+
+/// A program has written a line.
+struct Printed {
+  std::string line;
+  ORRERY_DESCRIBE(Printed, line);
+};
+/// A line fits a pattern.
+struct Logged {
+  std::string what;          ///< the name of the pattern
+  std::uint64_t number = 0;  ///< its first group that is one
+  std::string index{};       ///< the groups of these names
+  std::string value{};
+  ORRERY_DESCRIBE(Logged, what, number, index, value);
+};
+/// A program has printed an entry of a history.
+struct Operated {
+  std::string process;
+  std::string type;  ///< invoke, ok, fail, info
+  std::string op;
+  std::string key;
+  std::string value;  ///< as JSON; empty: it has none
+  std::string result;
+  ORRERY_DESCRIBE(Operated, process, type, op, key, value, result);
+};
+struct PrintedResult {
+  std::string value;
+  ORRERY_DESCRIBE(PrintedResult, value);
+};
+/// By what it has printed, a program believes from now on that it holds a lock.
+struct Holds {
+  std::string lock;
+  ORRERY_DESCRIBE(Holds, lock);
+};
+struct LetsGo {
+  std::string lock;
+  ORRERY_DESCRIBE(LetsGo, lock);
+};
+/// A program has ended by itself.
+struct Ended {
+  std::int32_t status = 0;
+  std::string last;  ///< lines
+  ORRERY_DESCRIBE(Ended, status, last);
+};
+/// A call that is not known here has failed.
+struct UnknownCall {
+  std::string program;
+  std::string call;
+  ORRERY_DESCRIBE(UnknownCall, program, call);
+};
+/// A thread waits for the disk.
+struct Syncing {
+  std::string file;  ///< empty: all
+  ORRERY_DESCRIBE(Syncing, file);
+};
+/// A power failure or a fault of the disk has taken something: told when the program next has a turn.
+struct DiskLost {
+  std::string what;  ///< with semicolons between
+  std::string disk;  ///< for pictures: `disk n1`
+  ORRERY_DESCRIBE(DiskLost, what, disk);
+};
+
+}  // namespace orrery::programs

@@ -1,0 +1,16 @@
+// The names of nodes by DNS (RFC 1035), for programs that do not read /etc/hosts. Each node answers for itself.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace orrery::programs {
+
+inline constexpr std::uint16_t name_server_port = 53;
+
+/// `names`: of all nodes. Empty: it is no question.
+[[nodiscard]] std::string answer_of_name_server(std::string_view question, const std::vector<std::string>& names);
+
+}  // namespace orrery::programs
