@@ -33,6 +33,7 @@
 #include "tools/processes/lost_run.hpp"
 #include "tools/processes/own_process.hpp"
 #include "tools/processes/run_bytes.hpp"
+#include "tools/reports/program_log.hpp"
 #include "tools/reports/report_text.hpp"
 #include "tools/runs/determinism.hpp"
 #include "tools/runs/drawing.hpp"
@@ -48,6 +49,7 @@ struct RunOptions {
   std::string trace;
   std::string diagram;
   std::string history;
+  std::string log;
   std::string until;
   std::optional<std::uint64_t> events;  ///< a run of more hangs
   std::optional<std::uint64_t> runs;    ///< at most, of each scenario
@@ -152,6 +154,20 @@ enum RunPiece : char {
   line_piece = 'l'
 };
 
+void put_story(const RunStory& story, Outbox& done) {
+  for (const RunStory::Line& line : story.lines())
+    done.put(story_piece, fmt::format("{} {}", line.at.count(), line.text));
+}
+
+RunStory::Line story_line(std::string_view text) {
+  std::int64_t at = 0;
+  const char* const end = std::from_chars(text.data(), text.data() + text.size(), at).ptr;
+  return {Duration(at), std::string(end + 1, text.data() + text.size())};
+}
+
+/// Being watched costs programs nothing, and a second run as much as the first.
+bool is_told_at_once(const sim::Plan& plan) { return plan.system->runs_programs && plan.runs == 1; }
+
 /// Makes the runs of a scenario from one on, until somebody wants no more.
 void make_runs(const RunOptions& options, const scenario::Scenario& scenario, std::uint32_t first, Outbox& done) {
   std::optional<StopAt> stop;
@@ -159,9 +175,12 @@ void make_runs(const RunOptions& options, const scenario::Scenario& scenario, st
   for (std::uint32_t i = first; i < scenario.plan.runs; ++i) {
     const sim::Plan plan = plan_of_run(scenario, i);
     sim::Attempted made;
-    made.result =
-        run_as_asked(options, plan, scenario.plan.seed + i, limits_of(options), stop ? &*stop : nullptr, &made.pct);
+    RunStory story(plan);
+    sim::Observer* observer = is_told_at_once(plan) ? &story : nullptr;
+    if (stop) observer = &*stop;
+    made.result = run_as_asked(options, plan, scenario.plan.seed + i, limits_of(options), observer, &made.pct);
     if (made.result.interrupted) return;
+    put_story(story, done);
     if (options.verify) {
       const std::string difference = difference_of(options, plan, made.result);
       if (!difference.empty()) return done.put(difference_piece, difference);
@@ -177,6 +196,7 @@ void make_runs(const RunOptions& options, const scenario::Scenario& scenario, st
 void add_to_junit(campaign::Report& report, const std::vector<SeededRun>& runs, const PlanResult& result) {
   const sim::Plan& plan = *result.plan;
   std::vector<campaign::SeedRecord> records;
+  records.reserve(runs.size());
   for (const SeededRun& run : runs)
     records.push_back(campaign::record_of(plan, report.scenarios.size(), run.result, false));
   const bool told = std::ranges::any_of(records, [](const auto& each) { return each.failure.has_value(); });
@@ -196,7 +216,8 @@ void add_to_junit(campaign::Report& report, const std::vector<SeededRun>& runs, 
 
 /// All runs of a scenario, or those that were done when somebody interrupted; nothing: not one.
 std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, const scenario::Scenario& scenario,
-                                   Progress& progress, campaign::Report& junit, SweepCollector* sweep) {
+                                   Progress& progress, campaign::Report& junit, SweepCollector* sweep,
+                                   std::vector<RunStory::Line>& story) {
   const sim::Plan& plan = scenario.plan;
   const auto begin = std::chrono::steady_clock::now();
   std::vector<SeededRun> runs;
@@ -221,6 +242,7 @@ std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, 
         [&](Outbox& done) { make_runs(options, scenario, static_cast<std::uint32_t>(runs.size()), done); },
         [&](char kind, std::string_view bytes) {
           if (kind == difference_piece) throw Nondeterminism(std::string(bytes));
+          if (kind == story_piece) return story.push_back(story_line(bytes));
           sim::Attempted made = made_from(bytes);
           if (made.pct) pct = made.pct;
           add(std::move(made.result));
@@ -244,6 +266,7 @@ std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, 
   if (!options.junit.empty()) add_to_junit(junit, runs, result);
   if (sweep != nullptr) {
     std::vector<const sim::RunResult*> all;
+    all.reserve(runs.size());
     for (const SeededRun& run : runs) all.push_back(&run.result);
     sweep->add(all);
   }
@@ -286,20 +309,22 @@ void write_diagram(Console& console, const RunOptions& options, const std::vecto
   draw_to(options.diagram, pictured.drawing, pictured.subjects, &console);
 }
 
-/// What clients asked and were told, of the run made once more.
-void write_history(Console& console, const RunOptions& options, const sim::Plan& plan) {
-  if (options.history.empty()) return;
-  PendingFile file(options.history);
+/// Writes the lines that a `Writer` makes of the run, which is made once more.
+template <class Writer>
+void write_lines(Console& console, const RunOptions& options, const sim::Plan& plan, const std::string& path) {
+  if (path.empty()) return;
+  PendingFile file(path);
   sim::RunLimits limits = limits_of(options);
   limits.interrupted = nullptr;
   const auto work = [&](Outbox& done) {
-    HistoryWriter writer(plan, [&](std::string_view line) { done.put(line_piece, line); });
+    Writer writer(plan, [&](std::string_view line) { done.put(line_piece, line); });
     static_cast<void>(run_as_asked(options, plan, plan.seed, limits, &writer));
+    if constexpr (requires { writer.finish(); }) writer.finish();
   };
   static_cast<void>(in_own_process(
       work, [&](char, std::string_view line) { file.write(line); }, limits_once_more(options)));
   file.commit();
-  if (console.verbosity >= 0) console.err << "wrote " << options.history << '\n';
+  if (console.verbosity >= 0) console.err << "wrote " << path << '\n';
 }
 
 /// Says before the first run what would fail after the last one.
@@ -335,23 +360,19 @@ void tell_story(const Console& console, const RunOptions& options, const sim::Pl
   const auto work = [&](Outbox& done) {
     RunStory story(plan);
     static_cast<void>(run_as_asked(options, plan, plan.seed, limits, &story));
-    for (const RunStory::Line& line : story.lines())
-      done.put(story_piece, fmt::format("{} {}", line.at.count(), line.text));
+    put_story(story, done);
     if (plan.system_setup.mutants == 0) return;
     sim::Plan right = plan;
     right.system_setup.mutants = 0;
     if (run_as_asked(options, right, plan.seed, limits, nullptr).digest == result.digest) done.put(idle_piece, "");
   };
   const auto take = [&](char kind, std::string_view text) {
-    if (kind == idle_piece) {
+    if (kind == idle_piece)
       reported.idle_mutants = true;
-      return;
-    }
-    std::int64_t at = 0;
-    const char* const end = std::from_chars(text.data(), text.data() + text.size(), at).ptr;
-    reported.story.push_back({Duration(at), std::string(end + 1, text.data() + text.size())});
+    else
+      reported.story.push_back(story_line(text));
   };
-  if (result.lost == 0) static_cast<void>(in_own_process(work, take));
+  if (result.lost == 0 && !is_told_at_once(plan)) static_cast<void>(in_own_process(work, take));
   if (!options.diagram.empty()) return;
   const std::string command = reported.reproduce.substr(reported.reproduce.find(' '));
   reported.draw = fmt::format("{}{} --diagram run.svg", shell_word(console.program), command);
@@ -364,14 +385,17 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
   Progress progress(console, count_runs(scenarios));
   for (const scenario::Scenario& each : scenarios) {
     SweepCollector* const taken = sweep != nullptr && sweep->takes(each.plan) ? sweep : nullptr;
-    std::optional<PlanResult> result = run_plan(console, options, each, progress, junit, taken);
+    std::vector<RunStory::Line> story;
+    std::optional<PlanResult> result = run_plan(console, options, each, progress, junit, taken, story);
     if (!result) break;
     Reported reported{*std::move(result), {}};
     reported.reproduce = reproduce_command(options, each.plan, reported.result.telling_seed);
     results.push_back(std::move(reported));
     progress.clear();
-    if (!options.json && scenarios.size() == 1 && console.verbosity >= 0)
+    if (!options.json && scenarios.size() == 1 && console.verbosity >= 0) {
+      results.back().story = std::move(story);
       tell_story(console, options, each.plan, results.back());
+    }
     if (!options.json) write_result(console, results.back());
     if (InterruptWatch::interrupted() || (options.stop_at_first && !results.back().result.as_expected)) break;
   }
@@ -422,6 +446,12 @@ int run_command(Console& console, RunOptions options) {
       throw BadInput(fmt::format("--history: the system {} does not say what its operations mean", system.name));
     check_place(options.history);
   }
+  if (!options.log.empty()) {
+    if (const System& system = *the_one_run(scenarios, "--log needs").system; !system.runs_programs)
+      throw BadInput(
+          fmt::format("--log: nodes of {} are no programs and print nothing; --trace has their facts", system.name));
+    check_place(options.log);
+  }
   const InterruptWatch watch;
   if (!options.junit.empty()) check_place(options.junit);
   campaign::Report junit;
@@ -440,7 +470,8 @@ int run_command(Console& console, RunOptions options) {
   if (!options.diagram.empty() && whole) write_diagram(console, options, scenarios, results);
   if (!options.diagram.empty() && !whole && !cut_short)
     console.err << options.diagram << ": not drawn, since not every run was made\n";
-  if (!cut_short) write_history(console, options, scenarios.front().plan);
+  if (!cut_short) write_lines<HistoryWriter>(console, options, scenarios.front().plan, options.history);
+  if (!cut_short) write_lines<ProgramLog>(console, options, scenarios.front().plan, options.log);
   if (options.json)
     console.out << run_report(results, cut_short).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   else
@@ -474,6 +505,7 @@ Action add_run(Program& program) {
   command.option("-k WORDS", options->selection.keyword,
                  "only scenarios with this in their FILE#variant, sweep or name");
   command.flag("-x", options->stop_at_first, "stop at the first that is not as expected");
+  command.option("--log FILE", options->log, "write what the programs of the one run print, between its faults");
   command.option("--trace FILE", options->trace, "write the trace of the one run (JSONL)");
   command.option("--diagram FILE", options->diagram,
                  "draw the one run, or all runs of a sweep: .svg, .png, .pdf or .dot");

@@ -13,12 +13,14 @@
 #include "tools/console/text.hpp"
 #include "tools/console/version.hpp"
 #include "tools/diagrams/render.hpp"
+#include "tools/diagrams/time_axis.hpp"
 #include "tools/input/files.hpp"
 #include "tools/input/loading.hpp"
 #include "tools/input/strategy_words.hpp"
 #include "tools/pages/sheet.hpp"
 #include "tools/processes/outlive.hpp"
 #include "tools/reports/report_json.hpp"
+#include "tools/reports/run_story.hpp"
 #include "tools/shrink/failing_seed.hpp"
 #include "tools/shrink/shrink.hpp"
 #include "tools/why/decision_words.hpp"
@@ -86,6 +88,15 @@ void write_words(Console& console, const sim::Plan& plan, const sim::Decision& d
   }
 }
 
+/// Programs have few futures, and no steps: what happened in the run tells more.
+void write_story(Console& console, const sim::Plan& plan, std::uint64_t seed) {
+  RunStory story(plan);
+  static_cast<void>(sim::run(plan, seed, &story));
+  console.out << "\nwhat happened\n";
+  for (const RunStory::Line& line : story.lines())
+    console.out << fmt::format("{:>10}  {}\n", diagrams::time_text(line.at.count()), visible(line.text));
+}
+
 int explain(Console& console, const WhyOptions& options, const scenario::Scenario& scenario,
             const sim::Strategy& strategy) {
   const InterruptWatch watch;
@@ -114,6 +125,7 @@ int explain(Console& console, const WhyOptions& options, const scenario::Scenari
     console.out << report.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   } else {
     write_words(console, plan, *decision);
+    if (plan.system->runs_programs) write_story(console, plan, looked->seed);
   }
   if (!options.output.empty()) {
     const WhyWords words{target, looked->text, "small.json"};

@@ -113,7 +113,8 @@ void FailureFiles::write_group(campaign::Group& group, bool has_web_page, Consol
     write_whole(folder / group.reproduction.picks, *picks);
   }
   draw(text, group, console);
-  if (shrunk && campaign::can_be_repeated(group)) explain(text, has_web_page, group, console);
+  const bool is_quick = !scenarios[group.scenario].system->runs_programs;  // else `orrery why` takes minutes
+  if (shrunk && campaign::can_be_repeated(group) && is_quick) explain(text, has_web_page, group, console);
   group.reproduction.cut_short = InterruptWatch::interrupted();
 }
 

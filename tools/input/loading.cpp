@@ -20,6 +20,7 @@
 #include "tools/console/text.hpp"
 #include "tools/input/needed_programs.hpp"
 #include "tools/input/plain_text.hpp"
+#include "tools/input/program_versions.hpp"
 #include "tools/input/shipped.hpp"
 
 namespace orrery::tools {
@@ -159,6 +160,8 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   for (const scenario::Scenario& each : scenarios)
     if (const std::string missing = missing_program(each.plan); !missing.empty())
       throw BadInput(fmt::format("{}: {}", target.file, missing));
+  if (const std::string others = scenarios.empty() ? "" : other_versions(scenarios.front()); !others.empty())
+    console.err << fmt::format("note: {}: {}\n", target.file, others);
   std::vector<std::string> told;
   for (const scenario::Scenario& each : scenarios)
     for (const scenario::ScenarioError& warning : each.warnings) {

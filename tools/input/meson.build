@@ -11,6 +11,7 @@ input_sources = files(
   'nodes.cpp',
   'picks_file.cpp',
   'plain_text.cpp',
+  'program_versions.cpp',
   'shipped.cpp',
   'strategy_words.cpp',
   'targets.cpp',

@@ -85,16 +85,21 @@ std::string_view take_first(std::string_view& text, char between) {
   return first;
 }
 
-bool is_installed(std::string_view program) {
-  if (program.starts_with('/')) return access(std::string(program).c_str(), R_OK) == 0;
-  const char* const path = std::getenv("PATH");
-  std::string_view folders = path == nullptr ? "" : path;
-  while (!folders.empty())
-    if (access(fmt::format("{}/{}", take_first(folders, ':'), program).c_str(), X_OK) == 0) return true;
-  return false;
+}  // namespace
+
+std::vector<std::string> parts_of_path_list(std::string_view list) {
+  std::vector<std::string> parts;
+  while (!list.empty()) parts.emplace_back(take_first(list, ':'));
+  return parts;
 }
 
-}  // namespace
+std::string installed_program(std::string_view program) {
+  if (program.starts_with('/')) return access(std::string(program).c_str(), R_OK) == 0 ? std::string(program) : "";
+  const char* const path = std::getenv("PATH");
+  for (const std::string& folder : parts_of_path_list(path == nullptr ? "" : path))
+    if (std::string file = fmt::format("{}/{}", folder, program); access(file.c_str(), X_OK) == 0) return file;
+  return {};
+}
 
 std::vector<std::vector<std::string>> calls_in(std::string_view command) {
   std::vector<std::vector<std::string>> calls;
@@ -113,31 +118,45 @@ std::vector<std::vector<std::string>> calls_in(std::string_view command) {
 std::vector<NeededProgram> needed_programs(std::string_view command) {
   std::vector<NeededProgram> needed;
   for (const std::vector<std::string>& call : calls_in(command))
-    for (const std::string& word : call) {
-      const auto* const known =
-          std::find_if(packages.begin(), packages.end(), [&](const auto& each) { return each.first == word; });
-      const bool is_argument = &word != &call.front() && !word.starts_with('/');
-      if (known != packages.end() && !is_argument) needed.push_back({word, known->second});
-    }
+    for (const std::string& word : call)
+      for (const std::string& part : parts_of_path_list(word)) {
+        const auto* const known =
+            std::find_if(packages.begin(), packages.end(), [&](const auto& each) { return each.first == part; });
+        const bool is_argument = &word != &call.front() && !part.starts_with('/');
+        if (known != packages.end() && !is_argument) needed.push_back({part, known->second});
+      }
   return needed;
+}
+
+std::string missing_program(const NeededProgram& needed) {
+  if (!installed_program(needed.name).empty()) return "";
+  return fmt::format("{} is not installed; Debian has it in {}", needed.name, needed.package);
 }
 
 std::string missing_program(std::string_view command) {
   for (const NeededProgram& each : needed_programs(command))
-    if (!is_installed(each.name))
-      return fmt::format("{} is not installed; Debian has it in {}", each.name, each.package);
+    if (std::string missing = missing_program(each); !missing.empty()) return missing;
   return "";
 }
 
-std::string missing_program(const sim::Plan& plan) {
+std::vector<std::string> commands_of(const sim::Plan& plan) {
+  std::vector<std::string> commands;
+  if (!plan.system->runs_programs) return commands;
   for (const NodeId server : plan.system_setup.servers) {
     const OptionValues options = plan.system_setup.options_of(server);
-    const auto command = options.find("run");
-    if (command == options.end()) continue;
-    const auto* const text = std::get_if<std::string>(&command->second);
-    if (text == nullptr) continue;
-    if (std::string missing = missing_program(*text); !missing.empty()) return missing;
+    if (const auto command = options.find("run"); command != options.end())
+      commands.push_back(std::get<std::string>(command->second));
   }
+  return commands;
+}
+
+std::string missing_program(const sim::Plan& plan) {
+  for (const std::string& command : commands_of(plan))
+    if (std::string missing = missing_program(command); !missing.empty()) return missing;
+  const auto needs = plan.system_setup.options.find("needs");
+  if (!plan.system->runs_programs || needs == plan.system_setup.options.end()) return "";
+  for (const auto& [name, package] : std::get<Texts>(needs->second))
+    if (std::string missing = missing_program(NeededProgram{name, package}); !missing.empty()) return missing;
   return "";
 }
 

@@ -13,6 +13,13 @@ namespace orrery::tools {
 /// -c` too, without variables, `exec` and `env`. Quotes are taken off, and nothing is filled in.
 [[nodiscard]] std::vector<std::vector<std::string>> calls_in(std::string_view command);
 
+/// The command lines of the plan's nodes; none where it runs no programs.
+[[nodiscard]] std::vector<std::string> commands_of(const sim::Plan& plan);
+/// Of a word such as `a.jar:b.jar`.
+[[nodiscard]] std::vector<std::string> parts_of_path_list(std::string_view list);
+/// The file that a shell would run; empty: there is none.
+[[nodiscard]] std::string installed_program(std::string_view program);
+
 struct NeededProgram {
   std::string name;          ///< or the path of a file
   std::string_view package;  ///< of Debian
@@ -21,6 +28,8 @@ struct NeededProgram {
 /// The servers, interpreters and files that a command line needs, as far as their packages are known.
 [[nodiscard]] std::vector<NeededProgram> needed_programs(std::string_view command);
 
+/// For people; empty: it is here.
+[[nodiscard]] std::string missing_program(const NeededProgram& needed);
 /// What the command line needs that is not here, for people; empty: nothing that is known.
 [[nodiscard]] std::string missing_program(std::string_view command);
 /// The same of all nodes of a plan.

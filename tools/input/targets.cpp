@@ -83,16 +83,37 @@ std::string why_no_scenario(const nlohmann::json& json) {
   return "it has no \"system\"" + (near ? fmt::format("; did you mean that by \"{}\"?", *near) : std::string());
 }
 
-/// What its system lacks to run in this program; empty: nothing.
-std::string missing_for(const nlohmann::json& json) {
-  if (!json.is_object() || !json.contains("system") || !json["system"].is_object()) return "";
+/// What the programs of a `system` need and is not here; empty: nothing.
+std::string missing_in(const nlohmann::json& system) {
+  for (const std::string_view key : {"nodes", "needs"}) {
+    const nlohmann::json texts = system.value(std::string(key), nlohmann::json());
+    if (!texts.is_object()) continue;
+    for (const auto& [name, text] : texts.items()) {
+      if (!text.is_string()) continue;
+      const auto said = text.get<std::string>();
+      std::string missing = key == "nodes" ? missing_program(said) : missing_program(NeededProgram{name, said});
+      if (!missing.empty()) return missing;
+    }
+  }
+  return "";
+}
+
+/// What its system lacks to run in this program, or that of a file which it extends; empty: nothing.
+std::string missing_for(const nlohmann::json& json, const fs::path& file, int depth = 0) {
+  constexpr int most_depth = 8;
+  if (!json.is_object()) return "";
+  for (const nlohmann::json& base : json.value("extends", nlohmann::json())) {
+    if (!base.is_string() || depth == most_depth) continue;
+    const fs::path path = file.parent_path() / base.get<std::string>();
+    const PlainText plain = read_plain(located(path.string()));
+    if (!plain.why_not.empty() || scenario::is_nested_too_deep(plain.text)) continue;
+    if (std::string missing = missing_for(nlohmann::json::parse(plain.text, nullptr, false), path, depth + 1);
+        !missing.empty())
+      return missing;
+  }
+  if (!json.contains("system") || !json["system"].is_object()) return "";
   const std::string kind = json["system"].value("kind", nlohmann::json()).is_string() ? json["system"]["kind"] : "";
-  const nlohmann::json nodes = json["system"].value("nodes", nlohmann::json());
-  if (nodes.is_object())
-    for (const auto& [node, command] : nodes.items())
-      if (std::string missing = command.is_string() ? missing_program(command.get<std::string>()) : "";
-          !missing.empty())
-        return missing;
+  if (std::string missing = missing_in(json["system"]); !missing.empty()) return missing;
   const std::string_view package = guest::missing_package(kind);
   return package.empty() ? "" : fmt::format("it runs where {} was installed when this program was built", package);
 }
@@ -103,7 +124,7 @@ std::optional<PassedOver> passed_over_file(const std::string& path) {
   if (!plain.why_not.empty() || scenario::is_nested_too_deep(plain.text)) return std::nullopt;
   const nlohmann::json json = nlohmann::json::parse(plain.text, nullptr, false);
   if (json.is_discarded()) return std::nullopt;
-  if (const std::string missing = missing_for(json); !missing.empty()) return PassedOver{path, missing};
+  if (const std::string missing = missing_for(json, path); !missing.empty()) return PassedOver{path, missing};
   static constexpr std::array<const char*, 5> telling{"orrery", "system", "extends", "workload", "faults"};
   if (std::ranges::any_of(telling, [&](const char* key) { return json.contains(key); })) return std::nullopt;
   return PassedOver{path, json.is_object() ? why_no_scenario(json) : ""};

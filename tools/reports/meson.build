@@ -7,6 +7,7 @@ reports_sources = files(
   'markdown.cpp',
   'mutant_report.cpp',
   'mutant_score.cpp',
+  'program_log.cpp',
   'report_json.cpp',
   'report_text.cpp',
   'results.cpp',

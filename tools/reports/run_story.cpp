@@ -34,6 +34,8 @@ std::vector<RunStory::Line> RunStory::lines() const {
     if (turn.kind == Turn::Kind::fault && !turn.ends) {
       const std::string end = turn.until ? fmt::format(", until {}", print_duration(round_ms(*turn.until))) : "";
       told.push_back({turn.at, turn.told + end});
+    } else if (turn.kind == Turn::Kind::fact) {
+      told.push_back({turn.at, turn.text});
     } else if (turn.kind == Turn::Kind::role && reigns(turn)) {
       const auto since = std::exchange(vacant_since, std::nullopt);
       reigning.insert(turn.node);

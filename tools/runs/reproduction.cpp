@@ -21,6 +21,7 @@
 #include "tools/input/loading.hpp"
 #include "tools/input/picks_file.hpp"
 #include "tools/input/plain_text.hpp"
+#include "tools/input/program_versions.hpp"
 #include "tools/runs/drawing.hpp"
 #include "tools/runs/tracing.hpp"
 #include "tools/shrink/shrink.hpp"
@@ -70,7 +71,9 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
   set_member(root, "about",
              fmt::format("Found by a campaign at seed {} of {}: {}. {}", group.seed, label_of(scenario.plan),
                          group.failure.claim, group.failure.evidence));
-  set_member(root, "origin", origin_of(scenario, group));
+  trace::Json origin = origin_of(scenario, group);
+  if (scenario.plan.system->runs_programs) origin["programs"] = program_versions(scenario.plan);
+  set_member(root, "origin", origin);
   if (claim_broke) set_member(root, "expect", {{"violates", group.failure.claim}});
   return formatted(root);
 }

@@ -79,4 +79,14 @@ TimedScenario with_time_for_luck(const TimedScenario& scenario, const Task& task
   return scenario;
 }
 
+TimedScenario with_time_to_spare(const TimedScenario& scenario, const Task& task) {
+  if (task.recorded.eventual || !scenario.file.contains("duration")) return scenario;
+  TimedScenario longer = scenario;
+  longer.file["duration"] = rounded(2 * sim::parse_duration(scenario.file["duration"].get<std::string>()), 2);
+  const std::optional<Fell> fell = task.wanted.in(longer.file, longer.seed, most_events_of(longer));
+  if (!fell) return scenario;
+  longer.events = fell->events;
+  return longer;
+}
+
 }  // namespace orrery::tools

@@ -16,6 +16,7 @@
 
 #include "tools/console/text.hpp"
 #include "tools/input/formatting.hpp"
+#include "tools/input/program_versions.hpp"
 #include "tools/processes/worker_pool.hpp"
 #include "tools/shrink/attempt.hpp"
 #include "tools/shrink/longer.hpp"
@@ -242,9 +243,11 @@ std::optional<Shrunk> steps_of(const TimedScenario& timed, const Task& task, Pro
 void write_timed(const TimedScenario& shortest, const Task& task, Shrunk& report) {
   const Failure& failure = task.recorded.failure;
   const bool ends = failure.death != hang;  // else each seed that fails takes long
-  const std::uint64_t others = ends ? 100 : 10;
+  const System& system = *task.recorded.plan.system;
+  const std::uint64_t others = ends && (!system.runs_programs || is_quiet(shortest.file)) ? 100 : 10;
   const std::uint64_t most = others * most_of_a_hundred / 100;
-  TimedScenario timed = shortest;
+  // Ten seeds are too few to tell whether the time is enough for all.
+  TimedScenario timed = ends && others == 10 ? with_time_to_spare(shortest, task) : shortest;
   std::uint64_t fail = seeds_that_fail(timed, task.wanted, others);
   for (const auto& more_often : {with_time_for_luck, steadier}) {
     if (fail >= most || !ends) break;
@@ -260,11 +263,11 @@ void write_timed(const TimedScenario& shortest, const Task& task, Shrunk& report
   if (fail < others)
     report.depends =
         fmt::format("luck in the times of messages, timers and disks: of {} other seeds {} fail so", others, fail);
-  const System& system = *task.recorded.plan.system;
   Json file = about_file(task.request, failure);
+  if (system.runs_programs) file["origin"]["programs"] = program_versions(task.recorded.plan);
   for (const auto& [key, value] : timed.file.items())
     if (key != "name" && key != "about" && key != "origin" && key != "expect") file[key] = value;
-  if (fail == others) file.erase("seed");
+  if (fail == others && (!system.runs_programs || is_quiet(file))) file.erase("seed");
   expect_failure(file, failure);
   const Story story =
       story_of(plan_with_seed(system, file, file.value("seed", std::uint64_t{1})), task.wanted.trials());
@@ -286,7 +289,8 @@ std::optional<Shrunk> shorten_with_time(const Task& task, ProcessPair& pair, con
   if (!timed) return std::nullopt;
   const bool minimal = !task.out_of_time();
   timed->file["seed"] = timed->seed;
-  std::optional<Shrunk> steps = steps_of(*timed, task, pair, before.before);
+  std::optional<Shrunk> steps;
+  if (!task.recorded.plan.system->runs_programs) steps = steps_of(*timed, task, pair, before.before);
   const std::uint64_t tries = before.tries + timed->tries + (steps ? steps->tries : 0);
   if (!steps || steps->after.actions > few_steps) {
     steps = before;
@@ -313,7 +317,9 @@ Shrunk shrink_run(const ShrinkRequest& request, const Wanted& wanted, ProcessPai
   report.outcome = Shrunk::Outcome::not_shrunk;
   report.why = "its events alone, one after another, do not fail so: it depends on time";
   const Shrunk before = report;
-  shorten_as_steps(recorded, {recorded, request, wanted, half_time}, pair, report);
+  // Each turn and each segment of a program would be a step: its steps are its faults and its clients.
+  if (!recorded.plan.system->runs_programs)
+    shorten_as_steps(recorded, {recorded, request, wanted, half_time}, pair, report);
   if (is_small(report) || out_of_time()) return report;
   const std::optional<Shrunk> timed = shorten_with_time({recorded, request, wanted, out_of_time}, pair, before);
   if (!timed) return report;

@@ -18,6 +18,7 @@
 #include <fmt/ranges.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -153,6 +154,15 @@ void ProcessPair::wait_until(nanoseconds time) {
   interval_ = {};  // the next backup need not wait for them again
 }
 
+nanoseconds ProcessPair::time_used() const {
+  rusage children{};
+  if (limits_.counts_children) getrusage(RUSAGE_CHILDREN, &children);
+  const auto of = [](const timeval& time) {
+    return std::chrono::seconds(time.tv_sec) + std::chrono::microseconds(time.tv_usec);
+  };
+  return processor_time(getpid()) + of(children.ru_utime) + of(children.ru_stime);
+}
+
 nanoseconds ProcessPair::now() {
   ++asked_;
   Slate& slate = *slate_;
@@ -166,7 +176,7 @@ nanoseconds ProcessPair::now() {
   const bool room = slate.tick_count < slate.ticks.size();  // else the clock stands until there is a new backup
   if (!room || (moment - looked_ < clock_step && asked_ > 1)) return time_;
   looked_ = moment;
-  const nanoseconds time = slate.stop ? nanoseconds::max() : before_ + processor_time(getpid());
+  const nanoseconds time = slate.stop ? nanoseconds::max() : before_ + time_used();
   if (time <= time_) return time_;
   time_ = time;
   slate.ticks[slate.tick_count] = {asked_, time.count()};
@@ -241,7 +251,7 @@ void ProcessPair::make_backup() {
   forget(slate.deaths, slate.death_count, [this](const Slate::Death& each) { return each.trial < trial_; });
   forget(slate.ticks, slate.tick_count, [this](const Slate::Tick& each) { return each.asked <= asked_; });
   const Clock::time_point begin = Clock::now();
-  const nanoseconds used = processor_time(getpid());
+  const nanoseconds used = time_used();
   const pid_t process = fork();
   made_ = Clock::now();
   if (process != 0) {

@@ -18,6 +18,7 @@
 namespace orrery::tools {
 
 struct PairLimits {
+  bool counts_children = false;                    ///< the time of the programs that trials have run is part of now()
   std::uint64_t memory = std::uint64_t{4} << 30U;  ///< bytes of address space that a process may have; 0: no limit
   /// A trial that takes longer hangs. Counted is the processor's time; one that does nothing hangs after ten times as
   /// long.
@@ -53,6 +54,7 @@ class ProcessPair final : public sim::Trials {
   void say(std::string_view what);
 
  private:
+  [[nodiscard]] std::chrono::nanoseconds time_used() const;
   struct Slate;
 
   [[nodiscard]] const std::string* take(const std::function<void()>& work) override;

@@ -101,7 +101,8 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials, Shrunk& repor
   const sim::RunResult& result = recorded.result;
   const sim::StepReplayer replayer(*recorded.plan.system);
   MarkedRecorder recorder(replayer, progress, death != nullptr ? result.events : 0);
-  const bool has_steps = recorded.failure != Failure{} && result.events > 0 && result.events <= most_recorded;
+  const bool has_steps = recorded.failure != Failure{} && result.events > 0 && result.events <= most_recorded &&
+                         !recorded.plan.system->runs_programs;
   try {
     if (has_steps) static_cast<void>(failing_run(request, recorded.plan, &recorder));
   } catch (const sim::TrialCut&) {  // before the event that ends the process
@@ -129,6 +130,10 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials, Shrunk& repor
   report.claim = recorded.failure.claim;
   report.crash = recorded.failure.death.empty() ? recorded.failure.crash : recorded.failure.death;
   report.before = {recorder.actions() + recorded.plan.steps.size(), result.events};
+  if (recorded.plan.system->runs_programs) {
+    report.before.actions += recorded.document.value("workload", Json::array()).size();
+    for (const auto& fault : result.faults) report.before.actions += fault.fired;
+  }
   return recorded;
 }
 

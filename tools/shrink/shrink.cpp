@@ -72,8 +72,10 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
       shrunk.without_mutants = "the run that was found does, too";
     if (best.outcome == Shrunk::Outcome::passed || is_better(shrunk, best)) best = std::move(shrunk);
   };
-  const std::vector<std::uint64_t> seeds = has_others ? seeds_to_try(request, wanted, found.result.events, half_time)
-                                                      : std::vector<std::uint64_t>{request.seed};
+  const bool tries_others_first = has_others && !found.plan.system->runs_programs;  // whose runs take seconds
+  const std::vector<std::uint64_t> seeds = tries_others_first
+                                               ? seeds_to_try(request, wanted, found.result.events, half_time)
+                                               : std::vector<std::uint64_t>{request.seed};
   for (const std::uint64_t seed : seeds) {
     if (is_steady(best) || (is_shrunk(best) && half_time())) break;
     ShrinkRequest own = request;
@@ -105,6 +107,7 @@ Shrunk shrink(const ShrinkRequest& request) {
   PairLimits limits;
   limits.trial = std::max<nanoseconds>(request.time_limit / 8, std::chrono::seconds(1));
   if (request.run_time > nanoseconds(0)) limits.trial = std::min(limits.trial, request.run_time);
+  limits.counts_children = request.scenario->system->runs_programs;
   limits.memory = request.memory;
   limits.interrupted = request.interrupted;
   limits.progress = request.progress;

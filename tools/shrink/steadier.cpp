@@ -5,6 +5,7 @@
 #include <cmath>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -32,7 +33,9 @@ class Climb {
       again = false;
       for (const char* member : changeable) again = add(member) || again;
       for (const char* member : changeable)
-        if (best_.file.contains(member)) again = change(Pointer() / member) || again;
+        if (best_.file.contains(member) &&
+            (member != std::string_view("system") || !task_.recorded.plan.system->runs_programs))
+          again = change(Pointer() / member) || again;
     }
     return std::move(best_);
   }

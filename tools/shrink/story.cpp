@@ -88,6 +88,7 @@ class Teller final : public trace::Turns {
         return false;
       case Turn::Kind::message:
       case Turn::Kind::request:
+      case Turn::Kind::fact:
         break;
     }
     return true;

@@ -50,10 +50,10 @@ class Schedule final : public sim::Observer {
     if (element == elements_.end()) return;
     const std::string whose = fmt::format("{} {}", note.id, note.label);
     if (note.start) {
-      if (!note.once) open_[whose] = lines_.size();
+      if (!note.once) open_.emplace(whose, lines_.size());
       lines_.push_back(line_of(world, *element->second, note));
       began_.push_back(world.now());
-    } else if (const auto begun = open_.find(whose); begun != open_.end()) {
+    } else if (const auto begun = open_.lower_bound(whose); begun != open_.end() && begun->first == whose) {
       lines_[begun->second]["for"] = print_duration(world.now() - began_[begun->second]);
       open_.erase(begun);
     }
@@ -93,7 +93,7 @@ class Schedule final : public sim::Observer {
 
   sim::TrialMark mark_;
   std::map<std::string, const Json*, std::less<>> elements_;  // by the id of their action
-  std::map<std::string, std::size_t> open_;                   // by id and label: the line that has no end yet
+  std::multimap<std::string, std::size_t> open_;              // by id and label: the lines that have no end yet
   Json lines_ = Json::array();
   std::vector<Duration> began_;
 };
@@ -149,7 +149,7 @@ class Reduction {
   /// Whether the file fails as it should with a seed near the last one; then it is the best.
   bool take(const Json& file, std::uint64_t seeds = seeds_for_a_change) {
     if (order_in(file) != order_in(recorded_.document)) return false;
-    for (std::uint64_t i = 0; i < seeds && !out_of_time_(); ++i) {
+    for (std::uint64_t i = 0; i < affordable(seeds) && !out_of_time_(); ++i) {
       const std::uint64_t seed = i == 0 ? best_.seed : i;
       const std::optional<std::uint64_t> events = failing_events(file, seed);
       if (!events && is_quiet(file)) return false;  // every seed is the same
@@ -167,7 +167,11 @@ class Reduction {
     return false;
   }
 
-  [[nodiscard]] static bool is_quiet(const Json& file) { return file.value("luck", "") == "quiet"; }
+  [[nodiscard]] bool runs_programs() const { return recorded_.plan.system->runs_programs; }
+  /// Of so many tries, as many as there is time for: a run of programs takes a thousand times as long as others.
+  [[nodiscard]] std::uint64_t affordable(std::uint64_t tries) const {
+    return runs_programs() ? (tries + 5) / 6 : tries;
+  }
 
   /// Nothing: it does not fail as it should.
   std::optional<std::uint64_t> failing_events(const Json& file, std::uint64_t seed) {
@@ -193,7 +197,10 @@ class Reduction {
     Json file = best_.file;
     file.erase("calm");
     const auto unit = std::chrono::milliseconds(100);
-    file["duration"] = print_duration((fell_at_ / unit + 1) * unit);
+    // With other luck it comes a little later; programs are not tried with enough seeds to find out.
+    const Duration end = runs_programs() ? fell_at_ + std::chrono::seconds(1) : fell_at_;
+    file["duration"] = print_duration((end / unit + 1) * unit);
+    if (runs_programs() && duration_in(file, "duration") >= duration_in(best_.file, "duration")) return;
     if (file["duration"] != best_.file.value("duration", "")) take(file);
   }
 
@@ -217,7 +224,7 @@ class Reduction {
   [[nodiscard]] bool is_kept(const Pointer& path, std::string_view key) const {
     const auto among = [&](const auto& keys) { return sim::contains(keys, key); };
     if (path.empty() && among(always_kept)) return true;
-    if (key == "kind" || key == "at") return true;
+    if (key == "kind" || key == "at" || (key == "luck" && runs_programs())) return true;
     return recorded_.eventual && among(kept_for_eventually);
   }
 
@@ -242,6 +249,7 @@ class Reduction {
           parent.erase(key);
         if (!parent.empty() && take(file)) continue;
       }
+      if (key == "system" && runs_programs()) continue;  // another program would be another failure
       if (key != "mutants" && key != "check" && key != "expect" && best_.file[member].is_structured())
         remove_members(member, depth - 1);
     }
@@ -272,7 +280,7 @@ class Reduction {
   /// Without luck every seed is the same. What luck did to the moments of faults is looked for in their neighbourhood.
   void be_quiet() {
     if (is_quiet(best_.file)) return;
-    for (std::uint64_t i = 0; i < quiet_tries && !out_of_time_(); ++i) {
+    for (std::uint64_t i = 0; i < affordable(quiet_tries) && !out_of_time_(); ++i) {
       Json file = best_.file;
       file["luck"] = "quiet";
       for (const char* key : {"network", "rare_paths"}) file.erase(key);
@@ -309,6 +317,7 @@ class Reduction {
         if (path.empty() && key != "system" && key != "faults" && key != "workload" && key != "network" &&
             key != "disk")
           continue;
+        if (key == "system" && runs_programs()) continue;
         if (value.is_structured()) {
           simplify(path / key);
           continue;
@@ -349,6 +358,8 @@ std::optional<TimedScenario> shorten_in_time(const Task& task) {
   return std::move(reduction.best());
 }
 
+bool is_quiet(const Json& file) { return file.value("luck", "") == "quiet"; }
+
 std::uint64_t most_events_of(const TimedScenario& scenario) { return std::max(scenario.events * 4, least_events); }
 
 std::string rounded(Duration time, int digits) {
@@ -370,6 +381,7 @@ std::uint32_t nodes_in(const System& system, const Json& file) {
 }
 
 std::uint64_t seeds_that_fail(const TimedScenario& scenario, const Wanted& wanted, std::uint64_t count) {
+  if (is_quiet(scenario.file)) return wanted.in(scenario.file, 1, most_events_of(scenario)) ? count : 0;
   std::uint64_t fail = 0;
   for (std::uint64_t seed = 1; seed <= count; ++seed)
     fail += wanted.in(scenario.file, seed, most_events_of(scenario)) ? 1U : 0U;

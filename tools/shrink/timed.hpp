@@ -39,4 +39,7 @@ struct TimedScenario {  // NOLINT(bugprone-exception-escape): JSON moves without
 [[nodiscard]] std::uint64_t seeds_that_fail_right(const TimedScenario& scenario, const Wanted& wanted,
                                                   std::uint64_t count);
 
+/// Whether it has no luck, so that every seed gives the same run.
+[[nodiscard]] bool is_quiet(const Json& file);
+
 }  // namespace orrery::tools

@@ -38,11 +38,13 @@ std::optional<Fell> Wanted::shown(const MakePlan& make_plan, const Run& run) con
     try {
       const sim::Plan plan = make_plan();
       sim::TrialMark mark(progress);
-      const sim::RunResult result = run(plan, failure_.death.empty() ? nullptr : &mark);
+      NatureObserver observer(plan);
+      const bool looks_at_once = system_.runs_programs && failure_.death.empty();  // which costs them nothing
+      const sim::RunResult result =
+          looks_at_once ? run(plan, &observer) : run(plan, failure_.death.empty() ? nullptr : &mark);
       if (failure_of(result) != failure_) return;
       if (result.violation && !is_by_one_mutant()) {
-        NatureObserver observer(plan);
-        static_cast<void>(run(plan, &observer));
+        if (!looks_at_once) static_cast<void>(run(plan, &observer));
         if (!tools::is_alike(failure_.claim, nature_, observer.nature())) return;
       }
       fell = Fell{result.events, result.violation ? result.violation->at : result.simulated};

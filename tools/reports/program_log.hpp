@@ -1,0 +1,34 @@
+// The log of a run of programs: what all of them print, in the order of the world's time, between the faults and with
+// what their disks lose.
+#pragma once
+
+#include <functional>
+#include <string_view>
+#include <utility>
+
+#include "sim/plan/plan.hpp"
+#include "sim/world/observer.hpp"
+
+namespace orrery::tools {
+
+class ProgramLog final : public sim::Observer {
+ public:
+  /// Takes whole lines.
+  using Sink = std::function<void(std::string_view line)>;
+
+  /// `plan` outlives it.
+  ProgramLog(const sim::Plan& plan, Sink sink) : plan_(plan), sink_(std::move(sink)) {}
+
+  void on_fact(const sim::World& world, NodeId node, const Message& fact) override;
+  void on_fault(const sim::World& world, const FaultNote& note) override;
+  void on_violation(const sim::World& world, const sim::Violation& violation) override;
+
+ private:
+  /// `mark`: | before what a program has printed, * before what happens to it.
+  void write(const sim::World& world, NodeId node, char mark, std::string_view text) const;
+
+  const sim::Plan& plan_;
+  Sink sink_;
+};
+
+}  // namespace orrery::tools
