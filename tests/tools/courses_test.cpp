@@ -97,7 +97,7 @@ std::vector<std::string> needs_of(const std::string& file) {
 
 TEST_CASE("the shipped courses teach nothing before what it builds on") {
   const CourseBook book = courses_of({"scenarios"});
-  CHECK(book.courses.size() == 4);
+  CHECK(book.courses.size() == 5);
   CHECK(book.words.size() > 20);
   for (const Course& course : book.courses) {
     std::set<std::string> all;

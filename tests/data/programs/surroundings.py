@@ -8,6 +8,7 @@ import socket
 import struct
 import subprocess
 import sys
+import threading
 import time
 
 START = time.monotonic()
@@ -67,6 +68,124 @@ def ask() -> None:
     with socket.create_connection(("fd00::1", 9000)) as connection:
         connection.sendall(b"by ipv6")
         say(connection.recv(100).decode())
+
+
+def waiting() -> None:
+    near, far = socket.socketpair()
+    threading.Timer(1, far.send, [b"x"]).start()
+    say("selected", len(select.select([near], [], [], 5)[0]))
+    near.recv(1)
+    say("selected", len(select.select([near], [], [], 1)[0]))
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as silent:
+        silent.bind(("", 9000))
+        silent.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("2q", 1, 0))
+        for each, flags in ((near, socket.MSG_DONTWAIT), (silent, 0)):
+            try:
+                each.recv(1, flags)
+            except BlockingIOError:
+                say("nothing came")
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+    signal.alarm(2)
+    say("signal", signal.sigtimedwait([signal.SIGALRM], 1))
+    say("signal", int(signal.sigwait([signal.SIGALRM])))
+
+
+def signals() -> None:
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1, signal.SIGCHLD])
+    mask = struct.pack("Q120x", 1 << signal.SIGUSR1 - 1 | 1 << signal.SIGCHLD - 1)
+    file = ctypes.CDLL(None).signalfd(-1, mask, 0)
+    with subprocess.Popen(["sh", "-c", f"sleep 1; kill -USR1 {os.getpid()}; exec sleep 1"]):
+        for _ in range(2):
+            select.select([file], [], [])
+            say("signal", os.read(file, 128)[0])
+
+
+def names() -> None:
+    try:
+        socket.gethostbyname("nobody")
+    except socket.gaierror as error:
+        say("no such name" if error.errno == socket.EAI_NONAME else error)
+    answer = ctypes.create_string_buffer(512)
+    size = ctypes.CDLL(None).res_query(b"N1", 1, 1, answer, len(answer))
+    say(socket.inet_ntoa(answer.raw[size - 4:size]))
+
+
+def luck() -> None:
+    say(os.urandom(8).hex(), time.time_ns())
+
+
+def spin() -> None:
+    while time.monotonic() < START + 2:
+        pass
+    say("spun")
+
+
+def status() -> None:
+    for name in ("a", "/tmp/b"):
+        time.sleep(1)
+        with open(name, "w", encoding="utf-8") as file:
+            file.write("x")
+    time.sleep(1)
+    for name in ("a", "/tmp/b"):
+        say("old", round(time.time() - os.stat(name).st_mtime), "device", os.major(os.stat(name).st_dev))
+    say("written elsewhere", os.access("/usr", os.W_OK))
+
+
+def unknown() -> None:
+    say(ctypes.CDLL(None).syscall(298, 0, 0, 0, 0, 0))
+
+
+def race() -> None:
+    """Of two threads that are woken together, the second is sure that the first has done its work."""
+    go = threading.Event()
+    done: list[str] = []
+
+    def work(name: str) -> None:
+        go.wait()
+        done.append(name)
+
+    threads = [threading.Thread(target=work, args=[name]) for name in "ab"]
+    for thread in threads:
+        thread.start()
+    time.sleep(0.3)
+    go.set()
+    for thread in threads:
+        thread.join()
+    say(*done)
+
+
+def watch() -> None:
+    time.sleep(1)
+    connection = socket.create_connection((sys.argv[2], 9000))
+    connection.settimeout(3)
+    try:
+        connection.recv(1)
+        say("closed")
+    except TimeoutError:
+        say("silent")
+    try:
+        socket.create_connection((sys.argv[2], 9000), timeout=1)
+    except OSError as error:
+        say(type(error).__name__)
+
+
+def sink() -> None:
+    with socket.create_server(("", 9000)) as server:
+        while True:
+            say(len(server.accept()[0].makefile("rb").read()))
+
+
+def source() -> None:
+    """Once with a socket that waits in the kernel, once with one that does not."""
+    for limit in (None, 100):
+        time.sleep(1)
+        with socket.create_connection((sys.argv[2], 9000), timeout=limit) as connection:
+            connection.sendall(bytes(9_000_000))
+
+
+def listen() -> None:
+    with socket.create_server(("", 9000)):
+        time.sleep(1000)
 
 
 globals()[sys.argv[1]]()

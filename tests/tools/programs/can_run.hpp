@@ -11,7 +11,9 @@ namespace orrery::tools::programs_test {
 [[nodiscard]] inline bool can_run() {
   static const bool can = [] {
     try {
-      const programs::Started started = programs::start({"true", "/", {}});
+      programs::Folders folders;
+      const programs::Started started = programs::start({"true", folders.of("n1"), {}});
+      programs::stop(started);
       close(started.listener);
       close(started.output);
       return access("/usr/bin/python3", X_OK) == 0;

@@ -124,5 +124,17 @@ TEST_CASE("a node that comes back knows nothing of its connections, and says so"
   CHECK(news[0].kind == Kind::broken);
 }
 
+TEST_CASE("an end that was heard is not sent again") {
+  Pair pair;
+  pair.second.listen(80);
+  const ConnectionId id = pair.first.open(two, 80, 5000, pair.now);
+  pair.carry();
+  pair.first.finish(id, pair.now);
+  pair.carry();
+  pair.second.on_time(pair.now += 50ms);
+  pair.carry();
+  CHECK(pair.first.next_time() == Monotonic::max());
+}
+
 }  // namespace
 }  // namespace orrery::programs::tcp_test
