@@ -333,7 +333,7 @@ class Check {
       if (can_fall.find(mutant.breaks) == can_fall.end())
         fail("the mutant \"{}\" breaks \"{}\", which is no claim that can fall", mutant.name, mutant.breaks);
     }
-    if (system_.mutants.size() > 64) fail("there are more than 64 mutants");
+    if (system_.mutants.size() > mutants_max) fail("there are more than {} mutants", mutants_max);
   }
 
   /// That one of the declared classes is what is made.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -160,6 +161,9 @@ struct AddedNodes {
   std::vector<std::string> timers{};   ///< by TimerId
 };
 
+/// How many mutants a system may have.
+inline constexpr std::size_t mutants_max = 256;
+
 /// Who is there and how it is set, for one world.
 struct SystemSetup {
   std::vector<NodeId> servers;                                    ///< in rank order
@@ -172,7 +176,20 @@ struct SystemSetup {
   std::uint64_t mutants = 0;                ///< bit i: mutant i of the System's list is on
   std::uint64_t rare_paths = 0;             ///< bit i: rare path i of the System's list is armed
   std::uint32_t pct_depth = 0;              ///< above 0: the run is one of pct, and so is any order within a node
+  std::array<std::uint64_t, mutants_max / 64 - 1> further_mutants{};  ///< as `mutants`, from mutant 64 on
 
+  /// Mutants 64 * `word` to 64 * `word` + 63, a bit each. REQUIRES: word < mutants_max / 64.
+  [[nodiscard]] std::uint64_t mutant_bits(std::size_t word) const {
+    return word == 0 ? mutants : further_mutants.at(word - 1);
+  }
+  /// REQUIRES: mutant < mutants_max.
+  void switch_on(std::size_t mutant) {
+    (mutant < 64 ? mutants : further_mutants.at(mutant / 64 - 1)) |= std::uint64_t{1} << mutant % 64;
+  }
+  void switch_mutants_off() {
+    mutants = 0;
+    further_mutants = {};
+  }
   /// How many nodes there are, of whatever kind: their ids are below this.
   [[nodiscard]] std::uint32_t node_count() const {
     std::uint32_t count = 0;
@@ -257,20 +274,35 @@ struct System {
   bool runs_programs = false;
 };
 
-/// Which mutants are on; `M` is an enum in the order of System::mutants. Free when off: one test of a bit.
-template <class M>
+/// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:
+/// one test of a bit.
+template <class M, std::size_t most = 64>
 class Mutants {
+  static_assert(most % 64 == 0 && most <= mutants_max);
+
  public:
   Mutants() = default;
-  explicit Mutants(std::uint64_t bits) : bits_(bits) {}
+  /// The first 64.
+  explicit Mutants(std::uint64_t bits) : bits_{bits} {}
+  explicit Mutants(const SystemSetup& setup) {
+    for (std::size_t word = 0; word < bits_.size(); ++word) bits_[word] = setup.mutant_bits(word);
+  }
+  template <std::size_t fewer>
+  requires(fewer < most) Mutants(const Mutants<M, fewer>& first) {  // NOLINT(google-explicit-constructor)
+    std::ranges::copy(first.bits_, bits_.begin());
+  }
   [[nodiscard]] bool on(M mutant) const {
-    if ((bits_ >> static_cast<unsigned>(mutant) & 1U) != 0) [[unlikely]]
+    const auto place = static_cast<std::size_t>(mutant);
+    if ((bits_[place / 64] >> place % 64 & 1U) != 0) [[unlikely]]
       return true;
     return false;
   }
 
  private:
-  std::uint64_t bits_ = 0;
+  template <class, std::size_t>
+  friend class Mutants;
+
+  std::array<std::uint64_t, most / 64> bits_{};
 };
 
 }  // namespace orrery

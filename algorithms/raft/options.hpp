@@ -66,7 +66,7 @@ void check_options(const Options& options);
 struct Config {
   Options options;
   std::vector<NodeId> servers;  ///< all that may ever belong to the cluster, 1 to ServerSet::size_max; by rank
-  Mutants<Mutant> mutants;
+  Mutants<Mutant, mutants_max> mutants;
   RarePaths<Rare> rare_paths{};
   kv::AnyStateMachine machine = kv::AnyStateMachine::of(kv::Store());  ///< what the log drives, as it is at first
   std::vector<const Type*> types{};                                    ///< of the messages that it may hold

@@ -42,7 +42,7 @@ Options options_of(const SystemSetup& setup, NodeId node) {
 Parts bind(const SystemSetup& setup) {
   if (setup.servers.empty() || setup.servers.size() > ServerSet::size_max)
     throw OptionError("nodes", "expected 1 to 64 servers");
-  const Mutants<Mutant> mutants(setup.mutants);
+  const Mutants<Mutant, mutants_max> mutants(setup);
   std::vector<std::string> names;
   for (const NodeId node : setup.servers) names.push_back(setup.name_of(node));
   Duration election_timeout_min = Duration::max();

@@ -361,9 +361,9 @@ void tell_story(const Console& console, const RunOptions& options, const sim::Pl
     RunStory story(plan);
     static_cast<void>(run_as_asked(options, plan, plan.seed, limits, &story));
     put_story(story, done);
-    if (plan.system_setup.mutants == 0) return;
+    if (plan.mutants.empty()) return;
     sim::Plan right = plan;
-    right.system_setup.mutants = 0;
+    right.system_setup.switch_mutants_off();
     if (run_as_asked(options, right, plan.seed, limits, nullptr).digest == result.digest) done.put(idle_piece, "");
   };
   const auto take = [&](char kind, std::string_view text) {

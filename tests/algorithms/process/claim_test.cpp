@@ -162,6 +162,20 @@ TEST_CASE("mutants are off unless their bit is on") {
   CHECK_FALSE(Mutants<Slip>(2).on(Slip::first));
 }
 
+TEST_CASE("a system may have more mutants than one word has bits") {
+  enum class Many : std::uint8_t {};
+  SystemSetup setup;
+  for (const std::size_t mutant : {1U, 64U, 255U}) setup.switch_on(mutant);
+  CHECK(setup.mutants == 2);
+  const Mutants<Many, mutants_max> mutants(setup);
+  for (std::size_t i = 0; i < mutants_max; ++i)
+    CHECK(mutants.on(static_cast<Many>(i)) == (i == 1 || i == 64 || i == 255));
+  const Mutants<Many, mutants_max> from_one_word = Mutants<Many>(setup.mutants);
+  CHECK(from_one_word.on(static_cast<Many>(1)));
+  setup.switch_mutants_off();
+  CHECK_FALSE(Mutants<Many, mutants_max>(setup).on(static_cast<Many>(64)));
+}
+
 TEST_CASE("a broken assumption says which") {
   const int answer = 41;
   try {

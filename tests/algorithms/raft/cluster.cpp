@@ -55,7 +55,7 @@ Cluster::Cluster(const Setup& setup, std::map<std::uint32_t, std::vector<Message
   for (const std::string& name : setup.mutants) {
     const auto at = std::find_if(known.begin(), known.end(), [&](const MutantSpec& spec) { return spec.name == name; });
     ENSURE(at != known.end());
-    parts.mutants |= std::uint64_t{1} << (at - known.begin());
+    parts.switch_on(static_cast<std::size_t>(at - known.begin()));
   }
   parts_ = system().bind(parts);
   judge_ = std::move(parts_.judges().front());
