@@ -38,6 +38,7 @@ struct RunState {
   std::map<std::string, OperationState, std::less<>> operations;
   MessageCounts messages;                  ///< of numbered messages in conditions
   std::vector<FactCount> facts;            ///< in the order in which their types were first observed
+  std::vector<const Type*> delivered{};    ///< the types of messages, likewise
   std::optional<MeasureRecorder> meter{};  ///< of what the system declares
   bool healed = false;                     ///< no fault that ends is in force, and none will come
   /// Ids of the faults and operations of which this event has brought something new.

@@ -18,19 +18,22 @@ class Explainer {
   Explainer(const World& world, const Plan& plan, const RunState& state)
       : plan_(plan), world_(world), evaluator_(world, plan, state) {}
 
-  std::string condition(const Condition& condition) const {
+  /// The parts that make it true, or those that make it false.
+  std::string condition(const Condition& condition, bool holds, const Director::Happening& happening) const {
     std::vector<std::string> parts;
-    for (const Conjunction& all_of : condition.any_of)
+    for (const Conjunction& all_of : condition.any_of) {
+      if (evaluator_.holds({{all_of}}, happening) != holds) continue;
       for (const ConditionLiteral& literal : all_of) {
-        if (evaluator_.holds({{{literal}}})) continue;
-        std::string part = of(literal);
+        if (evaluator_.is_true(literal, happening) != holds) continue;
+        std::string part = of(literal, holds != literal.negated);
         if (!contains(parts, part)) parts.push_back(std::move(part));
       }
+    }
     return fmt::format("{}", fmt::join(parts, ", "));
   }
 
  private:
-  std::string of(const ConditionLiteral& literal) const {
+  std::string of(const ConditionLiteral& literal, bool atom_holds) const {
     if (const auto* membership = std::get_if<IsAtom>(&literal.atom))
       return fmt::format("{} is {}", text_of(membership->right), nodes(membership->right));
     if (const auto* comparison = std::get_if<ComparisonAtom>(&literal.atom)) {
@@ -42,7 +45,7 @@ class Explainer {
             sides.push_back(fmt::format("{} is {}", text_of(*side), found));
       if (!sides.empty()) return fmt::format("{}", fmt::join(sides, ", "));
     }
-    return fmt::format("{}{}", literal.negated ? "it is true that " : "it is not true that ", text_of(literal.atom));
+    return fmt::format("{}{}", atom_holds ? "it is true that " : "it is not true that ", text_of(literal.atom));
   }
 
   std::string nodes(const Nodes& selector) const {
@@ -72,8 +75,14 @@ class Explainer {
 
 }  // namespace
 
-std::string why_false(const World& world, const Plan& plan, const RunState& state, const Condition& condition) {
-  return Explainer(world, plan, state).condition(condition);
+std::string why_false(const World& world, const Plan& plan, const RunState& state, const Condition& condition,
+                      const Director::Happening& happening) {
+  return Explainer(world, plan, state).condition(condition, false, happening);
+}
+
+std::string why_true(const World& world, const Plan& plan, const RunState& state, const Condition& condition,
+                     const Director::Happening& happening) {
+  return Explainer(world, plan, state).condition(condition, true, happening);
 }
 
 }  // namespace orrery::sim

@@ -16,6 +16,10 @@ void Faults::count_messages(const World& world, const Happening& happening) {
 
 void Faults::take_down(World& world, const Happening& happening) {
   if (!state_.messages.empty()) count_messages(world, happening);
+  if (happening.event != nullptr && happening.event->kind == EventKind::deliver) {
+    const Type* type = &happening.event->message.type();
+    if (std::ranges::find(state_.delivered, type) == state_.delivered.end()) state_.delivered.push_back(type);
+  }
   for (const Effect& effect : happening.effects) {
     const auto* observed = std::get_if<Observe>(&effect);
     if (observed == nullptr) continue;

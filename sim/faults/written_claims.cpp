@@ -3,7 +3,10 @@
 
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "algorithms/process/visit.hpp"
+#include "sim/faults/explain.hpp"
 
 namespace orrery::sim {
 
@@ -22,6 +25,10 @@ void WrittenClaims::judge(World& world, const RunState& run, const Director::Hap
   for (std::size_t i = 0; i < states_.size(); ++i) {
     const WrittenClaim& claim = plan_->written_claims[i];
     State& state = states_[i];
+    if (claim.kind == WrittenClaim::Kind::settles) {
+      judge_settling(world, run, happening, i, faces || !of_faces_[i]);
+      continue;
+    }
     const bool eventually = claim.kind == WrittenClaim::Kind::eventually;
     const bool settled = state.coming.is_settled(world.quiet());
     if (!faces && (!eventually || settled) && of_faces_[i]) continue;  // the bound of an open one may pass at any event
@@ -31,23 +38,38 @@ void WrittenClaims::judge(World& world, const RunState& run, const Director::Hap
     if (eventually && (settled || world.quiet_since() > world.now())) continue;
     if (!eventually && of_roles_[i] && !roles_differ) continue;  // as at the event before
     const bool holds = evaluator.holds(claim.condition, happening);
-    switch (claim.kind) {
-      case WrittenClaim::Kind::always:
-      case WrittenClaim::Kind::never:
-        if (holds != (claim.kind == WrittenClaim::Kind::always))
-          world.fail({claim.id, happening.node, world.now(), world.events(), text_of(claim.condition)});
-        break;
-      case WrittenClaim::Kind::sometimes:
-        state.holds = state.holds || holds;
-        break;
-      case WrittenClaim::Kind::eventually:
-        if (!state.coming.judge(holds, world.quiet(), world.now(), claim.within))
-          world.fail({claim.id, no_node, world.now(), world.events(),
-                      "not true within " + print_duration(claim.within) + ": " + text_of(claim.condition)});
-        state.holds = state.coming.holds(world.quiet());
-        break;
+    const auto fall = [&](NodeId node, const std::string& how) {
+      const auto why = holds ? why_true : why_false;
+      world.fail({claim.id, node, world.now(), world.events(),
+                  fmt::format("{}{} ({})", how, text_of(claim.condition),
+                              why(world, *plan_, run, claim.condition, happening))});
+    };
+    if (eventually) {
+      if (!state.coming.judge(holds, world.quiet(), world.now(), claim.within))
+        fall(no_node, "not true within " + print_duration(claim.within) + ": ");
+      state.holds = state.coming.holds(world.quiet());
+    } else if (claim.kind == WrittenClaim::Kind::sometimes) {
+      state.holds = holds;
+    } else if (holds != (claim.kind == WrittenClaim::Kind::always)) {
+      fall(happening.node, "");
     }
   }
+}
+
+/// Between two events nothing changes: what comes true with the first event behind the bound was false at the bound.
+void WrittenClaims::judge_settling(World& world, const RunState& run, const Director::Happening& happening,
+                                   std::size_t claim, bool may_differ) {
+  const WrittenClaim& written = plan_->written_claims[claim];
+  State& state = states_[claim];
+  const bool held = state.holds;
+  if (may_differ) state.holds = Evaluator(world, *plan_, run).holds(written.condition, happening);
+  if (world.quiet_since() > world.now() || world.now() - world.quiet_since() <= written.within) return;
+  ++state.checks;
+  if (held && state.holds) return;
+  std::string evidence = held ? "did not stay true" : "not true within " + print_duration(written.within);
+  evidence += ": " + text_of(written.condition);
+  if (!state.holds) evidence += " (" + why_false(world, *plan_, run, written.condition, happening) + ")";
+  world.fail({written.id, held ? happening.node : no_node, world.now(), world.events(), std::move(evidence)});
 }
 
 }  // namespace orrery::sim

@@ -15,7 +15,7 @@ class WrittenClaims {
  public:
   struct State {
     std::uint64_t checks = 0;
-    bool holds = false;  ///< eventually: came true while quiet; sometimes: reached
+    bool holds = false;  ///< eventually: came true while quiet; settles: is true now; sometimes: reached
     ComingTrue coming{};
   };
 
@@ -28,6 +28,9 @@ class WrittenClaims {
   [[nodiscard]] const std::vector<State>& states() const { return states_; }
 
  private:
+  void judge_settling(World& world, const RunState& run, const Director::Happening& happening, std::size_t claim,
+                      bool may_differ);
+
   std::shared_ptr<const Plan> plan_;
   std::vector<State> states_;
   std::vector<bool> of_faces_;  // by claim: it can change only when a face does

@@ -183,15 +183,17 @@ struct Script {
 
 /// A claim written in the scenario.
 struct WrittenClaim {
-  enum class Kind : std::uint8_t { always, never, eventually, sometimes };
+  enum class Kind : std::uint8_t { always, never, eventually, settles, sometimes };
   std::string id;
   Kind kind{};
   Condition condition;
   Duration within{};
 
+  /// Whether it is owed once the faults have stopped, within its bound.
+  [[nodiscard]] bool has_bound() const { return kind == Kind::eventually || kind == Kind::settles; }
   /// The kind of claim that it is among those of systems.
   [[nodiscard]] ClaimKind claim_kind() const {
-    if (kind == Kind::eventually) return ClaimKind::eventually;
+    if (has_bound()) return ClaimKind::eventually;
     return kind == Kind::sometimes ? ClaimKind::sometimes : ClaimKind::always;
   }
 };

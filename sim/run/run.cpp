@@ -107,6 +107,8 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
   result.statistics = statistics_of(plan, world, faults.state().facts);
   for (const auto& [name, measurement] : result.measurements)
     if (measurement.kind == Measurement::Kind::counts) result.statistics[name] = measurement.total(Duration(0));
+  for (const Type* type : faults.state().delivered) result.delivered.push_back(type->name);
+  for (const FactCount& fact : faults.state().facts) result.observed.push_back(fact.type->name);
   result.events = world.events();
   result.simulated = world.now();
   result.digest = world.digest();

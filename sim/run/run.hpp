@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "algorithms/process/digest.hpp"
@@ -68,6 +69,8 @@ struct RunResult {
   Digest digest;
   bool cut_short = false;    ///< by until_event or until_time: what only its end would tell has not been judged
   bool interrupted = false;  ///< it was cut short from outside: nothing above tells of a whole run
+  std::vector<std::string_view> delivered{};  ///< the types of messages of which one arrived
+  std::vector<std::string_view> observed{};   ///< the types of facts of which there was one
 };
 
 /// How far a run goes.

@@ -173,15 +173,19 @@ class ClaimsBinder {
     const JsonValue* condition = nullptr;
     for (const std::string_view kind : enum_names<sim::WrittenClaim::Kind>)
       if (const JsonValue* value = given(item, kind)) {
-        if (condition != nullptr) return read_.fail(*value, "a claim has one of always, never, eventually, sometimes");
+        if (condition != nullptr)
+          return read_.fail(*value, "a claim has one of always, never, eventually, settles, sometimes");
         condition = value;
         claim.kind = *value_named<sim::WrittenClaim::Kind>(kind);
       }
-    if (condition == nullptr) return read_.fail(item, "a claim needs one of always, never, eventually, sometimes");
+    if (condition == nullptr)
+      return read_.fail(item, "a claim needs one of always, never, eventually, settles, sometimes");
     const JsonValue* within = given(item, "within");
-    const bool eventually = claim.kind == sim::WrittenClaim::Kind::eventually;
-    if (eventually && within == nullptr) read_.fail(item, "an \"eventually\" needs \"within\", its bound");
-    if (!eventually && within != nullptr) read_.fail(*within, "\"within\" is for \"eventually\"");
+    if (claim.has_bound() && within == nullptr)
+      read_.fail(item,
+                 fmt::format("{} needs \"within\", its bound",
+                             claim.kind == sim::WrittenClaim::Kind::settles ? "\"settles\"" : "an \"eventually\""));
+    if (!claim.has_bound() && within != nullptr) read_.fail(*within, R"("within" is for "eventually" and "settles")");
     if (within != nullptr) {
       claim.within = read_.duration(*within).value_or(Duration{});
       binding_.bounds.emplace_back(within, claim.within);

@@ -35,7 +35,7 @@ std::vector<std::string> eventual_claims(const Binding& binding) {
     if (claim.kind == ClaimKind::eventually && !ignored) names.push_back(claim.name);
   }
   for (const sim::WrittenClaim& claim : binding.plan.written_claims)
-    if (claim.kind == sim::WrittenClaim::Kind::eventually) names.push_back(claim.id);
+    if (claim.has_bound()) names.push_back(claim.id);
   return names;
 }
 

@@ -174,8 +174,9 @@ constexpr std::array kClaim = with_note({
     {"always", Value::condition, "a condition that holds after every event"},
     {"never", Value::condition, "a condition that holds after no event"},
     {"eventually", Value::condition, "a condition that comes true once faults have stopped"},
+    {"settles", Value::condition, "a condition that comes true once faults have stopped, and stays true"},
     {"sometimes", Value::condition, "a condition that some run reaches"},
-    {"within", Value::duration, "the bound of an `eventually`"},
+    {"within", Value::duration, "the bound of `eventually` and `settles`"},
 });
 constexpr std::array kExpect = with_note({
     {"if", Value::fitting, "only when the file has these values: {path: value}"},

@@ -349,7 +349,9 @@ void World::queue_timer(NodeId id, Node& node, TimerSlot& slot) {
 void World::retime(NodeId id, Node& node) {
   for (TimerSlot& slot : node.timers) {
     if (!slot.armed) continue;
-    slot.due = node.clock.true_time(slot.local, now_);
+    const Duration due = node.clock.true_time(slot.local, now_);
+    if (due == now_ && slot.due < now_) continue;  // overdue as before: it keeps its place among the node's timers
+    slot.due = due;
     queue_timer(id, node, slot);
   }
 }

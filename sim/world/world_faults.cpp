@@ -128,14 +128,17 @@ void World::resume(NodeId id) {
   note_fault(name_hash("resume"), id);
   if (observer_.pointer != nullptr) observer_.pointer->on_status(*this, id, Status::up, "resume");
   judge_status(id);
-  // What is due at this very moment comes after what waited, but for the answer that the process itself waited for.
-  std::vector<EventId> due;
+  // What is due by now comes after what waited, but for the answer that the process itself waited for. Under a
+  // scheduler some of it is overdue, and would overtake what waited if it kept its time.
+  std::vector<std::pair<Duration, EventId>> due;
   queue_.for_each([&](Duration at, EventId event, const Event& waiting) {
-    if (at != now_ || waiting.node != id || waiting.kind == EventKind::fault) return;
-    if (!node.blocked || waiting.kind != EventKind::durable) due.push_back(event);
+    if (at > now_ || waiting.node != id || waiting.kind == EventKind::fault) return;
+    if (node.blocked && waiting.kind == EventKind::durable) return;
+    const std::optional<PendingEvent> pending = as_pending(at, event, waiting);
+    due.emplace_back(pending ? std::min(pending->at, now_) : now_, event);
   });
   std::sort(due.begin(), due.end());
-  for (const EventId event : due) node.parked.push_back(queue_.take(event).event);
+  for (const auto& [at, event] : due) node.parked.push_back(queue_.take(event).event);
   for (Event& event : std::exchange(node.parked, {})) {
     if (event.kind == EventKind::timer && event.boot == node.boot) {
       TimerSlot& slot = node.timers[event.argument >> 32U];

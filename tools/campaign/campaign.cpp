@@ -9,6 +9,7 @@
 
 #include "algorithms/process/check_system.hpp"
 #include "sim/measure/statistic_names.hpp"
+#include "tools/campaign/deeds.hpp"
 #include "tools/console/failure.hpp"
 
 namespace orrery::campaign {
@@ -140,6 +141,7 @@ Report begin_report(const std::vector<scenario::Scenario>& scenarios) {
     tally.violates = each.plan.expect.violates;
     for (const ClaimInfo& claim : claims_of(*each.plan.system))
       if (!claim.reached_by.empty()) tally.reached_by.emplace(claim.name, claim.reached_by);
+    for (const std::string& deed : deeds_of(*each.plan.system)) tally.deeds[deed] = 0;
     for (const sim::Expectation::Statistic& statistic : each.plan.expect.statistics)
       if (sim::parse_statistic(statistic.name).summary) tally.not_judged.push_back(statistic.name);
     report.scenarios.push_back(std::move(tally));

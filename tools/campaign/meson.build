@@ -2,6 +2,7 @@
 campaign_sources = files(
   'campaign.cpp',
   'claim_needs.cpp',
+  'deeds.cpp',
   'earlier.cpp',
   'folder_lock.cpp',
   'journal.cpp',

@@ -4,6 +4,7 @@
 namespace orrery::campaign {
 
 void add_rare(const SeedRecord& record, Json& json) {
+  if (!record.deeds.empty()) json["did"] = record.deeds;
   if (record.failure) json["failure"] = json_of(*record.failure);
   if (record.shown) json["shown"] = *record.shown;
   if (record.choices) json["pct"] = Json::array({record.choices->chains, record.choices->steps});
@@ -12,6 +13,7 @@ void add_rare(const SeedRecord& record, Json& json) {
 }
 
 void read_rare(const Json& json, SeedRecord& record) {
+  if (json.contains("did")) record.deeds = json.at("did").get<std::string>();
   if (json.contains("failure")) record.failure = read_failure(json.at("failure"));
   if (json.contains("shown")) record.shown = json.at("shown").get<std::string>();
   if (json.contains("pct"))

@@ -74,6 +74,7 @@ struct SeedRecord {
   Digest digest;
   std::vector<Claim> claims;
   std::vector<Fault> faults;
+  std::string deeds;  ///< as deeds_done() has them
   std::optional<Failure> failure;
   /// Where the scenario expects a violation: the claim that fell as expected, or empty. Absent: it expects none.
   std::optional<std::string> shown{};

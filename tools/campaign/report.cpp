@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/language/words.hpp"
+#include "tools/campaign/deeds.hpp"
 #include "tools/console/failure.hpp"
 
 namespace orrery::campaign {
@@ -112,6 +113,7 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
     own.ignored += claim.ignored;
     take_least(own.first_reached, claim.first_reached);
   }
+  for (const auto& [name, seeds] : other.deeds) into.deeds[name] += seeds;
   for (const auto& [id, fault] : other.faults) {
     FaultTally& own = into.faults[id];
     own.fired += fault.fired;
@@ -194,6 +196,8 @@ void Report::add(const SeedRecord& record) {
     own.seeds += fault.fired > 0 ? 1 : 0;
     own.owed = own.owed || fault.owed;
   }
+  std::size_t deed = 0;
+  for (auto& [name, count] : tally.deeds) count += is_done(record.deeds, deed++) ? 1U : 0U;
   add_shown(tally.shown, record);
   if (!record.failure) return;
   ++tally.failed;
@@ -319,6 +323,7 @@ Report as_far_as_it_went(Report report) {
   for (ScenarioTally& scenario : report.scenarios) {
     for (auto& [name, claim] : scenario.claims)
       if (claim.kind == ClaimKind::sometimes ? claim.reached == 0 : claim.judged == 0) claim.ignored = scenario.seeds;
+    std::erase_if(scenario.deeds, [](const auto& deed) { return deed.second == 0; });
     std::erase_if(scenario.faults, [](const auto& fault) { return fault.second.fired == 0; });
   }
   return report;

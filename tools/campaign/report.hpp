@@ -72,6 +72,7 @@ struct ScenarioTally {
   Digest digest;  ///< the sum of what identifies each seed's run
   std::map<std::string, ClaimTally> claims;
   std::map<std::string, FaultTally> faults;
+  std::map<std::string, std::uint64_t> deeds{};  ///< each of deeds_of(), and in how many seeds it was done
   std::optional<Choices> choices{};  ///< pct: the most of each that a run had
 
   /// FILE#variant [sweep].

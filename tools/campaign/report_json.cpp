@@ -97,6 +97,7 @@ Json json_of(const ScenarioTally& scenario, std::uint32_t depth) {
             {"events", scenario.events},
             {"simulated_ns", scenario.simulated_ns},
             {"digest", to_string(scenario.digest)}};
+  if (!scenario.deeds.empty()) json["deeds"] = scenario.deeds;
   if (!scenario.violates.empty()) {
     json["violates"] = scenario.violates;
     const auto& telling = scenario.shown.telling;
@@ -135,6 +136,7 @@ ScenarioTally read_scenario(const Json& json) {
     scenario.claims[get<Text>(each, "name")] = read_claim(each);
     if (each.contains("reached_by")) scenario.reached_by[get<Text>(each, "name")] = get<Text>(each, "reached_by");
   }
+  if (json.contains("deeds")) scenario.deeds = get<std::map<Text, Number>>(json, "deeds");
   if (json.contains("violates")) {
     const Json& shown = json.at("shown");
     scenario.violates = get<Texts>(json, "violates");

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "tools/campaign/claim_needs.hpp"
+#include "tools/campaign/deeds.hpp"
 #include "tools/campaign/trail.hpp"
 #include "tools/processes/last_words.hpp"
 
@@ -117,6 +118,7 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
   run_limits.events = limits.events;
   sim::Attempted attempted = sim::run_attempt(strategy, plan, attempt, run_limits);
   SeedRecord record = record_of(plan, position, attempted.result, true);
+  record.deeds = deeds_done(plan, attempted.result);
   record.mutations = attempt.mutations;
   record.features = std::move(attempted.features);
   if (attempted.pct) record.choices = {attempted.pct->chains, attempted.pct->steps};

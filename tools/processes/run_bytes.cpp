@@ -47,9 +47,10 @@ auto parts(sim::QuestionReport& x) {
 }
 auto parts(sim::RunResult& x) {
   auto& [seed, outcome, as_expected, violation, failure, claims, faults, expectations, statistics, measurements,
-         operations, questions, events, simulated, digest, cut_short, interrupted] = x;
+         operations, questions, events, simulated, digest, cut_short, interrupted, delivered, observed] = x;
   return std::tie(seed, outcome, as_expected, violation, failure, claims, faults, expectations, statistics,
-                  measurements, operations, questions, events, simulated, digest, cut_short, interrupted);
+                  measurements, operations, questions, events, simulated, digest, cut_short, interrupted, delivered,
+                  observed);
 }
 auto parts(sim::Attempted& x) {
   auto& [result, pct, features] = x;

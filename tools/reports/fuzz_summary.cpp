@@ -93,6 +93,19 @@ std::string shown_text(const campaign::ScenarioTally& scenario) {
                      scenario.shown.seeds == 0 ? "NONE" : grouped(scenario.shown.seeds), grouped(scenario.seeds));
 }
 
+/// What no seed did, a line for each kind: `messages TimeoutNow, InstallSnapshot`.
+std::vector<std::string> never_done(const campaign::ScenarioTally& scenario) {
+  std::map<std::string, std::vector<std::string>> by_kind;
+  for (const auto& [deed, seeds] : scenario.deeds)
+    if (const std::size_t space = deed.find(' '); seeds == 0 && space != std::string::npos)
+      by_kind[deed.substr(0, space)].push_back(deed.substr(space + 1));
+  std::vector<std::string> lines;
+  lines.reserve(by_kind.size());
+  for (const auto& [kind, names] : by_kind)
+    lines.push_back(fmt::format("{}{} {}", kind, names.size() > 1 ? "s" : "", fmt::join(names, ", ")));
+  return lines;
+}
+
 void write_scenario(std::string& text, const campaign::Report& report, std::uint64_t index, bool details) {
   const campaign::ScenarioTally& scenario = report.scenarios[index];
   const auto line = [&](std::string_view word, std::string_view what) {
@@ -130,6 +143,7 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
     if (fault.fired == 0) silent.push_back(id);
   }
   if (!silent.empty()) line("NEVER FIRED", fmt::format("{}", fmt::join(silent, ", ")));
+  for (const std::string& deeds : never_done(scenario)) line("in no seed", visible(deeds));
   if (!scenario.not_judged.empty())
     line("left out", fmt::format("expected of figures over its own runs: {}", fmt::join(scenario.not_judged, ", ")));
   if (scenario.failed == 0)
@@ -275,6 +289,8 @@ std::string markdown_summary(const campaign::Report& report) {
                           : claim.reached == 0 ? "**never**"
                                                : grouped(claim.reached));
     }
+    for (const std::string& deeds : never_done(scenario))
+      text += fmt::format("\nIn no seed: {}.\n", markdown_text(deeds));
     if (scenario.faults.empty()) continue;
     text += "\n| fault | seeds | fired | skipped |\n|---|---|---|---|\n";
     for (const auto& [id, fault] : scenario.faults)

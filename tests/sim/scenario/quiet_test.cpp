@@ -78,6 +78,30 @@ TEST_CASE("a claim falls before a fault that stays, and after it") {
   CHECK(claim_that_falls("not fault gone started or since(gone) < 10ms or since(gone) > 900ms") == 0s);
 }
 
+TEST_CASE("what settles may come and go before its bound, and not after it") {
+  const auto evidence = [](const std::string& word, const std::string& claim) {
+    const auto plan = plan_of(R"("calm": "4s", "faults": [{"id": "f", "at": "1s", "crash": "n1", "for": "1s"}], )"
+                              R"("check": [{"id": "c", "within": "1s", ")" +
+                              word + "\": \"" + claim + "\"}]");
+    const sim::RunResult result = sim::run(plan, 1);
+    return result.violation ? result.violation->evidence : "";
+  };
+  CHECK(evidence("settles", "since(f) < 1200ms or since(f) > 1600ms").empty());
+  CHECK(evidence("eventually", "since(f) < 3s").empty());
+  CHECK(evidence("settles", "since(f) < 3s").starts_with("did not stay true: since(f) < 3s (since(f) is 3"));
+  CHECK(evidence("settles", "since(f) > 2500ms").starts_with("not true within 1s: "));
+}
+
+TEST_CASE("a claim of the scenario that falls tells the values in its condition") {
+  const auto evidence = [](const std::string& claim) {
+    const sim::RunResult result = sim::run(plan_of(R"("calm": "2s", "check": [{"id": "c", )" + claim + "}]"), 1);
+    return result.violation ? result.violation->evidence : "";
+  };
+  CHECK(evidence(R"j("always": "count(servers) == 4")j") == "count(servers) == 4 (count(servers) is 5)");
+  CHECK(evidence(R"j("never": "count(clients) > 99 or count(servers) > 4")j").ends_with("> 4 (count(servers) is 5)"));
+  CHECK(evidence(R"j("eventually": "count(servers) == 4", "within": "1s")j").ends_with("(count(servers) is 5)"));
+}
+
 TEST_CASE("Raft is judged beside what stays: by the servers that are left, if they are enough") {
   const auto check = [](const std::string& fault) {
     return R"("calm": "8s", "check": ["raft"], "faults": [)" + fault + "]";

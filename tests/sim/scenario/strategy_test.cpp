@@ -153,6 +153,20 @@ TEST_CASE("under pct a node's timers fire as they are due, as an event loop take
   CHECK(beside > 10);
 }
 
+TEST_CASE("under pct what waited during a pause is not overtaken by what was overdue at its end") {
+  const System* const system = &membership::swim_system();
+  const sim::Plan plan =
+      load("strategy.json", R"json({"name": "pauses", "duration": "4s", "calm": "1s", "budget": "none",
+      "system": {"kind": "swim", "nodes": 3, "period": "100ms", "ping_timeout": "40ms"}, "check": ["swim.asks_helpers"],
+      "faults": [{"every": "150ms", "pause": "1 of servers", "for": "60ms..140ms"}]})json",
+           std::span(&system, 1))
+          .front();
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    const sim::RunResult result = attempt(sim::StrategyKind::pct, plan, {seed, {}}).result;
+    CHECK_MESSAGE(!result.violation, "seed ", seed);
+  }
+}
+
 TEST_CASE("a find of guided is made again from the picks of its faults") {
   const sim::Plan plan = election();
   const sim::Attempt changed{5, {{0, 0x4000'0000U, 77}, {sim::Mutation::all_faults, 0x9000'0000U, 8}}};

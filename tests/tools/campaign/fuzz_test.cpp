@@ -46,6 +46,10 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "without a mistake nothing is found, and
   CHECK(report.at("sometimes").at(1).at("seeds") > 0);
   const Ran words = orrery({"fuzz", file, "--seeds", "1..60"});
   CHECK(has(words.out, "NEVER of 60 seeds  planted.flies"));
+  const Json& deeds = report.at("results").at(0).at("deeds");
+  CHECK(deeds.at("fault disk_rot") == 0);
+  CHECK(deeds.at(fmt::format("message {}", planted::system().messages.front().type->name)) == 60);
+  CHECK(has(words.out, "in no seed  faults clock_drift, clock_jump, "));
   const Ran required = fuzz(file, {"--seeds", "1..60", "--require-sometimes"});
   CHECK(required.status == 1);
   CHECK(report_of(required).at("shortfalls").at(0).at("name") == "planted.flies");
