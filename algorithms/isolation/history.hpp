@@ -1,0 +1,96 @@
+// A history of transactions as clients saw it. Keys and elements are numbers: what they stand for is known to whoever
+// made the history. Each element is written to its key once, so that a read tells whose writes it saw.
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <span>
+#include <vector>
+
+#include "algorithms/process/operation.hpp"
+
+namespace orrery::isolation {
+
+using Key = std::uint32_t;            ///< from 0, without large gaps
+using Element = std::uint32_t;        ///< likewise, from 1
+using TransactionId = std::uint32_t;  ///< a place in History::transactions
+using OpId = std::uint32_t;           ///< a place in History::ops
+
+inline constexpr std::uint32_t none = std::numeric_limits<std::uint32_t>::max();
+inline constexpr std::uint64_t never = std::numeric_limits<std::uint64_t>::max();
+/// What a register holds that nobody has written.
+inline constexpr Element nothing = 0;
+
+enum class Datatype : std::uint8_t {
+  list,      ///< a write appends, a read finds all that was appended
+  register_  ///< a write replaces, a read finds the last
+};
+
+/// One read or write of a transaction.
+struct Op {
+  TransactionId transaction = 0;
+  Key key = 0;
+  bool writes = false;
+  Element element = nothing;  ///< that is written, or read from a register
+  std::uint32_t first = 0;    ///< a read of a list found these of History::elements
+  std::uint32_t count = 0;
+};
+
+/// What the reads of one found counts only if it ended `ok`. One whose outcome is unknown has committed if somebody
+/// read what it wrote, at any time after it was invoked.
+struct Transaction {
+  Outcome outcome = Outcome::unknown;
+  std::uint32_t process = none;  ///< from 0; none: it belongs to no session
+  std::uint64_t invoked = 0;     ///< in any unit: one precedes another if it returned before that was invoked
+  std::uint64_t returned = never;
+  OpId first = 0;
+  std::uint32_t count = 0;
+};
+
+struct History {
+  Datatype datatype = Datatype::list;
+  std::vector<Transaction> transactions;  ///< in the order of `invoked`, those of a process in theirs
+  std::vector<Op> ops;                    ///< by transaction, each in its order
+  std::vector<Element> elements;
+
+  /// Adds a transaction; the operations that are added next are its own.
+  TransactionId begin(Outcome outcome, std::uint32_t process, std::uint64_t invoked, std::uint64_t returned) {
+    transactions.push_back({outcome, process, invoked, returned, static_cast<OpId>(ops.size()), 0});
+    return static_cast<TransactionId>(transactions.size() - 1);
+  }
+  void write(Key key, Element element) { add({0, key, true, element}); }
+  void read(Key key, Element found) { add({0, key, false, found}); }
+  void read(Key key, std::span<const Element> found) {
+    add({0, key, false, nothing, static_cast<std::uint32_t>(elements.size()),
+         static_cast<std::uint32_t>(found.size())});
+    elements.insert(elements.end(), found.begin(), found.end());
+  }
+
+  [[nodiscard]] std::span<const Op> ops_of(TransactionId id) const {
+    return std::span(ops).subspan(transactions[id].first, transactions[id].count);
+  }
+  /// What a read found: a list, or of a register one element or none.
+  [[nodiscard]] std::span<const Element> found(const Op& read) const {
+    if (datatype == Datatype::list) return std::span(elements).subspan(read.first, read.count);
+    return {&read.element, read.element == nothing ? 0U : 1U};
+  }
+
+ private:
+  void add(Op op) {
+    op.transaction = static_cast<TransactionId>(transactions.size() - 1);
+    ops.push_back(op);
+    ++transactions.back().count;
+  }
+};
+
+/// What is known beside the history.
+struct Assumptions {
+  /// Of registers: each key by itself keeps the order of each process, or that of real time. This shows the order of
+  /// versions, and so gives names to cycles; the verdict of a model that promises as much does not need it.
+  enum class Keys : std::uint8_t { any, sequential, linearizable };
+  Keys keys = Keys::any;
+  /// It begins in the middle: what no transaction of it wrote was there before.
+  bool partial = false;
+};
+
+}  // namespace orrery::isolation

@@ -1,0 +1,6 @@
+runners += {'isolation': [files(
+  'all_orders.cpp',
+  'all_orders_test.cpp',
+  'anomalies_test.cpp',
+  'large_test.cpp',
+), [isolation_dep]]}
