@@ -14,6 +14,7 @@
 #include "algorithms/placement/system.hpp"
 #include "algorithms/raft/system.hpp"
 #include "algorithms/store/system.hpp"
+#include "algorithms/transactions/system.hpp"
 
 namespace orrery {
 
@@ -28,6 +29,7 @@ std::span<const System* const> catalog() {
                                   &placement::system(),
                                   &raft::system(),
                                   &store::system(),
+                                  &transactions::system(),
                                   &membership::swim_system(),
                                   &membership::heartbeats_system(),
                                   &guest::canonical_system(),

@@ -260,7 +260,7 @@ class Check {
   }
 
   /// As its usage has it, with a number for each argument, since that is a word too: `put KEY VALUE`. A DURATION is
-  /// one.
+  /// one, and a word such as `r(x)` stands for itself.
   void operations() {
     std::set<std::string, std::less<>> taken;
     for (const OperationSpec& operation : system_.operations) {
@@ -277,7 +277,7 @@ class Check {
       }
       std::vector<std::string_view> arguments;
       for (const std::string_view word : std::span(words).subspan(1))
-        arguments.push_back(word == "DURATION" ? "1s" : "1");
+        arguments.push_back(word == "DURATION" ? "1s" : word.ends_with(')') ? word : "1");
       try {
         if (operation.parse == nullptr || operation.parse(arguments).empty())
           fail("the operation \"{}\" is read as nothing", operation.name);

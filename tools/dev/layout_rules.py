@@ -12,6 +12,7 @@ _PROCESS = "algorithms/process"
 _KV, _HASHING, _PLACEMENT = "algorithms/kv", "algorithms/hashing", "algorithms/placement"
 _RAFT, _STORE = "algorithms/raft", "algorithms/store"
 _FAILOVER, _MEMBERSHIP = "algorithms/failover", "algorithms/membership"
+_ISOLATION, _TRANSACTIONS = "algorithms/isolation", "algorithms/transactions"
 _WORLD, _LANGUAGE, _PLAN, _MEASURE = "sim/world", "sim/language", "sim/plan", "sim/measure"
 _FAULTS, _RUN, _SCENARIO = "sim/faults", "sim/run", "sim/scenario"
 
@@ -26,16 +27,18 @@ MAY_INCLUDE = {
     "algorithms/echo": {_PROCESS},
     _KV: {_PROCESS},
     _HASHING: {_PROCESS},
+    _ISOLATION: {_PROCESS},
     _PLACEMENT: {_PROCESS, _HASHING},
     _RAFT: {_PROCESS, _KV},
     _STORE: {_PROCESS, _KV, _HASHING, _RAFT},
     "algorithms/locking": {_PROCESS, _KV, _RAFT},
     _FAILOVER: {_PROCESS, _KV, _RAFT},
     _MEMBERSHIP: {_PROCESS},
+    _TRANSACTIONS: {_PROCESS, _KV, _RAFT, _ISOLATION},
     "algorithms/cluster": {_PROCESS, _KV, _HASHING, _RAFT, _STORE, _FAILOVER, _MEMBERSHIP},
     "algorithms/guest": {_PROCESS, _KV, _RAFT},
     "algorithms/catalog": {_PROCESS, "algorithms/echo", _KV, _HASHING, _PLACEMENT, _RAFT, _STORE, "algorithms/locking",
-                           _FAILOVER, _MEMBERSHIP, "algorithms/cluster", "algorithms/guest"},
+                           _FAILOVER, _MEMBERSHIP, "algorithms/cluster", "algorithms/guest", _TRANSACTIONS},
     "sim/history": {_PROCESS},
     _WORLD: {_PROCESS, "sim/history"},
     _LANGUAGE: {_PROCESS},
