@@ -110,5 +110,6 @@ commands_lib = static_library('orrery_commands', commands_sources, include_direc
 tools_dep = declare_dependency(link_with: commands_lib, dependencies: [programs_dep, tools_parts_dep])
 # Of the copies of an inline function the linker keeps the first: it shall be one that is optimised.
 orrery = executable('orrery', 'commands/main.cpp', install: for_others and not within,
-  link_whole: [process_lib, sim_world_lib, sim_faults_lib, sim_measure_lib, sim_run_lib, raft_lib, kv_lib, trace_lib, history_lib],
+  link_whole: [process_lib, sim_world_lib, sim_faults_lib, sim_measure_lib, sim_run_lib, raft_lib, kv_lib, trace_lib, history_lib,
+    isolation_lib, histories_lib],
   dependencies: tools_dep)

@@ -16,6 +16,7 @@ bench_sources = files(
   'bench_programs.cpp',
   'bench_raft.cpp',
   'bench_seeds.cpp',
+  'bench_transactions.cpp',
   'raft_world.cpp',
 )
 bench_lib = static_library('orrery_bench', bench_sources, include_directories: root_include,

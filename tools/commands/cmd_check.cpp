@@ -19,6 +19,8 @@
 #include "tools/console/text.hpp"
 #include "tools/console/version.hpp"
 #include "tools/diagrams/render.hpp"
+#include "tools/histories/anomaly_picture.hpp"
+#include "tools/histories/micro_ops.hpp"
 #include "tools/histories/picture.hpp"
 #include "tools/histories/second_opinion.hpp"
 #include "tools/input/files.hpp"
@@ -35,6 +37,8 @@ enum class NilReads : std::uint8_t { no_value, any };
 struct CheckOptions {
   std::vector<std::string> files;
   std::string model;
+  std::string isolation;
+  isolation::Assumptions::Keys keys = isolation::Assumptions::Keys::any;
   std::string diagram;
   diagrams::ThemeName theme = diagrams::ThemeName::light;
   std::optional<std::string> explain;  ///< how long; empty: as long as usual
@@ -61,6 +65,17 @@ const history::Model* model_of(const std::string& name) {
   }
   throw BadInput(
       fmt::format("--model: there is no model \"{}\"{}; there are: {}", name, did_you_mean(name, names), all));
+}
+
+std::optional<isolation::Model> isolation_of(const CheckOptions& options) {
+  if (options.isolation.empty()) return std::nullopt;
+  if (!options.model.empty()) throw BadInput("--isolation judges transactions and --model single objects: give one");
+  if (const auto model = isolation::model_named(options.isolation)) return model;
+  std::vector<std::string> names;
+  names.reserve(isolation::models.size());
+  for (const isolation::NamedModel& each : isolation::models) names.emplace_back(each.name);
+  throw BadInput(fmt::format("--isolation: there is no model \"{}\"{}; there are: {}", options.isolation,
+                             did_you_mean(options.isolation, names), fmt::join(names, ", ")));
 }
 
 std::string text_of_file(Console& console, const std::string& file) {
@@ -131,6 +146,7 @@ std::vector<std::string> histories_below(const std::filesystem::path& folder) {
 struct Asked {
   std::vector<std::string> files;
   ReadingOptions reading;
+  std::optional<isolation::Model> isolation;
   std::chrono::milliseconds explain_for = kExplainFor;
   bool explains = false;
 };
@@ -162,6 +178,7 @@ Asked asked_by(const CheckOptions& options) {
   asked.reading = {model_of(options.model), options.keyed,
                    options.initial_text.empty() ? std::nullopt : std::optional(options.initial_text),
                    meanings_of(options.members), options.order};
+  asked.isolation = isolation_of(options);
   asked.explains = options.explain || !options.diagram.empty() || asked.files.size() == 1;
   return asked;
 }
@@ -189,6 +206,8 @@ class Checking {
     checked.file = file == "-" ? "standard input" : file;
     std::string text = text_of_file(console_, file);
     size = text.size();
+    if (asked_.isolation || (asked_.reading.model == nullptr && has_transactions(text)))
+      return judged_transactions(checked.file, std::move(text), begin);
     checked.read = read_history(checked.file, text, asked_.reading);
     if (checked.read.others.empty()) std::string().swap(text);
     if (checked.read.model == nullptr)
@@ -212,6 +231,23 @@ class Checking {
                                        : fmt::format("{}:{}:1: {}", checked.file, error.line(), error.what()));
     }
     if (options_.weaker) judge_weaker(checked);
+    return checked;
+  }
+
+  CheckedHistory judged_transactions(const std::string& file, std::string text,
+                                     std::chrono::steady_clock::time_point begin) {
+    ReadTransactions read = read_transactions(file, text, asked_.reading);
+    std::string().swap(text);
+    CheckedHistory checked;
+    checked.file = file;
+    const CheckedTransactions& judged = checked.transactions.emplace(check_transactions(
+        file, std::move(read), asked_.isolation.value_or(isolation::strict_serializable), {options_.keys, false}));
+    const bool holds = judged.verdict() == isolation::Verdict::yes;
+    if (!holds) checked.verdict = judged.verdict() == isolation::Verdict::no ? Verdict::no : Verdict::unknown;
+    checked.wall_ns =
+        static_cast<std::uint64_t>((std::chrono::steady_clock::now() - begin) / std::chrono::nanoseconds(1));
+    say(console_.painted(holds ? Paint::good : Paint::bad, visible(line_of(judged))) + '\n' +
+        details_of(judged, asked_.explains));
     return checked;
   }
 
@@ -245,7 +281,19 @@ class Checking {
   const Asked& asked_;
 };
 
+void draw(Console& console, const CheckOptions& options, const CheckedTransactions& judged) {
+  const isolation::Anomaly* const anomaly = judged.checked.against(judged.asked);
+  if (anomaly == nullptr) {
+    console.err << fmt::format("{} shows nothing that {} forbids: there is nothing to draw\n", judged.file,
+                               name_of(judged.asked));
+    return;
+  }
+  diagrams::render(anomaly_picture(judged.read, *anomaly, line_of(judged), options.theme), options.diagram);
+  if (console.verbosity >= 0) console.err << "wrote " << options.diagram << '\n';
+}
+
 void draw(Console& console, const CheckOptions& options, const CheckedHistory& checked) {
+  if (checked.transactions) return draw(console, options, *checked.transactions);
   if (!checked.explanation) {
     console.err << fmt::format("{} is {}: there is nothing to draw\n", checked.file, verdict_word(checked.verdict));
     return;
@@ -286,8 +334,11 @@ int check_command(Console& console, const CheckOptions& options) {
     const auto also = [](std::uint64_t count, std::string_view what) {
       return count > 0 ? fmt::format(", {} {}", count, what) : std::string();
     };
-    console.out << fmt::format("{} histories: {} linearizable, {} not{}{}\n", asked.files.size(), counts[0], counts[1],
-                               also(counts[2], "unknown"), also(unreadable.size(), "unreadable"));
+    const bool of_objects =
+        std::ranges::none_of(histories, [](const auto& each) { return each.transactions.has_value(); });
+    console.out << fmt::format("{} histories: {} {}, {} not{}{}\n", asked.files.size(), counts[0],
+                               of_objects ? "linearizable" : "valid", counts[1], also(counts[2], "unknown"),
+                               also(unreadable.size(), "unreadable"));
   }
   if (!unreadable.empty()) return bad_input;
   return counts[1] > 0 ? finding : counts[2] > 0 ? undecided : as_expected;
@@ -297,15 +348,24 @@ int check_command(Console& console, const CheckOptions& options) {
 
 Action add_check(Program& program) {
   const auto options = std::make_shared<CheckOptions>();
-  Arguments command = program.command("check", "judge recorded histories: is each linearizable, and if not, why",
-                                      "  orrery check tests/data/histories/etcd_010.log --diagram w.svg\n"
-                                      "  orrery check --model cas-register --json etcd_*.log");
+  Arguments command =
+      program.command("check", "judge recorded histories: is each linearizable, or serializable, and if not, why",
+                      "  orrery check tests/data/histories/etcd_010.log --diagram w.svg\n"
+                      "  orrery check --model cas-register --json etcd_*.log\n"
+                      "  orrery check history.edn --isolation snapshot --diagram cycle.svg");
   command.list("HISTORY", options->files,
                "files of JSON, EDN or Jepsen's texts, or a folder such as its store; - for standard input");
   std::string about = "what the objects are (guessed): ";
   for (const history::Model* each : history::models()) about += fmt::format("{}, ", each->name());
   about.resize(about.size() - 2);
   command.option("--model MODEL", options->model, about);
+  command.option("--isolation MODEL", options->isolation,
+                 "what transactions are to keep: read-uncommitted, read-committed, snapshot, repeatable-read, "
+                 "serializable; strong-session-... and strong-... (strict-serializable)");
+  using Keys = isolation::Assumptions::Keys;
+  command.choice<Keys>("--keys", options->keys,
+                       {{"sequential", Keys::sequential}, {"linearizable", Keys::linearizable}},
+                       "of transactions on registers: take each key by itself to be so");
   command.option("--initial VALUE", options->initial_text, "what every object holds at first, as in EDN (nil)");
   command.choice<NilReads>("--nil", options->nil, {{"value", NilReads::no_value}, {"any", NilReads::any}},
                            "a completed read of nil found no value, or says nothing, as in Knossos (value)");

@@ -39,6 +39,8 @@ class Cursor {
     take();
     return true;
   }
+  /// REQUIRES: so many bytes are left, and none is the end of a line.
+  void skip_in_line(std::size_t bytes) { at_ += bytes; }
   /// Goes over blanks, and over ends of lines if asked to.
   void skip_blanks(bool lines) {
     while (!at_end()) {

@@ -52,6 +52,7 @@ class EdnReader {
       const Place name_place = cursor_.place();
       const std::string name = name_of(raw_.values, values_.value());
       values_.skip();
+      if (raw_.take_micro_ops(entry, name, cursor_)) continue;
       const Place value_place = cursor_.place();
       raw_.member(entry, name, name_place, values_.value(), value_place);
     }

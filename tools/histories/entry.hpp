@@ -42,6 +42,7 @@ struct Entry {
   history::ValueId at = absent;  ///< times as they are written
   history::ValueId begun = absent;
   history::ValueId ended = absent;
+  std::uint32_t micro_ops = absent;  ///< of a transaction, in the place of `value`: its list among MicroOps
   Duration time = history::no_time;
 };
 

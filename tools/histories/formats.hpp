@@ -5,6 +5,9 @@
 
 namespace orrery::tools {
 
+/// Whichever the text has.
+void read_any_format(Cursor& cursor, RawHistory& raw);
+
 void read_edn(Cursor& cursor, RawHistory& raw);
 /// Objects one after another, a line each or not, or one array of them.
 void read_json(Cursor& cursor, RawHistory& raw);

@@ -282,18 +282,6 @@ const history::Model* model_in(const RawHistory& raw) {
                                                  near ? fmt::format("; did you mean \"{}\"?", *near) : std::string()));
 }
 
-ValueId value_of(const std::string& text, Values& values) {
-  Cursor cursor("--initial", text);
-  EdnValues edn(cursor, values);
-  edn.skip();
-  const ValueId value = edn.value();
-  edn.skip();
-  if (!cursor.at_end()) cursor.fail_expected("one value");
-  if (text == "null") return Values::nil;
-  const bool is_bare = values.kind(value) == ValueKind::word && text.find_first_of(":\\#.") == std::string::npos;
-  return is_bare ? values.text(text) : value;
-}
-
 /// Where a get finds the empty text and none finds nothing, that is what a key holds that nobody has put.
 bool begins_with_empty_text(const history::History& history, const history::Model* model) {
   const std::string_view name = model == nullptr ? "" : model->name();
@@ -330,6 +318,18 @@ void ask_for_order(ReadHistory& read, const ReadingOptions& options, const RawHi
 
 }  // namespace
 
+ValueId initial_value(const std::string& text, Values& values) {
+  Cursor cursor("--initial", text);
+  EdnValues edn(cursor, values);
+  edn.skip();
+  const ValueId value = edn.value();
+  edn.skip();
+  if (!cursor.at_end()) cursor.fail_expected("one value");
+  if (text == "null") return Values::nil;
+  const bool is_bare = values.kind(value) == ValueKind::word && text.find_first_of(":\\#.") == std::string::npos;
+  return is_bare ? values.text(text) : value;
+}
+
 ReadHistory interpret(RawHistory& raw, const ReadingOptions& options) {
   ReadHistory read;
   read.format = raw.format;
@@ -359,7 +359,7 @@ ReadHistory interpret(RawHistory& raw, const ReadingOptions& options) {
   history::History& history = read.history;
   read.tells_initial = options.initial || raw.initial != absent || raw.is_own;
   if (options.initial)
-    history.initial = value_of(*options.initial, history.values);
+    history.initial = initial_value(*options.initial, history.values);
   else if (raw.initial != absent)
     history.initial = raw.initial;
   else if (!raw.is_own && begins_with_empty_text(history, read.model))

@@ -10,6 +10,9 @@ namespace orrery::tools {
 /// Uses up the raw history.
 [[nodiscard]] ReadHistory interpret(RawHistory& raw, const ReadingOptions& options);
 
+/// What `--initial` says. Throws BadInput.
+[[nodiscard]] history::ValueId initial_value(const std::string& text, history::Values& values);
+
 // Steps of it, in their order.
 
 /// Records that hold call and return become two events each, in the order of their times; at the same time calls come

@@ -75,6 +75,7 @@ class JsonReader {
         is_wrapper = true;
         return;
       }
+      if (!is_wrapper && raw_.take_micro_ops(entry, name, cursor_)) return;
       const Place value_place = cursor_.place();
       const ValueId given = value();
       if (!is_wrapper) raw_.member(entry, name, place, given, value_place);

@@ -1,5 +1,6 @@
 # Readers of histories.
 histories_sources = files(
+  'anomaly_picture.cpp',
   'answers.cpp',
   'builder.cpp',
   'cursor.cpp',
@@ -11,6 +12,7 @@ histories_sources = files(
   'jepsen_text.cpp',
   'json.cpp',
   'members.cpp',
+  'micro_ops.cpp',
   'moments.cpp',
   'nemesis.cpp',
   'picture.cpp',
@@ -20,10 +22,12 @@ histories_sources = files(
   'second_opinion.cpp',
   'steps.cpp',
   'strangers.cpp',
+  'transactions.cpp',
+  'transactions_report.cpp',
   'workloads.cpp',
   'writer.cpp',
 )
-histories_lib = static_library('orrery_histories', histories_sources, include_directories: root_include, override_options: cool,
-  dependencies: [diagrams_dep, fmt_dep, history_dep, sim_dep, trace_dep])
+histories_lib = static_library('orrery_histories', histories_sources, include_directories: root_include, override_options: hot,
+  dependencies: [diagrams_dep, fmt_dep, history_dep, isolation_dep, sim_dep, trace_dep])
 histories_dep = declare_dependency(include_directories: root_include, link_with: histories_lib,
-  dependencies: [diagrams_dep, fmt_dep, history_dep, sim_dep, trace_dep])
+  dependencies: [diagrams_dep, fmt_dep, history_dep, isolation_dep, sim_dep, trace_dep])

@@ -421,7 +421,8 @@ void RawHistory::add(Entry entry) {
                                   : "the operation has no type, nor a start and an end" + hint("start"));
   }
   const bool is_record = entry.begun != absent && entry.type != EntryType::invoke;
-  if (entry.type < EntryType::note && !is_record && entry.process == absent && entry.id == absent)
+  if (entry.type < EntryType::note && !is_record && entry.process == absent && entry.id == absent &&
+      micro_ops == nullptr)
     cursor_.fail(entry.place, "the operation has no process");
   entries.push_back(entry);
 }

@@ -13,6 +13,7 @@
 #include "tools/histories/cursor.hpp"
 #include "tools/histories/entry.hpp"
 #include "tools/histories/members.hpp"
+#include "tools/histories/micro_ops.hpp"
 #include "tools/histories/strangers.hpp"
 
 namespace orrery::tools {
@@ -27,6 +28,12 @@ class RawHistory {
   /// One member of the map that `entry` stands for. A name that nobody knows is remembered, and told in the end; one
   /// that is a slip of the pen for what the entry lacks is an error.
   void member(Entry& entry, std::string_view name, Place name_place, history::ValueId value, Place value_place);
+  /// Takes the value of a member straight from the text where it is a transaction of the usual form. False: it is not.
+  bool take_micro_ops(Entry& entry, std::string_view name, Cursor& cursor) const {
+    if (micro_ops == nullptr || name != "value" || !meanings_.empty()) return false;
+    entry.micro_ops = micro_ops->take_from(cursor).value_or(absent);
+    return entry.micro_ops != absent;
+  }
   /// The entry is complete. Fails where it has no meaning.
   void add(Entry entry);
   /// The entry at hand is none: it holds the entries.
@@ -42,9 +49,10 @@ class RawHistory {
 
   history::Values values;
   std::vector<Entry> entries;
-  std::string_view format;  ///< as ReadHistory has it
-  bool is_own = false;      ///< says that it is our own format
-  std::string model;        ///< that the file names; empty: none
+  MicroOps* micro_ops = nullptr;  ///< not null: it is read as transactions, which need no process
+  std::string_view format;        ///< as ReadHistory has it
+  bool is_own = false;            ///< says that it is our own format
+  std::string model;              ///< that the file names; empty: none
   Place model_place;
   history::ValueId initial = absent;
   std::int64_t time_unit = 0;  ///< as Clock has it

@@ -64,6 +64,12 @@ void read_format(Cursor& cursor, RawHistory& raw) {
 
 }  // namespace
 
+void read_any_format(Cursor& cursor, RawHistory& raw) {
+  cursor.skip_blanks(true);
+  if (cursor.at_end()) cursor.fail("an empty file is no history");
+  read_format(cursor, raw);
+}
+
 std::optional<Call> call_named(std::string_view word) {
   const std::string plain = sim::lower_case(word);
   for (const KnownCall& each : known_calls)
@@ -105,10 +111,8 @@ const Model* guess_model(const History& history) {
 
 ReadHistory read_history(std::string_view name, std::string_view text, const ReadingOptions& options) {
   Cursor cursor(name, text);
-  cursor.skip_blanks(true);
-  if (cursor.at_end()) cursor.fail("an empty file is no history");
   RawHistory raw(cursor, options.meanings);
-  read_format(cursor, raw);
+  read_any_format(cursor, raw);
   return interpret(raw, options);
 }
 

@@ -46,8 +46,8 @@ std::optional<ValueId> only_operation(const Values& values, ValueId transaction)
   raw.cursor().fail(
       entry.place,
       fmt::format(
-          "{}: transactions are not judged here, but for those of one operation; Elle does that (a "
-          "multi-register of reads and writes: Knossos)",
+          "{}: a model of one object judges only those of one operation; without --model, lists of "
+          "[:r KEY VALUE], [:append KEY VALUE] and [:w KEY VALUE] are judged as transactions",
           is_list ? fmt::format("a transaction of {} operations", values.length(entry.value)) : "a transaction"));
 }
 

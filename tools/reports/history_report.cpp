@@ -171,11 +171,19 @@ std::string weaker_of(const CheckedHistory& checked) {
 Json check_report(const std::vector<CheckedHistory>& histories, const std::vector<UnreadableHistory>& unreadable) {
   Json results = Json::array();
   std::array<std::uint64_t, 3> counts{};
+  std::array<std::uint64_t, 2> valid{};  // of transactions: yes, no
   std::uint64_t wall_ns = 0;
   for (const CheckedHistory& each : histories) {
+    wall_ns += each.wall_ns;
+    if (each.transactions) {
+      results.push_back(json_of(*each.transactions));
+      results.back()["timing"] = {{"wall_ns", each.wall_ns}};
+      const bool is_known = each.transactions->verdict() != isolation::Verdict::unknown;
+      ++(is_known ? valid[static_cast<std::size_t>(each.transactions->verdict())] : counts[2]);
+      continue;
+    }
     results.push_back(history_json(each));
     ++counts[static_cast<std::size_t>(each.verdict)];
-    wall_ns += each.wall_ns;
   }
   Json report{{"schema", "orrery.check/1"},
               {"build", build_name()},
@@ -186,6 +194,7 @@ Json check_report(const std::vector<CheckedHistory>& histories, const std::vecto
                 {"not_linearizable", counts[1]},
                 {"unknown", counts[2]},
                 {"timing", {{"wall_ns", wall_ns}}}}}};
+  if (valid[0] + valid[1] > 0) report["summary"].update({{"valid", valid[0]}, {"not_valid", valid[1]}});
   if (unreadable.empty()) return report;
   for (const UnreadableHistory& each : unreadable)
     report["unreadable"].push_back(Json{{"file", each.file}, {"why", each.why}});

@@ -10,6 +10,7 @@
 #include "sim/history/explain.hpp"
 #include "sim/history/weaker.hpp"
 #include "tools/histories/reader.hpp"
+#include "tools/histories/transactions_report.hpp"
 #include "tools/reports/report_json.hpp"
 
 namespace orrery::tools {
@@ -24,6 +25,8 @@ struct CheckedHistory {
   std::vector<std::pair<std::string, history::WeakerVerdict>> weaker;  ///< by name; only if asked for
   std::uint64_t wall_ns = 0;                                           ///< reading included
   std::vector<std::string> decides;  ///< what a verdict of "not linearizable" hangs on; sentences without their end
+  /// Of a history of transactions, in the place of all above but its file and time.
+  std::optional<CheckedTransactions> transactions{};
 };
 
 /// A file that is no history.

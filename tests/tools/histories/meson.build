@@ -5,4 +5,5 @@ runners += {'histories': [files(
   'mutated_test.cpp',
   'names_test.cpp',
   'reader_test.cpp',
+  'transactions_test.cpp',
 ), [tools_dep]]}
