@@ -20,7 +20,7 @@ import time
 from typing import NamedTuple
 
 BASE = "8385e27"  # the last commit before these checks
-ANALYZER_SECONDS = 240
+ANALYZER_SECONDS = 120
 CPP = (".cpp", ".hpp")
 
 
