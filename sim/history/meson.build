@@ -1,5 +1,6 @@
 # Histories of operations and the checkers that judge them.
 history_sources = files(
+  'beginning.cpp',
   'check.cpp',
   'decide_counter.cpp',
   'decide_fenced_mutex.cpp',
@@ -10,6 +11,13 @@ history_sources = files(
   'decide_queue.cpp',
   'decide_register.cpp',
   'demands.cpp',
+  'etcd_check.cpp',
+  'etcd_explain.cpp',
+  'etcd_record.cpp',
+  'etcd_search.cpp',
+  'etcd_sightings.cpp',
+  'etcd_store.cpp',
+  'etcd_survey.cpp',
   'explain.cpp',
   'explain_long.cpp',
   'fenced_mutex.cpp',

@@ -1,5 +1,6 @@
 runners += {'history': [files(
   'agreement_test.cpp',
+  'beginning_test.cpp',
   'brute_force.cpp',
   'by_value_test.cpp',
   'explain_test.cpp',

@@ -1,0 +1,172 @@
+// What the revisions alone refute, then searches with more and more effort, then the search for the place to show.
+#include "sim/history/etcd_check.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "sim/history/etcd_explain.hpp"
+#include "sim/history/etcd_search.hpp"
+
+namespace orrery::history::etcd {
+namespace {
+
+std::optional<Finding> find_revision_made_twice(const Survey& survey) {
+  const Record& record = survey.record;
+  for (std::size_t i = 0; i < survey.writers.size(); ++i) {
+    const std::uint32_t own = survey.writers[i];
+    const Revision revision = survey.told(own);
+    if (revision == 1)
+      return finding_of(record, own, {}, who(record, own) + " wrote and was told revision 1, which a new store has");
+    const std::uint32_t other = i > 0 ? survey.writers[i - 1] : nobody;
+    if (other != nobody && survey.told(other) == revision)
+      return finding_of(record, own, {other},
+                        fmt::format("{} and {} both wrote, and both were told revision {}: each write makes its own",
+                                    who(record, other), who(record, own), revision));
+  }
+  return std::nullopt;
+}
+
+std::optional<Finding> find_revision_going_back(const Survey& survey) {
+  const Record& record = survey.record;
+  std::uint32_t highest = nobody;  // of those that have returned
+  auto returned = survey.by_return.begin();
+  for (std::uint32_t own = 0; own < record.requests.size(); ++own) {
+    for (; returned != survey.by_return.end() && record.requests[*returned].returned < record.requests[own].called;
+         ++returned)
+      if (highest == nobody || survey.told(*returned) > survey.told(highest)) highest = *returned;
+    if (highest == nobody || survey.told(own) == 0) continue;
+    const bool wrote = survey.roles[own] == Role::writer;
+    if (survey.told(own) - (wrote ? 1 : 0) >= survey.told(highest)) continue;
+    return finding_of(record, own, {highest},
+                      fmt::format("{} {} revision {}, though it was called after {} had returned with revision {}: "
+                                  "revisions never go back",
+                                  who(record, own), wrote ? "made" : "was told", survey.told(own), who(record, highest),
+                                  survey.told(highest)));
+  }
+  return std::nullopt;
+}
+
+std::optional<Finding> find_too_many_gaps(const Survey& survey) {
+  const Record& record = survey.record;
+  std::int64_t candidates = 0;
+  std::uint32_t called = 0;
+  for (const std::uint32_t own : survey.by_return) {
+    for (; called < record.requests.size() && record.requests[called].called <= record.requests[own].returned; ++called)
+      candidates += survey.may_fill_gap(called) ? 1 : 0;
+    const std::int64_t gaps = survey.told(own) == 0 ? 0 : survey.gaps(survey.first, survey.told(own));
+    if (gaps <= candidates) continue;
+    Revision gap = survey.told(own);
+    while (!survey.is_gap(gap)) --gap;
+    const std::string unclaimed = gaps == 1 ? fmt::format("revision {}", gap)
+                                            : fmt::format("{} revisions up to there (the last is {})", gaps, gap);
+    const std::string others = candidates == 0 ? "none" : fmt::format("only {}", candidates);
+    Finding finding = finding_of(record, own, {survey.writer_of(gap - 1)},
+                                 fmt::format("{} was told revision {}, but no answer claims {}, and of the other "
+                                             "requests that were called by then {} can have written",
+                                             who(record, own), survey.told(own), unclaimed, others));
+    finding.lacks_writer = true;
+    return finding;
+  }
+  return std::nullopt;
+}
+
+class Deciding {
+ public:
+  explicit Deciding(const Options& options) : options_(options) {}
+
+  /// A right record needs few steps. A wrong one has to fail after every choice for every earlier gap, though most make
+  /// no difference: so where a search is stuck, only the last revisions are searched, and without counting who filled
+  /// their gaps.
+  Judgement run(const Survey& survey) {
+    for (const std::uint64_t steps : {options_.steps / 1024, options_.steps / 32, options_.steps}) {
+      const Searched whole = attempt(survey, {.steps = steps});
+      if (whole.verdict == Verdict::yes) return {Verdict::yes, steps_, std::nullopt};
+      if (!whole.objection) continue;
+      if (whole.verdict == Verdict::no) return refuted(survey, *whole.objection);
+      const Revision stuck = whole.objection->reached;
+      for (Revision length = 2; length < stuck - survey.first; length *= 2) {
+        const Survey end(survey.record, stuck - length);
+        const Searched own = attempt(end, {.goal = stuck, .may_repeat = true, .steps = steps / 4});
+        if (own.verdict == Verdict::no && own.objection) return refuted(end, *own.objection);
+        if (own.verdict == Verdict::unknown) break;
+      }
+      const Searched lenient = attempt(survey, {.may_repeat = true, .steps = steps});
+      if (lenient.verdict == Verdict::no && lenient.objection) return refuted(survey, *lenient.objection);
+    }
+    return {Verdict::unknown, steps_, std::nullopt};
+  }
+
+ private:
+  Searched attempt(const Survey& survey, Task task) {
+    task.steps += 8 * survey.record.requests.size();
+    const Searched searched = search(survey, task);
+    steps_ += searched.steps;
+    return searched;
+  }
+
+  Judgement refuted(const Survey& survey, const Objection& objection) {
+    const std::uint64_t steps = steps_;
+    const std::optional<Objection> best = plainest(survey, objection);
+    Finding finding = explain(survey, best.value_or(objection));
+    finding.complete = best.has_value();
+    return {Verdict::no, steps, std::move(finding)};
+  }
+
+  Searched reach(const Survey& survey, Revision goal, Revision horizon, Revision muted = 0) {
+    const Searched exact = attempt(survey, {goal, horizon, false, options_.steps / 256, muted});
+    return exact.verdict != Verdict::unknown ? exact
+                                             : attempt(survey, {goal, horizon, true, options_.steps / 16, muted});
+  }
+
+  /// Sightings make the search fail at a gap, long before the answer that is wrong. So the lowest goal that can't be
+  /// reached is looked for, and there the answers are left to speak. Nothing: that took too much.
+  std::optional<Objection> plainest(const Survey& survey, const Objection& first) {
+    Revision open = first.reached;      // all goals below it are reached
+    Revision failed = survey.last + 1;  // stands for the whole record
+    for (Revision stride = 1; open < failed;) {
+      if (options_.is_over && options_.is_over()) return std::nullopt;
+      const Revision goal = open + std::min(stride - 1, (failed - open) / 2);
+      const Verdict verdict = reach(survey, goal, goal).verdict;
+      if (verdict == Verdict::unknown) return std::nullopt;
+      if (verdict == Verdict::no) {
+        failed = goal;
+      } else {
+        open = goal + 1;
+        stride = std::min(2 * stride, failed);
+      }
+    }
+    if (failed > survey.last) return first;
+    // Later answers say best who made the gaps, unless some of them are wrong too.
+    std::optional<Objection> there = reach(survey, failed, no_horizon, failed).objection;
+    if (!there || there->reached < failed || there->mismatch.kind == Mismatch::Kind::unmade)
+      there = reach(survey, failed, failed - 1).objection;
+    return there && there->reached >= first.reached ? there : std::nullopt;
+  }
+
+  const Options& options_;
+  std::uint64_t steps_ = 0;
+};
+
+}  // namespace
+
+std::vector<std::size_t> Finding::writers() const {
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < shown.size(); ++i)
+    if (shown[i].made != 0 && shown[i].request != offending) places.push_back(i);
+  std::ranges::sort(places, {}, [&](std::size_t i) { return std::pair(shown[i].made, i); });
+  return places;
+}
+
+Judgement judge(const Record& record, const Options& options) {
+  const Survey survey(record, options.initial_unknown ? std::optional<Revision>(0) : std::nullopt);
+  std::optional<Finding> finding = find_revision_going_back(survey);
+  if (!finding) finding = find_revision_made_twice(survey);
+  if (finding)
+    finding->holds_in_any_company = true;
+  else
+    finding = find_too_many_gaps(survey);
+  return finding ? Judgement{Verdict::no, 0, std::move(finding)} : Deciding(options).run(survey);
+}
+
+}  // namespace orrery::history::etcd

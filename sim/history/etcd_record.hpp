@@ -1,0 +1,124 @@
+// What the clients of an etcd cluster asked and were told, as a value. It is no History: a request may touch many keys,
+// and every answer tells the revision of the whole store, so that the keys can't be judged one by one.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/history/search.hpp"
+
+namespace orrery::history::etcd {
+
+/// A new store has revision 1; each request that changes a key makes the next.
+using Revision = std::int64_t;
+using LeaseId = std::int64_t;  ///< 0: none
+using Key = std::uint32_t;     ///< index of Record::keys
+
+/// That a key has this version or, where that is 0, was last put at this revision (0: it is not there).
+struct Condition {
+  Key key = 0;
+  Revision modified = 0;
+  std::int64_t version = 0;
+};
+
+/// A part of a transaction.
+struct Action {
+  enum class Kind : std::uint8_t { range, put, erase };
+  Kind kind{};
+  Key key = 0;
+  Key end = 0;             ///< range: the first key that is not in it
+  std::int64_t limit = 0;  ///< range: of the keys that are listed; 0: none
+  bool keys_only = false;  ///< range: the values that it lists say nothing
+  ValueId value = Values::nil;
+  LeaseId lease = 0;
+};
+
+struct KeyValue {
+  Key key = 0;
+  ValueId value = Values::nil;
+  Revision modified = 0;
+  std::int64_t version = 0;  ///< how often it was put since it was not there; 0: not told
+};
+
+/// Of one action.
+struct Result {
+  std::vector<KeyValue> found;
+  std::int64_t count = 0;  ///< of the keys in the range, whatever the limit
+  std::int64_t deleted = 0;
+};
+
+struct Answer {
+  enum class Kind : std::uint8_t {
+    none,       ///< an error: it may take effect at any time after its call, or never
+    partial,    ///< it took effect before its return; perhaps the revision is known
+    whole,      ///< likewise, with these results
+    compacted,  ///< refused: the revision that it names is gone
+    future,     ///< refused: that revision is still to come
+  };
+  Kind kind{};
+  Revision revision = 0;  ///< of the store after it; 0: not told
+  bool failed = false;    ///< some condition did not hold
+  std::vector<Result> results;
+  std::string member;  ///< that answered; may be empty
+};
+
+struct Request {
+  enum class Kind : std::uint8_t { range, txn, grant, revoke, compact, defragment };
+  Kind kind{};
+  std::vector<Condition> conditions;
+  std::vector<Action> on_success;  ///< of a range: itself
+  std::vector<Action> on_failure;
+  Revision revision = 0;  ///< that a range reads (0: the newest), up to which a compaction goes
+  LeaseId lease = 0;      ///< that is granted or revoked
+  Answer answer;
+  Duration called{};
+  Duration returned{};       ///< at the same time calls come before returns
+  std::uint32_t client = 0;  ///< index of Record::clients
+  std::uint32_t file = 0;    ///< index of Record::files
+  std::uint32_t line = 0;
+  std::uint32_t end_line = 0;
+
+  /// The branch that its answer says it took.
+  [[nodiscard]] std::span<const Action> taken() const { return answer.failed ? on_failure : on_success; }
+  /// Whether it may change the store at all, whatever it was told.
+  [[nodiscard]] bool may_change() const;
+  /// Whether its answer shows that it made the revision that it tells.
+  [[nodiscard]] bool wrote() const;
+  /// The revision whose keys its answer shows.
+  [[nodiscard]] Revision looked_at() const { return kind == Kind::range && revision > 0 ? revision : answer.revision; }
+};
+
+struct Record {
+  Values values;
+  /// In the order of their bytes: all keys, each followed by itself with a 0 byte behind, and all bounds of ranges. So
+  /// each stands for what lies between it and the next, and a key for itself alone.
+  std::vector<std::string> keys;
+  std::vector<std::string> clients;
+  std::vector<std::string> files;
+  std::vector<Request> requests;  ///< in the order of their calls
+};
+
+/// Calls visit(action) for the actions of both branches.
+template <class Visit>
+void each_action(const Request& request, Visit&& visit) {
+  for (const Action& each : request.on_success) visit(each);
+  for (const Action& each : request.on_failure) visit(each);
+}
+
+/// As etcd's records call it: `range`, `txn`, `leaseGrant` ...
+[[nodiscard]] std::string_view type_of(const Request& request);
+/// In quotes, with escapes for what can't be seen.
+[[nodiscard]] std::string key_text(const Record& record, Key key);
+/// `"7" (put at revision 33, version 2)`; what is nil or 0 is left out.
+[[nodiscard]] std::string held_text(const Record& record, const KeyValue& held);
+
+struct Wording {
+  Key about = nobody;     ///< of the keys that a range lists, only this one is named
+  bool is_short = false;  ///< of a key that is a path, only the end
+};
+/// `if mod("a") = 4 put "a" "7" -> revision 9`.
+[[nodiscard]] std::string text_of(const Record& record, const Request& request, const Wording& wording = {});
+
+}  // namespace orrery::history::etcd

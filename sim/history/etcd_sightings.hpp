@@ -1,0 +1,45 @@
+// What later answers show of a gap, a revision that no answer claims. A key that is found with that revision was put
+// there; one that is found with an older revision was not touched; a version counts the puts in between. With these the
+// search tries few requests for a gap, most often one. They rule out only what the search would refute later.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "sim/history/etcd_store.hpp"
+#include "sim/history/etcd_survey.hpp"
+
+namespace orrery::history::etcd {
+
+class Sightings {
+ public:
+  /// Of what the answers show of revisions up to `horizon`, but for `muted`. The survey must outlive them.
+  Sightings(const Survey& survey, Revision horizon, Revision muted);
+
+  /// Whether `request`, which the store has just served, can have made the gap at which the store stands.
+  [[nodiscard]] bool allow(std::uint32_t request, const Store& store) const;
+
+ private:
+  struct Sighting {
+    enum class Kind : std::uint8_t { put, deleted, there, absent };
+    Kind kind{};
+    Revision at = 0;
+    KeyValue seen = {};  // there: what is not told is nil or 0
+  };
+
+  void note_candidates();
+  void note_answer(const Request& request);
+  void note_range(const Action& range, const Result& result, Revision at);
+  void note(Key key, const Sighting& sighting);
+  void find_only_sources();
+  [[nodiscard]] bool may_become(Key key, const Store& store) const;
+
+  const Survey& survey_;
+  std::map<Key, std::vector<Sighting>> of_key_;  // by revision; only of keys that a gap may have changed
+  std::vector<bool> may_vanish_;                 // by key: in a gap
+  std::map<std::pair<Revision, Key>, ValueId> put_in_gaps_;
+  std::map<std::uint32_t, Revision> only_at_;  // by request: nobody else can have put what is seen of this gap
+};
+
+}  // namespace orrery::history::etcd

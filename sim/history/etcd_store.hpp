@@ -1,0 +1,138 @@
+// etcd as one machine that serves one request after another: the model against which a record is judged. It can take
+// back what it did, so that a search needs one of it.
+//
+// A store whose beginning is unknown learns it from the answers: the first that shows a key says what it held. What an
+// answer only rules out (a condition that failed, a count that includes keys which nobody lists) is not remembered, so
+// that such a store may accept too much, and never too little.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "sim/history/etcd_survey.hpp"
+
+namespace orrery::history::etcd {
+
+/// What a key holds, as far as that is known.
+struct Held {
+  ValueId value = Values::nil;  ///< nil: unknown
+  Revision modified = 0;        ///< 0: unknown, but no later than the beginning
+  std::int64_t version = 0;
+  LeaseId lease = 0;
+  bool is_there = true;     ///< false: unknown; the rest holds if it is
+  bool has_version = true;  ///< false: `version` or more
+};
+
+/// Why the store can't have given an answer.
+struct Mismatch {
+  enum class Kind : std::uint8_t {
+    key,        ///< it is listed and was not there, or held something else, or was left out
+    stray,      ///< a key is listed outside its range, or out of order
+    limit,      ///< more are listed than were asked for
+    count,      ///< `number` is right
+    deleted,    ///< a delete tells wrongly whether the key was there
+    branch,     ///< the conditions say otherwise
+    results,    ///< not one for each action
+    lease,      ///< a put with the lease `number`, which is not there
+    compacted,  ///< about the compaction, which had come to `number`
+    future,     ///< about whether a revision had come
+    revision,   ///< it changed keys, and no revision is its own
+    unmade,     ///< nobody can have made the next revision
+  };
+  Kind kind{};
+  Key key = nobody;
+  std::optional<Held> held = {};      ///< by the key; nothing: it was not there
+  std::optional<KeyValue> told = {};  ///< of the key
+  std::int64_t number = 0;
+  std::uint32_t author = nobody;  ///< the request by which the store came to hold that, or to know it
+};
+
+class Store {
+ public:
+  /// What is taken for true where neither the store nor the answer knows, as bits.
+  using Guess = std::uint8_t;
+  static constexpr Guess conditions_fail = 1;
+  static constexpr Guess is_missing = 2;  ///< the keys that it would delete, the lease that it needs
+  static constexpr Guess guesses = 4;
+
+  /// At the beginning of the survey, which must outlive it.
+  explicit Store(const Survey& survey);
+
+  /// Serves the request and compares its answer, all but the revision that it tells and what a Request::Kind::range
+  /// lists. After a mismatch the store is half changed: undo().
+  [[nodiscard]] std::optional<Mismatch> serve(std::uint32_t request, Guess guess);
+  /// Whether the range, asked by `request`, has this result now.
+  [[nodiscard]] std::optional<Mismatch> list(std::uint32_t request, const Action& range, const Result& result);
+  /// Of the last serve(): the keys that it put or deleted, and which bits of its guess made a difference.
+  [[nodiscard]] const std::vector<Key>& written() const { return written_; }
+  [[nodiscard]] Guess guessed() const { return guessed_; }
+
+  struct Mark {
+    std::size_t changes = 0;
+    std::size_t lease_changes = 0;
+    Revision revision = 0;
+    Revision compacted = 0;
+    std::uint32_t compacted_by = nobody;
+  };
+  [[nodiscard]] Mark mark() const {
+    return {changes_.size(), lease_changes_.size(), revision_, compacted_, compacted_by_};
+  }
+  void undo(const Mark& mark);
+
+  [[nodiscard]] Revision revision() const { return revision_; }
+  [[nodiscard]] Revision compacted() const { return compacted_; }
+  /// All keys that are there, or may be.
+  [[nodiscard]] const std::map<Key, Held>& keys() const { return keys_; }
+  [[nodiscard]] std::optional<Held> find(Key key) const;
+  /// The leases that are there and were not at first, or the other way round.
+  [[nodiscard]] const std::set<LeaseId>& changed_leases() const { return changed_leases_; }
+
+ private:
+  struct Change {
+    Key key;
+    std::optional<Held> before;
+    std::uint32_t author_before;
+  };
+
+  std::optional<Mismatch> transact(const Request& request);
+  std::optional<Mismatch> choose_branch(const Request& request, bool& fails);
+  std::optional<Mismatch> erase(Key key, const Result* result);
+  void put(const Action& action);
+  void revoke(const Request& request);
+  std::optional<Mismatch> compact(const Request& request);
+  /// `gone`: the compaction that leaves nothing of the revision that the request names.
+  [[nodiscard]] std::optional<Mismatch> check_refusal(const Request& request, Revision gone) const;
+  /// Nothing: it hangs on what is unknown.
+  [[nodiscard]] std::optional<bool> holds(const Condition& condition) const;
+  void learn(const Condition& condition);
+  std::optional<Mismatch> learn(const KeyValue& told);
+  std::optional<Mismatch> learn_none(Key from, Key to);
+  [[nodiscard]] bool is_old(LeaseId lease) const { return unknown_at_ > 0 && !granted_.contains(lease); }
+  [[nodiscard]] bool has_lease(LeaseId lease) const { return is_old(lease) != changed_leases_.contains(lease); }
+  void set_lease(LeaseId lease, bool is_there);
+  void set(Key key, const std::optional<Held>& held);
+  bool guess(Guess bit);
+  [[nodiscard]] Mismatch about(Mismatch::Kind kind, Key key, std::optional<KeyValue> told = {}) const;
+
+  const Record& record_;
+  Revision unknown_at_;  // 0: nothing is unknown
+  const std::set<LeaseId>& granted_;
+  Revision revision_;
+  Revision compacted_ = -1;  // etcd allows a compaction up to 0
+  std::uint32_t compacted_by_ = nobody;
+  std::map<Key, Held> keys_;
+  std::vector<std::uint32_t> authors_;  // by key
+  std::set<LeaseId> changed_leases_;
+  std::vector<Change> changes_;
+  std::vector<LeaseId> lease_changes_;
+  // Of the request at hand.
+  std::uint32_t request_ = nobody;
+  Guess guess_ = 0;
+  Guess guessed_ = 0;
+  std::vector<Key> written_;
+};
+
+}  // namespace orrery::history::etcd
