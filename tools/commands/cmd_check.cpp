@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cmath>
 #include <filesystem>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <memory>
@@ -43,6 +44,7 @@ struct CheckOptions {
   NilReads nil = NilReads::no_value;
   std::vector<std::string> members;  ///< NAME=MEANING
   ReadingOptions::Order order = ReadingOptions::Order::open;
+  bool initial_unknown = false;
   bool json = false;
   bool weaker = false;
 };
@@ -109,12 +111,13 @@ std::size_t size_of(const std::string& file) {
 
 /// The histories below a folder such as Jepsen's store, in the order of their names, one for each test: history.edn, or
 /// what else of Jepsen's texts there is. Links, such as `latest`, are not followed; what Jepsen's independent tests
-/// wrote again for each key is left out.
+/// wrote again for each key is left out. A report of etcd's tests is one history, and is named by its folder.
 std::vector<std::string> histories_below(const std::filesystem::path& folder) {
   constexpr std::array names{"history.edn", "history.json", "history.jsonl", "history.txt",
                              "jepsen.log"};  // best first
   for (const char* name : names)
     if (std::filesystem::is_regular_file(folder / name)) return {(folder / name).string()};
+  if (!files_of_etcd_report(folder).empty()) return {folder.string()};
   std::vector<std::filesystem::path> folders;
   for (const auto& entry : std::filesystem::directory_iterator(folder))
     if (entry.is_directory() && !entry.is_symlink()) folders.push_back(entry.path());
@@ -133,7 +136,35 @@ struct Asked {
   ReadingOptions reading;
   std::chrono::milliseconds explain_for = kExplainFor;
   bool explains = false;
+  std::map<std::string, std::vector<std::string>> etcd_files = {};  ///< of those of `files` that are reports of etcd
 };
+
+/// Clients of one report of etcd are one history, however they were named: by its folder, by theirs, by their files.
+void gather_etcd_reports(Asked& asked) {
+  std::vector<std::string> histories;
+  for (const std::string& each : asked.files) {
+    const std::vector<std::string> files =
+        std::filesystem::is_directory(each) ? files_of_etcd_report(each) : std::vector{each};
+    const std::string report = etcd_report_of(files.front());
+    if (report.empty() || !asked.etcd_files.contains(report)) histories.push_back(report.empty() ? each : report);
+    if (report.empty()) continue;
+    std::vector<std::string>& all = asked.etcd_files[report];
+    for (const std::string& file : files)
+      if (std::ranges::find(all, file) == all.end()) all.push_back(file);
+  }
+  asked.files = std::move(histories);
+}
+
+/// The first option that was given and means nothing for a record of etcd; empty: none.
+std::string_view option_not_for_etcd(const CheckOptions& options) {
+  if (!options.model.empty()) return "--model";
+  if (!options.initial_text.empty()) return "--initial";
+  if (options.keyed) return "--keyed";
+  if (options.nil == NilReads::any) return "--nil any";
+  if (!options.members.empty()) return "--member";
+  if (options.order == ReadingOptions::Order::lines) return "--order lines";
+  return options.weaker ? "--weaker" : "";
+}
 
 Asked asked_by(const CheckOptions& options) {
   Asked asked;
@@ -154,14 +185,23 @@ Asked asked_by(const CheckOptions& options) {
       continue;
     }
     const std::vector<std::string> below = histories_below(each);
-    if (below.empty()) throw BadInput(each + ": no history.edn, history.txt or jepsen.log is in this folder");
+    if (below.empty())
+      throw BadInput(each + ": no history.edn, history.txt, jepsen.log or client-N/operations.json is in this folder");
     asked.files.insert(asked.files.end(), below.begin(), below.end());
   }
   if (asked.files.empty())
     throw BadInput("no history was given; for example: " + program_name() + " check history.edn");
-  asked.reading = {model_of(options.model), options.keyed,
+  gather_etcd_reports(asked);
+  if (options.initial_unknown && !options.initial_text.empty())
+    throw BadInput("--initial says what was there at first, --initial-unknown that nobody knows: give one of them");
+  if (options.initial_unknown && options.weaker)
+    throw BadInput("--weaker needs to know what was there at first: it can't be given with --initial-unknown");
+  asked.reading = {model_of(options.model),
+                   options.keyed,
                    options.initial_text.empty() ? std::nullopt : std::optional(options.initial_text),
-                   meanings_of(options.members), options.order};
+                   meanings_of(options.members),
+                   options.order,
+                   options.initial_unknown};
   asked.explains = options.explain || !options.diagram.empty() || asked.files.size() == 1;
   return asked;
 }
@@ -175,6 +215,8 @@ class Checking {
   CheckedHistory run(const std::string& file) {
     std::size_t size = size_of(file);
     try {
+      if (const auto report = asked_.etcd_files.find(file); report != asked_.etcd_files.end())
+        return judged_etcd(file, report->second, [&](const std::string& each) { return text_of_file(console_, each); });
       return judged(file, size);
     } catch (const std::bad_alloc&) {
       throw BadInput(out_of_memory(file == "-" ? "standard input" : file, size));
@@ -189,13 +231,15 @@ class Checking {
     checked.file = file == "-" ? "standard input" : file;
     std::string text = text_of_file(console_, file);
     size = text.size();
+    if (is_etcd_record(text))
+      return judged_etcd(checked.file, {checked.file}, [&](const auto&) { return std::move(text); });
     checked.read = read_history(checked.file, text, asked_.reading);
     if (checked.read.others.empty()) std::string().swap(text);
     if (checked.read.model == nullptr)
       throw BadInput(fmt::format("{}: its operations don't show the model; say which with --model", checked.file));
     if (options_.nil == NilReads::any) forget_nil_reads(checked.read.history);
     try {
-      const history::Checked judged = history::check(checked.read.history, *checked.read.model);
+      const history::Checked judged = check_as_read(checked.read);
       checked.verdict = judged.verdict;
       checked.configurations = judged.configurations;
       const std::string question = open_question(text, checked.read, checked.verdict, options_.nil == NilReads::any);
@@ -212,6 +256,28 @@ class Checking {
                                        : fmt::format("{}:{}:1: {}", checked.file, error.line(), error.what()));
     }
     if (options_.weaker) judge_weaker(checked);
+    return checked;
+  }
+
+  CheckedHistory judged_etcd(const std::string& name, const std::vector<std::string>& files,
+                             const std::function<std::string(const std::string&)>& text_of) {
+    if (const std::string_view option = option_not_for_etcd(options_); !option.empty())
+      throw BadInput(fmt::format("{}: {} means nothing for a record of etcd, which has its own model{}", name, option,
+                                 option == "--initial" ? "; --initial-unknown allows any beginning" : ""));
+    const auto begin = std::chrono::steady_clock::now();
+    history::etcd::Options judging{options_.initial_unknown};
+    judging.is_over = [until = begin + asked_.explain_for] { return std::chrono::steady_clock::now() >= until; };
+    CheckedHistory checked;
+    checked.file = name;
+    JudgedEtcd& own = checked.etcd.emplace(judge_etcd(files, text_of, judging));
+    checked.verdict = own.judgement.verdict;
+    checked.read.initial_unknown = options_.initial_unknown;
+    checked.read.remarks = std::move(own.remarks);
+    checked.decides = std::move(own.decides);
+    const auto took = std::chrono::steady_clock::now() - begin;
+    checked.wall_ns = static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::nanoseconds>(took).count());
+    const Paint paint = checked.verdict == Verdict::yes ? Paint::good : Paint::bad;
+    say(console_.painted(paint, line_of(checked)) + '\n' + remarks_of(checked) + explanation_of(checked));
     return checked;
   }
 
@@ -246,13 +312,16 @@ class Checking {
 };
 
 void draw(Console& console, const CheckOptions& options, const CheckedHistory& checked) {
-  if (!checked.explanation) {
+  std::optional<diagrams::HistoryPicture> picture;
+  if (checked.explanation) picture = picture_of(checked.file, checked.read.history, *checked.explanation);
+  if (checked.etcd && checked.etcd->judgement.finding)
+    picture = picture_of(checked.etcd->record, *checked.etcd->judgement.finding);
+  if (!picture) {
     console.err << fmt::format("{} is {}: there is nothing to draw\n", checked.file, verdict_word(checked.verdict));
     return;
   }
-  auto picture = picture_of(checked.file, checked.read.history, *checked.explanation);
-  picture.caption = line_of(checked);
-  diagrams::render(diagrams::history_window(picture, options.theme), options.diagram);
+  picture->caption = line_of(checked);
+  diagrams::render(diagrams::history_window(*picture, options.theme), options.diagram);
   if (console.verbosity >= 0) console.err << "wrote " << options.diagram << '\n';
 }
 
@@ -301,12 +370,14 @@ Action add_check(Program& program) {
                                       "  orrery check tests/data/histories/etcd_010.log --diagram w.svg\n"
                                       "  orrery check --model cas-register --json etcd_*.log");
   command.list("HISTORY", options->files,
-               "files of JSON, EDN or Jepsen's texts, or a folder such as its store; - for standard input");
+               "files of JSON, EDN or Jepsen's texts, a folder such as its store, or a report of etcd's tests; - for "
+               "standard input");
   std::string about = "what the objects are (guessed): ";
   for (const history::Model* each : history::models()) about += fmt::format("{}, ", each->name());
   about.resize(about.size() - 2);
   command.option("--model MODEL", options->model, about);
   command.option("--initial VALUE", options->initial_text, "what every object holds at first, as in EDN (nil)");
+  command.flag("--initial-unknown", options->initial_unknown, "the record begins in the middle of a cluster's life");
   command.choice<NilReads>("--nil", options->nil, {{"value", NilReads::no_value}, {"any", NilReads::any}},
                            "a completed read of nil found no value, or says nothing, as in Knossos (value)");
   command.choice<std::optional<bool>>("--keyed", options->keyed, {{"yes", true}, {"no", false}},

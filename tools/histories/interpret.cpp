@@ -11,6 +11,7 @@
 #include "tools/histories/builder.hpp"
 #include "tools/histories/edn_values.hpp"
 #include "tools/histories/nemesis.hpp"
+#include "tools/histories/number_texts.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -316,6 +317,14 @@ void unwrap_sets(history::History& history) {
   if (history.values.kind(history.initial) == ValueKind::set) history.initial = history.values.list_in(history.initial);
 }
 
+/// A counter that a database keeps has no row until somebody adds to it.
+void count_nothing_as_zero(history::History& history) {
+  if (history.initial != Values::nil) return;
+  for (history::Operation& each : history.operations)
+    if (each.call == Call::read && each.outcome == Outcome::ok && each.result == Values::nil)
+      each.result = history.values.integer(0);
+}
+
 /// The lines say one order and their times another. Files that were put together from several are such.
 void ask_for_order(ReadHistory& read, const ReadingOptions& options, const RawHistory& raw) {
   const bool has_times =
@@ -336,6 +345,7 @@ ReadHistory interpret(RawHistory& raw, const ReadingOptions& options) {
   read.model = options.model != nullptr ? options.model : model_in(raw);
   const bool had_records = part_records(raw);
   unwrap_transactions(raw);
+  refuse_multi_registers(raw);
   if (options.order == ReadingOptions::Order::times && !sort_by_time(raw.entries))
     throw BadInput("--order times: some entries of the history have no time");
   read.others = ask_about_strangers(raw, options);
@@ -358,7 +368,10 @@ ReadHistory interpret(RawHistory& raw, const ReadingOptions& options) {
     read.model = history::model_named("cas-register");
   history::History& history = read.history;
   read.tells_initial = options.initial || raw.initial != absent || raw.is_own;
-  if (options.initial)
+  read.initial_unknown = options.initial_unknown;
+  if (options.initial_unknown)
+    history.initial = Values::nil;
+  else if (options.initial)
     history.initial = value_of(*options.initial, history.values);
   else if (raw.initial != absent)
     history.initial = raw.initial;
@@ -368,6 +381,8 @@ ReadHistory interpret(RawHistory& raw, const ReadingOptions& options) {
   read.remarks = std::move(raw.remarks);
   if (!raw.passed_over.empty()) read.remarks.push_back(fmt::format("read over: {}", fmt::join(raw.passed_over, ", ")));
   if (read.model == nullptr) return read;
+  equate_number_texts(read);
+  if (read.model == history::model_named("counter")) count_nothing_as_zero(history);
   settle_additions(history, *read.model);
   tell_foreign_results(read);
   return read;

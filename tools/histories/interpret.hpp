@@ -21,6 +21,8 @@ bool part_records(RawHistory& raw);
 [[nodiscard]] bool sort_by_time(std::vector<Entry>& entries);
 /// A transaction of one operation becomes that operation. Fails at the first that has several.
 void unwrap_transactions(RawHistory& raw);
+/// Fails where reads and writes are lists of reads and writes of several registers: no value of one object.
+void refuse_multi_registers(const RawHistory& raw);
 /// Whether every value is `[key value]`, as Jepsen's independent tests have it, and some can be nothing else. Adds a
 /// remark where that holds for some only.
 [[nodiscard]] bool has_keys_in_values(RawHistory& raw);

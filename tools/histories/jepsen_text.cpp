@@ -14,7 +14,8 @@ namespace {
 using history::ValueId;
 using history::Values;
 
-constexpr std::string_view logger = "jepsen.util";
+constexpr std::string_view old_logger = "jepsen.util";
+constexpr std::string_view new_logger = "jepsen.print";
 constexpr std::string_view blanks = " \t\r";
 
 /// Where the parts of an operation begin in its line.
@@ -48,10 +49,11 @@ FoundOperation find_operation(std::string_view line) {
 
 class JepsenTextReader {
  public:
-  JepsenTextReader(Cursor& cursor, RawHistory& raw) : cursor_(cursor), raw_(raw), edn_(cursor, raw.values) {}
+  JepsenTextReader(Cursor& cursor, RawHistory& raw)
+      : cursor_(cursor), raw_(raw), edn_(cursor, raw.values), logger_(jepsen_logger_in(cursor.rest())) {}
 
   void read() {
-    const bool is_log = cursor_.rest().find(logger) != std::string_view::npos;
+    const bool is_log = !logger_.empty();
     bool is_etcd = is_log;
     std::uint64_t strange = 0;
     for (; !cursor_.at_end(); cursor_.take('\n')) {
@@ -59,7 +61,7 @@ class JepsenTextReader {
       const std::string_view line = cursor_.rest();
       const FoundOperation found = find_operation(line);
       const std::string_view head = line.substr(0, found.process == std::string_view::npos ? 0 : found.process);
-      if (found.process != std::string_view::npos && (!is_log || head.find(logger) != std::string_view::npos)) {
+      if (found.process != std::string_view::npos && (!is_log || head.find(logger_) != std::string_view::npos)) {
         const bool is_of_etcd = is_etcd_head(head);
         is_etcd = is_etcd && is_of_etcd;
         operation(found, is_of_etcd);
@@ -82,13 +84,14 @@ class JepsenTextReader {
   static bool is_etcd_head(std::string_view head) {
     if (!head.starts_with("INFO")) return false;
     const std::size_t next = head.find_first_not_of(blanks, 4);
-    return next != std::string_view::npos && head.substr(next).starts_with(logger);
+    return next != std::string_view::npos && head.substr(next).starts_with(old_logger);
   }
 
   /// The last line, without an end, and nothing but the beginning of an operation.
   [[nodiscard]] bool is_cut_off(std::string_view line) const {
-    const std::size_t at = line.find(logger);
-    return at != std::string_view::npos && cursor_.is_last_line() && line.size() - at < logger.size() + 16;
+    const std::size_t at = line.find(logger_);
+    return !logger_.empty() && at != std::string_view::npos && cursor_.is_last_line() &&
+           line.size() - at < logger_.size() + 16;
   }
 
   void operation(const FoundOperation& found, bool is_etcd) {
@@ -129,10 +132,18 @@ class JepsenTextReader {
   Cursor& cursor_;
   RawHistory& raw_;
   EdnValues edn_;
+  std::string_view logger_;
   std::uint64_t first_strange_ = 0;
 };
 
 }  // namespace
+
+std::string_view jepsen_logger_in(std::string_view text) {
+  // Either name also stands in the traces of exceptions, with more behind it.
+  for (std::size_t at = text.find(new_logger); at != std::string_view::npos; at = text.find(new_logger, at + 1))
+    if (text.substr(at + new_logger.size()).find_first_of(": \t") == 0) return new_logger;
+  return text.find(old_logger) == std::string_view::npos ? std::string_view() : old_logger;
+}
 
 void read_jepsen_text(Cursor& cursor, RawHistory& raw) { JepsenTextReader(cursor, raw).read(); }
 

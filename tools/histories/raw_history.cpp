@@ -44,6 +44,15 @@ bool is_no_error(const Values& values, ValueId value) {
   return text.empty() || text == "none" || text == "None" || text == "null" || text == "nil" || text == "<nil>";
 }
 
+/// `[parts :start]`, as CockroachDB's tests say which of their nemeses acts, is `:start-parts`.
+std::optional<ValueId> act_of_named_nemesis(Values& values, ValueId value) {
+  if (values.kind(value) != ValueKind::list || values.length(value) != 2) return std::nullopt;
+  const ValueId act = values.last_of(value);
+  if (values.kind(act) != ValueKind::word) return std::nullopt;
+  return values.word(
+      fmt::format(":{}-{}", name_of(values, act), name_of(values, values.last_of(values.front_of(value)))));
+}
+
 /// 0 as programs and gRPC have it, 200 as HTTP; no other number says whether something happened.
 Ending ending_of_code(std::int64_t code) {
   if (code == 0 || (code >= 200 && code < 300)) return Ending::ok;
@@ -161,7 +170,10 @@ void RawHistory::set(Entry& entry, const Known& known, std::string_view name, Va
     case Member::op:
       if (kind == ValueKind::map) return members_of(entry, value, place, false);
       if (kind == ValueKind::nil) return;
-      expect_name();
+      if (const auto act = act_of_named_nemesis(values, value))
+        value = *act;
+      else
+        expect_name();
       set_one(&Entry::op, op_bit, entry, known, name, value, place);
       if (entry.op == value) entry.op_place = place;
       return;
@@ -321,6 +333,10 @@ void RawHistory::set_status(Entry& entry, std::string_view name, ValueId value, 
     }
     own = step->ending == Ending::none ? Ending::ok : step->ending;
   }
+  // Where one of Jepsen's types has said that it did not end well, a code can only say why.
+  const bool is_settled = format == "edn" && entry.type == EntryType::end && entry.ending > Ending::ok;
+  if (is_settled && !meanings_.contains(std::string(name)) && (own == Ending::none || kind == ValueKind::integer))
+    return note_passed_over(name);
   if (own == Ending::none)
     cursor_.fail(place,
                  fmt::format("\"{}\" should say how the operation ended, ok, fail or unknown, and is {}; if it is "

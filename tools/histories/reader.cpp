@@ -23,7 +23,7 @@ struct KnownCall {
   std::string_view words;  // with blanks between
 };
 constexpr std::array known_calls = std::to_array<KnownCall>({
-    {Call::read, "read get r load"},
+    {Call::read, "read get r load final-read"},
     {Call::write, "write put w set store"},
     {Call::cas, "cas compare-and-set compare-and-swap compare_and_set compare_and_swap"},
     {Call::append, "append"},
@@ -56,7 +56,7 @@ void read_format(Cursor& cursor, RawHistory& raw) {
   if (first == '(' || first == '#' || first == ';') return read_edn(cursor, raw);
   if (text.starts_with("```")) cursor.fail("a code fence was copied along: leave out the lines that begin with ```");
   const std::string_view line = text.substr(0, text.find('\n'));
-  if (text.find("jepsen.util") != std::string_view::npos || line.find(":in") != std::string_view::npos)
+  if (!jepsen_logger_in(text).empty() || line.find(":in") != std::string_view::npos)
     return read_jepsen_text(cursor, raw);
   cursor.fail_expected(
       "a history: JSON ({\"process\": ...}), EDN ({:process ...}), or Jepsen's history.txt or jepsen.log");

@@ -23,6 +23,7 @@ struct ReadingOptions {
   std::map<std::string, Member> meanings = {};  ///< of members, by their names
   enum class Order : std::uint8_t { open, lines, times };
   Order order = Order::open;  ///< what counts where lines and their times contradict each other; open: the lines
+  bool initial_unknown = false;  ///< the record begins in the middle of a life: objects may hold anything at first
 };
 
 /// An operation whose end can also mean that nobody knows what it did.
@@ -52,6 +53,8 @@ struct ReadHistory {
   // What stays open; open_question() shows whether the verdict hangs on it.
   std::vector<Unsure> unsure = {};
   std::vector<OtherReading> others = {};
+  bool initial_unknown = false;  ///< as ReadingOptions has it
+  std::uint32_t supposed = 0;    ///< the first so many operations are not the file's: they stand for its beginning
 };
 
 /// Reads a history, whatever its format: its first line shows it. `text`: UTF-8. `name` is used in messages. Throws

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/history/beginning.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/histories/steps.hpp"
 
@@ -48,11 +49,22 @@ std::optional<ValueId> value_from_the_beginning(const History& history, std::uin
   return first == nullptr ? std::nullopt : std::optional(seen);
 }
 
+/// Of a history whose beginning was assumed. `wrong`: the part to try first, if one is known.
+bool is_right_from_some_beginning(const ReadHistory& read, const history::Part* wrong) {
+  if (read.tells_initial || read.initial_unknown) return false;
+  if (!history::why_beginning_is_needed(read.history, *read.model).empty()) return false;
+  History copy = read.history;
+  copy.initial = Values::nil;
+  return (wrong == nullptr || history::has_beginning(copy, *read.model, *wrong, little)) &&
+         history::check_from_any_beginning(copy, *read.model, little).checked.verdict == history::Verdict::yes;
+}
+
 class SecondOpinion {
  public:
   SecondOpinion(ReadHistory& read, const history::Part& wrong) : read_(read), history_(read.history), wrong_(wrong) {}
 
   std::vector<std::string> run() {
+    if (read_.initial_unknown) return {};
     const std::string_view model = read_.model->name();
     const bool holds_value = model == "register" || model == "cas-register" || model == "key-value";
     const bool has_nil = std::ranges::any_of(history_.operations, finds_nil);
@@ -74,6 +86,10 @@ class SecondOpinion {
                       "--nil any for reads that found nothing, it is linearizable",
                       with_first()));
     }
+    if (is_right_from_some_beginning(read_, &wrong_))
+      said_.emplace_back(said_.empty() ? "the history does not say what was there at first; if it begins in the middle "
+                                         "of its objects' lives: with --initial-unknown it is linearizable"
+                                       : "with --initial-unknown, which allows any beginning, it is linearizable too");
     return std::move(said_);
   }
 
@@ -135,8 +151,11 @@ std::string question_of(const ReadHistory& read, const Unsure& unsure) {
                            call, values.print(operation.result));
       return where + fmt::format(
                          "this `{}` found {}, which is no value of the kind that was ever put there, and the "
-                         "verdict hangs on it: a number and a text are never equal",
-                         call, values.print(operation.result));
+                         "verdict hangs on it: a number and a text are never equal{}",
+                         call, values.print(operation.result),
+                         is_right_from_some_beginning(read, nullptr)
+                             ? "; if it was there before the history began, with --initial-unknown it is linearizable"
+                             : "");
     }
   }
   return {};
@@ -153,7 +172,7 @@ std::string open_question(std::string_view text, ReadHistory& read, history::Ver
       ReadHistory other = read_history("", text, each.options);
       if (other.model == nullptr) continue;
       if (nil_says_nothing) forget_nil_reads(other.history);
-      const Verdict own = history::check(other.history, *other.model).verdict;
+      const Verdict own = check_as_read(other).verdict;
       if (own != verdict && own != Verdict::unknown) return each.question;
     } catch (const BadInput&) {  // so it can't be meant
     } catch (const history::HistoryError&) {
@@ -170,6 +189,16 @@ std::string open_question(std::string_view text, ReadHistory& read, history::Ver
   return question_of(read, read.unsure.front());
 }
 
+history::Checked check_as_read(ReadHistory& read, const history::Limits& limits) {
+  if (!read.initial_unknown) return history::check(read.history, *read.model, limits);
+  if (const std::string why = history::why_beginning_is_needed(read.history, *read.model); !why.empty())
+    throw history::HistoryError(0, "--initial-unknown: " + why);
+  history::Begun begun = history::check_from_any_beginning(read.history, *read.model, limits);
+  read.supposed = begun.supposed;
+  for (Unsure& each : read.unsure) each.operation += begun.supposed;
+  return std::move(begun.checked);
+}
+
 void forget_nil_reads(History& history) {
   for (Operation& each : history.operations) {
     if (!finds_nil(each)) continue;
@@ -180,6 +209,7 @@ void forget_nil_reads(History& history) {
 
 std::string assumed_beginning(const ReadHistory& read) {
   const std::string_view model = read.model->name();
+  if (read.initial_unknown) return "no beginning makes it linearizable; the one that explains most was taken";
   if (read.tells_initial || model == "mutex" || model == "fenced-mutex") return {};
   const bool has_elements = model == "list-append" || model == "set" || model == "queue";
   const bool is_given = read.history.initial != Values::nil;

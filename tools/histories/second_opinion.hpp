@@ -14,6 +14,9 @@ namespace orrery::tools {
 /// A completed read of nil says nothing from here on, as if its outcome were unknown.
 void forget_nil_reads(history::History& history);
 
+/// As history::check(); if the beginning is unknown, the history gets the one that fits it best. Throws HistoryError.
+[[nodiscard]] history::Checked check_as_read(ReadHistory& read, const history::Limits& limits = {});
+
 /// What the verdict hangs on, in sentences without their end, with the option that reads the history the other way.
 /// `wrong`: the object that is not linearizable. Leaves the history as it was, but for its table of values.
 [[nodiscard]] std::vector<std::string> what_decides(ReadHistory& read, const history::Part& wrong);

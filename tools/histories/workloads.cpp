@@ -71,6 +71,26 @@ void unwrap_transactions(RawHistory& raw) {
   }
 }
 
+void refuse_multi_registers(const RawHistory& raw) {
+  const Values& values = raw.values;
+  const auto last_in = [&](ValueId list) {
+    return list != absent && values.kind(list) == ValueKind::list && list != Values::empty_list ? values.last_of(list)
+                                                                                                : absent;
+  };
+  const auto is_read_of_key = [&](ValueId part) {  // [:r KEY nil]
+    return last_in(part) == Values::nil && values.length(part) == 3 &&
+           call_named(name_of(values, values.elements(part).front())) == Call::read;
+  };
+  for (const Entry& each : raw.entries) {
+    if (each.type != EntryType::invoke || each.op == absent) continue;
+    const ValueId last = last_in(each.value);
+    if ((is_read_of_key(last) || is_read_of_key(last_in(last))) && call_named(name_of(values, each.op)) == Call::read)
+      raw.cursor().fail(each.place,
+                        "this read is a list of reads, [[:r KEY nil] ...]: no model has several registers that are "
+                        "read and written at once; Knossos's multi-register judges them");
+  }
+}
+
 bool has_keys_in_values(RawHistory& raw) {
   const Values& values = raw.values;
   std::uint64_t pairs = 0;   // that can be [key value]

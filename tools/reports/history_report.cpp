@@ -13,13 +13,14 @@
 namespace orrery::tools {
 namespace {
 
+namespace etcd = history::etcd;
 using history::Explanation;
 using history::History;
 using history::Verdict;
 using history::WeakerVerdict;
 
 std::string lines_of(const history::Operation& operation) {
-  if (operation.line == 0) return {};
+  if (operation.line == 0) return "supposed";
   if (operation.end_line == 0 || operation.end_line == operation.line) return fmt::format("line {}", operation.line);
   return fmt::format("lines {} to {}", operation.line, operation.end_line);
 }
@@ -85,18 +86,97 @@ Json weaker_json(const CheckedHistory& checked) {
   return all;
 }
 
+/// Without what only stands for the beginning.
+std::size_t operations_in(const ReadHistory& read) { return read.history.operations.size() - read.supposed; }
+std::size_t clients_in(const ReadHistory& read) { return read.history.processes.size() - (read.supposed > 0 ? 1 : 0); }
+
+Json request_json(const etcd::Record& record, std::uint32_t index, etcd::Key about) {
+  const etcd::Request& request = record.requests[index];
+  const bool is_answered = request.answer.kind != etcd::Answer::Kind::none;
+  Json item{{"process", record.clients[request.client]},
+            {"op", type_of(request)},
+            {"key", about == history::nobody ? "" : record.keys[about]},
+            {"outcome", is_answered ? "ok" : "unknown"},
+            {"text", text_of(record, request, {about})},
+            {"file", record.files[request.file]},
+            {"line", request.line},
+            {"end_line", request.end_line},
+            {"invoked_ns", request.called.count()},
+            {"ended_ns", request.returned.count()}};
+  if (request.answer.revision != 0) item["revision"] = request.answer.revision;
+  if (!request.answer.member.empty()) item["member"] = request.answer.member;
+  return item;
+}
+
+Json finding_json(const etcd::Record& record, const etcd::Finding& finding) {
+  Json operations = Json::array();
+  for (const etcd::Finding::Shown& each : finding.shown)
+    operations.push_back(request_json(record, each.request, finding.key));
+  Json order = Json::array();
+  for (const std::size_t each : finding.writers()) {
+    const etcd::Request& request = record.requests[finding.shown[each].request];
+    order.push_back(Json{{"file", record.files[request.file]},
+                         {"line", request.line},
+                         {"state", fmt::format("revision {}", finding.shown[each].made)}});
+  }
+  return {{"key", finding.key == history::nobody ? "" : record.keys[finding.key]},
+          {"why", finding.why},
+          {"offending", request_json(record, finding.offending, finding.key)},
+          {"prefix_operations", record.requests.size()},
+          {"left_out", record.requests.size() - finding.shown.size()},
+          {"minimal", false},
+          {"complete", finding.complete},
+          {"before", Json::array()},
+          {"operations", std::move(operations)},
+          {"order", std::move(order)},
+          {"states", Json::array()}};
+}
+
+Json etcd_json(const CheckedHistory& checked, const JudgedEtcd& judged) {
+  Json item{{"file", checked.file},
+            {"format", "etcd-robustness"},
+            {"model", "etcd"},
+            {"operations", judged.record.requests.size()},
+            {"processes", judged.record.clients.size()},
+            {"objects", 1},
+            {"verdict", verdict_word(checked.verdict)},
+            {"linearizable", checked.verdict == Verdict::unknown ? Json() : Json(checked.verdict == Verdict::yes)},
+            {"initial", checked.read.initial_unknown ? "unknown" : "nil"},
+            {"initial_assumed", !checked.read.initial_unknown},
+            {"configurations", judged.judgement.steps}};
+  if (!checked.read.remarks.empty()) item["remarks"] = checked.read.remarks;
+  if (!checked.decides.empty()) item["decides"] = checked.decides;
+  if (judged.judgement.finding) item["explanation"] = finding_json(judged.record, *judged.judgement.finding);
+  item["timing"] = {{"wall_ns", checked.wall_ns}};
+  return item;
+}
+
+std::string finding_text(const etcd::Record& record, const etcd::Finding& finding) {
+  std::string text = fmt::format("  {}\n  the window ({} of the {}; {}):\n", finding.why,
+                                 counted(finding.shown.size(), "operation"), record.requests.size(), reach_of(finding));
+  for (const etcd::Finding::Shown& each : finding.shown) {
+    const etcd::Request& request = record.requests[each.request];
+    text += fmt::format("  {} {}  {}  ({}{})\n", each.request == finding.offending ? ">" : " ",
+                        record.clients[request.client], text_of(record, request, {finding.key}),
+                        file_and_line(record, request),
+                        request.answer.member.empty() ? "" : ", member " + visible(request.answer.member));
+  }
+  return text;
+}
+
 Json history_json(const CheckedHistory& checked) {
+  if (checked.etcd) return etcd_json(checked, *checked.etcd);
   const History& history = checked.read.history;
   Json item{{"file", checked.file},
             {"format", checked.read.format},
             {"model", checked.read.model->name()},
-            {"operations", history.operations.size()},
-            {"processes", history.processes.size()},
+            {"operations", operations_in(checked.read)},
+            {"processes", clients_in(checked.read)},
             {"objects", history.keys.size()},
             {"verdict", verdict_word(checked.verdict)},
             {"linearizable", checked.verdict == Verdict::unknown ? Json() : Json(checked.verdict == Verdict::yes)},
-            {"initial", history.values.print(history.initial)},
-            {"initial_assumed", !checked.read.tells_initial},
+            {"initial", checked.read.initial_unknown ? "unknown" : history.values.print(history.initial)},
+            {"initial_assumed", !checked.read.tells_initial && !checked.read.initial_unknown},
             {"configurations", checked.configurations}};
   if (!checked.read.remarks.empty()) item["remarks"] = checked.read.remarks;
   if (!checked.decides.empty()) item["decides"] = checked.decides;
@@ -114,10 +194,14 @@ std::string verdict_word(Verdict verdict) {
 }
 
 std::string line_of(const CheckedHistory& checked) {
+  if (checked.etcd)
+    return fmt::format("{}: {} (etcd, {}, {})", checked.file, verdict_word(checked.verdict),
+                       counted(checked.etcd->record.requests.size(), "operation"),
+                       counted(checked.etcd->record.clients.size(), "client"));
   const History& history = checked.read.history;
   std::string line =
       fmt::format("{}: {} ({}, {}, {}", checked.file, verdict_word(checked.verdict), checked.read.model->name(),
-                  counted(history.operations.size(), "operation"), counted(history.processes.size(), "client"));
+                  counted(operations_in(checked.read), "operation"), counted(clients_in(checked.read), "client"));
   if (history.keys.size() > 1) line += ", " + counted(history.keys.size(), "object");
   return line + ")";
 }
@@ -126,7 +210,8 @@ std::string remarks_of(const CheckedHistory& checked) {
   std::string text;
   for (const std::string& each : checked.read.remarks) text += fmt::format("  {}\n", each);
   for (const std::string& each : checked.undecided)
-    text += fmt::format("  gave up on object \"{}\": too many of its operations are open at once\n", each);
+    text += fmt::format("  gave up on object \"{}\": too many of its operations are open at once{}\n", each,
+                        checked.read.initial_unknown ? ", or it may have begun in too many ways" : "");
   return text;
 }
 
@@ -134,6 +219,8 @@ std::string explanation_of(const CheckedHistory& checked) {
   const History& history = checked.read.history;
   std::string text;
   for (const std::string& each : checked.decides) text += fmt::format("  {}\n", each);
+  if (checked.etcd && checked.etcd->judgement.finding)
+    text += finding_text(checked.etcd->record, *checked.etcd->judgement.finding);
   if (checked.explanation) {
     const Explanation& own = *checked.explanation;
     text += fmt::format("  {}\n", own.why);
@@ -150,8 +237,11 @@ std::string explanation_of(const CheckedHistory& checked) {
     if (!own.order.empty()) {
       text += "  before that, this order is right:";
       for (const Explanation::Placed& each : own.order)
-        text += fmt::format(" {} (line {}) gives {};", name_of(history.operations[each.operation].call),
-                            history.operations[each.operation].line, each.state);
+        text += fmt::format(" {} ({}) gives {};", name_of(history.operations[each.operation].call),
+                            each.operation < checked.read.supposed
+                                ? "at first"
+                                : fmt::format("line {}", history.operations[each.operation].line),
+                            each.state);
       text.back() = '\n';
     }
     const std::string assumed = assumed_beginning(checked.read);

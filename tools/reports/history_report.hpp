@@ -9,6 +9,7 @@
 
 #include "sim/history/explain.hpp"
 #include "sim/history/weaker.hpp"
+#include "tools/histories/etcd_report.hpp"
 #include "tools/histories/reader.hpp"
 #include "tools/reports/report_json.hpp"
 
@@ -24,6 +25,8 @@ struct CheckedHistory {
   std::vector<std::pair<std::string, history::WeakerVerdict>> weaker;  ///< by name; only if asked for
   std::uint64_t wall_ns = 0;                                           ///< reading included
   std::vector<std::string> decides;  ///< what a verdict of "not linearizable" hangs on; sentences without their end
+  /// Of a record of etcd. Then `read` has no history and no model, only its remarks.
+  std::optional<JudgedEtcd> etcd;
 };
 
 /// A file that is no history.

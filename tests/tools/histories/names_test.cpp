@@ -198,7 +198,7 @@ TEST_CASE("single histories of people: each with its right verdict, or refused w
     }
   }
   check();
-  CHECK(count == 74);
+  CHECK(count == 84);
 }
 
 TEST_CASE("whoever asks is answered by an option") {

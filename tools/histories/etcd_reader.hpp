@@ -1,0 +1,37 @@
+// The operations.json of etcd's robustness tests, as they have been written since 2023; ETCD.md beside this file says
+// what they mean. A mistake is told with file, line and column.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/history/etcd_record.hpp"
+
+namespace orrery::tools {
+
+/// Whether the text begins as such a file does.
+[[nodiscard]] bool is_etcd_record(std::string_view text);
+
+/// Puts one record together from the files of its clients.
+class EtcdReader {
+ public:
+  /// `client`: whose file it is; empty: each request says it. Throws BadInput.
+  void read(const std::string& file, std::string_view text, const std::string& client = {});
+  /// Uses up the reader.
+  [[nodiscard]] history::etcd::Record take();
+  /// Names of members that it does not know, and that can't change a verdict.
+  [[nodiscard]] const std::vector<std::string>& passed_over() const { return passed_over_; }
+
+ private:
+  class File;
+
+  history::etcd::Record record_;  // until take(), its keys are numbered as they came
+  std::map<std::string, history::etcd::Key, std::less<>> keys_;
+  std::vector<bool> is_closed_;  // by key: the bound right behind it is among them
+  std::map<std::string, std::uint32_t> clients_;
+  std::vector<std::string> passed_over_;
+};
+
+}  // namespace orrery::tools
