@@ -52,7 +52,7 @@ Anomaly anomaly_of(Cycle cycle) {
   Anomaly::Kind kind = reads ? Anomaly::Kind::g1c : Anomaly::Kind::g0;
   if (missed > 0) kind = missed == 1 ? Anomaly::Kind::g_single : Anomaly::Kind::g_nonadjacent;
   if (in_a_row) kind = Anomaly::Kind::g2;
-  std::ranges::rotate(cycle, std::ranges::min_element(cycle, {}, &Dependency::from));
+  std::rotate(cycle.begin(), std::ranges::min_element(cycle, {}, &Dependency::from), cycle.end());
   Anomaly anomaly{kind, {level_forbidding(kind), order}};
   anomaly.cycles.push_back(std::move(cycle));
   return anomaly;

@@ -74,7 +74,8 @@ Components components_of(const Points& points) {
 }
 
 Cycle cycle_of(const Graph& graph, std::vector<Hop> walk) {
-  std::ranges::rotate(walk, std::ranges::find_if(walk, [&](const Hop& hop) { return !graph.is_relay(hop.from); }));
+  const auto first_hop = std::ranges::find_if(walk, [&](const Hop& hop) { return !graph.is_relay(hop.from); });
+  std::rotate(walk.begin(), first_hop, walk.end());
   const auto go_on = [](const Dependency& first, const Dependency& second) {
     return first.relation == second.relation && first.relation >= Relation::process;
   };

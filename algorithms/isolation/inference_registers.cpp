@@ -90,8 +90,10 @@ class RegisterVersions {
     const auto elements = [&](const auto& pair) {
       return std::pair(key_.op(pair.first).element, key_.op(pair.second).element);
     };
-    std::ranges::stable_sort(pairs, {}, elements);
-    pairs.erase(std::ranges::unique(pairs, {}, elements).begin(), pairs.end());
+    std::stable_sort(pairs.begin(), pairs.end(),
+                     [&](const auto& a, const auto& b) { return elements(a) < elements(b); });
+    const auto same = [&](const auto& a, const auto& b) { return elements(a) == elements(b); };
+    pairs.erase(std::unique(pairs.begin(), pairs.end(), same), pairs.end());
     return pairs;
   }
 

@@ -48,7 +48,8 @@ inline void comes_through(const std::string& path, std::string_view but = "-") {
   const scenario::Scenario swarm = load(path);
   for (std::uint64_t seed = 1; seed <= (sanitized ? 4 : 40); ++seed) {
     CAPTURE(seed);
-    const sim::RunResult result = sim::run(scenario::plan_of(swarm, seed), seed);
+    const sim::Plan plan = scenario::plan_of(swarm, seed);  // has the names of the claims that it writes
+    const sim::RunResult result = sim::run(plan, seed);
     CHECK(result.as_expected);
     for (const sim::ClaimReport& claim : result.claims) {
       if (claim.ignored) continue;

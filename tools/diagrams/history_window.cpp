@@ -63,7 +63,7 @@ class WindowPainter {
     for (const HistoryPicture::Bar& each : picture_.bars) {
       const auto first = static_cast<std::size_t>(each.from);
       const std::size_t last = each.to ? static_cast<std::size_t>(*each.to) : count - 1;
-      const double needed = text_width(each.text, kBarTextSize, false) + 14;
+      const double needed = text_width(each.text, kBarTextSize, each.wrong) + 14;
       double there = 0;
       for (std::size_t i = first; i < last; ++i) there += widths[i];
       if (there >= needed || last <= first) continue;

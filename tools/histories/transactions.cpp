@@ -7,13 +7,14 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include "sim/language/words.hpp"
 #include "tools/console/text.hpp"
 #include "tools/histories/formats.hpp"
 #include "tools/histories/interpret.hpp"
 #include "tools/histories/micro_ops.hpp"
 #include "tools/histories/nemesis.hpp"
+#include "tools/histories/number_texts.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -205,7 +206,7 @@ class TransactionsReader {
       const ValueId before = found;
       if (writes_texts)
         found = values_.text(values_.print(found));
-      else if (const auto number = sim::number_in<std::int64_t>(values_.text_of(found)))
+      else if (const auto number = number_in_text(values_, found))
         found = values_.integer(*number);
       if (found != before && example.empty()) example = values_.print(before) + " for " + values_.print(found);
     });

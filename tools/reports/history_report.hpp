@@ -9,6 +9,7 @@
 
 #include "sim/history/explain.hpp"
 #include "sim/history/weaker.hpp"
+#include "tools/histories/etcd_report.hpp"
 #include "tools/histories/reader.hpp"
 #include "tools/histories/transactions_report.hpp"
 #include "tools/reports/report_json.hpp"
@@ -25,6 +26,8 @@ struct CheckedHistory {
   std::vector<std::pair<std::string, history::WeakerVerdict>> weaker;  ///< by name; only if asked for
   std::uint64_t wall_ns = 0;                                           ///< reading included
   std::vector<std::string> decides;  ///< what a verdict of "not linearizable" hangs on; sentences without their end
+  /// Of a record of etcd. Then `read` has no history and no model, only its remarks.
+  std::optional<JudgedEtcd> etcd;
   /// Of a history of transactions, in the place of all above but its file and time.
   std::optional<CheckedTransactions> transactions{};
 };
