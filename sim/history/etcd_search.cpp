@@ -145,7 +145,8 @@ class Searching {
       const std::uint32_t twin = survey_.elder_twins[request];
       if (is_done_[request] || !is_called(request) || (twin != nobody && !is_done_[twin])) return;
       const bool may_guess = survey_.unknown_at && survey_.may_fill_gap(request);
-      for (Store::Guess guess = 0; guess < (may_guess ? Store::guesses : 1); ++guess) moves.push_back({request, guess});
+      const Store::Guess guesses = may_guess ? Store::guesses : Store::Guess{1};
+      for (Store::Guess guess = 0; guess < guesses; ++guess) moves.push_back({request, guess});
     };
     const Revision next = store_.revision() + (has_pending() ? 0 : 1);
     const bool is_at_gap = !has_pending() && next <= survey_.last && survey_.is_gap(next);

@@ -21,7 +21,7 @@ struct Named {
   std::string name;
   void (*run)(std::vector<Figure>&);
 };
-const std::array<Named, 16> benchmarks{{{"loop", bench_loop},
+const std::array<Named, 17> benchmarks{{{"loop", bench_loop},
                                         {"raft", bench_raft},
                                         {"features", bench_features},
                                         {"simulated", bench_simulated},

@@ -100,10 +100,10 @@ class SerialHistory {
 };
 
 double seconds_to_judge(const std::string& text) {
-  return seconds([&] {
-    const isolation::Checked checked = isolation::check(tools::read_transactions("bench", text).history);
-    ENSURE(checked.verdict(isolation::strict_serializable) == isolation::Verdict::yes);
-  });
+  isolation::Checked checked;
+  const double took = seconds([&] { checked = isolation::check(tools::read_transactions("bench", text).history); });
+  ENSURE(checked.verdict(isolation::strict_serializable) == isolation::Verdict::yes);
+  return took;
 }
 
 }  // namespace
