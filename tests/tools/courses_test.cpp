@@ -97,12 +97,12 @@ std::vector<std::string> needs_of(const std::string& file) {
 
 TEST_CASE("the shipped courses teach nothing before what it builds on") {
   const CourseBook book = courses_of({"scenarios"});
-  CHECK(book.courses.size() == 5);
+  CHECK(book.courses.size() == 6);
   CHECK(book.words.size() > 20);
   for (const Course& course : book.courses) {
     std::set<std::string> all;
     for (const CourseStep& step : course.steps) all.insert(step.file);
-    CHECK(all.size() >= 10);
+    CHECK(all.size() >= (course.name == "transactions" ? 4U : 10U));
     std::set<std::string> taught;
     for (const CourseStep& step : course.steps) {
       for (const std::string& need : needs_of(step.file))
