@@ -178,7 +178,8 @@ class VersionSearch {
     doubt(earlier);
   }
 
-  /// A point has moved back: what it read may be gone by then, and what it wrote may have other neighbours. REQUIRES:
+  /// A point has moved back: what it read may be gone by then, and what it wrote may come too late for the next
+  /// version, or have other neighbours. REQUIRES:
   /// this was done for the points that moved with it and stand behind it.
   void follow_move(Point point) {
     const Vertex moved = points_.vertex(point);
@@ -187,9 +188,8 @@ class VersionSearch {
     for (OpId op = own.first; op < own.first + own.count; ++op) {
       const std::uint32_t link = link_of_[op];
       if (link == none) continue;
-      if (!history_.ops[op].writes) {
-        doubt(link);
-      } else if (point == points_.commit(moved)) {
+      doubt(link);
+      if (history_.ops[op].writes && point == points_.commit(moved)) {
         for (std::uint32_t next = links_[link].next;
              next != none && place_of_commit(links_[next].version) < places_[point]; next = links_[link].next) {
           join(links_[link].previous, next);

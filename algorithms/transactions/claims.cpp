@@ -34,7 +34,7 @@ constexpr std::array infos{
     titled("Only what is committed is read",
            {"transactions.read_committed", ClaimKind::always,
             "besides, a read finds only whole transactions that committed before its own (Adya's PL-2)"}),
-    titled("Each transaction reads one snapshot",
+    titled("Snapshot isolation",
            {"transactions.snapshot_isolation", ClaimKind::always,
             "each transaction reads one snapshot, and nobody has written what it writes since (Berenson et al.)"}),
     titled("Transactions are serializable",

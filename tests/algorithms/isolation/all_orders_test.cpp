@@ -107,7 +107,10 @@ TEST_CASE("the verdict of each model is that of a search over all orders") {
   const std::uint64_t histories = asked != nullptr ? std::stoull(asked) : sanitized ? 300 : 8000;
   std::map<std::string, std::uint64_t> seen;
   std::array<std::uint64_t, models.size()> held{};
-  for (std::uint64_t seed = 1; seed <= histories; ++seed) {
+  std::vector<std::uint64_t> seeds(histories);
+  std::iota(seeds.begin(), seeds.end(), 1U);
+  seeds.insert(seeds.end(), {50'677, 76'724});  // a commit moves behind the snapshot of the next writer of its key
+  for (const std::uint64_t seed : seeds) {
     const History history = CarelessStore(seed).answers();
     const Checked checked = check(history);
     const auto holds = holds_in_some_order(history);
