@@ -79,7 +79,7 @@ inline constexpr auto member_letters = [] {
 }();
 template <std::size_t Count>
 consteval std::array<std::string_view, Count> split_names(const char* letters) {
-  std::array<std::string_view, Count> names;
+  std::array<std::string_view, Count> names{};
   for (std::string_view& name : names) {
     name = letters;
     letters += name.size() + 2;  // the preprocessor leaves a blank behind each comma

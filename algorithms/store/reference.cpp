@@ -303,9 +303,10 @@ struct RouterRules {
     };
     if (asked.boot != me.boot) return refuse(AnswerStatus::other_boot);
     Question& newest = question_of(from);
-    const auto order = std::tie(asked.session, asked.serial) <=> std::tie(newest.session, newest.serial);
-    if (std::is_eq(order) && newest.answer) owed.send_now(carries_out_once, from, *newest.answer);
-    if (std::is_lteq(order)) return owed.under(carries_out_once, "it has had this question, or a later one");
+    const auto its = std::pair(asked.session, asked.serial);
+    const auto last = std::pair(newest.session, newest.serial);
+    if (its == last && newest.answer) owed.send_now(carries_out_once, from, *newest.answer);
+    if (its <= last) return owed.under(carries_out_once, "it has had this question, or a later one");
     newest = {from, asked.session, asked.serial};
     std::erase_if(me.tasks, [&](const Task& task) { return task.client == from; });
     ++me.begun;

@@ -89,7 +89,8 @@ TraceHeader reading::read_header(const Object& line) {
   }
   for (const Json& item : line.array("messages")) {
     const Object message(item, line.place());
-    header.messages.push_back({message.text("type"), message.count("family"), message.flag("reply")});
+    header.messages.push_back(
+        {message.text("type"), static_cast<std::size_t>(message.count("family")), message.flag("reply")});
   }
   const Place& place = line.place();
   if (line.has("log")) header.log = read_shown<TraceLog>(line.at("log"), place);

@@ -11,6 +11,8 @@
 #include <utility>
 
 #if defined(_LIBCPP_VERSION) && _LIBCPP_VERSION < 14000
+#include "tools/web/wasm/missing_ranges.hpp"
+
 namespace std {
 
 template <class To, class From>
