@@ -198,6 +198,8 @@ class Verdicts {
   std::optional<Broken> broken_;
 };
 
+class Remembered;
+
 class Judge : public Recycled {
  public:
   virtual ~Judge() = default;
@@ -211,6 +213,9 @@ class Judge : public Recycled {
   /// What keeps an eventually claim, by its place in claims(), from being true now: asked when its time is over. Empty:
   /// nothing beyond what the claim says.
   [[nodiscard]] virtual std::string why_not(std::size_t, const WorldView&, Duration) const { return {}; }
+  /// Notes what it remembers that may decide an always or step claim later, and that the nodes' states do not tell
+  /// (exploring.hpp). False: "cannot"; a search then keeps apart all runs in which some node took other steps.
+  virtual bool recall(Remembered&) const { return false; }
 };
 
 }  // namespace orrery

@@ -254,9 +254,10 @@ struct Parts {
   std::function<NodeMachine*(NodeId node)> machine{};
 };
 
-/// Nothing here is checked when it is declared: see check_system().
+struct Exploring;
 struct Showing;
 
+/// Nothing here is checked when it is declared: see check_system().
 struct System {
   std::string name;  ///< `system.kind` of a scenario
   std::string about;
@@ -289,6 +290,8 @@ struct System {
   const Showing& (*showing)() = nullptr;
   /// Its servers are programs: they keep files (Parts::machine), can't be copied, and a run of them takes seconds.
   bool runs_programs = false;
+  /// Which of its states a search may take for one (exploring.hpp); null: those that are equal in everything.
+  const Exploring& (*exploring)() = nullptr;
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

@@ -13,6 +13,7 @@
 #include "algorithms/process/types.hpp"
 #include "sim/language/condition.hpp"
 #include "sim/language/selector.hpp"
+#include "sim/world/choice_sources.hpp"
 
 namespace orrery::sim {
 
@@ -26,6 +27,8 @@ struct Step {
     deliver,    ///< the messages that are meant arrive, those alone
     fire,       ///< a timer fires
     settle,     ///< messages among some nodes and their disks move until nothing is left
+    persist,    ///< the disks of some nodes answer their oldest sync
+    freeze,     ///< from here on only steps move anything: World::freeze()
   };
   Kind kind = Kind::wait;
   std::uint64_t key = 0;  ///< keys its luck: the hash of its id or else of its text
@@ -43,10 +46,11 @@ struct Step {
   Duration span{};                     ///< run
   std::optional<Messages> messages;    ///< deliver; settle: `only`
   std::string timer;                   ///< fire: the first word of its name
-  Nodes nodes;                         ///< fire, settle
+  Nodes nodes;                         ///< fire, settle, persist
+  Foretold::Answers picks{};           ///< after a freeze: what the picks of this step answer
 };
-inline constexpr std::array<std::string_view, 8> step_kind_names{"wait", "action",  "op",   "assert",
-                                                                 "run",  "deliver", "fire", "settle"};
+inline constexpr std::array<std::string_view, 10> step_kind_names{"wait",    "action", "op",     "assert",  "run",
+                                                                  "deliver", "fire",   "settle", "persist", "freeze"};
 constexpr std::span<const std::string_view> names_of(Step::Kind) { return step_kind_names; }
 
 /// How a step calls a timer: "give" for "give up".

@@ -41,8 +41,8 @@ std::vector<NodeId> nodes_meant(const World& world, const Plan& plan, const Node
 
 bool StepFollower::advance(World& world, Duration end) {
   while (!world.stopped() && stuck_.empty()) {
-    if (plan_->steps_only && take_due_fault(world)) return true;
-    if (next_ == plan_->steps.size()) return !plan_->steps_only && world.step_until(end);
+    if (plan_->steps_only && !frozen_ && take_due_fault(world)) return true;
+    if (next_ == plan_->steps.size()) return !plan_->steps_only && !frozen_ && world.step_until(end);
     const Progress progress = take_phase(world, end);
     if (progress != Progress::done) return progress == Progress::event;
     switch (phase_) {
@@ -61,6 +61,7 @@ bool StepFollower::advance(World& world, Duration end) {
         started_ = false;
         break;
       case Phase::doing:
+        if (!present().picks.empty()) world.set_choices(std::make_shared<Quiet>());
         phase_ = Phase::idle;
         started_ = false;
         ++next_;
@@ -142,7 +143,9 @@ StepFollower::Progress StepFollower::perform(World& world, Duration end) {
     started_ = true;
     taken_ = 0;
     if (step.kind == Step::Kind::run) deadline_ = world.now() + step.span;
-    if (step.kind == Step::Kind::deliver || step.kind == Step::Kind::fire) choose(world);
+    if (step.kind == Step::Kind::deliver || step.kind == Step::Kind::fire || step.kind == Step::Kind::persist)
+      choose(world);
+    if (!step.picks.empty()) world.set_choices(std::make_shared<Foretold>(step.picks));
     if (!stuck_.empty()) return Progress::over;
     const bool begins = step.kind == Step::Kind::action || step.kind == Step::Kind::operation || !step.note.empty() ||
                         (step.kind == Step::Kind::settle && step.condition) ||
@@ -174,11 +177,16 @@ StepFollower::Progress StepFollower::perform(World& world, Duration end) {
     }
     case Step::Kind::deliver:
     case Step::Kind::fire:
+    case Step::Kind::persist:
       if (chosen_.empty()) return Progress::done;
       take_chosen(world);
       return Progress::event;
     case Step::Kind::settle:
       return perform_settle(world);
+    case Step::Kind::freeze:
+      world.freeze();
+      frozen_ = true;
+      break;
   }
   return Progress::done;
 }
@@ -195,7 +203,7 @@ StepFollower::Progress StepFollower::check_action(const World& world) {
   return Progress::done;
 }
 
-/// What a deliver or fire takes, fixed before the first of it moves.
+/// What a deliver, fire or persist takes, fixed before the first of it moves.
 void StepFollower::choose(const World& world) {
   const Step& step = present();
   chosen_.clear();
@@ -206,10 +214,11 @@ void StepFollower::choose(const World& world) {
     if (would_overtake(world, meant)) fail(world, "on an ordered link it would overtake what was sent before it");
   } else {
     for (const NodeId node : nodes_meant(world, *plan_, step.nodes)) {
+      const bool fires = step.kind == Step::Kind::fire;
       const auto timer = timer_called(world.setup(), node, step.timer);
-      const auto found = timer ? pending_timer(world, node, *timer) : std::nullopt;
+      const auto found = !fires ? pending_sync(world, node) : timer ? pending_timer(world, node, *timer) : std::nullopt;
       if (!found) {
-        fail(world, fmt::format("{} has not set this timer", world.name(node)));
+        fail(world, fmt::format("{} {}", world.name(node), fires ? "has not set this timer" : "waits for no sync"));
         return;
       }
       chosen_.push_back(*found);

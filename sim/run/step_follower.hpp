@@ -49,9 +49,10 @@ class StepFollower {
   std::size_t next_ = 0;
   Phase phase_ = Phase::idle;
   bool started_ = false;         // idle, doing: the beginning of the phase is behind us
+  bool frozen_ = false;          // a freeze is behind us: no fault comes any more
   Duration deadline_{};          // wait, delay, run
   std::uint64_t taken_ = 0;      // settle: events so far
-  std::vector<EventId> chosen_;  // deliver, fire: what is still to be taken, in reverse
+  std::vector<EventId> chosen_;  // deliver, fire, persist: what is still to be taken, in reverse
   std::string stuck_;
 };
 

@@ -30,6 +30,10 @@ void check_remarks(const Reader& read, const JsonValue& object, std::span<const 
       (void)read.duration(member.value);
     else if (key->value == Value::count)
       (void)read.count(member.value, 1, std::numeric_limits<std::int32_t>::max());
+    else if (key->value == Value::whole)
+      (void)read.count(member.value, 0, std::numeric_limits<std::uint8_t>::max());
+    else if (key->value == Value::flag)
+      (void)read.flag(member.value);
     else if (key->value == Value::text)
       (void)read.text(member.value, "a text");
     else
@@ -54,6 +58,7 @@ void check_bystanders(const Binding& binding) {
   if (const JsonValue* value = given(root, "origin")) (void)binding.read.object(*value);
   if (const JsonValue* value = given(root, "teach")) check_remarks(binding.read, *value, teach_keys());
   if (const JsonValue* value = given(root, "draw")) check_remarks(binding.read, *value, draw_keys());
+  if (const JsonValue* value = given(root, "explore")) check_remarks(binding.read, *value, explore_keys());
   check_version(binding);
 }
 

@@ -15,8 +15,8 @@ using Kind = JsonValue::Kind;
 using sim::Step;
 
 /// What a step is by its own words, in the order of step_verbs().
-constexpr Step::Kind kKinds[] = {Step::Kind::operation, Step::Kind::assertion, Step::Kind::run,
-                                 Step::Kind::deliver,   Step::Kind::fire,      Step::Kind::settle};
+constexpr Step::Kind kKinds[] = {Step::Kind::operation, Step::Kind::assertion, Step::Kind::run,     Step::Kind::deliver,
+                                 Step::Kind::fire,      Step::Kind::settle,    Step::Kind::persist, Step::Kind::freeze};
 
 class StepBinder {
  public:
@@ -72,6 +72,19 @@ class StepBinder {
     if (const JsonValue* value = given(element_, "after")) {
       step_.after = read_.spread(*value).value_or(Spread{});
       nothing_moves(*value);
+    }
+    if (const JsonValue* value = given(element_, "picks")) picks(*value);
+  }
+
+  void picks(const JsonValue& value) {
+    const auto freezes = [](const Step& step) { return step.kind == Step::Kind::freeze; };
+    if (std::ranges::none_of(binding_.plan.steps, freezes))
+      return read_.fail(value, "picks are told only after a step {\"freeze\": true}; before it luck answers them");
+    if (!read_.object(value)) return;
+    for (const JsonMember& site : value.members) {
+      if (!read_.list(site.value, "a list of answers, such as [1, 0]")) continue;
+      for (const JsonValue& answer : site.value.items)
+        step_.picks[site.key].push_back(static_cast<std::uint32_t>(read_.count(answer, 0, 0xffff'fffe).value_or(0)));
     }
   }
 
@@ -131,6 +144,14 @@ class StepBinder {
       case Step::Kind::fire:
         check_keys("fire");
         fire(value);
+        break;
+      case Step::Kind::persist:
+        check_keys("persist");
+        if (auto nodes = read_nodes(binding_, value)) step_.nodes = std::move(*nodes);
+        break;
+      case Step::Kind::freeze:
+        check_keys("freeze");
+        if (!read_.flag(value).value_or(true)) read_.fail(value, "expected true: what is frozen stays so");
         break;
       default:
         check_keys("settle only until");

@@ -167,6 +167,10 @@ class Schema {
         return whole_keys(teach_keys());
       case Value::draw:
         return whole_keys(draw_keys());
+      case Value::explore:
+        return whole_keys(explore_keys());
+      case Value::picks:
+        return map_of(list_of(reference("whole")));
       case Value::initial: {
         Json initial = map_of(one_of({reference("whole"), list_of(reference("whole")), reference("instead")}));
         initial["properties"]["note"] = reference("text");

@@ -60,6 +60,8 @@ enum class Value : std::uint8_t {
   remarks,
   teach,
   draw,
+  explore,
+  picks,
   system,
   servers,
   sets,

@@ -64,6 +64,19 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"sweep", Value::sweep, "values by path: each combination is a run of its own"},
     {"ask", Value::ask, "questions of an exercise"},
     {"draw", Value::draw, "options of the diagram"},
+    {"explore", Value::explore, "how large the runs are that `orrery explore` goes through"},
+});
+constexpr std::array kExplore = with_note({
+    {"terms", Value::whole, "how many more terms, or epochs, there may be; 1"},
+    {"timers", Value::whole, "how many other timers may fire; 2, or 0 where no clock is read"},
+    {"crashes", Value::whole, "how many nodes may crash; 0"},
+    {"restarts", Value::whole, "how many may come back; all"},
+    {"wipes", Value::whole, "how many may lose their disk; 0"},
+    {"drops", Value::whole, "how many connections may break, on ordered links; 0"},
+    {"partitions", Value::whole, "how often all connections of a node may break; 0"},
+    {"duplicates", Value::whole, "how many messages may arrive once more; 0"},
+    {"ops", Value::words, "what clients may ask, each once and in its client's order: \"put x 1\", \"c2: get x\""},
+    {"instant_disks", Value::flag, "whether a sync is answered before anything else happens; false"},
 });
 constexpr std::array kTeach = with_note({
     {"objective", Value::text, "what the reader will have understood"},
@@ -281,6 +294,8 @@ constexpr std::array kStepVerbs = std::to_array<Keyword>({
     {"deliver", Value::messages, "messages in flight that arrive, those alone"},
     {"fire", Value::text, "a timer fires: \"retry c1\""},
     {"settle", Value::nodes, "messages among these nodes and their disks move until nothing is left"},
+    {"persist", Value::nodes, "the disks of these nodes answer their oldest sync"},
+    {"freeze", Value::flag, "true: faults and workloads end, links and disks take no time, and luck is quiet"},
 });
 constexpr std::array kStepKeys = std::to_array<Keyword>({
     {"id", Value::name, "names the step's action or operation and keys its luck"},
@@ -289,6 +304,7 @@ constexpr std::array kStepKeys = std::to_array<Keyword>({
     {"when", Value::condition, "waits until this condition is true"},
     {"within", Value::duration, "bounds the wait for `when`"},
     {"after", Value::spread, "then waits this long"},
+    {"picks", Value::picks, "after a freeze: what the picks of this step answer"},
 });
 constexpr std::array kStepParameters = std::to_array<Keyword>({
     {"client", Value::name, "op: who is asked; the only client"},
@@ -328,6 +344,7 @@ std::span<const Keyword> system_keys() { return kSystem; }
 std::span<const Keyword> part_keys() { return kPart; }
 std::span<const Keyword> teach_keys() { return kTeach; }
 std::span<const Keyword> draw_keys() { return kDraw; }
+std::span<const Keyword> explore_keys() { return kExplore; }
 std::span<const Keyword> network_keys() { return kNetwork; }
 std::span<const Keyword> link_keys() { return kLink; }
 std::span<const Keyword> disk_keys() { return kDisk; }
@@ -358,7 +375,8 @@ std::vector<KeyTable> key_tables() {
           {"faults", kAction},      {"faults", kParameters},    {"budget", kBudget},
           {"check", kClaim},        {"expect", kExpect},        {"steps", kStepVerbs},
           {"steps", kStepKeys},     {"steps", kStepParameters}, {"ask", kQuestion},
-          {"ask.options", kOption}, {"workload.retry", kRetry}, {"expect.stats", kPublished}};
+          {"ask.options", kOption}, {"workload.retry", kRetry}, {"expect.stats", kPublished},
+          {"explore", kExplore}};
 }
 
 bool has_word(std::string_view list, std::string_view word) { return sim::has_word(list, word); }

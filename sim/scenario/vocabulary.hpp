@@ -27,6 +27,7 @@ struct Keyword {
 [[nodiscard]] std::span<const Keyword> part_keys();
 [[nodiscard]] std::span<const Keyword> teach_keys();
 [[nodiscard]] std::span<const Keyword> draw_keys();
+[[nodiscard]] std::span<const Keyword> explore_keys();
 [[nodiscard]] std::span<const Keyword> network_keys();
 [[nodiscard]] std::span<const Keyword> link_keys();  ///< of one element of `network.links`
 [[nodiscard]] std::span<const Keyword> disk_keys();

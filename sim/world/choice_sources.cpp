@@ -27,6 +27,12 @@ std::uint32_t Recorded::pick(const Site& site, const PickAddress& address, std::
   return std::min(found->second, count - 1);
 }
 
+std::uint32_t Foretold::pick(const Site& site, const PickAddress& address, std::uint32_t count) const {
+  const auto told = answers_.find(site.name);
+  if (told == answers_.end() || address.repetition >= told->second.size()) return Quiet().pick(site, address, count);
+  return std::min(told->second[address.repetition], count - 1);
+}
+
 std::uint32_t Recording::pick(const Site& site, const PickAddress& address, std::uint32_t count) const {
   const std::uint32_t answer = from_->pick(site, address, count);
   (*into_)[{site.id, address}] = answer;

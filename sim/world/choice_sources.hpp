@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -63,6 +64,18 @@ class Recorded final : public ChoiceSource {
  private:
   Picks picks_;
   std::shared_ptr<const ChoiceSource> otherwise_;
+};
+
+/// Answers by site, for the picks of one step of a scenario; else quiet. Answers at or above a count are cut to it.
+class Foretold final : public ChoiceSource {
+ public:
+  /// By the name of a site: what it answers the first time within an event, the second time ...
+  using Answers = std::map<std::string, std::vector<std::uint32_t>, std::less<>>;
+  explicit Foretold(Answers answers) : answers_(std::move(answers)) {}
+  [[nodiscard]] std::uint32_t pick(const Site& site, const PickAddress& address, std::uint32_t count) const override;
+
+ private:
+  Answers answers_;
 };
 
 /// Passes on another source's answers and writes them down: run again with Recorded, they give the same run.

@@ -79,6 +79,9 @@ class Disk {
   [[nodiscard]] Lsn base() const { return base_; }
   /// Whether there is a checkpoint that can be read, in place of some records.
   [[nodiscard]] bool has_checkpoint() const { return base_ > Lsn{} && !checkpoint_.empty(); }
+  [[nodiscard]] const Message& checkpoint() const { return checkpoint_; }
+  /// Those above base(), in order.
+  [[nodiscard]] const Chunked<Message>& records() const { return records_; }
   [[nodiscard]] Lsn durable() const { return durable_; }
 
   // --- faults in force

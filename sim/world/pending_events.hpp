@@ -39,6 +39,12 @@ template <class Wanted>
   });
 }
 
+/// `persist`: the oldest sync that the disk of this node has not answered.
+[[nodiscard]] inline std::optional<EventId> pending_sync(const World& world, NodeId node) {
+  return first_pending(
+      world, [&](const PendingEvent& event) { return event.kind == EventKind::durable && event.node == node; });
+}
+
 /// Whether messages that arrive now, one after another, would overtake one that was sent before them on an ordered
 /// link.
 [[nodiscard]] inline bool would_overtake(const World& world, std::span<const PendingEvent> arriving) {

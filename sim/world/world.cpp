@@ -11,6 +11,7 @@ namespace orrery::sim {
 
 World::World(std::shared_ptr<const WorldSetup> setup, std::unique_ptr<Director> director, Observer* observer)
     : setup_(std::move(setup)),
+      choices_(setup_->choices),
       scratch_(std::make_shared<Scratch>()),
       network_(Network(static_cast<std::uint32_t>(setup_->nodes.size()), setup_->network)),
       director_(Cloned<Director>(std::move(director))) {
@@ -366,9 +367,11 @@ void World::judge_eventually() {
 }
 
 bool World::timer_is_late(NodeId node) const {
+  // After a freeze, which brings choices of its own, no message takes time: a timer that is due now has been overtaken.
+  const Duration due = choices_ == setup_->choices ? now_ - Duration(1) : now_;
   bool late = false;
   for_each_pending([&](const PendingEvent& event) {
-    late |= event.kind == EventKind::timer && event.node == node && event.at < now_;
+    late |= event.kind == EventKind::timer && event.node == node && event.at <= due;
   });
   return late;
 }
@@ -406,6 +409,10 @@ std::vector<ClaimReport> World::claims() const {
     reports.push_back({linearizable_claim, gave_up ? 0 : judge->judged(), false, false, false});
   }
   return reports;
+}
+
+bool World::recall(Remembered& memory) const {
+  return std::ranges::all_of(judges_, [&](const Cow<JudgeBox>& box) { return box->judge->recall(memory); });
 }
 
 Digest World::state_digest() const {

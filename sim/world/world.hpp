@@ -175,6 +175,8 @@ class World final : public WorldView {
   /// The judge of the history; null: nobody claims anything of it.
   [[nodiscard]] const history::Monitor* monitor() const { return *monitor_ ? &**monitor_ : nullptr; }
   [[nodiscard]] const Director* director() const { return *director_ ? &**director_ : nullptr; }
+  /// Has every judge note what it remembers. False: one of them can't.
+  bool recall(Remembered& memory) const;
   std::uint32_t node_count() const override { return static_cast<std::uint32_t>(nodes_.size()); }
   std::string_view name(NodeId node) const override {
     return node.value < nodes_.size() ? std::string_view(setup_->nodes[node.value].name) : "nobody";
@@ -231,6 +233,14 @@ class World final : public WorldView {
   /// From now on the slots of an open stream are `interval` long; nothing: those of its setup again, from the first
   /// that is not past. Slots of another pace have numbers of their own, so that none comes twice.
   void set_pace(std::uint32_t stream, std::optional<Duration> interval);
+  /// From now on nothing comes or goes by itself: faults that are scheduled and the arrivals of workloads are gone,
+  /// nobody is paused, slow or cut off, links and disks take no time and lose nothing, and luck is quiet. Who is down
+  /// stays down, what disks and clocks have suffered stays, and so does the order of a link.
+  void freeze();
+  /// Who answers the picks of processes, links and disks from now on.
+  void set_choices(std::shared_ptr<const ChoiceSource> choices) { choices_ = std::move(choices); }
+  /// It goes on without faults, questions and the claims that its scenario wrote.
+  void dismiss_director();
   /// A pick of the director. `key` is the fault's own. REQUIRES: called during an event, or before the first.
   [[nodiscard]] std::uint32_t pick(const Site& site, std::uint64_t key, std::uint32_t count);
   /// The clock of `eventually` claims starts here; max(): faults are in force. `beside`: with a fault that stays.
@@ -372,6 +382,7 @@ class World final : public WorldView {
                         std::uint32_t count) const;
 
   std::shared_ptr<const WorldSetup> setup_;
+  std::shared_ptr<const ChoiceSource> choices_;
   std::shared_ptr<Scratch> scratch_;
   Duration now_{};
   std::uint64_t events_ = 0;

@@ -73,7 +73,7 @@ class EffectDigest {
 
 std::uint32_t World::pick_at(const Site& site, std::uint64_t subject, std::uint64_t type, std::uint32_t repetition,
                              std::uint32_t count) const {
-  return setup_->choices->pick(site, {subject, type, now_, repetition, 0, 1}, count);
+  return choices_->pick(site, {subject, type, now_, repetition, 0, 1}, count);
 }
 
 /// Sends that waited for records which are durable now leave before what the handler did about that.
@@ -251,7 +251,7 @@ void World::lose_at_sender(Link link, const Message& message, SendId send, Loss 
 
 Duration World::latency(const LinkParameters& parameters, const PickAddress& luck) const {
   if (parameters.latency.is_fixed()) return parameters.latency.usual();
-  return parameters.latency.at(setup_->choices->pick(site_latency, luck, full_range));
+  return parameters.latency.at(choices_->pick(site_latency, luck, full_range));
 }
 
 /// The number of a copy, which says in the digest what it copies.

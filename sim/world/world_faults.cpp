@@ -238,6 +238,44 @@ EventId World::inject(NodeId from, NodeId to, Message message, Duration at) {
   return queue_.push(at, std::move(event));
 }
 
+void World::freeze() {
+  for (std::uint32_t i = 0; i < nodes_.size(); ++i) {
+    while (nodes_[i]->disk.stalls > 0) unstall_disk({i});
+    while (nodes_[i]->status == Status::paused) resume({i});
+    set_slowness({i}, 1000);
+    set_erring({i}, 0);
+    set_sync({i}, Spread::fixed(Duration(0)));
+  }
+  Network ideal(node_count(), {Spread::fixed(Duration(0))});
+  std::vector<Link> ordered;
+  for (std::uint32_t from = 0; from < nodes_.size(); ++from)
+    for (std::uint32_t to = 0; to < nodes_.size(); ++to)
+      if (network_->link({from}, {to}).ordered) ordered.push_back({{from}, {to}});
+  LinkChange in_order;
+  in_order.ordered = true;
+  ideal.configure(ordered, in_order);
+
+  for (const PendingEvent& pending : this->pending()) {
+    if (pending.kind == EventKind::timer || pending.kind == EventKind::durable) continue;
+    Event event = queue_.take(pending.id).event;
+    if (event.kind != EventKind::deliver) continue;
+    const Link link{event.from, event.node};
+    if (network_->link(link.from, link.to).ordered && !network_->has_in_order(link, event.argument))
+      lose(link, event.message, {event.argument}, Loss::loss, false);
+    else
+      queue_.push(now_, std::move(event));
+  }
+  for (const HeldMessage& held : network_->held()) queue_delivery({held.from, held.to}, held.message, held.send, now_);
+  network_.write() = std::move(ideal);
+  choices_ = std::make_shared<Quiet>();
+  set_quiet_since(Duration::max());
+}
+
+void World::dismiss_director() {
+  director_.write() = {};
+  report_messages_ = false;
+}
+
 void World::pin(NodeId node, const Site& site, std::uint32_t ordinal, Duration to) {
   pins_.write().push_back({node, site.id, ordinal, to});
 }

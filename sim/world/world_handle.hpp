@@ -17,7 +17,7 @@ class World::NodePicker final : public Picker {
   std::uint32_t pick(const Site& site, std::uint32_t count) override {
     const std::uint32_t repetition = world_.scratch_->repetitions.next(site.id, node_.value, 0);
     const auto [rank, ranks] = world_.rank_of(node_);
-    return world_.setup_->choices->pick(site, {node_.value, 0, world_.now_, repetition, rank, ranks}, count);
+    return world_.choices_->pick(site, {node_.value, 0, world_.now_, repetition, rank, ranks}, count);
   }
   Duration pick_duration(const Site& site, DurationRange range) override {
     return pinned(site, Picker::pick_duration(site, range), range);
