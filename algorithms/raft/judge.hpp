@@ -30,6 +30,7 @@ class RaftJudge final : public Judge {
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<RaftJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  bool recall(Remembered& memory) const override;
 
  private:
   /// One event at one server.

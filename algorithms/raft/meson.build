@@ -11,6 +11,7 @@ raft_sources = files(
   'commands.cpp',
   'configuration.cpp',
   'election.cpp',
+  'exploring.cpp',
   'ghost.cpp',
   'initial.cpp',
   'labels.cpp',

@@ -13,6 +13,7 @@
 #include "algorithms/kv/operations.hpp"
 #include "algorithms/raft/careless_client.hpp"
 #include "algorithms/raft/commands.hpp"
+#include "algorithms/raft/exploring.hpp"
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/initial.hpp"
 #include "algorithms/raft/judge.hpp"
@@ -93,6 +94,7 @@ std::vector<MeasureSpec> measures() {
 System make_system() {
   System system;
   system.showing = &raft::showing;
+  system.exploring = &raft::exploring;
   system.name = "raft";
   system.about = "a key-value store replicated by Raft: elections, log replication, members, snapshots, reads";
   system.options.assign(option_specs().begin(), option_specs().end());
