@@ -9,6 +9,7 @@ subdir('faults')
 subdir('run')
 subdir('search')
 subdir('shrink')
+subdir('explore')
 
 # All but histories, scenarios and traces.
 sim_dep = declare_dependency(dependencies: [sim_faults_dep, sim_language_dep, sim_measure_dep, sim_plan_dep, sim_run_dep, sim_search_dep, sim_shrink_dep, sim_world_dep])

@@ -1,0 +1,150 @@
+// A system's word is taken only where all that it rests on is known to hold.
+#include "sim/explore/likeness.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+namespace orrery::explore {
+namespace {
+
+/// With more there are too many ways to rename them.
+constexpr std::uint32_t most_exchanged = 5;
+
+class Unheard final : public Remembered {
+ public:
+  void note(std::uint64_t, NodeId, NodeId) override {}
+};
+
+bool lists(const std::vector<std::string_view>& names, std::string_view name) {
+  return std::ranges::find(names, name) != names.end();
+}
+
+template <class Test>
+bool any_node(const sim::World& world, const Test& test) {
+  for (std::uint32_t i = 0; i < world.node_count(); ++i)
+    if (test(world.node({i}))) return true;
+  return false;
+}
+
+/// An operation under way has a client that may give up, and a new disk is named after the time of its boot.
+bool is_timeless(const sim::World& world, const Budget& budget, const Exploring& facts) {
+  if (facts.timeless == nullptr || budget.most.of(Cost::wipes) > 0) return false;
+  if (any_node(world, [](const sim::Node& node) { return !node.outstanding.empty() || node.disk.damaged(); }))
+    return false;
+  std::vector<Message> commands;
+  for (std::size_t i = 0; i < world.history().size(); ++i) commands.push_back(world.history()[i].command);
+  for (const Ask& ask : budget.asks) commands.push_back(ask.command);
+  return facts.timeless(world.setup().system_setup, commands);
+}
+
+bool has_equal_machines(const sim::World& world) {
+  const sim::WorldSetup& setup = world.setup();
+  return setup.links.empty() && std::ranges::all_of(setup.system_setup.servers, [&](NodeId server) {
+           return setup.nodes[server.value].disk_size == setup.nodes.front().disk_size;
+         });
+}
+
+}  // namespace
+
+Likeness likeness_of(const sim::World& world, const Budget& budget, bool exact) {
+  const sim::WorldSetup& setup = world.setup();
+  Likeness likeness;
+  likeness.journals = budget.most.of(Cost::restarts) > 0;
+  Unheard nobody;
+  // What the claims that a scenario wrote remember, nobody tells.
+  likeness.remembered = !exact && world.director() == nullptr && world.recall(nobody);
+  if (!likeness.remembered || setup.system->exploring == nullptr) return likeness;
+  const Exploring& facts = setup.system->exploring();
+  likeness.facts = &facts;
+  likeness.timeless = is_timeless(world, budget, facts);
+  likeness.spent = facts.spent != nullptr && budget.most.of(Cost::wipes) == 0 &&
+                   !any_node(world, [](const sim::Node& node) { return node.disk.lying || node.disk.damaged(); });
+  const auto servers = static_cast<std::uint32_t>(setup.system_setup.servers.size());
+  if (likeness.timeless && servers > 1 && servers <= most_exchanged && facts.symmetric != nullptr &&
+      facts.symmetric(setup.system_setup) && has_equal_machines(world))
+    likeness.exchanged = servers;
+  return likeness;
+}
+
+Renamings::Renamings(std::uint32_t servers) : servers_(servers) {
+  for (std::uint32_t i = 2; i <= servers; ++i) count_ *= i;
+  names_.resize(std::size_t{servers} * count_);
+  std::vector<std::uint8_t> order(servers);
+  std::iota(order.begin(), order.end(), std::uint8_t{0});
+  for (std::uint32_t lane = 0; lane < count_; ++lane) {
+    for (std::uint32_t node = 0; node < servers; ++node) names_[node * count_ + lane] = order[node];
+    std::next_permutation(order.begin(), order.end());
+  }
+}
+
+void Renamings::add(Lanes lanes, std::uint64_t what, NodeId who, NodeId whom) const {
+  const std::uint64_t topic = mix(0, what);
+  for (std::uint32_t lane = 0; lane < count_; ++lane)
+    lanes[lane] += mix(topic + name(lane, who.value), name(lane, whom.value));
+}
+
+LaneDigest::LaneDigest(const Likeness& likeness, const Renamings& renamings)
+    : likeness_(likeness), renamings_(renamings) {
+  open(Open::Kind::in_order, 0);
+}
+
+template <class OfLane>
+void LaneDigest::put_lanes(const OfLane& of_lane) {
+  Open& whole = open_.back();
+  if (likeness_.timeless && lists(likeness_.facts->unread, whole.field)) return;
+  const std::uint32_t place = whole.parts++;
+  for (std::uint32_t lane = 0; lane < renamings_.count(); ++lane) {
+    std::uint64_t& sum = whole.lanes[lane];
+    if (whole.kind == Open::Kind::by_rank)
+      sum += mix(renamings_.name(lane, place), of_lane(lane));
+    else if (whole.kind == Open::Kind::unordered)
+      sum += mix(0, of_lane(lane));
+    else
+      sum = mix(sum, of_lane(lane));
+  }
+}
+
+void LaneDigest::put(std::uint64_t value) {
+  put_lanes([value](std::uint32_t) { return value; });
+}
+
+void LaneDigest::open(Open::Kind kind, std::uint64_t start) {
+  open_.push_back({kind, std::vector<std::uint64_t>(renamings_.count(), start)});
+}
+
+void LaneDigest::close() {
+  const std::vector<std::uint64_t> part = std::move(open_.back().lanes);
+  open_.pop_back();
+  put_lanes([&part](std::uint32_t lane) { return part[lane]; });
+}
+
+void LaneDigest::begin_object(std::string_view type_name) {
+  const bool is_set = likeness_.exchanged > 0 && lists(likeness_.facts->rank_sets, type_name);
+  open(is_set ? Open::Kind::rank_set : Open::Kind::in_order, name_hash(type_name));
+}
+
+void LaneDigest::key(std::string_view name) { open_.back().field = name; }
+
+void LaneDigest::begin_list(std::uint64_t count) {
+  const std::string_view field = open_.back().field;
+  Open::Kind kind = Open::Kind::in_order;
+  if (likeness_.exchanged > 0 && lists(likeness_.facts->by_rank, field)) kind = Open::Kind::by_rank;
+  if (likeness_.exchanged > 0 && lists(likeness_.facts->unordered, field)) kind = Open::Kind::unordered;
+  open(kind, mix(2, count));
+}
+
+void LaneDigest::number(std::uint64_t value) {
+  if (open_.back().kind != Open::Kind::rank_set) return put(value);
+  put_lanes([&](std::uint32_t lane) {
+    std::uint64_t renamed = 0;
+    for (std::uint32_t rank = 0; rank < likeness_.exchanged; ++rank)
+      renamed |= (value >> rank & 1U) << renamings_.name(lane, rank);
+    return renamed;
+  });
+}
+
+void LaneDigest::node(NodeId value) {
+  put_lanes([&](std::uint32_t lane) { return std::uint64_t{renamings_.name(lane, value.value)}; });
+}
+
+}  // namespace orrery::explore

@@ -1,0 +1,121 @@
+// Events are found by the rules that StepFollower has too (pending_events.hpp).
+#include "sim/explore/mover.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "sim/world/pending_events.hpp"
+
+namespace orrery::explore {
+namespace {
+
+using sim::PendingEvent;
+using sim::World;
+
+template <class T>
+T expected(const std::optional<T>& found) {
+  if (!found) throw Unlike();
+  return *found;
+}
+
+Act act_on(const World& world, Move::Kind kind, const PendingEvent& delivery) {
+  const std::vector<PendingEvent> alike = sim::pending_where(world, [&](const PendingEvent& event) {
+    return event.kind == EventKind::deliver && event.from == delivery.from && event.node == delivery.node &&
+           &event.message->type() == &delivery.message->type();
+  });
+  const auto place = std::ranges::find(alike, delivery.id, &PendingEvent::id) - alike.begin();
+  return {{kind, delivery.node},
+          delivery.from,
+          delivery.message->type().name,
+          static_cast<std::uint32_t>(place + 1),
+          static_cast<std::uint32_t>(alike.size())};
+}
+
+bool is_on_connection(const World& world, const PendingEvent& event) {
+  return event.kind == EventKind::deliver && world.network().has_in_order({event.from, event.node}, event.argument);
+}
+
+}  // namespace
+
+void Mover::take(World& world, const Move& move, std::vector<Act>* acts) const {
+  const std::size_t first = acts == nullptr ? 0 : acts->size();
+  const auto tell_picks = [&] {
+    for (std::size_t i = first; acts != nullptr && i < acts->size(); ++i) (*acts)[i].picks = picks_.foretold();
+  };
+  try {
+    take_alone(world, move, acts);
+    while (budget_.instant_disks && !world.stopped() && sim::pending_sync(world, move.node))
+      take_alone(world, {Move::Kind::persist, move.node}, acts);
+  } catch (const EnsureFailure&) {
+    tell_picks();
+    throw;
+  }
+  tell_picks();
+}
+
+void Mover::take_alone(World& world, const Move& move, std::vector<Act>* acts) const {
+  if (move.is_about_message()) return move_message(world, move, acts);
+  if (move.kind == Move::Kind::isolate) return isolate(world, move.node, acts);
+  if (acts != nullptr) acts->push_back({move});
+  switch (move.kind) {
+    case Move::Kind::persist:
+      return world.step(expected(sim::pending_sync(world, move.node)));
+    case Move::Kind::fire:
+      return world.step(expected(sim::pending_timer(world, move.node, {move.what})));
+    case Move::Kind::ask: {
+      const Duration patience = likeness_.timeless ? endless_patience : Duration(0);
+      if (world.invoke(move.node, budget_.asks[move.what].command, patience, {move.which}) == OperationId{})
+        throw Unlike();
+      return;
+    }
+    case Move::Kind::crash:
+      return world.crash(move.node, sim::Lose::unsynced);
+    case Move::Kind::restart:
+      return world.restart(move.node);
+    default:
+      return world.replace(move.node);
+  }
+}
+
+void Mover::move_message(World& world, const Move& move, std::vector<Act>* acts) const {
+  PendingEvent delivery = delivery_of(world, move);
+  if (acts != nullptr) acts->push_back(act_on(world, move.kind, delivery));
+  if (move.kind == Move::Kind::drop) return world.drop_in_flight(delivery.id);
+  if (move.kind == Move::Kind::duplicate) {
+    world.duplicate_in_flight(delivery.id, Duration(0));
+    delivery = delivery_of(world, move);
+    if (acts != nullptr) acts->push_back(act_on(world, Move::Kind::deliver, delivery));
+  }
+  world.step(delivery.id);
+}
+
+void Mover::isolate(World& world, NodeId node, std::vector<Act>* acts) const {
+  const auto touches = [&](const PendingEvent& event) {
+    return (event.node == node) != (event.from == node) && is_on_connection(world, event);
+  };
+  for (auto left = sim::pending_where(world, touches); !left.empty(); left = sim::pending_where(world, touches)) {
+    if (acts != nullptr) acts->push_back(act_on(world, Move::Kind::drop, left.front()));
+    world.drop_in_flight(left.front().id);
+  }
+}
+
+PendingEvent Mover::delivery_of(const World& world, const Move& move) const {
+  const sim::Link link = situations_.letter(move.what).link;
+  const auto is_on_link = [&](const PendingEvent& event) {
+    return event.kind == EventKind::deliver && event.node == link.to && event.from == link.from;
+  };
+  if (situations_.letter(move.what).ordered) {
+    const std::vector<PendingEvent> queued = sim::pending_where(
+        world, [&](const PendingEvent& event) { return is_on_link(event) && is_on_connection(world, event); });
+    if (move.which >= queued.size() || situations_.letter_of(queued[move.which]) != move.what) throw Unlike();
+    return queued[move.which];
+  }
+  std::optional<PendingEvent> first;
+  world.for_each_pending([&](const PendingEvent& event) {
+    if (is_on_link(event) && (!first || sim::comes_before(event, *first)) && situations_.letter_of(event) == move.what)
+      first = event;
+  });
+  return expected(first);
+}
+
+}  // namespace orrery::explore

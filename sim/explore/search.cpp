@@ -1,0 +1,179 @@
+// A state counts as seen, too, if it was seen with more of its budget left.
+#include "sim/explore/search.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "algorithms/process/digest.hpp"
+
+namespace orrery::explore {
+namespace {
+
+constexpr std::uint32_t look_words = 1U << 21U;
+constexpr std::uint32_t ranks_of_novelty = 17;
+
+std::uint64_t key_of(std::uint64_t digest, Costs used) { return std::max<std::uint64_t>(mix(digest, used.word()), 1); }
+
+}  // namespace
+
+Search::Search(Order order, std::uint32_t most_depth, std::uint64_t root_digest, std::pmr::memory_resource& memory)
+    : order_(order),
+      most_depth_(most_depth),
+      seen_(1'024, &memory),
+      origins_(&memory),
+      waiting_(order == Order::novelty ? ranks_of_novelty : 1, &memory),
+      looks_(order == Order::novelty ? look_words : 0) {
+  add(key_of(root_digest, {}), {}, 0, 0);
+}
+
+std::size_t Search::place_of(std::uint64_t key) const {
+  auto place = static_cast<std::size_t>(key & (seen_.size() - 1));
+  while (seen_[place] != 0 && seen_[place] != key) place = (place + 1) & (seen_.size() - 1);
+  return place;
+}
+
+void Search::grow() {
+  const auto old = std::exchange(seen_, std::pmr::vector<std::uint64_t>(seen_.size() * 2, seen_.get_allocator()));
+  for (const std::uint64_t key : old)
+    if (key != 0) seen_[place_of(key)] = key;
+}
+
+bool Search::is_covered(const Successor& successor) const {
+  const auto is_seen = [&](Costs used) { return seen_[place_of(key_of(successor.digest, used))] != 0; };
+  if (is_seen(successor.used)) return true;
+  for (std::size_t i = 0; i < cost_count; ++i) {
+    const auto cost = static_cast<Cost>(i);
+    for (std::uint8_t less = 0; less < successor.used.of(cost); ++less)
+      if (is_seen(successor.used.with(cost, less))) return true;
+  }
+  return false;
+}
+
+void Search::add(std::uint64_t key, Origin origin, std::uint32_t depth, std::uint32_t queue) {
+  const auto state = static_cast<std::uint32_t>(counts_.states++);
+  if (counts_.states > seen_.size() / 5 * 4) grow();
+  seen_[place_of(key)] = key;
+  if (state % block == 0) origins_.emplace_back().reserve(block);
+  origins_.back().push_back(origin);
+  if (levels_.size() <= depth) levels_.resize(depth + 1);
+  ++levels_[depth];
+  waiting_[queue].push_back(state);
+}
+
+std::uint32_t Search::queue_for(const Successor& successor, const Job& job) {
+  if (order_ != Order::novelty) return 0;
+  std::uint64_t& word = looks_[successor.look / 64 % look_words];
+  const std::uint64_t bit = std::uint64_t{1} << successor.look % 64;
+  const bool is_new = (word & bit) == 0;
+  word |= bit;
+  return is_new ? 0 : std::min(job.queue + 1, ranks_of_novelty - 1);
+}
+
+void Search::take(const Job& job, const Expansion& expansion) {
+  constexpr std::size_t ahead = 16;
+  const std::vector<Successor>& all = expansion.successors;
+  counts_.expanded += job.states.size();
+  counts_.transitions += all.size();
+  counts_.events += expansion.events;
+  for (std::size_t i = 0; i < all.size() && !failure_; ++i) {
+    if (i + ahead < all.size())
+      __builtin_prefetch(&seen_[key_of(all[i + ahead].digest, all[i + ahead].used) & (seen_.size() - 1)]);
+    const Successor& each = all[i];
+    const std::uint32_t depth = job.depths[each.of] + 1;
+    if (each.fails == 0 && is_covered(each)) continue;
+    if (depth > most_depth_) {
+      ++counts_.too_deep;
+    } else if (each.fails == 0) {
+      add(key_of(each.digest, each.used), {job.states[each.of], each.choice}, depth, queue_for(each, job));
+    } else {
+      failure_ = {each.choice};
+      for (std::uint32_t state = job.states[each.of]; state != 0; state = origin(state).parent)
+        failure_->push_back(origin(state).choice);
+      std::ranges::reverse(*failure_);
+    }
+  }
+}
+
+/// Some milliseconds of work, however many moves a state has.
+std::uint64_t Search::states_in_job() const {
+  if (order_ == Order::depth) return 8;
+  const std::uint64_t moves = 1 + counts_.transitions / (counts_.expanded + 1);
+  return 1 + (order_ == Order::breadth ? 16'384 : 2'048) / moves;
+}
+
+Job Search::take_waiting() {
+  const auto queue = std::ranges::find_if(waiting_, [](const auto& each) { return !each.empty(); });
+  if (queue == waiting_.end()) return {};
+  const auto count = static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(queue->size(), states_in_job()));
+  const auto first = order_ == Order::depth ? queue->end() - count : queue->begin();
+  Job job{{first, first + count}, {}, {}, static_cast<std::uint32_t>(queue - waiting_.begin())};
+  queue->erase(first, first + count);
+  return job;
+}
+
+std::optional<Job> Search::next_job() {
+  Job job = take_waiting();
+  if (job.states.empty()) return std::nullopt;
+  std::vector<std::uint32_t> last{0};  // the states on the path before; a parent has a lower number than its child
+  std::vector<std::uint32_t> rest;
+  for (std::uint32_t state : job.states) {
+    rest.clear();
+    while (state != last.back()) {
+      if (state < last.back()) {
+        last.pop_back();
+      } else {
+        rest.push_back(state);
+        state = origin(state).parent;
+      }
+    }
+    job.paths.push_back(static_cast<std::uint32_t>(last.size() - 1));
+    job.paths.push_back(static_cast<std::uint32_t>(rest.size()));
+    for (auto each = rest.rbegin(); each != rest.rend(); ++each) {
+      last.push_back(*each);
+      job.paths.push_back(origin(*each).choice);
+    }
+    job.depths.push_back(static_cast<std::uint32_t>(last.size() - 1));
+  }
+  return job;
+}
+
+std::uint64_t Search::bytes() const {
+  return seen_.size() * sizeof(std::uint64_t) + origins_.size() * block * sizeof(Origin) +
+         waiting() * sizeof(std::uint32_t) + looks_.size() * sizeof(std::uint64_t);
+}
+
+void Search::save(const std::function<void(std::span<const std::byte>)>& write) const {
+  const auto put = [&](const auto& list) {
+    const std::uint64_t size = list.size();
+    write(std::as_bytes(std::span(&size, 1)));
+    write(std::as_bytes(std::span(list)));
+  };
+  write(std::as_bytes(std::span(&counts_, 1)));
+  put(seen_);
+  for (const auto& origins : origins_) put(origins);
+  for (const auto& queue : waiting_) put(std::vector<std::uint32_t>(queue.begin(), queue.end()));
+  put(looks_);
+  put(levels_);
+}
+
+void Search::load(const std::function<void(std::span<std::byte>)>& read) {
+  const auto get = [&](auto& list) {
+    std::uint64_t size = 0;
+    read(std::as_writable_bytes(std::span(&size, 1)));
+    list.resize(static_cast<std::size_t>(size));
+    read(std::as_writable_bytes(std::span(list)));
+  };
+  read(std::as_writable_bytes(std::span(&counts_, 1)));
+  get(seen_);
+  origins_.resize(static_cast<std::size_t>((counts_.states + block - 1) / block));
+  for (auto& origins : origins_) get(origins);
+  for (auto& queue : waiting_) {
+    std::vector<std::uint32_t> states;
+    get(states);
+    queue.assign(states.begin(), states.end());
+  }
+  get(looks_);
+  get(levels_);
+}
+
+}  // namespace orrery::explore

@@ -1,0 +1,286 @@
+// A move changes one node: only that one is looked at again.
+#include "sim/explore/situations.hpp"
+
+#include <algorithm>
+#include <functional>
+
+namespace orrery::explore {
+namespace {
+
+enum Topic : std::uint8_t { timer_topic, sync_topic, time_topic, trail_topic, history_topic };
+
+void add_lanes(Lanes sum, ConstLanes part) {
+  for (std::size_t lane = 0; lane < sum.size(); ++lane) sum[lane] += part[lane];
+}
+
+std::uint64_t number_of(Duration time) { return static_cast<std::uint64_t>(time.count()); }
+
+class LaneMemory final : public Remembered {
+ public:
+  LaneMemory(const Renamings& renamings, Lanes lanes) : renamings_(renamings), lanes_(lanes) {}
+  void note(std::uint64_t what, NodeId who, NodeId whom) override {
+    if (who == no_node && whom == no_node)
+      of_nobody_ += mix(what, 0);
+    else
+      renamings_.add(lanes_, what, who, whom);
+  }
+  [[nodiscard]] std::uint64_t of_nobody() const { return of_nobody_; }
+
+ private:
+  const Renamings& renamings_;
+  Lanes lanes_;
+  std::uint64_t of_nobody_ = 0;
+};
+
+/// The number in this field of a face; 0: it has none.
+std::uint64_t rank_in(const FaceBox& face, std::string_view field) {
+  if (face.empty()) return 0;
+  const Shape& shape = face.type().shape();
+  std::array<const void*, detail::most_fields> fields{};
+  shape.locate(face.bytes().data(), fields.data());
+  for (std::size_t i = 0; i < shape.fields.size(); ++i) {
+    if (shape.fields[i].name != field || shape.fields[i].shape().kind != Shape::Kind::number) continue;
+    TextPrinter printer;
+    shape.fields[i].shape().visit(fields.at(i), printer);
+    std::uint64_t rank = 0;
+    for (const char digit : printer.str()) rank = rank * 10 + static_cast<std::uint64_t>(digit - '0');
+    return rank;
+  }
+  return 0;
+}
+
+}  // namespace
+
+Situations::Situations(const sim::World& root, const Budget& budget, const Likeness& likeness)
+    : budget_(budget),
+      likeness_(likeness),
+      renamings_(likeness.exchanged),
+      nodes_(root.node_count()),
+      history_at_root_(root.history().size()),
+      lanes_now_(renamings_.count()),
+      trails_now_(likeness.remembered ? 0 : nodes_) {
+  for (std::size_t i = 0; i < root.history().size(); ++i)
+    if (!root.history()[i].done) open_at_root_.push_back(i);
+  for (std::uint32_t i = 0; i < nodes_; ++i) locals_now_.push_back(local_of(root, {i}));
+  for (std::uint32_t from = 0; from < nodes_; ++from)
+    for (std::uint32_t to = 0; to < nodes_; ++to) ordered_.push_back(root.network().link({from}, {to}).ordered);
+  static_cast<void>(situation_of(root, 0));
+}
+
+LetterId Situations::letter_of(const sim::PendingEvent& delivery) {
+  const std::uint64_t link = std::uint64_t{delivery.from.value} * nodes_ + delivery.node.value;
+  const std::uint64_t bytes = mix(delivery.message->hash(), link);
+  if (const LetterId known = letters_by_bytes_.find(bytes); known != NumberTable::absent) return known;
+  LaneDigest digest(likeness_, renamings_);
+  digest.node(delivery.from);
+  digest.node(delivery.node);
+  visit(digest, *delivery.message);
+  const std::uint64_t first = digest.lanes().front();
+  LetterId id = letters_by_lane_.find(first);
+  if (id == NumberTable::absent) {
+    id = static_cast<LetterId>(letters_.size());
+    const bool ordered = ordered_[link];
+    letters_.push_back({{delivery.from, delivery.node}, *delivery.message, ordered, ordered ? link : first});
+    letter_lanes_.insert(letter_lanes_.end(), digest.lanes().begin(), digest.lanes().end());
+    letters_by_lane_.add(first, id);
+  }
+  letters_by_bytes_.add(bytes, id);
+  return id;
+}
+
+/// What the host keeps of a node beside its process, as numbers and as messages with whom they are for.
+template <class Number, class Whole>
+void Situations::tell_host_of(const sim::World& world, const sim::Node& node, const Number& number,
+                              const Whole& whole) const {
+  const sim::Disk& disk = node.disk;
+  number(static_cast<std::uint64_t>(node.status) | std::uint64_t{disk.checkpoint_pending()} << 8U |
+         std::uint64_t{disk.lying} << 9U | std::uint64_t{disk.full} << 10U);
+  for (const Lsn lsn : {disk.appended(), disk.told(), disk.requested(), disk.truly_durable()}) number(lsn.value);
+  number(node.held.size());
+  for (const sim::HeldSend& held : node.held) whole(held.after.value, held.to, held.message);
+  if (!likeness_.timeless)
+    number(number_of(node.clock.reading(world.now()) - node.clock.monotonic(world.now()).time_since_epoch()));
+  if (!likeness_.journals) return;
+  whole(0, no_node, disk.checkpoint());
+  for (std::size_t i = 0; i < disk.records().size(); ++i) whole(0, no_node, disk.records()[i]);
+}
+
+std::uint32_t Situations::local_of(const sim::World& world, NodeId id) {
+  const sim::Node& node = world.node(id);
+  DigestSink sink;
+  encode(sink, id);
+  node.process->digest(sink);
+  tell_host_of(
+      world, node, [&](std::uint64_t number) { sink.write(number); },
+      [&](std::uint64_t number, NodeId to, const Message& message) {
+        sink.write(mix(message.hash(), number << 32U | to.value));
+      });
+  const std::uint64_t bytes = sink.hash();
+  std::uint32_t local = locals_by_bytes_.find(bytes);
+  if (local == NumberTable::absent) {
+    local = new_local(world, id);
+    locals_by_bytes_.add(bytes, local);
+  }
+  return local;
+}
+
+std::uint32_t Situations::new_local(const sim::World& world, NodeId id) {
+  const sim::Node& node = world.node(id);
+  LaneDigest digest(likeness_, renamings_);
+  digest.node(id);
+  node.process->visit_with(digest);
+  // Sends that wait for the disk are in the order of their receivers' names, which means nothing to others.
+  std::vector<std::uint64_t> lanes(renamings_.count());
+  std::vector<std::uint32_t> held_for(nodes_);
+  tell_host_of(
+      world, node, [&](std::uint64_t number) { digest.number(number); },
+      [&](std::uint64_t after, NodeId to, const Message& message) {
+        if (to == no_node) return visit(digest, message);
+        LaneDigest held(likeness_, renamings_);
+        held.node(id);
+        held.node(to);
+        held.number(mix(after, held_for[to.value]++));
+        visit(held, message);
+        add_lanes(lanes, held.lanes());
+      });
+  add_lanes(lanes, digest.lanes());
+  if (const std::uint32_t known = locals_by_lane_.find(lanes.front()); known != NumberTable::absent) return known;
+
+  const bool up = node.status == sim::Status::up;
+  locals_.push_back({likeness_.spent && up ? node.process->clone() : nullptr, up,
+                     rank_in(node.face, world.setup().system->rank_field)});
+  local_lanes_.insert(local_lanes_.end(), lanes.begin(), lanes.end());
+  LaneDigest face(likeness_, renamings_);
+  face.node(id);
+  if (up) node.face.visit_with(face);
+  face_lanes_.insert(face_lanes_.end(), face.lanes().begin(), face.lanes().end());
+  const auto local = static_cast<std::uint32_t>(locals_.size() - 1);
+  locals_by_lane_.add(lanes.front(), local);
+  return local;
+}
+
+SituationId Situations::after(const sim::World& world, SituationId before, const Move& move, std::uint64_t picks,
+                              bool idle) {
+  const auto first = static_cast<std::ptrdiff_t>(std::size_t{before} * nodes_);
+  std::copy_n(locals_of_.begin() + first, nodes_, locals_now_.begin());
+  const std::uint32_t local = local_of(world, move.node);
+  const bool changed = std::exchange(locals_now_[move.node.value], local) != local;
+  if (!likeness_.remembered) {
+    std::copy_n(trails_of_.begin() + first, nodes_, trails_now_.begin());
+    const bool delivers = move.is_about_message();
+    const std::uint64_t step =
+        delivers ? lanes_in(letter_lanes_, move.what).front() : mix(static_cast<std::uint64_t>(move.kind), move.what);
+    std::uint64_t& trail = trails_now_[move.node.value];
+    if (changed || !idle || !delivers) trail = mix(mix(trail, step), mix(picks, number_of(world.now())));
+  }
+  const Situation& earlier = situations_[before];
+  return situation_of(world, earlier.precedence + (move.kind == Move::Kind::ask ? mix(move.what, earlier.ended) : 0));
+}
+
+SituationId Situations::situation_of(const sim::World& world, std::uint64_t precedence) {
+  std::ranges::fill(lanes_now_, 0);
+  for (const std::uint32_t local : locals_now_) add_lanes(lanes_now_, lanes_in(local_lanes_, local));
+  note_pending(world);
+  const Duration now = likeness_.timeless ? Duration(0) : world.now();
+  const std::uint64_t ended = note_operations(world);
+  std::uint64_t of_nobody = mix(mix(time_topic, number_of(now)), mix(ended, precedence));
+  for (const std::uint64_t trail : trails_now_) of_nobody = mix(of_nobody, trail);
+  if (likeness_.remembered) {
+    LaneMemory memory(renamings_, lanes_now_);
+    world.recall(memory);
+    of_nobody += memory.of_nobody();
+  }
+  for (std::uint64_t& lane : lanes_now_) lane += of_nobody;
+  if (const SituationId known = situations_by_lane_.find(lanes_now_.front()); known != NumberTable::absent)
+    return known;
+
+  const auto id = static_cast<SituationId>(situations_.size());
+  situations_by_lane_.add(lanes_now_.front(), id);
+  situation_lanes_.insert(situation_lanes_.end(), lanes_now_.begin(), lanes_now_.end());
+  locals_of_.insert(locals_of_.end(), locals_now_.begin(), locals_now_.end());
+  trails_of_.insert(trails_of_.end(), trails_now_.begin(), trails_now_.end());
+  add_asks(world);
+  std::ranges::sort(moves_now_, std::less<>(), &Move::order);
+  const auto same = [](const Move& a, const Move& b) { return a.order() == b.order(); };
+  moves_now_.erase(std::unique(moves_now_.begin(), moves_now_.end(), same), moves_now_.end());
+  situations_.push_back({now, ended, precedence, static_cast<std::uint32_t>(moves_.size()),
+                         static_cast<std::uint32_t>(moves_now_.size()), look_now()});
+  moves_.insert(moves_.end(), moves_now_.begin(), moves_now_.end());
+  return id;
+}
+
+void Situations::note_pending(const sim::World& world) {
+  moves_now_.clear();
+  world.for_each_pending([&](const sim::PendingEvent& event) {
+    if (event.kind != EventKind::timer && event.kind != EventKind::durable) return;
+    const bool fires = event.kind == EventKind::timer;
+    const Duration due = likeness_.timeless ? Duration(0) : std::max(event.at, world.now());
+    renamings_.add(lanes_now_, mix(mix(fires ? timer_topic : sync_topic, event.argument), number_of(due)), event.node);
+    moves_now_.push_back(fires ? Move{Move::Kind::fire, event.node, static_cast<std::uint32_t>(event.argument)}
+                               : Move{Move::Kind::persist, event.node});
+  });
+}
+
+/// Whether a history is linearizable depends on what was answered, and on what had ended when an operation began.
+std::uint64_t Situations::note_operations(const sim::World& world) {
+  asked_now_.assign(nodes_, 0);
+  std::uint64_t ended = 0;
+  const auto note = [&](const sim::OperationRecord& record, std::uint32_t nth) {
+    const std::uint64_t which = mix(mix(history_topic, record.client.value), nth);
+    if (record.done) ended += mix(mix(which, static_cast<std::uint64_t>(record.outcome)), record.result.hash());
+  };
+  for (const std::uint64_t place : open_at_root_) note(world.history()[place], 0);
+  for (std::size_t place = history_at_root_; place < world.history().size(); ++place) {
+    const sim::OperationRecord& record = world.history()[place];
+    note(record, ++asked_now_[record.client.value]);
+  }
+  return ended;
+}
+
+/// Where times do not count a client is told which server to ask, and asks no other.
+void Situations::add_asks(const sim::World& world) {
+  std::vector<std::uint32_t> before = asked_now_;
+  for (std::uint32_t i = 0; i < budget_.asks.size(); ++i) {
+    const NodeId client = budget_.asks[i].client;
+    if (before[client.value]-- != 0 || !world.up(client) || !world.node(client).outstanding.empty()) continue;
+    if (!likeness_.timeless)
+      moves_now_.push_back({Move::Kind::ask, client, i, no_node.value});
+    else
+      for (const NodeId server : world.setup().system_setup.servers)
+        moves_now_.push_back({Move::Kind::ask, client, i, server.value});
+  }
+}
+
+std::uint32_t Situations::look_now() {
+  std::ranges::fill(lanes_now_, 0);
+  for (const std::uint32_t local : locals_now_) add_lanes(lanes_now_, lanes_in(face_lanes_, local));
+  return static_cast<std::uint32_t>(*std::ranges::min_element(lanes_now_));
+}
+
+std::uint64_t Situations::digest(SituationId id, std::span<const LetterId> letters) {
+  std::ranges::copy(lanes_in(situation_lanes_, id), lanes_now_.begin());
+  std::uint64_t place = 0;  // on an ordered link
+  for (std::size_t i = 0; i < letters.size(); ++i) {
+    const ConstLanes lanes = lanes_in(letter_lanes_, letters[i]);
+    if (!letters_[letters[i]].ordered) {
+      add_lanes(lanes_now_, lanes);
+      continue;
+    }
+    place = i > 0 && letters_[letters[i - 1]].order == letters_[letters[i]].order ? place + 1 : 0;
+    for (std::size_t lane = 0; lane < lanes.size(); ++lane) lanes_now_[lane] += mix(place, lanes[lane]);
+  }
+  return *std::ranges::min_element(lanes_now_);
+}
+
+std::uint64_t Situations::bytes() const {
+  constexpr std::uint64_t of_message = 200;  // by and large
+  constexpr std::uint64_t of_process = 1'000;
+  const std::uint64_t words = letter_lanes_.capacity() + local_lanes_.capacity() + face_lanes_.capacity() +
+                              situation_lanes_.capacity() + trails_of_.capacity() + locals_of_.capacity() / 2;
+  return words * sizeof(std::uint64_t) + situations_.capacity() * sizeof(Situation) + moves_.capacity() * sizeof(Move) +
+         letters_.size() * of_message + locals_.size() * (likeness_.spent ? of_process : sizeof(Local)) +
+         letters_by_bytes_.bytes() + letters_by_lane_.bytes() + locals_by_bytes_.bytes() + locals_by_lane_.bytes() +
+         situations_by_lane_.bytes();
+}
+
+}  // namespace orrery::explore
