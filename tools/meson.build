@@ -56,6 +56,7 @@ tools_parts_dep = declare_dependency(include_directories: root_include, link_wit
 
 subdir('web/core')
 subdir('labs')
+subdir('explore')
 
 commands_sources = files(
   'commands/cli.cpp',
@@ -65,6 +66,7 @@ commands_sources = files(
   'commands/cmd_describe.cpp',
   'commands/cmd_diff.cpp',
   'commands/cmd_draw.cpp',
+  'commands/cmd_explore.cpp',
   'commands/cmd_figures.cpp',
   'commands/cmd_fmt.cpp',
   'commands/cmd_fuzz.cpp',
@@ -112,8 +114,8 @@ commands_sources = files(
   'why/why_page.cpp',
 )
 commands_lib = static_library('orrery_commands', commands_sources, include_directories: root_include, override_options: cool,
-  dependencies: [labs_dep, maelstrom_dep, programs_dep, tools_parts_dep])
-tools_dep = declare_dependency(link_with: commands_lib, dependencies: [labs_dep, maelstrom_dep, programs_dep, tools_parts_dep])
+  dependencies: [explore_dep, labs_dep, maelstrom_dep, programs_dep, tools_parts_dep])
+tools_dep = declare_dependency(link_with: commands_lib, dependencies: [explore_dep, labs_dep, maelstrom_dep, programs_dep, tools_parts_dep])
 # Of the copies of an inline function the linker keeps the first: it shall be one that is optimised.
 orrery = executable('orrery', 'commands/main.cpp', install: for_others and not within,
   link_whole: [process_lib, sim_world_lib, sim_faults_lib, sim_measure_lib, sim_run_lib, raft_lib, kv_lib, trace_lib, history_lib,

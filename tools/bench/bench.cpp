@@ -21,7 +21,7 @@ struct Named {
   std::string name;
   void (*run)(std::vector<Figure>&);
 };
-const std::array<Named, 17> benchmarks{{{"loop", bench_loop},
+const std::array<Named, 18> benchmarks{{{"loop", bench_loop},
                                         {"raft", bench_raft},
                                         {"features", bench_features},
                                         {"simulated", bench_simulated},
@@ -35,6 +35,7 @@ const std::array<Named, 17> benchmarks{{{"loop", bench_loop},
                                         {"guest", bench_guest},
                                         {"hashing", bench_hashing},
                                         {"locks", bench_locks},
+                                        {"explore", bench_explore},
                                         {"balancing", bench_balancing},
                                         {"membership", bench_membership},
                                         {"programs", bench_programs}}};

@@ -41,6 +41,7 @@ void bench_canonical(
     std::vector<Figure>& figures);                 ///< Canonical's C Raft with its own simulator, where it is installed
 void bench_hashing(std::vector<Figure>& figures);  ///< placements: lookups, changes, balance, a table of all
 void bench_transactions(std::vector<Figure>& figures);  ///< histories of them, from their text
+void bench_explore(std::vector<Figure>& figures);       ///< every order of a small Raft, beside the plain search
 void bench_locks(std::vector<Figure>& figures);
 void bench_programs(std::vector<Figure>& figures);  ///< servers as they are, where Linux lets their calls be caught
 void bench_ketama(std::vector<Figure>& figures);  ///< of these, ketama beside libmemcached, where it is installed

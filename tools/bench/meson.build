@@ -7,6 +7,7 @@ bench_sources = files(
   'bench_canonical.cpp',
   'bench_check.cpp',
   'bench_draw.cpp',
+  'bench_explore.cpp',
   'bench_hashing.cpp',
   'bench_ketama.cpp',
   'bench_load.cpp',
@@ -17,11 +18,12 @@ bench_sources = files(
   'bench_raft.cpp',
   'bench_seeds.cpp',
   'bench_transactions.cpp',
+  'plain_search.cpp',
   'raft_world.cpp',
 )
 bench_lib = static_library('orrery_bench', bench_sources, include_directories: root_include,
   cpp_args: bench_arguments, override_options: hot,
   dependencies: [catalog_dep, diagrams_dep, fmt_dep, hashing_dep, histories_dep, json_dep, programs_dep, scenario_dep, sim_dep,
-    trace_dep, canonical_raft_dep, libmemcached_dep])
+    sim_explore_dep, trace_dep, canonical_raft_dep, libmemcached_dep])
 bench_dep = declare_dependency(include_directories: root_include, link_with: bench_lib,
-  dependencies: [catalog_dep, sim_dep, canonical_raft_dep, libmemcached_dep])
+  dependencies: [catalog_dep, sim_dep, sim_explore_dep, canonical_raft_dep, libmemcached_dep])

@@ -49,6 +49,7 @@ MAY_INCLUDE = {
     _RUN: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _FAULTS},
     "sim/search": {_PROCESS, _PLAN, _WORLD, _MEASURE, _FAULTS, _RUN},
     "sim/shrink": {_PROCESS, _PLAN, _WORLD, _FAULTS},
+    "sim/explore": {_PROCESS, _WORLD},
     _SCENARIO: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN},
     "sim/trace": {_PROCESS, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
     "sim": {_WORLD, _FAULTS, _RUN},  # the front doors
@@ -70,6 +71,7 @@ _ROOMS = {
     _RUNS: {_CONSOLE, _INPUT, _DIAGRAMS, _VIEWS, _PROCESSES, _CAMPAIGN, _SHRINK, _REPORTS},
     _PAGES: {_CONSOLE, _INPUT, _DIAGRAMS, _VIEWS, _EXPORTS, _PROCESSES, _REPORTS, _RUNS},
     _WHY: {_CONSOLE, _DIAGRAMS, _VIEWS, _RUNS, _PAGES},
+    "tools/explore": {_CONSOLE, _INPUT, _PROCESSES, _SHRINK, _REPORTS},
     "tools/programs": set(),
     "tools/maelstrom": {_CONSOLE, _INPUT, "tools/programs"},
     _COMPOSE: {_CONSOLE, _INPUT},

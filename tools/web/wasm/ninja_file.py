@@ -10,7 +10,7 @@ import sys
 SOURCES = ["algorithms", "sim", "tools/web/core"]
 SINGLE_SOURCES = ["tools/input/formatting.cpp"]
 # Campaigns and what they find are the program's business.
-LEFT_OUT = {"sim/search", "sim/shrink"}
+LEFT_OUT = {"sim/explore", "sim/search", "sim/shrink"}
 # Libraries of others are not there as WebAssembly: these files speak to one, and the catalogue does without.
 NATIVE_SOURCES = ["algorithms/guest/canonical_*.cpp", "algorithms/guest/memcached_*.cpp",
                   "algorithms/guest/opendht_*.cpp", "algorithms/guest/shared_library.cpp",

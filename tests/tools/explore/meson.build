@@ -1,0 +1,5 @@
+runners += {'explore': [files(
+  'command_test.cpp',
+  'plain_test.cpp',
+  'steps_test.cpp',
+), [tools_dep]]}

@@ -1,0 +1,54 @@
+// The steps that a found run is written in: freeze, persist and picks.
+#include <string>
+
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/tools/program.hpp"
+
+namespace orrery::tools {
+namespace {
+
+Ran run_steps(const std::string& steps, const std::string& surroundings = R"("pace": "steps")") {
+  return orrery({"run", "-"}, fmt::format(R"({{"name": "steps", {}, "system": {{"kind": "raft", "nodes": 3}},
+                                             "steps": [{}]}})",
+                                          surroundings, steps));
+}
+
+TEST_CASE("persist answers one sync of a disk, the oldest") {
+  const std::string two_terms = R"({"fire": "election n1"}, {"fire": "election n1"}, {"persist": "n1"}, )";
+  CHECK(run_steps(two_terms + R"({"deliver": "RequestVote n1->n2"}, {"assert": "n2.term == 1"})").status == 0);
+  CHECK(run_steps(two_terms + R"({"persist": "n1"}, {"deliver": "RequestVote n1->n2"}, {"assert": "n2.term == 2"})")
+            .status == 0);
+  const Ran idle = run_steps(R"({"persist": "n2"})");
+  CHECK(idle.status == 1);
+  CHECK(idle.out.find("n2 waits for no sync") != std::string::npos);
+}
+
+TEST_CASE("picks say how much of what was not synced survives a crash") {
+  for (const int survivors : {0, 1, 2}) {
+    const Ran ran = run_steps(fmt::format(R"({{"freeze": true}}, {{"fire": "election n1"}}, {{"fire": "election n1"}},
+        {{"crash": "n1", "picks": {{"disk.survivors": [{0}]}}}}, {{"restart": "n1"}}, {{"assert": "n1.term == {0}"}})",
+                                          survivors));
+    INFO(ran.out, ran.err);
+    CHECK(ran.status == 0);
+  }
+  const Ran early = run_steps(R"({"crash": "n1", "picks": {"disk.survivors": [1]}})");
+  CHECK(early.status == 2);
+  CHECK(early.err.find("only after a step {\"freeze\": true}") != std::string::npos);
+}
+
+TEST_CASE("a freeze ends what is in force and what is still to come") {
+  const std::string faults =
+      R"("duration": "9s", "network": {"latency": "3s", "loss": 1}, "check": ["raft.election_safety"],
+      "faults": [{"isolate": "n2"}, {"pause": "n1"}, {"disk_stall": "n2"}, {"at": "50ms", "crash": "n1"}])";
+  const std::string election = R"({"run": "1s"}, {"assert": "count(leader) == 1 and all.commit_index == 1"})";
+  const Ran frozen = run_steps(R"({"at": "10ms", "freeze": true}, )" + election, faults);
+  INFO(frozen.out, frozen.err);
+  CHECK(frozen.out.find("stuck") == std::string::npos);
+  CHECK(frozen.status != 2);
+  CHECK(run_steps(election, faults).out.find("it does not hold") != std::string::npos);
+}
+
+}  // namespace
+}  // namespace orrery::tools

@@ -1,0 +1,27 @@
+// The plain search, against which sim/explore is tested and measured: breadth first, a copy of the world for each event
+// that may come, and worlds once that are equal in their nodes' states and in what is under way.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "sim/explore/budget.hpp"
+#include "sim/world/world.hpp"
+
+namespace orrery::bench {
+
+struct PlainResult {
+  std::uint64_t states = 0;
+  bool exhausted = false;
+  std::optional<std::uint32_t> fails_after{};  ///< so many moves, at the least
+};
+
+/// `root`: frozen. `addressed`: clients are told which server to ask, and never give up. `see` is shown each world that
+/// is new; it may be empty. Partitions are not tried.
+[[nodiscard]] PlainResult plain_search(sim::World root, const explore::Budget& budget, bool addressed,
+                                       std::uint64_t most_states,
+                                       const std::function<void(const sim::World&)>& see = {});
+
+}  // namespace orrery::bench

@@ -1,0 +1,107 @@
+// One act, one step.
+#include "tools/explore/frozen.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/run/run.hpp"
+#include "sim/run/step_follower.hpp"
+#include "sim/world/event_text.hpp"
+
+namespace orrery::tools {
+namespace {
+
+using nlohmann::ordered_json;
+
+ordered_json verb_for(const sim::Plan& plan, const explore::Act& act) {
+  using Kind = explore::Move::Kind;
+  const explore::Move& move = act.move;
+  const std::string& node = plan.nodes.at(move.node.value).name;
+  const auto message = [&] {
+    return fmt::format("{}{} {}->{}", act.type, act.matching > 1 ? fmt::format("#{}", act.ordinal) : "",
+                       plan.nodes.at(act.from.value).name, node);
+  };
+  switch (move.kind) {
+    case Kind::deliver:
+      return {{"deliver", message()}};
+    case Kind::duplicate:
+      return {{"duplicate", message()}, {"by", "0s"}};
+    case Kind::drop:
+    case Kind::isolate:
+      return {{"drop", message()}};
+    case Kind::persist:
+      return {{"persist", node}};
+    case Kind::fire:
+      return {{"fire", fmt::format("{} {}", sim::first_word(sim::timer_name(plan, move.node, {move.what})), node)}};
+    case Kind::crash:
+      return {{"crash", node}};
+    case Kind::restart:
+      return {{"restart", node}};
+    case Kind::wipe:
+      return {{"replace", node}};
+    case Kind::ask:
+      break;
+  }
+  ordered_json step{{"op", nullptr}, {"client", node}};
+  if (NodeId{move.which} != no_node) step["to"] = plan.nodes.at(move.which).name;
+  return step;
+}
+
+}  // namespace
+
+void keep_expected_harm(const sim::Plan& plan, ordered_json& file) {
+  file.erase("expect");
+  if (plan.expect.kind == sim::Expectation::Kind::violates) file["expect"] = {{"violates", plan.expect.violates}};
+}
+
+ordered_json frozen_at(ordered_json file, const sim::Plan& plan, std::size_t steps, std::optional<Duration> at) {
+  for (const char* key : {"teach", "ask", "draw", "explore", "runs", "origin"}) file.erase(key);
+  if (plan.duration != Duration::max()) file.erase("stop");
+  file["seed"] = plan.seed;
+  keep_expected_harm(plan, file);
+  ordered_json kept = ordered_json::array();
+  for (std::size_t i = 0; i < steps; ++i) kept.push_back(file.at("steps").at(i));
+  ordered_json freeze = ordered_json::object();
+  if (at && !plan.steps_only) freeze["at"] = print_duration(*at);
+  freeze["freeze"] = true;
+  kept.push_back(std::move(freeze));
+  file["steps"] = std::move(kept);
+  return file;
+}
+
+sim::World frozen_world(const sim::Plan& plan, std::size_t steps) {
+  auto shorter = std::make_shared<sim::Plan>(plan);
+  shorter->steps.resize(steps);
+  shorter->keep_history = true;
+  sim::World world = sim::make_world(*shorter, plan.seed);
+  for (std::uint32_t i = 0; i < world.node_count(); ++i)
+    if (world.process({i}).clone() == nullptr)
+      throw NoSuchMoment(fmt::format("the state of {} can't be copied, so its orders can't be tried", world.name({i})));
+  sim::StepFollower follower(shorter);
+  try {
+    while (follower.advance(world, plan.duration)) {
+    }
+  } catch (const EnsureFailure& failure) {
+    throw NoSuchMoment(fmt::format("the run fails before that moment: {}", failure.what()));
+  }
+  if (const sim::Violation* violation = world.violation())
+    throw NoSuchMoment(
+        fmt::format("{} falls at {}; expected a moment before that", violation->claim, print_duration(violation->at)));
+  if (follower.done() < steps)
+    throw NoSuchMoment(fmt::format("the run ends at {}, before that moment{}{}", print_duration(world.now()),
+                                   follower.stuck().empty() ? "" : ": ", follower.stuck()));
+  if (std::ranges::all_of(plan.written_claims, &sim::WrittenClaim::has_bound)) world.dismiss_director();
+  return world;
+}
+
+ordered_json step_for(const sim::Plan& plan, const explore::Act& act) {
+  ordered_json step = verb_for(plan, act);
+  if (!act.picks.empty()) step["picks"] = act.picks;
+  return step;
+}
+
+}  // namespace orrery::tools

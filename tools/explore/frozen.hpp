@@ -1,0 +1,36 @@
+// A scenario that is frozen at a moment, and the steps that lead on from there: what the command and the web page
+// share.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <stdexcept>
+
+#include <nlohmann/json.hpp>
+
+#include "sim/explore/move.hpp"
+#include "sim/plan/plan.hpp"
+
+namespace orrery::tools {
+
+/// The run does not come to the moment; what() says why.
+class NoSuchMoment : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+};
+
+/// The plain file of `plan` with its first `steps` and a freeze behind them: at this time, where time passes by itself.
+/// Of what it expects it keeps only the harm that it wants to see, since claims that fall before that are not judged.
+[[nodiscard]] nlohmann::ordered_json frozen_at(nlohmann::ordered_json file, const sim::Plan& plan, std::size_t steps,
+                                               std::optional<Duration> at);
+/// Has the file expect the harm that `plan` does, and nothing else.
+void keep_expected_harm(const sim::Plan& plan, nlohmann::ordered_json& file);
+
+/// The world after so many steps, the last of which is a freeze; without its director, if no claim needs that. Throws
+/// NoSuchMoment, also if the world can't be copied.
+[[nodiscard]] sim::World frozen_world(const sim::Plan& plan, std::size_t steps);
+
+/// Of an operation the words are still to be put in: its `op` is null.
+[[nodiscard]] nlohmann::ordered_json step_for(const sim::Plan& plan, const explore::Act& act);
+
+}  // namespace orrery::tools
