@@ -7,6 +7,7 @@
 #include <span>
 
 #include "algorithms/process/ensure.hpp"
+#include "sim/language/operation_result.hpp"
 #include "sim/language/path_shape.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/bind_names.hpp"
@@ -47,6 +48,17 @@ Comparison mirrored(Comparison comparison) {
 
 /// Chooses where there is nobody to draw: in conditions a quantity means the first of the nodes.
 std::uint32_t first_of(std::uint32_t) { return 0; }
+
+/// A result is a text; one that reads as a whole number is that number, whether it was written in quotes or not.
+PathValue result_value(std::string_view text) {
+  if (const auto number = number_in<std::int64_t>(text); number && std::to_string(*number) == text) return *number;
+  return std::string(result_word(text));
+}
+
+PathValue result_value(const Literal& literal) {
+  const auto* quoted = std::get_if<Quoted>(&literal);
+  return result_value(std::string_view(quoted != nullptr ? quoted->text : text_of(literal)));
+}
 
 /// Room for the steps of almost any path, so that following one takes no memory.
 class Walk {
@@ -322,6 +334,7 @@ bool Evaluator::compares(const ComparisonAtom& atom) const {
   const auto number = [this](std::string_view name) { return node_number(name); };
   const auto against = [&](const Expression& many, Comparison comparison, const Literal& literal) {
     const std::vector<PathValue> all = values(many);
+    if (operation_of(many) != nullptr) return !all.empty() && compare(all.front(), comparison, result_value(literal));
     return !all.empty() && std::ranges::all_of(all, [&](const PathValue& value) {
       return compare(value, comparison, literal, number);
     });
@@ -358,6 +371,11 @@ std::vector<PathValue> Evaluator::values(const Expression& expression) const {
 }
 
 std::vector<PathValue> Evaluator::path_values(const Path& path) const {
+  if (const Name* id = operation_of(path)) {
+    const auto found = state_.operations.find(id->text);
+    if (found == state_.operations.end() || !found->second.done || found->second.outcome != Outcome::ok) return {};
+    return {result_value(std::string_view(found->second.result))};
+  }
   Walk walk;
   for (const PathStep& step : path.steps) {
     if (!step.index) {

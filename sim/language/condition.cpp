@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "algorithms/process/enum_names.hpp"
+#include "sim/language/operation_result.hpp"
 #include "sim/language/selector_parser.hpp"
 
 namespace orrery::sim {
@@ -40,8 +41,13 @@ Path read_path(Tokens& tokens, Term root) {
   }
 }
 
-/// A literal, count(...) or since(...); nothing when a term begins here.
+/// A literal, count(...), since(...) or what an operation returned; nothing when a term begins here.
 std::optional<Expression> accept_simple_expression(Tokens& tokens) {
+  const bool is_word_of_grammar = tokens.at_word("is", 1) || tokens.at_word("and", 1) || tokens.at_word("or", 1);
+  if (tokens.at_word("op") && tokens.at_kind(Token::Kind::name, 1) && !is_word_of_grammar) {
+    tokens.next();
+    return result_of(tokens.require_name("the id of an operation"));
+  }
   if (tokens.at_word("count") && tokens.at_symbol("(", 1)) {
     tokens.next();
     tokens.next();
@@ -118,14 +124,20 @@ bool accept_keyword(Tokens& tokens, std::string_view word) {
   return true;
 }
 
+/// Behind `op`: how far the operation is, or what it returned.
+Atom read_about_operation(Tokens& tokens) {
+  Name id = tokens.require_name("the id of an operation");
+  if (tokens.at_kind(Token::Kind::symbol)) return read_rest_of_comparison(tokens, result_of(std::move(id)));
+  return OperationAtom{std::move(id), read_state<OperationAtom::State>(
+                                          tokens, "invoked, ok, failed, unknown, done or a comparison such as `== 1`")};
+}
+
 Atom read_atom(Tokens& tokens) {
   using Moment = MessageAtom::Moment;
   for (const std::string_view word : value_names<Moment>())
     if (accept_keyword(tokens, word)) return MessageAtom{*value_named<Moment>(word), read_messages(tokens)};
   if (accept_keyword(tokens, "fact")) return read_fact(tokens);
-  if (accept_keyword(tokens, "op"))
-    return OperationAtom{tokens.require_name("the id of an operation"),
-                         read_state<OperationAtom::State>(tokens, "invoked, ok, failed, unknown or done")};
+  if (accept_keyword(tokens, "op")) return read_about_operation(tokens);
   if (accept_keyword(tokens, "fault"))
     return FaultAtom{tokens.require_name("the id of a fault"),
                      read_state<FaultAtom::State>(tokens, "started or ended")};

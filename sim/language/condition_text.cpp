@@ -3,6 +3,7 @@
 
 #include "algorithms/process/enum_names.hpp"
 #include "sim/language/condition.hpp"
+#include "sim/language/operation_result.hpp"
 #include "sim/language/text_values.hpp"
 
 namespace orrery::sim {
@@ -18,6 +19,7 @@ struct PrintExpression {
   }
   std::string operator()(const SinceFault& since) const { return fmt::format("since({})", since.fault.text); }
   std::string operator()(const Path& path) const {
+    if (const Name* id = operation_of(path)) return "op " + id->text;
     std::string text = orrery::sim::text_of(path.root);
     for (const PathStep& step : path.steps)
       text += step.index ? fmt::format("[{}]", step.name.text) : fmt::format(".{}", step.name.text);

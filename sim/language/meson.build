@@ -5,6 +5,7 @@ sim_language_sources = files(
   'decimal.cpp',
   'nearest.cpp',
   'number_test.cpp',
+  'operation_result.cpp',
   'path_shape.cpp',
   'selector.cpp',
   'selector_text.cpp',

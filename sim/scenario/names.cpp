@@ -9,6 +9,7 @@
 
 #include "sim/language/nearest.hpp"
 #include "sim/language/number_test.hpp"
+#include "sim/language/operation_result.hpp"
 #include "sim/language/path_shape.hpp"
 #include "sim/language/words.hpp"
 #include "sim/measure/path_value.hpp"
@@ -233,6 +234,10 @@ class Names::Check {
 
   /// What stands at the end of a path; empty if nothing is known of it, or it is an error that has been told.
   sim::Shapes path(const sim::Path& path) {
+    if (const sim::Name* id = sim::operation_of(path)) {
+      operation(*id);
+      return {};
+    }
     if (reads_statistic(path)) return statistic({*path.dotted(), path.root.name.position});
     const std::size_t before = read_.errors().errors().size();
     term(path.root);
@@ -387,8 +392,17 @@ class Names::Check {
       fail(since->fault, fmt::format("a time since is never {}", sim::text_of(literal)), {}, "a duration");
     const auto* path = std::get_if<sim::Path>(&side);
     if (path == nullptr) return;
+    if (const auto* word = std::get_if<sim::Name>(&literal);
+        word != nullptr && sim::operation_of(*path) != nullptr && sim::has_word("null nothing empty", word->text))
+      fail(*word, fmt::format("a read that finds nothing returns nil, not {}", word->text), {},
+           fmt::format("nil, or '{}' in quotes for a value that is spelled so", word->text));
     const sim::Shapes shapes = this->path(*path);
     comparable(shapes, literal, path->steps.empty() ? path->root.name : path->steps.back().name);
+  }
+
+  void operation(const sim::Name& id) {
+    if (!names_.has_operation(id.text))
+      fail(id, fmt::format("no operation has the id \"{}\"", id.text), names_.operations_);
   }
 
   void fault(const sim::Name& id) {
@@ -404,9 +418,8 @@ class Names::Check {
       for (const FactSpec& spec : names_.system_->facts)
         if (spec.type->name == fact->type.text) field_tests(fact->tests, {&spec.type->shape()});
       if (fact->by) nodes(*fact->by);
-    } else if (const auto* operation = std::get_if<sim::OperationAtom>(&atom)) {
-      if (!names_.has_operation(operation->id.text))
-        fail(operation->id, fmt::format("no operation has the id \"{}\"", operation->id.text), names_.operations_);
+    } else if (const auto* operation_atom = std::get_if<sim::OperationAtom>(&atom)) {
+      operation(operation_atom->id);
     } else if (const auto* fault_atom = std::get_if<sim::FaultAtom>(&atom)) {
       fault(fault_atom->id);
     } else if (const auto* membership = std::get_if<sim::IsAtom>(&atom)) {

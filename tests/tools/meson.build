@@ -27,6 +27,7 @@ runners += {'tools': [files(
   'people_files_test.cpp',
   'plain_text_test.cpp',
   'plates.cpp',
+  'read_results_test.cpp',
   'results_test.cpp',
   'run_test.cpp',
   'sheet_test.cpp',

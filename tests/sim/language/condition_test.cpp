@@ -158,7 +158,8 @@ TEST_CASE("a mistake has a caret below it") {
   CHECK(error_of("n1. == 2") == "expected the name of a field, found `==`\nn1. == 2\n    ^");
   CHECK(error_of("n1[] == 2") == "expected an index: a name or a whole number, found `]`\nn1[] == 2\n   ^");
   CHECK(error_of("op b finished") ==
-        "expected invoked, ok, failed, unknown or done, found `finished`\nop b finished\n     ^");
+        "expected invoked, ok, failed, unknown, done or a comparison such as `== 1`, found `finished`\nop b finished\n "
+        "    ^");
   CHECK(error_of("fault x healed") == "expected started or ended, found `healed`\nfault x healed\n        ^");
   CHECK(error_of("fact") == "expected the name of a fact, found the end\nfact\n    ^");
   CHECK(error_of("sent and healed") ==
