@@ -57,11 +57,11 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "[not] ATOM { (and | or) [not] ATOM }; ATOM: (sent | delivered | lost) MESSAGES | fact NAME[[...]] [by NODES] | "
      "op "
      "ID (invoked | ok | failed | unknown | done) | fault ID (started | ended) | healed | NODES is NODES | EXPRESSION "
-     "(== | != | < | <= | > | >=) EXPRESSION",
+     "(== | != | < | <= | > | >=) EXPRESSION, such as op read == nil",
      "fact Committed[index>=5] by n1", ""},
     {Value::expression, "expression", "a value that is compared",
-     "NUMBER | DURATION | true | false | \"TEXT\" | count(NODES) | since(FAULT) | TERM { .FIELD | [INDEX] }; fields "
-     "are "
+     "NUMBER | DURATION | true | false | \"TEXT\" | count(NODES) | since(FAULT) | op ID | TERM { .FIELD | [INDEX] }; "
+     "op ID is what the operation returned, once it is ok: nil if a read found nothing; fields are "
      "those of a process's face, then of its state; INDEX: a number, or a node where a list is by rank",
      "n1.match_index[n3]", ""},
     {Value::time_or_condition, "time_or_condition", "a time or a condition", "DURATION | CONDITION", "op w1 done", ""},
@@ -77,7 +77,10 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
     {Value::partition, "partition", "groups of nodes that don't hear each other, or a shape",
      "[[NODE, ...], ..., [\"rest\"]] | \"halves\" | \"one\" | \"bridge\" | \"overlapping-majorities\" | \"random\"",
      "[[\"n1\", \"n2\"], [\"rest\"]]", "", std::span(sim::partition_shape_names).subspan(1)},
-    {Value::lose, "lose", "what a crash takes from the disk", "", "torn", "", enum_names<sim::Lose>},
+    {Value::lose, "lose",
+     "what a crash takes from the disk. Of what was not synced, unsynced and torn take as much as luck decides, "
+     "perhaps nothing; with \"luck\": \"quiet\" they take all of it",
+     "", "torn", "", enum_names<sim::Lose>},
     {Value::direction, "direction", "which messages of a node are cut off", "", "in", "", enum_names<sim::Direction>},
     {Value::clock_kind, "clock_kind", "which clock of a node", "", "wall", "", enum_names<sim::ClockKind>},
     {Value::failing_calls, "failing_calls", "which calls a disk fails", "", "sync", "", enum_names<FailingCalls>},
@@ -94,7 +97,8 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
     {Value::files, "files", "files, by paths relative to this one", "FILE | [FILE, ...]", "base.json", ""},
     {Value::words, "words", "a text, or several", "TEXT | [TEXT, ...]", "kv.ops.ok", ""},
     {Value::remarks, "remarks", "an object for other programs", "{...}", "{\"minutes\": 10}", ""},
-    {Value::teach, "teach", "what a lesson is about", "{objective, needs, minutes}", "{\"minutes\": 10}", ""},
+    {Value::teach, "teach", "what a lesson is about", "{title, given, objective, needs, minutes}", "{\"minutes\": 10}",
+     ""},
     {Value::draw, "draw", "how a run is drawn", "{view, from, to, ...}", "{\"view\": \"space-time\"}", ""},
     {Value::system, "system", "which system, and its options", "{kind, nodes, OPTION ...}", "{\"kind\": \"echo\"}", ""},
     {Value::servers, "servers", "how many servers, or their names; of programs with their commands",

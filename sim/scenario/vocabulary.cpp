@@ -35,7 +35,7 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"name", Value::text, "what the scenario is called; required"},
     {"about", Value::text, "the lesson, in a few sentences"},
     {"note", Value::text, kNoteHelp},
-    {"teach", Value::teach, "for lessons: objective, needs, minutes"},
+    {"teach", Value::teach, "for lessons: title, given, objective, needs, minutes"},
     {"origin", Value::remarks, "where a shrunk file came from"},
     {"extends", Value::files, "a file, or a list of them, that this one is laid over"},
     {"seed", Value::whole, "the first seed; 1"},
@@ -66,6 +66,8 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"draw", Value::draw, "options of the diagram"},
 });
 constexpr std::array kTeach = with_note({
+    {"title", Value::text, "what students read in place of `name`: it gives no answer away"},
+    {"given", Value::words, "rules and settings that a student must know to answer, in sentences; on the sheet"},
     {"objective", Value::text, "what the reader will have understood"},
     {"needs", Value::files, "scenarios that come first, such as basics/first-run"},
     {"minutes", Value::count, "how long it takes"},
@@ -199,7 +201,7 @@ constexpr std::array kPublished = with_note({
 
 using sim::Verb;
 constexpr std::array kVerbs = std::to_array<VerbSpec>({
-    {Verb::crash, Whom::nodes, true, "lose", "", "stops nodes; what was not synced may be lost"},
+    {Verb::crash, Whom::nodes, true, "lose", "", "stops nodes; what was not synced is lost or not, by luck"},
     {Verb::restart, Whom::nodes, false, "", "", "boots nodes again"},
     {Verb::pause, Whom::nodes, true, "", "", "stops nodes for a while, with their memory, as a long GC does"},
     {Verb::slow, Whom::nodes, true, "factor", "factor", "makes nodes slower"},
@@ -247,7 +249,8 @@ constexpr std::array kAction = std::to_array<Keyword>({
     {"as", Value::name, "names the nodes it acts on"},
 });
 constexpr std::array kParameters = std::to_array<Keyword>({
-    {"lose", Value::lose, "what a crash takes: nothing, unsynced, torn, all"},
+    {"lose", Value::lose,
+     "what a crash takes: nothing, unsynced, torn, all; unsynced and torn lose by luck, unless `luck` is quiet"},
     {"factor", Value::number, "how many times slower"},
     {"share", Value::chance, "chance for each message; 1"},
     {"of", Value::nodes, "whom a partition divides; the servers"},

@@ -1,5 +1,6 @@
 // What directors and tests do to a world: crash, restart, pause, break disks and clocks.
 #include <algorithm>
+#include <string>
 
 #include "sim/world/world.hpp"
 #include "sim/world/world_handle.hpp"
@@ -65,8 +66,12 @@ void World::crash(NodeId id, Lose lose) {
   std::uint32_t survivors = 0;
   if (unsynced > 0 && (lose == Lose::unsynced || lose == Lose::torn))
     survivors = pick_at(site_survivors, id.value, 0, 0, static_cast<std::uint32_t>(unsynced) + 1);
+  // Who lets a disk lie expects a loss, and is told where luck has prevented it.
+  std::string why(name_of(lose));
+  if (survivors > 0 && node.disk.told() > node.disk.durable())
+    why += ": by luck " + std::to_string(survivors) + " of " + std::to_string(unsynced) + " unsynced records survive";
   node.disk.crash(lose, survivors);
-  go_down(id, Status::crashed, name_of(lose));
+  go_down(id, Status::crashed, why);
   crash_machine(id, lose);
 }
 

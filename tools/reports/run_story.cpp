@@ -43,6 +43,9 @@ std::vector<RunStory::Line> RunStory::lines() const {
           since ? fmt::format(", after {} without one", print_duration(round_ms(turn.at - *since))) : "";
       if (tells_roles) told.push_back({turn.at, sentence_of(turn) + gap});
     } else if (turn.kind == Turn::Kind::role || goes_down(turn)) {
+      if (const std::size_t luck = turn.detail.find("by luck"); luck != std::string::npos)
+        told.push_back({turn.at, fmt::format("on the disk of {} {} (with \"luck\": \"quiet\" none would)",
+                                             name(turn.node), turn.detail.substr(luck))});
       if (reigning.erase(turn.node) > 0 && reigning.empty()) vacant_since = turn.at;
     }
   }
