@@ -30,6 +30,7 @@ runners += {'tools': [files(
   'read_results_test.cpp',
   'results_test.cpp',
   'run_test.cpp',
+  'sheet_check_test.cpp',
   'sheet_test.cpp',
   'show_test.cpp',
   'shrink_command_test.cpp',

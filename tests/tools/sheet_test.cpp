@@ -134,6 +134,45 @@ TEST_CASE("what a scenario is called tells students nothing; a number leads to t
   CHECK(has(answers.html, student.html.substr(at, 9)));
 }
 
+TEST_CASE("both sheets tell what is given, as text; students read a title of their own") {
+  SheetWords words;
+  words.title = "Two <servers>";
+  words.given = {"a < b.", "Both run."};
+  const auto page = [&](SheetKind kind) {
+    return sheet_page(run_with_questions({{20, 30}}), kind, words, [](const std::string&, const auto& figures) {
+      return std::vector<std::string>(figures.size(), "x.svg");
+    });
+  };
+  CHECK(has(page(SheetKind::student), "<h1>Two &lt;servers&gt;</h1>"));
+  CHECK(has(page(SheetKind::student), "a &lt; b. Both run."));
+  CHECK(has(page(SheetKind::answers), "a &lt; b. Both run."));
+}
+
+TEST_CASE("for a class an exercise has one small picture, of its first question") {
+  for (const std::string view : {"space-time", "timeline", "states"}) {
+    CAPTURE(view);
+    SheetWords words;
+    words.is_of_class = true;
+    words.pictures.assign(2, {{diagrams::find_view(view), {}}, false});
+    std::vector<diagrams::Figure> small;
+    const PlaceFigures place = [&](const std::string& name, const std::vector<diagrams::Figure>& figures) {
+      if (name == "paper") small.insert(small.end(), figures.begin(), figures.end());
+      return std::vector<std::string>(figures.size(), name + ".svg");
+    };
+    const diagrams::Recording run = run_with_questions({{8, 30}, {20, 30}});
+    const std::string exercises = pages_together("Class", {{sheet_page(run, SheetKind::student, words, place), "a/"}});
+    const std::string answers = pages_together("Class", {{sheet_page(run, SheetKind::answers, words, place), "a/"}});
+    CHECK(has(exercises, "<article class=\"sheet short\">"));
+    CHECK(has(exercises, "<figure class=\"paper\"><img src=\"a/paper.svg\""));
+    CHECK(has(answers, "<article class=\"sheet\">"));
+    REQUIRE(small.size() == 1);
+    CHECK_FALSE(has(small.front().dot, "leader"));
+    CHECK_FALSE(has(small.front().dot, "The run up to"));
+    CHECK(small.front().height <= small_picture_height);
+    CHECK(small.front().width <= small_picture_widest);
+  }
+}
+
 diagrams::Figure figure_of(double width, double height, const std::string& dot) {
   diagrams::Figure figure;
   figure.width = width;

@@ -18,6 +18,7 @@
 #include "tools/input/loading.hpp"
 #include "tools/input/trace_file.hpp"
 #include "tools/pages/sheet.hpp"
+#include "tools/pages/sheet_check.hpp"
 #include "tools/runs/drawing.hpp"
 #include "tools/runs/picture_runs.hpp"
 #include "tools/runs/sweeping.hpp"
@@ -111,6 +112,9 @@ int draw_command(Console& console, const DrawOptions& options) {
     if (of_results && !drawing.view->of_samples)
       throw BadInput(fmt::format("--as {} is of a distribution: see --view cdf", options.as->name));
     if (of_results || (picture && is_of_results(drawing))) return draw_sweep(options, scenarios, drawing, console);
+    if (options.sheet && console.verbosity >= 0)
+      for (const SheetFinding& each : sheet_findings(scenarios))
+        console.err << "warning: " << finding_text(each) << '\n';
     if (options.sheet) scenarios = {first_run(scenarios, console)};
     if (!picture || drawing.view->draw == nullptr) {
       Taken taken = taken_of(scenarios, options.overrides, options.until, "a picture needs");

@@ -4,12 +4,14 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/enum_names.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/commands/command.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/console/text.hpp"
 #include "tools/input/formatting.hpp"
 #include "tools/input/loading.hpp"
+#include "tools/pages/sheet_check.hpp"
 #include "tools/reports/report_json.hpp"
 
 namespace orrery::tools {
@@ -20,18 +22,21 @@ struct ValidateOptions {
   Overrides overrides;
   bool resolve = false;
   bool json = false;
+  bool sheets = false;
 };
 
 struct Checked {
   Target target;
   std::vector<scenario::Scenario> scenarios;
   std::vector<scenario::ScenarioError> errors;
+  std::vector<SheetFinding> findings{};
 };
 
-Checked check(const Target& target, const Overrides& overrides, Console& console) {
+Checked check(const Target& target, const Overrides& overrides, bool sheets, Console& console) {
   Checked checked{target, {}, {}};
   try {
     checked.scenarios = load_target(target, overrides, console);
+    if (sheets) checked.findings = sheet_findings(checked.scenarios);
   } catch (const scenario::BadScenario& bad) {
     checked.errors = bad.errors();
   } catch (const BadInput& bad) {
@@ -45,12 +50,22 @@ Checked check(const Target& target, const Overrides& overrides, Console& console
   return checked;
 }
 
-Json json_of(const Checked& checked, bool with_documents) {
+Json findings_json(const std::vector<SheetFinding>& findings) {
+  Json list = Json::array();
+  for (const SheetFinding& each : findings) {
+    Json item{{"kind", name_of(each.flaw)}, {"variant", each.variant},     {"path", each.where.path},
+              {"line", each.where.line},    {"column", each.where.column}, {"message", each.where.message}};
+    list.push_back(std::move(item));
+  }
+  return list;
+}
+
+Json json_of(const Checked& checked, const ValidateOptions& options) {
   Json plans = Json::array();
   for (const scenario::Scenario& each : checked.scenarios) {
     const sim::Plan& plan = each.plan;
     Json item{{"scenario", plan.name}, {"variant", plan.variant}, {"sweep", plan.sweep}, {"runs", plan.runs}};
-    if (with_documents) item["resolved"] = Json::parse(formatted(scenario::resolved(each)));
+    if (options.resolve) item["resolved"] = Json::parse(formatted(scenario::resolved(each)));
     plans.push_back(std::move(item));
   }
   Json errors = Json::array();
@@ -64,15 +79,18 @@ Json json_of(const Checked& checked, bool with_documents) {
   json["valid"] = checked.errors.empty();
   json["plans"] = std::move(plans);
   json["errors"] = std::move(errors);
+  if (options.sheets) json["findings"] = findings_json(checked.findings);
   return json;
 }
 
 void write_checked(Console& console, const Checked& checked, bool quiet) {
+  for (const SheetFinding& each : checked.findings) console.err << finding_text(each) << '\n';
   if (!checked.errors.empty())
     console.err << scenario::text_of(checked.errors) << '\n';
   else if (!quiet)
-    console.out << fmt::format("{}: {} ({})\n", checked.target.file, console.painted(Paint::good, "valid"),
-                               counted(checked.scenarios.size(), "plan"));
+    console.out << fmt::format("{}: {} ({}){}\n", checked.target.file, console.painted(Paint::good, "valid"),
+                               counted(checked.scenarios.size(), "plan"),
+                               checked.findings.empty() ? "" : ", " + counted(checked.findings.size(), "finding"));
 }
 
 /// One document as it is; several as a list, in the order of targets, variants and sweep points.
@@ -92,20 +110,23 @@ int validate_command(Console& console, const ValidateOptions& options) {
   }
   std::vector<Checked> all;
   bool good = true;
+  bool found = false;
   for (const Target& target : targets_of(options.targets, console)) {
-    all.push_back(check(target, overrides, console));
+    all.push_back(check(target, overrides, options.sheets, console));
+    found = found || !all.back().findings.empty();
     good = good && all.back().errors.empty();
     if (!options.json) write_checked(console, all.back(), options.resolve || console.verbosity < 0);
   }
   if (options.json) {
     Json files = Json::array();
-    for (const Checked& checked : all) files.push_back(json_of(checked, options.resolve));
+    for (const Checked& checked : all) files.push_back(json_of(checked, options));
     const Json json{{"schema", "orrery.validate/1"}, {"valid", good}, {"files", std::move(files)}};
     console.out << json.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   } else if (options.resolve && good) {
     write_documents(console, all);
   }
-  return good ? as_expected : bad_input;
+  if (!good) return bad_input;
+  return found ? finding : as_expected;
 }
 
 }  // namespace
@@ -119,6 +140,8 @@ Action add_validate(Program& program) {
   add_overrides(command, options->overrides);
   command.flag("--resolve", options->resolve,
                "print the scenario as it is run: merged, with what its first seed picks; several as a list");
+  command.flag("--sheets", options->sheets,
+               "also run the exercises, and say what a student could not decide from a sheet; then the status is 1");
   command.flag("--json", options->json, "report for machines");
   return [options](Console& console) { return validate_command(console, *options); };
 }

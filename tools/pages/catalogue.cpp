@@ -77,7 +77,7 @@ std::string text_beside(const std::string& file) {
   return fs::is_regular_file(path, failed) ? read_plain(path).text : "";
 }
 
-Lesson lesson_of(const Scenario& scenario, const std::string& common) {
+Lesson lesson_of(const Scenario& scenario, const std::string& common, SiteReaders readers) {
   fs::path page = fs::path(scenario.file).lexically_relative(common);
   page.replace_extension(".html");
   Lesson lesson{scenario.file,        page.generic_string(), scenario.plan.name, scenario.plan.about, "",
@@ -85,6 +85,8 @@ Lesson lesson_of(const Scenario& scenario, const std::string& common) {
   lesson.told = text_beside(scenario.file);
   const JsonValue* teach = scenario.document.root.find("teach");
   if (teach == nullptr) return lesson;
+  if (const JsonValue* title = teach->find("title"); title != nullptr && readers == SiteReaders::students)
+    lesson.name = title->text;
   if (const JsonValue* objective = teach->find("objective")) lesson.objective = objective->text;
   if (const JsonValue* minutes = teach->find("minutes"))
     lesson.minutes = static_cast<std::uint64_t>(std::max<std::int64_t>(0, minutes->as_integer().value_or(0)));
@@ -141,7 +143,7 @@ class Catalogue {
  private:
   void add(const Scenario& scenario, const std::string& common) {
     if (content_.lessons.empty() || content_.lessons.back().file != scenario.file)
-      content_.lessons.push_back(lesson_of(scenario, common));
+      content_.lessons.push_back(lesson_of(scenario, common, wish_.readers));
     Lesson& lesson = content_.lessons.back();
     const std::string& name = scenario.plan.variant;
     if (lesson.variants.empty() || lesson.variants.back().name != name) {

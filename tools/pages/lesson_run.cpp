@@ -204,6 +204,7 @@ class LessonRun {
     const std::string word = kind == SheetKind::student ? "student" : "answers";
     const sim::Plan& plan = points_.front().plan;
     SheetWords words = sheet_words(points_.front());
+    words.is_of_class = true;
     words.command = fmt::format("{} draw {} --sheet {} -o {}-{}.html", program_name(),
                                 lesson_target(file_on_sheet(plan.file), plan.variant), word, place_.stem, word);
     const PlaceFigures to = [&](const std::string& figure, const std::vector<diagrams::Figure>& drawn) {

@@ -20,6 +20,8 @@ constexpr double kAnswerHeight = 75;    // the question's words, and why
 constexpr double kLessonHeading = 130;  // the scenario's name, and what it is about
 constexpr double kLeastPicture = 280;
 constexpr double kLeastWords = 8;
+constexpr double kLeastWordsBeside = 7;
+constexpr double kLeastZoomBeside = 0.8;
 constexpr double kLargestZoom = 1.24;  // a column then fills the page
 
 /// As the figure's text declares them.
@@ -43,6 +45,11 @@ double room_for_picture(std::span<const std::size_t> options, bool is_first) {
 double room_below_answer(std::size_t options, bool is_first) {
   const double words = kAnswerHeight + kOptionHeight * static_cast<double>(options);
   return std::max(kPageHeight - kMomentHeading - words - (is_first ? kLessonHeading : 0), kLeastPicture);
+}
+
+double small_printed_width(const diagrams::Figure& figure) {
+  return std::min(kPageWidth,
+                  figure.width * std::clamp(kLeastWordsBeside / smallest_words(figure.dot), kLeastZoomBeside, 1.0));
 }
 
 double room_of_page() { return kPageHeight - kMomentHeading; }

@@ -1,5 +1,5 @@
 // Sheets on paper: what a page of A4 has room for, and how large a picture is printed so that its smallest words have
-// eight points. All lengths are points.
+// eight points, or seven where several exercises share a page. All lengths are points.
 #pragma once
 
 #include <cstddef>
@@ -23,6 +23,12 @@ struct PrintedSize {
 
 /// The room for a picture below a question that is answered. `is_first`: the page also tells what the lesson is about.
 [[nodiscard]] double room_below_answer(std::size_t options, bool is_first);
+
+/// Of a picture beside its questions, as it is drawn: three such exercises fill a page.
+inline constexpr double small_picture_width = 370, small_picture_widest = 440, small_picture_height = 272;
+
+/// How wide such a picture is printed.
+[[nodiscard]] double small_printed_width(const diagrams::Figure& figure);
 
 /// All of a page but its heading.
 [[nodiscard]] double room_of_page();

@@ -28,7 +28,8 @@ using diagrams::Figure;
 using diagrams::Recording;
 using diagrams::TraceTime;
 
-// On paper a question's page is filled: what the picture leaves is room for replies.
+// On paper each moment has a page, so that no picture stands beside the question that it answers. The exercises of a
+// class are `short`: their questions stand beside one small picture.
 constexpr std::string_view kSheetStyle = R"css(
 h1, .muted { overflow-wrap: anywhere; }
 .moment { margin-top: 2.5rem; }
@@ -48,6 +49,8 @@ figure img { width: 100%; max-width: 44rem; }
   figure img { width: 40rem; max-width: none; }
 }
 .sheet + .sheet { border-top: 3px solid var(--line); margin-top: 3rem; }
+.given { border-left: 4px solid var(--line); padding-left: 0.8rem; }
+.paper, .handout, .when { display: none; }
 @media print {
   .sheet + .sheet { border: none; margin: 0; break-before: page; }
   h1, h2 { margin: 0 0 0.3rem; break-after: avoid; }
@@ -55,19 +58,37 @@ figure img { width: 100%; max-width: 44rem; }
   .moment { break-before: page; margin: 0; }
   .moment:first-of-type { break-before: auto; margin-top: 0.6rem; }
   .question, .room { break-inside: avoid; }
-  .asked { display: flex; flex-direction: column; min-height: 266mm; }
-  .asked:first-of-type { min-height: 230mm; }
-  .asked .question { flex: 1; display: flex; flex-direction: column; }
-  .asked .room { flex: 1; min-height: 4.5rem; }
-  .on-its-side { page: on-its-side; min-height: 0; }
+  .on-its-side { page: on-its-side; }
   .question p { margin: 0.4rem 0; }
   .question ul { margin: 0.3rem 0; }
   footer { display: none; }
   figure { margin: 0.5rem 0; }
   figure img { width: var(--printed); max-width: 100%; max-height: 268mm; object-fit: contain; object-position: left; }
+
+  .handout { display: flex; align-items: baseline; gap: 8pt; font-size: 9pt; margin-bottom: 4pt; }
+  .handout span { flex: 1; border-bottom: 0.5pt solid var(--ink); }
+  .sheet.short { display: flow-root; break-before: auto; break-inside: avoid; margin: 0; padding: 3pt 0 4pt;
+    border-top: 0.75pt solid var(--ink); font-size: 8.5pt; line-height: 1.2; }
+  .short h1 { display: inline; font-size: 10.5pt; margin-right: 6pt; }
+  .short header .muted { display: inline; }
+  .short .who, .short .hint, .short h2, .short figure, .short .room span { display: none; }
+  .short .paper { display: block; float: right; margin: 0 0 0 6pt; }
+  .short .paper img { max-height: 226pt; object-position: right top; }
+  .short .paper figcaption { font-size: 7.5pt; text-align: right; }
+  .short .given { border: none; padding: 0; margin: 2pt 0; }
+  .short .moment, .short .moment:first-of-type { break-before: auto; page: auto; margin: 0; }
+  .short .question p { margin: 4pt 0 1pt; }
+  .short .when { display: inline; font-weight: normal; }
+  .short .options { font-size: inherit; padding: 0; margin: 0; }
+  .short .options li { display: inline-block; margin: 0 8pt 0 0; padding-left: 1.4em; }
+  .short .options .box { border-width: 0.75pt; margin: 0 0.4em 0 -1.4em; }
+  .short .room { min-height: 0; overflow: hidden; padding: 4pt 0 0; border: none; border-radius: 0;
+    border-bottom: 0.5pt dotted var(--muted); }
 }
 @page on-its-side { size: A4 landscape; margin: 11mm; }
 )css";
+
+constexpr std::string_view kNameAndDate = "<div class=\"who\">Name <span></span> Date <span></span></div>\n";
 
 struct Question {
   const diagrams::Asked* asked = nullptr;
@@ -82,6 +103,10 @@ struct AskedAt {
   TraceTime time = 0;
   QuestionPicture picture;
   std::vector<Question> questions;
+
+  [[nodiscard]] bool is_about_now() const {
+    return std::any_of(questions.begin(), questions.end(), [](const Question& each) { return each.is_about_now(); });
+  }
 };
 
 std::vector<const diagrams::Asked*> asked_in(const Recording& recording) {
@@ -148,9 +173,20 @@ class SheetWriter {
     const std::string asked = questions(moment);
     // On the sheet's first page there would be nothing else.
     const bool begins_with_questions = is_asked && is_too_high_ && moment.questions.front().number == 1;
-    return fmt::format("<section class=\"moment{}{}\">\n{}{}{}</section>\n", is_asked ? " asked" : "",
-                       is_on_its_side_ ? " on-its-side" : "", heading(moment), begins_with_questions ? asked : picture,
+    return fmt::format("<section class=\"moment{}\">\n{}{}{}</section>\n", is_on_its_side_ ? " on-its-side" : "",
+                       heading(moment), begins_with_questions ? asked : picture,
                        begins_with_questions ? picture : asked);
+  }
+
+  /// The first moment as it is printed among the exercises of a class.
+  [[nodiscard]] std::string small_picture(const AskedAt& moment) const {
+    const Figure small = draw_question_small(recording_, moment.picture, moment.time, moment.is_about_now());
+    const std::string address = place_("paper", {small}).front();
+    if (address.empty()) return "";
+    return fmt::format(
+        "<figure class=\"paper\"><img src=\"{}\" alt=\"{}\" style=\"--printed: {:.0f}pt\">{}</figure>\n",
+        escape_html(address), alt_html(small.alt), small_printed_width(small),
+        moment.is_about_now() ? "<figcaption>What the nodes are and have is left out.</figcaption>" : "");
   }
 
  private:
@@ -169,12 +205,12 @@ class SheetWriter {
     std::string html;
     std::set<TraceTime> shown;
     for (const Question& question : moment.questions) {
-      html += fmt::format("<div class=\"question\">\n<p><b>{}{}</b></p>\n{}",
-                          moment.questions.size() == 1 ? "" : fmt::format("{}. ", question.number),
-                          escape_html(question.asked->question), options_html(*question.asked, kind_));
+      html += fmt::format("<div class=\"question\">\n<p><b>{}. <span class=\"when\">At {}: </span>{}</b></p>\n{}",
+                          question.number, diagrams::time_text(moment.time), escape_html(question.asked->question),
+                          options_html(*question.asked, kind_));
       if (kind_ == SheetKind::student)
         html += question.is_about_now() ? "<div class=\"room\">Why?</div>\n"
-                                        : "<div class=\"room\">What happens next? Draw it here, and say why.</div>\n";
+                                        : "<div class=\"room\">Why? <span>Draw here what happens next.</span></div>\n";
       else if (!question.asked->explain.empty())
         html += fmt::format("<p>{}</p>\n", escape_html(question.asked->explain));
       html += "</div>\n";
@@ -206,10 +242,8 @@ class SheetWriter {
   }
 
   [[nodiscard]] std::string question_picture(const AskedAt& moment) {
-    const bool is_about_now = std::any_of(moment.questions.begin(), moment.questions.end(),
-                                          [](const Question& question) { return question.is_about_now(); });
     const QuestionFigures drawn =
-        draw_question(recording_, moment.picture, moment.time, is_about_now, room_beside(moment));
+        draw_question(recording_, moment.picture, moment.time, moment.is_about_now(), room_beside(moment));
     return figures(fmt::format("question-{}", moment.questions.front().number), drawn.figures,
                    std::string(instruction(drawn.to_fill_in)), room_beside(moment));
   }
@@ -247,6 +281,13 @@ std::string number_of_sheet(const diagrams::TraceHeader& header) {
   return fmt::format("{:03}", sink.digest().low % 1000);
 }
 
+std::string title_for_students(const SheetWords& words) { return words.title.empty() ? "Exercise" : words.title; }
+
+std::string given_html(const SheetWords& words) {
+  if (words.given.empty()) return "";
+  return fmt::format("<p class=\"given\"><b>Given.</b> {}</p>\n", escape_html(diagrams::joined(words.given, " ")));
+}
+
 // The scenario's name, its variant and its lesson may tell an answer.
 std::string header_html(const diagrams::TraceHeader& header, SheetKind kind, const SheetWords& words,
                         std::size_t moments) {
@@ -256,11 +297,12 @@ std::string header_html(const diagrams::TraceHeader& header, SheetKind kind, con
   const std::string number = "sheet " + number_of_sheet(header);
   std::string html =
       fmt::format("<header>\n<h1>{}</h1>\n<p class=\"muted\">{}</p>\n",
-                  answers ? escape_html(header.scenario) + ": answers" : "Exercise",
+                  answers ? escape_html(header.scenario) + ": answers" : escape_html(title_for_students(words)),
                   answers ? fmt::format("{} \xC2\xB7 {}", number, escape_html(diagrams::run_caption(shown))) : number);
   if (!answers) {
-    html += "<div class=\"who\">Name <span></span> Date <span></span></div>\n";
-    if (moments > 1) html += "<p>Answer each question before you look at the next: its picture shows what came.</p>\n";
+    html += kNameAndDate;
+    if (moments > 1)
+      html += "<p class=\"hint\">Answer each question before you look at the next: its picture shows what came.</p>\n";
     return html + "</header>\n";
   }
   if (!words.objective.empty()) html += fmt::format("<p><b>Objective.</b> {}</p>\n", escape_html(words.objective));
@@ -291,7 +333,10 @@ PlaceFigures figures_within(const std::string& page) {
 
 std::string pages_together(const std::string& title, const std::vector<PlacedSheet>& sheets) {
   constexpr std::string_view begin = "<header>", end = "</main>\n", source = "<img src=\"";
+  const bool of_students = !sheets.empty() && sheets.front().html.find(kNameAndDate) != std::string::npos;
   std::string body;
+  if (of_students)
+    body = fmt::format("<div class=\"handout\"><b>{}</b> Name <span></span></div>\n", escape_html(title));
   for (const PlacedSheet& sheet : sheets) {
     const std::size_t from = sheet.html.find(begin);
     const std::size_t to = sheet.html.rfind(end);
@@ -299,7 +344,7 @@ std::string pages_together(const std::string& title, const std::vector<PlacedShe
     std::string own = sheet.html.substr(from, to + end.size() - from);
     for (std::size_t at = own.find(source); at != std::string::npos; at = own.find(source, at + source.size()))
       own.insert(at + source.size(), escape_html(sheet.folder));
-    body += "<article class=\"sheet\">\n" + own + "</article>\n";
+    body += fmt::format("<article class=\"sheet{}\">\n{}</article>\n", of_students ? " short" : "", own);
   }
   return html_page(title, body, kSheetStyle);
 }
@@ -312,7 +357,10 @@ std::string sheet_page(const Recording& recording, SheetKind kind, const SheetWo
   const std::vector<AskedAt> moments = moments_of(all, words);
   std::string body = header_html(header, kind, words, moments.size()) + "<main>\n";
   SheetWriter writer(recording, kind, place);
-  for (const AskedAt& moment : moments) body += writer.section(moment);
+  std::string sections;
+  for (const AskedAt& moment : moments) sections += writer.section(moment);
+  if (!answers && words.is_of_class && !moments.empty()) body += writer.small_picture(moments.front());
+  body += given_html(words) + sections;
   if (const std::size_t untold = all.size() - questions_of(recording); untold > 0 && (answers || moments.empty()))
     body += fmt::format("<p class=\"muted\">Not asked: {}, which this run did not come to.</p>\n",
                         diagrams::counted(untold, "question"));
@@ -320,7 +368,7 @@ std::string sheet_page(const Recording& recording, SheetKind kind, const SheetWo
   if (answers && !words.command.empty())
     body += fmt::format("<footer><p class=\"muted\">These answers again:</p><pre>{}</pre></footer>\n",
                         escape_html(words.command));
-  return html_page(answers ? header.scenario + ": answers" : "Exercise", body, kSheetStyle);
+  return html_page(answers ? header.scenario + ": answers" : title_for_students(words), body, kSheetStyle);
 }
 
 }  // namespace orrery::tools

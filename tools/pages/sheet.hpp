@@ -26,7 +26,10 @@ struct SheetWords {
   std::string about, objective;  ///< of the scenario; may be empty
   std::string command;           ///< that makes this sheet again
   std::vector<QuestionPicture>
-      pictures{};  ///< of the questions, in their order; where there are none: the default view
+      pictures{};                    ///< of the questions, in their order; where there are none: the default view
+  std::string title{};               ///< for students; empty: the scenario has none
+  std::vector<std::string> given{};  ///< what students must know, in sentences
+  bool is_of_class = false;          ///< it may be printed by pages_together(), and has the small picture for that
 };
 
 /// What the scenario says of it: all but the command. A question has the view that it names, else the scenario's own.
@@ -53,7 +56,8 @@ struct PlacedSheet {
   std::string folder;
 };
 
-/// Several sheets as one page, each beginning on a new sheet of paper.
+/// Several sheets as one page. On paper answers begin a new page each; exercises follow each other, with the picture of
+/// their first question alone, since a later one would show what came.
 [[nodiscard]] std::string pages_together(const std::string& title, const std::vector<PlacedSheet>& sheets);
 
 /// Pictures as part of their page, which errors name. It throws BadInput if one can't be drawn.

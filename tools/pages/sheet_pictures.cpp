@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <set>
 #include <stdexcept>
 #include <string>
@@ -20,6 +21,7 @@
 #include "tools/diagrams/thinning.hpp"
 #include "tools/diagrams/time_axis.hpp"
 #include "tools/diagrams/views/all_views.hpp"
+#include "tools/pages/printed_page.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -34,6 +36,11 @@ constexpr std::size_t kMessagesBefore = 14;
 constexpr std::size_t kFewestMessages = 4;
 constexpr std::size_t kMessagesAfter = 30;
 constexpr TraceTime kLeastAfter = 20'000'000;
+constexpr std::size_t kSmallMessages = 8;
+constexpr double kSmallPageHeight = 300;  // with the title that is cut off
+constexpr double kSmallRingWidth = 410;
+constexpr double kSmallRingFoot = 18;
+constexpr double kSmallMargin = 6;
 constexpr TraceTime kLeastPart = 20;  // of the run so far: a picture that shows less begins at the beginning
 
 template <class... Kinds, class What>
@@ -192,7 +199,8 @@ std::vector<Figure> draw_ring_answer(const Recording& recording, Recording known
 }
 
 QuestionFigures draw_with_messages(const Recording& recording, const QuestionPicture& picture, TraceTime asked,
-                                   bool is_about_now, std::size_t messages) {
+                                   bool is_about_now, std::size_t messages,
+                                   std::optional<diagrams::PageShape> page = {}) {
   const diagrams::View& view = *picture.drawing.view;
   const bool is_ring = view.name == "ring";
   Recording seen = run_up_to(recording, asked, {true, is_about_now, !is_ring});
@@ -201,17 +209,66 @@ QuestionFigures draw_with_messages(const Recording& recording, const QuestionPic
   seen.trace.header.variant.clear();
   ViewOptions options = options_until(seen, picture.drawing, asked, messages);
   options.footer = false;
+  options.page = page;
   if (!is_about_now) return {draw_or_lines(recording, seen, picture, options), ToFillIn::nothing};
   options.blank = true;
   if (is_ring) return {draw_or_lines(recording, seen, picture, options), ToFillIn::nothing};
   const ToFillIn on_lines = left_out_of_lines(recording);
   // What any other view shows is what the nodes are, or follows from it.
-  if (!is_space_time(view)) return {draw_lines(std::move(seen), options, acting_clients(recording)), on_lines};
+  if (!can_be_blank(view)) return {draw_lines(std::move(seen), options, acting_clients(recording)), on_lines};
   options.blank = on_lines == ToFillIn::roles;
   return {view.draw(seen, options), options.blank ? on_lines : ToFillIn::nothing};
 }
 
+// Without the title, for which the sheet has words of its own, and without the legend if it is too high with it.
+Figure trimmed_figure(const Figure& figure, double width, double height) {
+  diagrams::Canvas canvas = figure.canvas;
+  canvas.drop("title");
+  double top = height;
+  for (const diagrams::DrawnText& text : canvas.texts()) top = std::min(top, text.rect.top - kSmallMargin);
+  if (height - top > small_picture_height)
+    if (const std::optional<double> bottom = canvas.cut_from("legend")) height = *bottom + kSmallMargin;
+  for (const diagrams::DrawnText& text : canvas.texts()) width = std::max(width, text.rect.right + kSmallMargin);
+  Figure small = figure;
+  small.canvas = {};
+  small.canvas.add(canvas, {0, -top});
+  small.width = width;
+  small.height = height - top;
+  small.dot = small.canvas.dot(small.graph, small.width, small.height, small.background);
+  return small;
+}
+
 }  // namespace
+
+bool can_be_blank(const diagrams::View& view) { return is_space_time(view) || view.name == "ring"; }
+
+Figure draw_question_small(const Recording& recording, const QuestionPicture& picture, TraceTime asked,
+                           bool is_about_now) {
+  const auto drawn = [&](const QuestionPicture& how, std::size_t messages, double tight) {
+    const bool is_ring = how.drawing.view->name == "ring";
+    const diagrams::PageShape page{is_ring ? kSmallRingWidth : small_picture_width, kSmallPageHeight, tight};
+    const Figure figure = draw_with_messages(recording, how, asked, is_about_now, messages, page).figures.front();
+    // A ring is laid out as a slide, whose size it has whatever is on it.
+    return figure.graph == "ring" ? trimmed_figure(figure, page.width, page.height - kSmallRingFoot)
+                                  : trimmed_figure(figure, figure.width, figure.height);
+  };
+  const auto fits = [](const Figure& figure) {
+    return figure.height <= small_picture_height && figure.width <= small_picture_widest;
+  };
+  const auto fitted = [&](const QuestionPicture& how) {
+    Figure small = drawn(how, kSmallMessages, 0);
+    if (!fits(small)) small = drawn(how, kSmallMessages, 1);
+    if (!fits(small))
+      small = is_space_time(*how.drawing.view) ? drawn(how, kFewestMessages, 1) : drawn(how, kSmallMessages, 2);
+    return small;
+  };
+  Figure own = fitted(picture);
+  if (fits(own)) return own;
+  QuestionPicture bars{picture.drawing, false};
+  bars.drawing.view = diagrams::find_view("timeline");
+  Figure other = fitted(bars);
+  return fits(other) || other.height < own.height ? other : own;
+}
 
 Recording seen_until(const Recording& recording, TraceTime time, const Withheld& withheld) {
   diagrams::TraceFile seen;

@@ -22,6 +22,13 @@ struct QuestionFigures {
 [[nodiscard]] QuestionFigures draw_question(const diagrams::Recording& recording, const QuestionPicture& picture,
                                             diagrams::TraceTime asked, bool is_about_now, double most_height);
 
+/// The same for paper, where several exercises share a page: narrow, low and without a title.
+[[nodiscard]] diagrams::Figure draw_question_small(const diagrams::Recording& recording, const QuestionPicture& picture,
+                                                   diagrams::TraceTime asked, bool is_about_now);
+
+/// Whether the view has something to show without what the nodes are. Else a question about that has empty lines.
+[[nodiscard]] bool can_be_blank(const diagrams::View& view);
+
 /// The run up to a question with all that was so, for the answers; nothing if draw_answer() shows that as well.
 [[nodiscard]] std::vector<diagrams::Figure> draw_known(const diagrams::Recording& recording,
                                                        const QuestionPicture& picture, diagrams::TraceTime asked);

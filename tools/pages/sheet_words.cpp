@@ -2,8 +2,10 @@
 #include <cstddef>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "tools/console/failure.hpp"
 #include "tools/diagrams/views/all_views.hpp"
@@ -30,6 +32,19 @@ QuestionPicture picture_of(const scenario::Scenario& scenario, const JsonValue& 
   return {drawing_of(&scenario, words), true};
 }
 
+/// `teach.given`, and what this point of a sweep has of all that the others might.
+std::vector<std::string> given_in(const scenario::Scenario& scenario, const JsonValue* given) {
+  std::vector<std::string> sentences;
+  if (given != nullptr && given->is(JsonValue::Kind::string)) sentences.push_back(given->text);
+  if (given != nullptr)
+    for (const JsonValue& sentence : given->items) sentences.push_back(sentence.text);
+  std::vector<std::string> settings;
+  for (const auto& [path, value] : scenario.document.swept)
+    settings.push_back(fmt::format("{} = {}", path.substr(path.rfind('.') + 1), value));
+  if (!settings.empty()) sentences.push_back(fmt::format("In this run: {}.", fmt::join(settings, ", ")));
+  return sentences;
+}
+
 }  // namespace
 
 SheetWords sheet_words(const scenario::Scenario& scenario) {
@@ -39,6 +54,8 @@ SheetWords sheet_words(const scenario::Scenario& scenario) {
   const JsonValue* teach = root.find("teach");
   const JsonValue* objective = teach == nullptr ? nullptr : teach->find("objective");
   if (objective != nullptr) words.objective = objective->text;
+  if (const JsonValue* title = teach == nullptr ? nullptr : teach->find("title")) words.title = title->text;
+  words.given = given_in(scenario, teach == nullptr ? nullptr : teach->find("given"));
   if (const JsonValue* questions = root.find("ask"); questions != nullptr)
     for (std::size_t i = 0; i < questions->items.size(); ++i)
       words.pictures.push_back(picture_of(scenario, questions->items[i], i));
