@@ -215,7 +215,7 @@ TEST_CASE("a sheet of a scenario with variants is of the first") {
       orrery({"draw", "scenarios/cluster/swim-suspicion-refute.json", "--sheet", "student", "-o", folder.at("s.html")});
   CHECK_MESSAGE(ran.status == 0, ran.err);
   CHECK(has(ran.err, "swim-suspicion-refute.json#suspicion"));
-  CHECK(has(read_file(folder.at("s.html")).value_or(""), "By whom is it suspected now?"));
+  CHECK(has(read_file(folder.at("s.html")).value_or(""), "By whom is it suspected when"));
 }
 
 }  // namespace orrery::tools::drawn_pictures_test

@@ -153,6 +153,20 @@ TEST_CASE("who makes a sheet is warned, with the place, and gets it all the same
   CHECK(folder.has("s.html"));
 }
 
+TEST_CASE("a site for students has the title that is for them, one for readers the name") {
+  const Folder folder;
+  const std::string file =
+      folder.write("cut.json", exercise(R"({"name": "It goes on", "teach": {"title": "A lonely leader"}})"));
+  for (const std::string readers : {"students", "readers"}) {
+    REQUIRE(orrery({"catalogue", file, "-o", folder.at(readers), "--for", readers}).status == 0);
+    for (const char* page : {"/index.html", "/cut.html"}) {
+      const std::string html = read_file(folder.at(readers + page)).value_or("");
+      CHECK(has(html, "It goes on") == (readers == "readers"));
+      CHECK(has(html, "A lonely leader") == (readers == "students"));
+    }
+  }
+}
+
 TEST_CASE("the example of EXERCISES.md has no finding, and ends as expected") {
   const std::string page = read_file("scenarios/EXERCISES.md").value_or("");
   constexpr std::string_view fence = "```json\n";

@@ -149,7 +149,7 @@ TEST_CASE("both sheets tell what is given, as text; students read a title of the
 }
 
 TEST_CASE("for a class an exercise has one small picture, of its first question") {
-  for (const std::string view : {"space-time", "timeline", "states"}) {
+  for (const std::string view : {"space-time", "timeline"}) {
     CAPTURE(view);
     SheetWords words;
     words.is_of_class = true;

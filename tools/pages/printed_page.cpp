@@ -12,12 +12,12 @@ namespace {
 
 constexpr double kPageWidth = 533;  // A4 within margins of 11 mm
 constexpr double kPageHeight = 779;
-constexpr double kSheetHeading = 100;   // name, date, what to do
+constexpr double kSheetHeading = 175;   // name, date, what to do, what is given
 constexpr double kMomentHeading = 60;   // with the picture's margins and caption
 constexpr double kQuestionHeight = 95;  // its words, and the least room for a reply
 constexpr double kOptionHeight = 22;
 constexpr double kAnswerHeight = 75;    // the question's words, and why
-constexpr double kLessonHeading = 130;  // the scenario's name, and what it is about
+constexpr double kLessonHeading = 180;  // the scenario's name, what it is about, what is given
 constexpr double kLeastPicture = 280;
 constexpr double kLeastWords = 8;
 constexpr double kLeastWordsBeside = 7;

@@ -58,6 +58,7 @@ figure img { width: 100%; max-width: 44rem; }
   .moment { break-before: page; margin: 0; }
   .moment:first-of-type { break-before: auto; margin-top: 0.6rem; }
   .question, .room { break-inside: avoid; }
+  .room { min-height: 4.5rem; }
   .on-its-side { page: on-its-side; }
   .question p { margin: 0.4rem 0; }
   .question ul { margin: 0.3rem 0; }
