@@ -219,6 +219,48 @@ TEST_CASE("a system that is in no catalogue can be gone along") {
   CHECK(moment["nodes"].size() == run["header"]["nodes"].size());
 }
 
+TEST_CASE("a question has its stop, whether no event falls on its time or many do") {
+  Session session(catalog());
+  Json ending;
+  const Json run = opened(session, {{"text", R"({"name": "Steps", "pace": "steps", "luck": "quiet",
+    "system": {"kind": "raft", "nodes": 3}, "disk": {"sync": "0s"}, "steps": [{"fire": "election n1"}, {"settle": "all"}],
+    "ask": [{"when": "n1 is candidate", "judge": "n1 is leader", "question": "Who?", "answer": "leader",
+             "options": ["n1", "n2"]}]})"}},
+                          ending);
+  const auto role_at = [&](int stop) {
+    return ask(session, {{"do", "moment"}, {"run", run["run"]}, {"stop", stop}})["nodes"][0]["role"];
+  };
+  const int asked = ending["questions"][0]["asked_stop"];
+  const int judged = ending["questions"][0]["judged_stop"];
+  CHECK(role_at(asked - 1) == "follower");
+  CHECK(role_at(asked) == "candidate");
+  CHECK(role_at(judged - 1) == "candidate");
+  CHECK(role_at(judged) == "leader");
+
+  const Json quiet =
+      opened(session, {{"text", R"({"name": "Quiet", "duration": "1s", "system": {"kind": "raft", "nodes": 3},
+    "ask": [{"at": "100ms", "question": "Who?", "answer": "leader", "options": ["n1", "nobody"]}]})"}},
+             ending);
+  const Json there =
+      ask(session, {{"do", "moment"}, {"run", quiet["run"]}, {"stop", ending["questions"][0]["asked_stop"]}});
+  CHECK(there["ns"] < 100'000'000);
+  CHECK(there["next"] > 100'000'000);
+}
+
+TEST_CASE("nodes have the side of a partition, and none where one is cut off") {
+  Session session(catalog());
+  Json ending;
+  const auto sides_after = [&](const char* action) {
+    const Json run = opened_changed(session, Json::parse(action), ending);
+    const Json moment = ask(session, {{"do", "moment"}, {"run", run["run"]}, {"ns", 180'000'000}});
+    std::string sides;
+    for (const Json& node : moment["nodes"]) sides += node.contains("side") ? node["side"].dump() : "-";
+    return sides;
+  };
+  CHECK(sides_after(R"({"partition": [["n3", "n4"], ["rest"]]})") == "0011000");
+  CHECK(sides_after(R"({"isolate": "n3"})") == "-------");
+}
+
 TEST_CASE("what can't be answered is said in words") {
   Session session(catalog());
   CHECK(ask(session, {{"do", "moment"}, {"run", 7}})["error"] == "run: there is none of this number");

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/faults/plan_director.hpp"
+#include "tools/web/core/questions.hpp"
 
 namespace orrery::web {
 namespace {
@@ -31,21 +32,6 @@ Json violation_json(const sim::Violation& violation, const std::vector<sim::Clai
       json["about"] = claim.info.about;
     }
   return json;
-}
-
-Json questions_json(const Timeline& timeline) {
-  Json list = Json::array();
-  for (const sim::QuestionReport& question : timeline.questions()) {
-    if (!question.asked) continue;
-    Json each{{"question", question.question},
-              {"options", question.options},
-              {"right", question.right},
-              {"explain", question.explain},
-              {"asked", question.asked->count()}};
-    if (question.judged) each["judged"] = question.judged->count();
-    list.push_back(std::move(each));
-  }
-  return list;
 }
 
 }  // namespace

@@ -6,6 +6,7 @@ web_core_sources = files(
   'explanation.cpp',
   'exports.cpp',
   'moment.cpp',
+  'questions.cpp',
   'session.cpp',
   'timeline.cpp',
   'verdict.cpp',

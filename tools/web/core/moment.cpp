@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -38,6 +39,36 @@ bool is_cut_off(const sim::World& world, NodeId node) {
       return false;
   }
   return world.node_count() > 1;
+}
+
+/// Where servers have fallen into groups that can't reach each other: the group of each server, and of whoever else
+/// reaches one group only. A server that is cut off from everybody is no group.
+void add_sides(Json& nodes, const sim::World& world, const sim::Plan& plan) {
+  const auto linked = [&](std::uint32_t a, std::uint32_t b) {
+    return !world.network().link({a}, {b}).cut || !world.network().link({b}, {a}).cut;
+  };
+  std::vector<std::uint32_t> servers;
+  for (std::uint32_t i = 0; i < world.node_count(); ++i)
+    if (plan.nodes[i].kind() == "server" && !is_cut_off(world, {i})) servers.push_back(i);
+  std::map<std::uint32_t, std::uint32_t> side_of;
+  std::uint32_t sides = 0;
+  for (const std::uint32_t first : servers) {
+    if (!side_of.emplace(first, sides).second) continue;
+    for (std::vector<std::uint32_t> open{first}; !open.empty() && side_of.size() < servers.size();) {
+      const std::uint32_t from = open.back();
+      open.pop_back();
+      for (const std::uint32_t to : servers)
+        if (from != to && linked(from, to) && side_of.emplace(to, sides).second) open.push_back(to);
+    }
+    ++sides;
+  }
+  if (sides < 2) return;
+  for (std::uint32_t i = 0; i < world.node_count(); ++i) {
+    std::set<std::uint32_t> reached;
+    for (const auto& [server, side] : side_of)
+      if (server == i || linked(i, server)) reached.insert(side);
+    if (reached.size() == 1) nodes[i]["side"] = *reached.begin();
+  }
 }
 
 Json nodes_json(const sim::World& world, const sim::Plan& plan) {
@@ -197,6 +228,7 @@ Json moment_json(Timeline& timeline, const Showing& showing, std::uint32_t stop)
               {"digest", to_string(world.digest())}};
   if (stop + 1 < stops.size()) moment["next"] = stops[stop + 1].at.count();
   moment["nodes"] = nodes_json(world, timeline.plan());
+  add_sides(moment["nodes"], world, timeline.plan());
   if (showing.log) add_logs(moment["nodes"], world, *showing.log);
   moment["messages"] = pending_json(moment["nodes"], timeline, world);
   if (happening == nowhere) return moment;

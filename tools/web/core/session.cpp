@@ -19,6 +19,7 @@
 #include "tools/web/core/ending.hpp"
 #include "tools/web/core/explanation.hpp"
 #include "tools/web/core/moment.hpp"
+#include "tools/web/core/questions.hpp"
 #include "tools/web/core/words.hpp"
 
 namespace orrery::web {
@@ -38,6 +39,16 @@ Json mutants_json(const sim::Plan& plan) {
                     {"breaks", mutant.breaks},
                     {"on", std::find(plan.mutants.begin(), plan.mutants.end(), mutant.name) != plan.mutants.end()}});
   return list;
+}
+
+/// What the system says of its roles and of its types of messages, by their names.
+Json meanings_json(const System& system) {
+  Json roles = Json::object();
+  for (const RoleSpec& role : system.roles) roles[role.name] = role.about;
+  Json messages = Json::object();
+  for (const MessageSpec& message : system.messages)
+    if (!message.about.empty()) messages[std::string(message.type->name)] = message.about;
+  return {{"roles", std::move(roles)}, {"messages", std::move(messages)}};
 }
 
 std::vector<Change> changes_of(const Json& request) {
@@ -103,7 +114,8 @@ Json go_on(Timeline& timeline, std::size_t& turns_told, std::uint32_t events) {
   Json json{{"stops", timeline.stops().size()},
             {"event", timeline.stops().back().event},
             {"ns", timeline.stops().back().at.count()},
-            {"marks", turns_json(timeline, std::exchange(turns_told, timeline.account().turns().size()))}};
+            {"marks", turns_json(timeline, std::exchange(turns_told, timeline.account().turns().size()))},
+            {"questions", questions_json(timeline)}};
   if (!more) json["ending"] = ending_json(timeline);
   return json;
 }
@@ -243,6 +255,7 @@ Json Session::open(const Json& request) {
           {"name", plan->name},
           {"about", plan->about},
           {"system", {{"name", plan->system->name}, {"about", plan->system->about}}},
+          {"meanings", meanings_json(*plan->system)},
           {"points", std::move(points)},
           {"point", point},
           {"seed", plan->seed},

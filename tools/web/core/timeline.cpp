@@ -2,9 +2,11 @@
 #include "tools/web/core/timeline.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <utility>
 
 #include "algorithms/process/ensure.hpp"
+#include "sim/faults/plan_director.hpp"
 
 namespace orrery::web {
 namespace {
@@ -15,11 +17,12 @@ constexpr std::uint32_t frame_distance = 512;
 }  // namespace
 
 Timeline::Timeline(std::shared_ptr<const sim::Plan> plan, std::uint64_t seed, const Showing& showing)
-    : plan_(std::move(plan)), seed_(seed), account_(plan_, showing) {
+    : plan_(std::move(plan)), seed_(seed), account_(plan_, showing), question_stops_(plan_->questions.size()) {
   front_.emplace(Frame{sim::make_world(*plan_, seed, nullptr, &account_), sim::RunDriver(plan_)});
   front_->world.watch(&account_);
   stops_.push_back({front_->world.events(), front_->world.now()});
   kept_.push_back(*front_);
+  watch_questions();
 }
 
 bool Timeline::go_on(std::uint32_t events) {
@@ -41,6 +44,16 @@ void Timeline::add_stop() {
       {front_->world.events(), front_->world.now(), static_cast<std::uint32_t>(front_->driver.steps_done())});
   ++front_->stop;
   if (front_->stop % frame_distance == 0) kept_.push_back(*front_);
+  watch_questions();
+}
+
+void Timeline::watch_questions() {
+  const std::vector<sim::QuestionState>& states = sim::director_of(front_->world).questions();
+  for (std::size_t i = 0; i < question_stops_.size(); ++i) {
+    QuestionStops& stops = question_stops_[i];
+    if (states[i].came_true && !stops.came_true) stops.came_true = front_->stop;
+    if (states[i].judged && !stops.judged) stops.judged = front_->stop;
+  }
 }
 
 /// As sim::run() ends a run: what is still open is judged.

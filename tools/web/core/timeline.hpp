@@ -31,6 +31,12 @@ struct Stop {
   std::uint32_t steps = 0;  ///< steps of the scenario that are done
 };
 
+/// The stops at which the conditions of a question came true; nothing: not yet, or the clock decides.
+struct QuestionStops {
+  std::optional<std::uint32_t> came_true;  ///< its `when`
+  std::optional<std::uint32_t> judged;
+};
+
 /// How the run ended.
 struct Ending {
   sim::RunOutcome outcome = sim::RunOutcome::pass;
@@ -62,6 +68,8 @@ class Timeline {
   [[nodiscard]] const Account& account() const { return account_; }
   /// What became of the scenario's questions so far.
   [[nodiscard]] std::vector<sim::QuestionReport> questions() const { return front_->driver.questions(front_->world); }
+  /// By question of the plan.
+  [[nodiscard]] const std::vector<QuestionStops>& question_stops() const { return question_stops_; }
 
  private:
   struct Frame {
@@ -72,6 +80,7 @@ class Timeline {
   void finish();
   void fall(const std::string& failure);
   void add_stop();
+  void watch_questions();
 
   std::shared_ptr<const sim::Plan> plan_;
   std::uint64_t seed_;
@@ -80,6 +89,7 @@ class Timeline {
   std::vector<Frame> kept_;
   std::optional<Frame> cursor_;  // where somebody looked last
   std::vector<Stop> stops_;
+  std::vector<QuestionStops> question_stops_;
   std::optional<Ending> ending_;
 };
 
