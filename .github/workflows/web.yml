@@ -1,10 +1,13 @@
-# The simulator as a web page, in a browser: built and clicked through when the page changes, and each week, since
-# everything that it compiles may break it. It takes longer than a push should wait for.
+# The simulator as a web page, in a browser: built and clicked through when the page or a lesson changes, and each week,
+# since everything that it compiles may break it. It takes longer than a push should wait for.
+#
+# Where GitHub Pages is on (Settings, Pages, Source: GitHub Actions), the default branch publishes the page, and below
+# class/ the site for students.
 name: web
 
 on:
   push:
-    paths: ["tools/web/**", ".github/workflows/web.yml"]
+    paths: ["tools/web/**", "tools/pages/**", "scenarios/**", ".github/workflows/web.yml"]
   schedule:
     - cron: "41 3 * * 1"
   workflow_dispatch:
@@ -16,10 +19,51 @@ jobs:
   web:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 60
+    timeout-minutes: 120
+    permissions:
+      contents: read
+      pages: read
+    outputs:
+      address: ${{ steps.pages.outputs.base_url }}
     steps:
       - uses: actions/checkout@v4
+      - name: Ask where it is published
+        id: pages
+        if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+        continue-on-error: true  # without Pages it is built and tested all the same
+        uses: actions/configure-pages@v5
       - name: Build the page
         run: tools/web/build
+        env:
+          ORRERY_PUBLISHED: ${{ steps.pages.outputs.base_url && format('{0}/', steps.pages.outputs.base_url) }}
       - name: Click through it, and compare the digests
         run: ALL=1 tools/web/test
+      - name: Make the site for students
+        if: steps.pages.outputs.base_url
+        run: |
+          tools/run
+          build/tools/orrery catalogue scenarios --for students -o site
+          mkdir public
+          cp -r site public/class
+          cp build-web/orrery.html public/index.html
+          cp build-web/orrery.html public/orrery.html
+      - if: steps.pages.outputs.base_url
+        uses: actions/upload-pages-artifact@v3
+        with:
+          path: public
+
+  publish:
+    needs: web
+    if: needs.web.outputs.address
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
+    concurrency: pages
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v4
