@@ -247,6 +247,20 @@ TEST_CASE("a question has its stop, whether no event falls on its time or many d
   CHECK(there["next"] > 100'000'000);
 }
 
+TEST_CASE("a long run keeps fewer copies, and finds the same moments") {
+  Session session(catalog());
+  const Json run = ask(session, {{"do", "open"}, {"text", R"({"name": "Long", "duration": "1000s",
+    "system": {"kind": "echo", "nodes": 1}, "workload": [{"id": "w", "kind": "words", "clients": 1, "rate": "100/s"}]})"}});
+  const auto digest_at = [&](int stop) {
+    return ask(session, {{"do", "moment"}, {"run", run["run"]}, {"stop", stop}})["digest"];
+  };
+  (void)ask(session, {{"do", "go_on"}, {"run", run["run"]}, {"events", 100'000}});
+  const std::array<Json, 2> before{digest_at(90'700), digest_at(600)};
+  REQUIRE(ask(session, {{"do", "go_on"}, {"run", run["run"]}, {"events", 40'000}})["stops"] > 140'000);
+  CHECK(digest_at(90'700) == before[0]);
+  CHECK(digest_at(600) == before[1]);
+}
+
 TEST_CASE("nodes have the side of a partition, and none where one is cut off") {
   Session session(catalog());
   Json ending;

@@ -12,12 +12,18 @@ namespace orrery::web {
 namespace {
 
 /// Events between two copies that are kept: replaying so many takes less than a frame of the screen.
-constexpr std::uint32_t frame_distance = 512;
+constexpr std::uint32_t first_distance = 512;
+/// A copy with long queues takes megabytes: of more than so many, every other one goes.
+constexpr std::size_t most_kept = 256;
 
 }  // namespace
 
 Timeline::Timeline(std::shared_ptr<const sim::Plan> plan, std::uint64_t seed, const Showing& showing)
-    : plan_(std::move(plan)), seed_(seed), account_(plan_, showing), question_stops_(plan_->questions.size()) {
+    : plan_(std::move(plan)),
+      seed_(seed),
+      account_(plan_, showing),
+      distance_(first_distance),
+      question_stops_(plan_->questions.size()) {
   front_.emplace(Frame{sim::make_world(*plan_, seed, nullptr, &account_), sim::RunDriver(plan_)});
   front_->world.watch(&account_);
   stops_.push_back({front_->world.events(), front_->world.now()});
@@ -43,7 +49,14 @@ void Timeline::add_stop() {
   stops_.push_back(
       {front_->world.events(), front_->world.now(), static_cast<std::uint32_t>(front_->driver.steps_done())});
   ++front_->stop;
-  if (front_->stop % frame_distance == 0) kept_.push_back(*front_);
+  if (front_->stop % distance_ == 0) kept_.push_back(*front_);
+  if (kept_.size() > most_kept) {
+    distance_ *= 2;
+    std::vector<Frame> fewer;
+    for (Frame& frame : kept_)
+      if (frame.stop % distance_ == 0) fewer.push_back(std::move(frame));
+    kept_ = std::move(fewer);
+  }
   watch_questions();
 }
 
@@ -97,7 +110,7 @@ std::uint32_t Timeline::stop_at_time(Duration time) const {
 
 const sim::World& Timeline::at(std::uint32_t stop) {
   if (front_->stop == stop && ending_) return front_->world;
-  if (!cursor_ || cursor_->stop > stop || stop - cursor_->stop > frame_distance) {
+  if (!cursor_ || cursor_->stop > stop || stop - cursor_->stop > distance_) {
     const auto after = std::upper_bound(kept_.begin(), kept_.end(), stop,
                                         [](std::uint32_t wanted, const Frame& frame) { return wanted < frame.stop; });
     cursor_.emplace(*std::prev(after));

@@ -60,7 +60,7 @@ class Timeline {
   [[nodiscard]] std::uint32_t stop_at_event(std::uint64_t event) const;
   [[nodiscard]] std::uint32_t stop_at_time(Duration time) const;
   /// The world as it was there; valid until the next call. REQUIRES: stop < stops().size(). Takes at most a few hundred
-  /// events again, wherever that is.
+  /// events again, wherever that is; of a long run a 128th.
   [[nodiscard]] const sim::World& at(std::uint32_t stop);
 
   [[nodiscard]] const sim::Plan& plan() const { return *plan_; }
@@ -87,6 +87,7 @@ class Timeline {
   Account account_;
   std::optional<Frame> front_;  // the far end, which is watched
   std::vector<Frame> kept_;
+  std::uint32_t distance_;       // between two of them, in stops
   std::optional<Frame> cursor_;  // where somebody looked last
   std::vector<Stop> stops_;
   std::vector<QuestionStops> question_stops_;
