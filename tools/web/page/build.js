@@ -1,4 +1,5 @@
 // Puts the page together: build.js CORE_FOLDER SCENARIOS_FOLDER OUTPUT. One file that holds everything and loads nothing.
+// ORRERY_PUBLISHED is the address at which it will be published: a copy on a disk makes its links with that.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -9,6 +10,11 @@ import { build } from "esbuild";
 const [core, scenarios, output] = process.argv.slice(2);
 if (output === undefined) {
   console.error("usage: build.js CORE_FOLDER SCENARIOS_FOLDER OUTPUT");
+  process.exit(2);
+}
+const published = process.env.ORRERY_PUBLISHED ?? "";
+if (published !== "" && !(/^https?:\/\/[^#]+$/.test(published) && URL.canParse(published))) {
+  console.error(`ORRERY_PUBLISHED is "${published}": expected the address of the page, such as https://example.org/orrery.html`);
   process.exit(2);
 }
 const here = (path) => new URL(path, import.meta.url).pathname;
@@ -26,25 +32,45 @@ function packed(bytes) {
 
 function scenarioFiles() {
   const files = {};
-  const paths = readdirSync(scenarios, { recursive: true }).filter((path) => path.endsWith(".json") && !path.endsWith("schema.json"));
+  const paths = readdirSync(scenarios, { recursive: true }).filter((path) => path.endsWith(".json") && !path.endsWith("schema.json") && path !== "courses.json");
   for (const path of paths.sort())
     files[`scenarios/${relative(".", path).split(sep).join("/")}`] = readFileSync(join(scenarios, path), "utf8");
   return files;
+}
+
+/** A new core, as a function from the text of a request to that of its answer. */
+async function startCore() {
+  const makeOrrery = createRequire(import.meta.url)(resolve(core, "orrery.js"));
+  const orrery = await makeOrrery({ wasmBinary: readFileSync(join(core, "orrery.wasm")) });
+  return (text) => {
+    const room = orrery.lengthBytesUTF8(text) + 1;
+    const at = orrery._malloc(room);
+    orrery.stringToUTF8(text, at, room);
+    return orrery.UTF8ToString(orrery._orrery_ask(at));
+  };
+}
+
+/** The paths of those that the core opens: it has no programs and no libraries of others. `_` begins what is there to be extended. */
+async function offered(files) {
+  const answer = await startCore();
+  const ask = (request) => JSON.parse(answer(JSON.stringify(request)));
+  ask({ do: "files", files });
+  return Object.keys(files).filter((file) => {
+    const { run } = file.includes("/_") ? {} : ask({ do: "open", file, text: files[file] });
+    if (run !== undefined) ask({ do: "close", run });
+    return run !== undefined;
+  });
 }
 
 /** What the page will ask first, with the core's own answers: its first picture need not wait for the core. */
 async function firstAnswers(files) {
   const module = await bundled("src/opening.ts", { format: "esm" });
   const { opening, pieces, firstSpan } = await import(`data:text/javascript,${encodeURIComponent(module)}`);
-  const makeOrrery = createRequire(import.meta.url)(resolve(core, "orrery.js"));
-  const orrery = await makeOrrery({ wasmBinary: readFileSync(join(core, "orrery.wasm")) });
+  const answer = await startCore();
   const answers = {};
   const ask = (request) => {
     const text = JSON.stringify(request);
-    const room = orrery.lengthBytesUTF8(text) + 1;
-    const at = orrery._malloc(room);
-    orrery.stringToUTF8(text, at, room);
-    answers[text] = orrery.UTF8ToString(orrery._orrery_ask(at));
+    answers[text] = answer(text);
     return JSON.parse(answers[text]);
   };
   const path = `scenarios/${opening.scenario}.json`;
@@ -61,6 +87,7 @@ async function firstAnswers(files) {
 
 // An end tag within a text would end its element.
 const inScript = (text) => text.replaceAll("</script", "<\\/script");
+const inBlock = (value) => JSON.stringify(value).replaceAll("<", "\\u003c");
 const script = inScript(await bundled("src/main.ts"));
 const style = readFileSync(here("src/style.css"), "utf8").replaceAll(/\s*\n\s*/g, "\n").trim();
 const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
@@ -69,7 +96,9 @@ const parts = {
   policy: `default-src 'none'; script-src ${hash(script)} 'wasm-unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; ` +
     "img-src data:; form-action 'none'; base-uri 'none'",
   style, script,
-  first: JSON.stringify(await firstAnswers(files)).replaceAll("<", "\\u003c"),
+  published: published === "" ? "" : new URL(published).href.replaceAll("&", "&amp;").replaceAll('"', "&quot;"),
+  first: inBlock({ ...await firstAnswers(files), offered: await offered(files) }),
+  words: inBlock(JSON.parse(readFileSync(join(scenarios, "courses.json"), "utf8")).words),
   core: packed(readFileSync(join(core, "orrery.wasm"))),
   worker: packed(readFileSync(join(core, "orrery.js"), "utf8") + (await bundled("src/worker.ts"))),
   scenarios: packed(JSON.stringify(files)),

@@ -1,11 +1,15 @@
 // The address holds all that makes a run and the moment in it: whoever opens the link sees the same.
 import type { Change } from "./contract.ts";
+import { duration } from "./format.ts";
 
 export interface Address {
   /** A shipped scenario, `raft/leader-crash`. */
   scenario?: string;
-  /** Or the text of another. */
+  /** Or its code, where the name might tell an answer. */
+  lesson?: string;
+  /** Or the text of another, and the name of the file that it came from, which no address has. */
   text?: string;
+  file?: string;
   point: number;
   seed?: number;
   mutants: string[];
@@ -57,6 +61,8 @@ export async function read(hash: string): Promise<Address> {
   };
   const scenario = words.get("scenario");
   if (scenario !== null) address.scenario = scenario;
+  const lesson = words.get("lesson");
+  if (lesson !== null) address.lesson = lesson;
   const text = words.get("text");
   if (text !== null) address.text = await unpacked(text);
   if (words.has("seed")) address.seed = Number(words.get("seed"));
@@ -68,7 +74,8 @@ export async function read(hash: string): Promise<Address> {
 
 export async function write(address: Address): Promise<string> {
   const words: [string, string][] = [];
-  if (address.scenario !== undefined) words.push(["scenario", address.scenario]);
+  if (address.lesson !== undefined) words.push(["lesson", address.lesson]);
+  else if (address.scenario !== undefined) words.push(["scenario", address.scenario]);
   else if (address.text !== undefined) words.push(["text", await packed(address.text)]);
   if (address.point > 0) words.push(["point", String(address.point)]);
   if (address.seed !== undefined) words.push(["seed", String(address.seed)]);
@@ -77,6 +84,7 @@ export async function write(address: Address): Promise<string> {
   if (address.ask) words.push(["ask", ""]);
   if (address.beside !== undefined) words.push(["beside", String(address.beside)]);
   if (address.at !== undefined && "event" in address.at) words.push(["event", String(address.at.event)]);
+  if (address.at !== undefined && "ns" in address.at) words.push(["at", duration(address.at.ns)]);
   // Slashes and commas may stand in a fragment as they are.
   return `#${words.map(([key, word]) => (word === "" ? key : `${key}=${encodeURIComponent(word).replaceAll("%2F", "/").replaceAll("%2C", ",")}`)).join("&")}`;
 }

@@ -1,24 +1,33 @@
 // The page: it opens runs, follows the player and puts the parts together. No rule of any algorithm is here.
 import * as address from "./address.ts";
 import { Band } from "./band.ts";
-import { changeCard, endingCard, offerCard, whyCard, card } from "./cards.ts";
+import { changeCard, endingCard, offerCard, troubleCard, whyCard, card } from "./cards.ts";
 import { showCatalogue } from "./catalogue.ts";
-import type { About, Action, Header, Mark, Moment, StepSize, Why } from "./contract.ts";
+import type { About, Action, Mark, Moment, Why } from "./contract.ts";
+import { Controls } from "./controls.ts";
 import type { Core, Recipe } from "./core.ts";
 import { chooseMistakes, showState } from "./dialogs.ts";
 import { compared, firstDifference, type Comparison } from "./difference.ts";
-import { byId, el, refill, reveal } from "./dom.ts";
+import { byId, el, onClick, refill, reveal } from "./dom.ts";
+import { listenForFiles, saveFile } from "./files.ts";
 import { clock, duration, time } from "./format.ts";
+import { drawHeading } from "./heading.ts";
 import { Lanes } from "./lanes.ts";
-import { pathOf, type Library } from "./library.ts";
-import { closeMenu, messageMenu, nodeMenu, wordsFor, type MenuEvents } from "./menu.ts";
+import { lessonOf } from "./lesson.ts";
+import { codeOf, pathOf, type Library } from "./library.ts";
+import { copyLink } from "./link.ts";
+import { closeMenu, lockedMenu, messageMenu, nodeMenu, wordsFor, type MenuEvents } from "./menu.ts";
 import { opening } from "./opening.ts";
 import { claimsPanel, logPanel, ringPanel, standingPanel } from "./panels.ts";
 import { Player } from "./player.ts";
-import { Quiz } from "./quiz.ts";
+import { decidedIn, Quiz, type Decided } from "./quiz.ts";
+import { quizCards } from "./quiz_cards.ts";
 import { Run } from "./run.ts";
 import { hintFor, taskAt, type Show } from "./shows.ts";
 import { Stage } from "./stage.ts";
+import { hideTip, listenForTips } from "./tips.ts";
+import { Tour } from "./tour.ts";
+import { Veil } from "./veil.ts";
 
 /** Another run that this one is held against: the one before a change, or another variant. */
 interface Other {
@@ -42,7 +51,6 @@ export class App {
   private lanes: Lanes | undefined;
   private why: Why | undefined;
   private hint: { show: Show | undefined; event: number | undefined } = { show: undefined, event: undefined };
-  private seen = 0;
   private drawing = false;
   /** Of several runs that are asked for at once the last one is shown. */
   private wanted = 0;
@@ -50,12 +58,24 @@ export class App {
   private goal: number | undefined;
   /** The core knows the files that scenarios extend. */
   private told = false;
-  private readonly quiz = new Quiz();
+  private quiz: Quiz | undefined;
   private readonly player = new Player({
     moved: (moment) => this.moved(moment),
     passed: (now) => this.passed(now),
     limit: (from, to) => this.limit(from, to),
+    bar: () => this.quiz?.halt,
     failed: (error) => this.fail(error),
+  });
+  private readonly tour = new Tour(this.player, {
+    open: async (text) => ((await this.open({ ...nowhere, text })) ? this.run : undefined),
+    ask: (about) => void this.ask(about),
+    changed: () => this.drawCaption(),
+  });
+  private readonly controls = new Controls(this.player, {
+    toggle: () => { closeMenu(); this.seek(false); this.player.play(!this.player.playing); this.passed(this.player.now); },
+    end: () => void this.player.go({ ns: Math.round(this.limit(this.player.now, this.run?.reached ?? 0)) }),
+    chapters: () => this.chapters(),
+    arrow: (by) => this.tour.step(by),
   });
   private readonly menu: MenuEvents = {
     act: (action) => void this.act(action),
@@ -72,10 +92,10 @@ export class App {
   }
 
   /** Opens what the address says; nothing said: what the page was written for, or an election. */
-  async start(): Promise<void> {
-    const place = await address.read(location.hash).catch((error: unknown) => error);
+  async start(hash = location.hash): Promise<void> {
+    const place = await address.read(hash).catch((error: unknown) => error);
     if (!address.isAddress(place)) return this.fail(place);
-    if (place.scenario === undefined && place.text === undefined) {
+    if (place.scenario === undefined && place.lesson === undefined && place.text === undefined) {
       if (this.given === undefined && !this.library.hasAny) return this.fail("This page opens the runs that lessons link to.");
       if (this.given === undefined) {
         place.scenario = opening.scenario;
@@ -85,7 +105,9 @@ export class App {
         place.point ||= this.given.point ?? 0;
       }
     }
-    await this.open(place);
+    const opened = this.open(place);
+    if (hash === "" && this.given === undefined) this.tour.greet();
+    await opened;
   }
 
   private async recipe(place: address.Address): Promise<Recipe> {
@@ -95,7 +117,7 @@ export class App {
       void this.core.files(await this.library.texts());
     }
     return {
-      file: place.scenario === undefined ? (this.given?.file ?? "scenario.json") : pathOf(place.scenario), text,
+      file: place.scenario === undefined ? (place.file ?? this.given?.file ?? "scenario.json") : pathOf(place.scenario), text,
       point: place.point, ...(place.seed === undefined ? {} : { seed: place.seed }), mutants: place.mutants, changes: place.changes,
     };
   }
@@ -105,35 +127,43 @@ export class App {
     return new Run(this.core, recipe, await this.core.open(recipe));
   }
 
-  /** `keep`: the run so far stays, to compare with. */
-  private async open(place: address.Address, keep = false): Promise<void> {
+  /** `keep`: the run so far stays, to compare with. False: it can't be opened, or another was asked for meanwhile. */
+  private async open({ lesson, ...place }: address.Address, keep = false): Promise<boolean> {
     const wanted = ++this.wanted;
     this.player.play(false);
+    this.tour.end();
     closeMenu();
     try {
+      if (lesson !== undefined) place.scenario = this.library.nameWithCode(lesson);
       const run = await this.openRun(place);
-      if (wanted !== this.wanted) return void run.close();
+      const quiz = place.ask && run.opened.questions > 0 ? new Quiz(run, lessonOf(await this.core.text(run.id))) : undefined;
+      if (wanted !== this.wanted) {
+        void run.close();
+        return false;
+      }
       const old = this.run;
       void this.other?.run.close();
       this.other = undefined;
       this.run = run;
       this.place = place;
-      this.seen = 0;
       if (!keep) this.beside = false;
       this.why = undefined;
       this.seek(false);
       this.hint = { show: hintFor(place), event: undefined };
-      this.quiz.on = place.ask;
+      this.quiz = quiz;
       if (keep && old !== undefined) this.hold(old, this.placeBefore(place) === undefined ? this.caption(old) : "As it was");
       else void old?.close();
       this.player.watch(run);
       this.lay(run);
       const taken = this.take(run, place.at);
-      if (!keep) await this.openOther(place, wanted);
+      // Another run beside it would tell what is asked.
+      if (!keep && quiz === undefined) await this.openOther(place, wanted);
       await taken;
       this.compare();
+      return wanted === this.wanted;
     } catch (error) {
       if (wanted === this.wanted) this.fail(error);
+      return false;
     }
   }
 
@@ -156,7 +186,7 @@ export class App {
   }
 
   private hold(run: Run, caption: string): void {
-    this.other = { run, stage: new Stage(run.header, {}), caption, since: this.place.changes.at(-1)?.at ?? -1, comparison: {} };
+    this.other = { run, stage: new Stage(run.header, { explain: (node) => run.words.node(node) }), caption, since: this.place.changes.at(-1)?.at ?? -1, comparison: {} };
   }
 
   private compare(): void {
@@ -177,47 +207,67 @@ export class App {
 
   private async take(run: Run, at: address.Address["at"]): Promise<void> {
     let shown = false;
-    const there = (): boolean => at === undefined || run.complete ||
-      ("ns" in at && run.reached > at.ns) || ("event" in at && run.event > at.event) || ("stop" in at && run.stops > at.stop);
+    let preparing = this.quiz !== undefined;
+    const there = (): boolean => at === undefined || run.complete || (this.quiz !== undefined ? this.quiz.ready :
+      ("ns" in at && run.reached > at.ns) || ("event" in at && run.event > at.event) || ("stop" in at && run.stops > at.stop));
     await run.take(() => {
       if (run !== this.run) return;
       this.drawBand();
+      if (preparing && this.player.moment !== undefined && this.player.shows(run)) this.moved(this.player.moment);
+      preparing = this.quiz?.ready === false;
       if (shown || !there()) return;
       shown = true;
       void this.player.go(at ?? { stop: 0 });
-    });
+    }, this.quiz !== undefined);
     if (run !== this.run) return this.compare();
-    this.quiz.take(run.ending?.questions ?? []);
-    this.offerChapters();
+    this.controls.offerChapters();
     this.drawBand();
     this.drawSide();
   }
 
   /** Builds all that lasts as long as the run. */
   private lay(run: Run): void {
-    const { opened, header } = run;
-    document.title = `${opened.name} – Orrery`;
-    byId("name").textContent = opened.name;
-    byId("about").textContent = opened.about || opened.system.about;
-    const points = byId<HTMLSelectElement>("point");
-    points.hidden = opened.points.length < 2;
-    points.replaceChildren(...opened.points.map((point, index) =>
-      el("option", { value: index, selected: index === opened.point }, [point.variant, point.sweep].filter(Boolean).join(" ") || "as it is")));
-    byId("mistakes").hidden = opened.mutants.length === 0;
-    byId("mistakes").textContent = this.place.mutants.length === 0 ? "Mistakes" : `Mistakes (${this.place.mutants.length})`;
+    const { header } = run;
+    hideTip();
+    byId("trouble").replaceChildren();
+    this.drawHeading();
+    // What was said of the run before may be an answer.
+    if (this.quiz !== undefined) for (const id of ["cards", "panels", "claims", "hint", "sentence"]) byId(id).replaceChildren();
     this.band = new Band(header, (ns) => { this.player.play(false); void this.player.go({ ns: Math.round(this.limit(this.player.now, Math.min(ns, run.reached))) }); });
     byId("band").replaceChildren(this.band.element);
     this.lanes = new Lanes(header, (message) => void this.ask({ message }));
     byId("lanes").replaceChildren(this.lanes.element);
-    byId("why").replaceChildren();
+    this.closeWhy();
     this.layStages();
   }
 
-  private makeStage(header: Header, wide: boolean): Stage {
-    const pause = (): Moment | undefined => { this.player.play(false); return this.player.moment; };
+  private drawHeading(): void {
+    if (this.run !== undefined) drawHeading(this.run, this.veil() === undefined ? undefined : this.quiz?.lesson, this.library.hasAny);
+    this.controls.offerChapters();
+  }
+
+  /** What is kept from somebody who predicts; undefined: nothing is. */
+  private veil(): Veil | undefined {
+    return this.quiz === undefined || this.quiz.over ? undefined : new Veil(this.quiz);
+  }
+
+  /** The player's moment, as far as it may be seen; undefined: this run has none yet. */
+  private moment(): Moment | undefined {
+    const moment = this.player.shows(this.run) ? this.player.moment : undefined;
+    return moment && (this.veil()?.moment(moment) ?? moment);
+  }
+
+  private makeStage({ header, words }: Run, wide: boolean): Stage {
+    const menu = (at: Element, name: string, open: (moment: Moment) => void): void => {
+      this.player.play(false);
+      const moment = this.moment();
+      if (this.veil()?.asking === true) lockedMenu(at, name);
+      else if (moment !== undefined) open(moment);
+    };
     return new Stage(header, {
-      onNode: (node, at) => { const moment = pause(); if (moment !== undefined) nodeMenu(at, header, moment, node, this.menu); },
-      onMessage: (message, at) => { const moment = pause(); if (moment !== undefined) messageMenu(at, header, moment, message, this.menu); },
+      explain: (node) => words.node(node),
+      onNode: (node, at) => menu(at, header.nodes[node]?.name ?? "", (moment) => nodeMenu(at, header, moment, node, this.menu)),
+      onMessage: (message, at) => menu(at, message.type, (moment) => messageMenu(at, header, moment, message, this.menu)),
     }, wide, this.place.changes.at(-1)?.at);
   }
 
@@ -229,8 +279,9 @@ export class App {
   private layStages(): void {
     const other = this.beside ? this.other : undefined;
     document.body.classList.toggle("both", other !== undefined);
-    if (this.run !== undefined) this.stage = this.makeStage(this.run.header, other === undefined && window.innerWidth > 900);
-    if (this.player.moment !== undefined && this.player.shows(this.run)) this.stage?.show(this.player.moment, this.player.now);
+    if (this.run !== undefined) this.stage = this.makeStage(this.run, other === undefined && window.innerWidth > 900);
+    const moment = this.moment();
+    if (moment !== undefined) this.stage?.show(moment, this.player.now);
     const own = this.place.changes.length > 0 ? "With your change" : this.caption();
     byId("stages").replaceChildren(...[
       other === undefined ? undefined : el("figure", {}, el("figcaption", {}, other.caption), other.stage.element),
@@ -240,18 +291,28 @@ export class App {
 
   /** The clock must not pass a question that nobody has answered, a claim that breaks, or what somebody waits to see. */
   private limit(from: number, to: number): number {
-    const asked = this.quiz.open(to)?.asked ?? Infinity;
+    const asked = this.quiz?.halt?.ns ?? Infinity;
     const stops = [this.run?.ending?.violation?.ns, this.goal];
     return Math.min(to, asked, ...stops.map((ns) => (ns !== undefined && from < ns ? ns : Infinity)));
   }
 
   private moved(moment: Moment): void {
-    const asked = this.quiz.open(moment.ns)?.asked;
-    if (asked !== undefined && asked < moment.ns) return void this.player.go({ ns: asked });
+    const [quiz, halt] = [this.quiz, this.quiz?.halt];
+    quiz?.see(moment, this.player.now);
+    const halted = halt !== undefined && moment.stop >= halt.stop && this.player.now >= halt.ns;
+    if (halted) {
+      this.player.play(false);
+      hideTip();
+      closeMenu();
+      this.closeWhy();
+      this.lanes?.element.replaceChildren();  // they are drawn later than all else
+      this.drawHeading();
+    }
     this.hint.event ??= moment.event;
-    this.stage?.show(moment, this.player.now);
+    this.stage?.show(this.moment() ?? moment, this.player.now);
     if (!this.player.playing) this.drawSide();
     this.passed(this.player.now);
+    if (halted) reveal(document.querySelector(".card.quiz"));
     if (this.goal !== undefined && this.player.now >= this.goal) {
       this.seek(false);
       reveal(document.querySelector(".card.change"));
@@ -266,14 +327,14 @@ export class App {
   }
 
   private passed(now: number): void {
-    this.seen = Math.max(this.seen, now);
+    if (this.player.moment !== undefined && this.player.shows(this.run)) this.quiz?.see(this.player.moment, now);
     this.stage?.move(now);
     if (this.beside) this.other?.stage.move(now);
     this.band?.point(now);
     byId("clock").textContent = clock(now);
     byId("play").textContent = this.player.playing ? "❚❚" : "▶︎";
     byId("play").setAttribute("aria-label", this.player.playing ? "Pause" : "Play");
-    if (this.quiz.on) this.drawBand();
+    if (this.quiz !== undefined) this.drawBand();
     if (this.player.playing) this.drawCaption();
     else this.drawSide();
     void this.drawLanes();
@@ -281,67 +342,106 @@ export class App {
 
   /** While questions are open, what has not been seen yet stays dark. */
   private drawBand(): void {
-    const run = this.run;
-    if (run !== undefined) this.band?.draw(run.marks, this.quiz.on ? this.seen : run.reached, run.end);
+    const [run, veil] = [this.run, this.veil()];
+    if (run === undefined) return;
+    if (veil === undefined) return this.band?.draw(run.marks, run.reached, run.end);
+    // That a run ends early says that something breaks.
+    this.band?.draw(veil.marks(), this.quiz?.seen.ns ?? 0, run.opened.stepwise ? run.end : Math.max(run.end, run.header.duration_ns));
   }
 
   private async drawLanes(): Promise<void> {
     const [run, moment] = [this.run, this.player.moment];
-    if (this.drawing || run === undefined || moment === undefined) return;
+    if (this.drawing || run === undefined || moment === undefined || !this.player.shows(run)) return;
     this.drawing = true;
+    byId("lanes").setAttribute("aria-busy", "true");
     try {
       const span = Number(byId<HTMLSelectElement>("span").value) * 1e6;
       const now = this.player.now;
       const stretch = await this.core.stretch(run.id, now - span, now);
-      if (run === this.run) this.lanes?.draw(moment, now, span, stretch, run.marks, this.why);
+      const veil = this.veil();
+      if (run === this.run) this.lanes?.draw(moment, now, span, veil?.stretch(stretch, moment) ?? stretch, veil?.marks(moment.event) ?? run.marks, this.why);
     } finally {
       this.drawing = false;
+      byId("lanes").setAttribute("aria-busy", "false");
     }
     if (!this.player.playing && this.player.moment !== moment) void this.drawLanes();
   }
 
   /** What has just happened, and what there is to do, below the picture. */
   private drawCaption(): void {
-    const moment = this.player.moment;
+    const [run, moment, veil] = [this.run, this.moment(), this.veil()];
+    if (run === undefined || moment === undefined) return;
+    byId<HTMLButtonElement>("ask-why").disabled = veil?.asking === true;
     const sentence = byId("sentence");
     // Whoever listens to the page hears of each step, but not of everything that passes by.
     sentence.setAttribute("aria-live", this.player.playing ? "off" : "polite");
-    sentence.textContent = moment?.sentence ?? "Everybody has booted.";
+    run.words.write(sentence, moment.sentence ?? "Everybody has booted.");
     const { show, event } = this.hint;
-    const task = moment === undefined || this.run === undefined || this.quiz.on ? undefined : taskAt(this.place, this.run.header, moment);
-    const special = show !== undefined && moment?.event === event ? show : task;
+    const special = veil !== undefined ? undefined : show !== undefined && moment.event === event ? show : taskAt(this.place, run.header, moment);
     const hint = byId("hint");
-    const chapter = this.chapters().filter((mark) => mark.event <= (moment?.event ?? 0)).at(-1)?.text;
-    hint.textContent = special?.hint ?? chapter ?? (this.place.changes.length === 0 ? "Click a node or a message to interfere. Every change can be undone." : "");
+    const chapter = this.chapters().filter((mark) => mark.event <= moment.event).at(-1)?.text;
+    const untouched = this.place.changes.length === 0 && veil === undefined;
+    hint.textContent = special?.hint ?? chapter ?? (untouched ? "Click a node or a message to interfere. Every change can be undone." : "");
     hint.classList.toggle("special", (special?.hint ?? chapter) !== undefined);
-    this.stage?.point(special?.node);
+    this.stage?.point(this.tour.on ? this.tour.node : special?.node);
   }
 
   private drawSide(): void {
-    const [run, moment] = [this.run, this.player.moment];
+    const [run, moment, quiz] = [this.run, this.moment(), this.quiz];
     if (run === undefined || moment === undefined) return;
     this.drawCaption();
-    const ending = run.ending;
+    const ending = this.veil() === undefined ? run.ending : undefined;
     refill(byId("cards"), [
       endingCard(ending, moment, (about) => void this.ask(about)),
-      ...this.quiz.cards(moment.ns, () => { this.drawSide(); this.player.play(true); }),
+      ...(quiz === undefined ? [] : quizCards(quiz, run.words, { answer: (question, option) => this.answer(question, option), goOn: (watching) => this.goOn(watching) })),
       this.change(), this.offer(run), this.rest(run, moment),
     ]);
-    const panels = [logPanel(run.header, moment), standingPanel(run.header, moment), moment.ring === undefined ? undefined : ringPanel(run.header, moment.ring)];
+    const panels = [logPanel(run.header, moment, run.words), standingPanel(run.header, moment), moment.ring === undefined ? undefined : ringPanel(run.header, moment.ring)];
     refill(byId("panels"), panels.map((panel) => panel && card("", panel)));
     // The newest entries are to the right.
     for (const table of byId("panels").querySelectorAll(".scroll")) table.scrollLeft = table.scrollWidth;
     refill(byId("claims"), [ending !== undefined && moment.next === undefined ? card("", claimsPanel(ending)) : undefined]);
     byId("digest").textContent = `event ${moment.event} · ${moment.digest}`;
     this.place.at = { event: moment.event };
-    const { text, ...rest } = this.place;
+    const { text, ...rest } = this.publicPlace();
     // What the page was written for needs not stand in its address.
-    void address.write(text === undefined || text === this.given?.text ? rest : this.place).then((hash) => history.replaceState(null, "", hash), () => undefined);
+    void address.write(text === undefined || text === this.given?.text ? rest : { ...rest, text }).then((hash) => history.replaceState(null, "", hash), () => undefined);
+  }
+
+  /** The place, as an address may say it. */
+  private publicPlace(): address.Address {
+    const { scenario } = this.place;
+    return scenario === undefined || this.veil() === undefined ? this.place : { ...this.place, lesson: codeOf(scenario) };
   }
 
   private offer(run: Run): HTMLElement | undefined {
-    if (run.opened.questions === 0 || this.quiz.on || this.place.changes.length > 0 || this.other !== undefined) return undefined;
-    return offerCard(run.opened.questions, () => void this.open({ ...this.place, ask: true, at: { event: 0 } }).then(() => this.player.play(true)));
+    const questions = run.decided ? decidedIn(run).length : run.opened.questions;
+    if (questions === 0 || this.quiz !== undefined || this.place.changes.length > 0 || this.other !== undefined) return undefined;
+    return offerCard(questions, () => void this.open(this.toPredict(this.place)));
+  }
+
+  /** From the beginning. */
+  private toPredict(place: address.Address): address.Address {
+    const anew = { ...place, ask: true };
+    delete anew.at;
+    return anew;
+  }
+
+  private answer(question: Decided, option: number): void {
+    const [quiz, moment] = [this.quiz, this.player.moment];
+    if (quiz === undefined || moment === undefined) return;
+    quiz.answer(question, option);
+    this.drawHeading();
+    this.moved(moment);
+    if (quiz.open.length === 0 && !quiz.isTold(question)) this.goOn(true);
+  }
+
+  /** To the next question, or to what decides one: in a few seconds, however far it is. */
+  private goOn(watching: boolean): void {
+    const halt = this.quiz?.halt;
+    if (halt === undefined) return;
+    this.player.travel(halt, watching ? 4_000 : 0);
+    if (watching) reveal(byId("stages"));
   }
 
   /** Where a long run waits must not look like its end. */
@@ -413,18 +513,23 @@ export class App {
 
   private async ask(about: About): Promise<void> {
     const run = this.run;
-    if (run === undefined) return;
+    if (run === undefined || this.veil()?.asking === true) return;
     this.player.play(false);
     try {
       this.why = await this.core.why(run.id, about, this.player.now - 2e9, this.player.now);
     } catch (error) {
       return this.fail(error);
     }
-    const close = (): void => { this.why = undefined; byId("why").replaceChildren(); void this.drawLanes(); };
+    const close = (): void => { this.closeWhy(); void this.drawLanes(); };
     const answer = whyCard(this.why, (event) => void this.player.go({ event }), close);
     byId("why").replaceChildren(answer);
     reveal(answer);
     void this.drawLanes();
+  }
+
+  private closeWhy(): void {
+    this.why = undefined;
+    byId("why").replaceChildren();
   }
 
   private async inspect(node: number): Promise<void> {
@@ -437,86 +542,48 @@ export class App {
   private async save(): Promise<void> {
     const run = this.run;
     if (run === undefined) return;
-    const text = await this.core.text(run.id);
-    const link = el("a", { href: URL.createObjectURL(new Blob([text], { type: "application/json" })),
-      download: `${(this.place.scenario ?? run.opened.name).split("/").at(-1)?.replaceAll(" ", "-").toLowerCase()}.json` });
-    link.click();
-    URL.revokeObjectURL(link.href);
+    saveFile(`${(this.place.scenario ?? run.opened.name).split("/").at(-1)?.replaceAll(" ", "-").toLowerCase()}.json`, await this.core.text(run.id));
+  }
+
+  /** Between two events only the time says where the clock stands. */
+  private async link(): Promise<void> {
+    const moment = this.moment();
+    if (moment === undefined) return;
+    this.player.play(false);
+    const ns = Math.floor(this.player.now);
+    await copyLink(await address.write({ ...this.publicPlace(), at: ns > moment.ns ? { ns } : { event: moment.event } }));
   }
 
   /** What a scenario says of itself on the way: a heading for all that follows. */
   private chapters(): Mark[] {
-    return this.run?.marks.filter((mark) => mark.kind === "note") ?? [];
-  }
-
-  /** Chapters are there to step by if there are several, and are then the way to go that was meant. */
-  private offerChapters(): void {
-    const by = byId<HTMLSelectElement>("by");
-    const chapter = by.querySelector<HTMLOptionElement>("[value=note]");
-    if (chapter === null) return;
-    chapter.hidden = this.chapters().length < 2;
-    if (!chapter.hidden) by.value = "note";
-    else if (by.value === "note") by.value = "story";
-  }
-
-  private step(back: boolean, by = byId<HTMLSelectElement>("by").value as StepSize | "note"): void {
-    const moment = this.player.moment;
-    this.player.play(false);
-    closeMenu();
-    if (moment === undefined) return;
-    if (by === "note") {
-      // A chapter ends just before the next one begins.
-      const ends = this.chapters().map((mark) => mark.event - 1);
-      const end = back ? ends.filter((event) => event < moment.event).at(-1) : ends.find((event) => event > moment.event);
-      return void this.player.go(end !== undefined ? { event: end } : back ? { stop: 0 } : { end: true });
-    }
-    void this.player.go({ stop: moment.stop, by, back });
+    return this.veil() === undefined ? (this.run?.marks.filter((mark) => mark.kind === "note") ?? []) : [];
   }
 
   private fail(error: unknown): void {
-    const text = error instanceof Error ? error.message : String(error);
-    byId("cards").replaceChildren(el("section", { class: "card broken", role: "alert" }, el("h2", {}, "That can't be done"), el("pre", {}, text)));
+    byId("trouble").replaceChildren(troubleCard(error instanceof Error ? error.message : String(error), () => byId("trouble").replaceChildren()));
+    reveal(byId("trouble"));
   }
 
   private listen(): void {
-    const click = (id: string, act: () => void): void => byId(id).addEventListener("click", act);
-    const toggle = (): void => { closeMenu(); this.seek(false); this.player.play(!this.player.playing); this.passed(this.player.now); };
-    click("play", toggle);
-    click("forward", () => this.step(false));
-    click("back", () => this.step(true));
-    click("start", () => { this.player.play(false); void this.player.go({ stop: 0 }); });
-    click("ask-why", () => { if (this.player.moment !== undefined) void this.ask({ event: this.player.moment.event }); });
-    click("catalogue", () => void this.library.texts().then((texts) => showCatalogue(texts, (place) => void this.open({ ...nowhere, ...place }))));
-    click("mistakes", () => chooseMistakes(this.run?.opened.mutants ?? [], this.place.mutants, (mutants) =>
+    onClick("ask-why", () => { if (this.player.moment !== undefined) void this.ask({ event: this.player.moment.event }); });
+    onClick("catalogue", () => void this.library.offered().then((texts) => showCatalogue(texts, (place) => void this.open({ ...nowhere, ...place }))));
+    onClick("mistakes", () => chooseMistakes(this.run?.opened.mutants ?? [], this.place.mutants, (mutants) =>
       void this.open({ ...this.place, mutants, changes: [], at: { event: 0 } })));
     byId("catalogue").hidden = !this.library.hasAny;
-    click("save", () => void this.save());
+    onClick("save", () => void this.save());
+    onClick("link", () => void this.link());
+    onClick("begin-tour", () => this.tour.begin().catch((error: unknown) => this.fail(error)));
+    onClick("stop-predicting", () => void this.open({ ...this.place, ask: false }));
+    listenForFiles((file, text) => void this.open({ ...nowhere, file, text }), (error) => this.fail(error));
+    listenForTips();
     byId("point").addEventListener("change", () => {
-      void this.open({ ...this.alone(), point: Number(byId<HTMLSelectElement>("point").value), changes: [], at: { ns: Math.floor(this.player.now) } }, true);
+      const place = { ...this.alone(), point: Number(byId<HTMLSelectElement>("point").value), changes: [] };
+      void (this.quiz === undefined ? this.open({ ...place, at: { ns: Math.floor(this.player.now) } }, true) : this.open(this.toPredict(place)));
     });
     byId("span").addEventListener("change", () => void this.drawLanes());
-    const speed = byId<HTMLSelectElement>("speed");
-    const setSpeed = (): void => { this.player.speed = Number(speed.value) * 1000; };
-    speed.addEventListener("change", setSpeed);
-    setSpeed();
-    window.addEventListener("hashchange", () => void this.start());
+    window.addEventListener("hashchange", (event) => void this.start(new URL(event.newURL).hash));
     document.addEventListener("pointerdown", (event) => {
       if (event.target instanceof Node && !byId("menu").contains(event.target)) closeMenu();
     });
-    document.addEventListener("keydown", (event) => this.key(event, toggle));
-  }
-
-  private key(event: KeyboardEvent, toggle: () => void): void {
-    if (event.key === "Escape") return closeMenu();
-    const busy = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement || byId<HTMLDialogElement>("dialog").open;
-    if (busy || event.ctrlKey || event.metaKey || event.altKey) return;
-    const by = event.shiftKey ? "story" : "event";
-    if (event.key === " " && !(event.target instanceof HTMLButtonElement)) toggle();
-    else if (event.key === "ArrowRight") this.step(false, by);
-    else if (event.key === "ArrowLeft") this.step(true, by);
-    else if (event.key === "Home") void this.player.go({ stop: 0 });
-    else if (event.key === "End") void this.player.go({ ns: Math.round(this.limit(this.player.now, this.run?.reached ?? 0)) });
-    else return;
-    event.preventDefault();
   }
 }

@@ -52,6 +52,11 @@ export function changeCard(title: Node | string, names: { before: string; now: s
       events.undo !== undefined && el("button", { click: events.undo }, "Undo")));
 }
 
+export function troubleCard(text: string, close: () => void): HTMLElement {
+  return el("section", { class: "card broken trouble", role: "alert" }, el("h2", {}, "That can't be done"),
+    el("button", { class: "close", "aria-label": "Close", click: close }, "×"), el("pre", {}, text));
+}
+
 export function offerCard(questions: number, begin: () => void): HTMLElement {
   return el("section", { class: "card offer" }, el("button", { click: begin }, `Predict first: ${questions} question${questions === 1 ? "" : "s"}`));
 }

@@ -1,4 +1,4 @@
-// What there is to open: what lecturers show, then every shipped scenario.
+// What there is to open: what lecturers show, then every shipped scenario; or the exercises among them, which tell nothing.
 import type { Address } from "./address.ts";
 import { show } from "./dialogs.ts";
 import { el } from "./dom.ts";
@@ -13,20 +13,39 @@ interface Entry {
   place: Partial<Address>;
 }
 
+interface Written {
+  name?: string;
+  about?: string;
+  teach?: { title?: string };
+  ask?: { question?: string }[];
+}
+
+function exercises(texts: Texts): Entry[] {
+  return byFolder(Object.entries(texts).flatMap(([path, text]) => {
+    const { teach, ask } = JSON.parse(text) as Written;
+    if (ask === undefined || ask.length === 0) return [];
+    return [{ folder: path.split("/")[1] ?? "", name: teach?.title ?? `${ask.length} question${ask.length === 1 ? "" : "s"}`, about: ask[0]?.question ?? "",
+      words: "", place: { scenario: nameOf(path), ask: true } }];
+  }));
+}
+
 function entries(texts: Texts): Entry[] {
   const shown = shows.map((each) => ({ folder: "To show", name: each.title, about: each.about, words: "", place: each.place }));
-  const all = Object.entries(texts).flatMap(([path, text]) => {
-    if (path.split("/").at(-1)?.startsWith("_") === true) return [];
-    const scenario = JSON.parse(text) as { name?: string; about?: string };
-    return [{ folder: path.split("/")[1] ?? "", name: scenario.name ?? nameOf(path), about: scenario.about ?? "", words: path,
-      place: { scenario: nameOf(path) } }];
-  });
+  return [...shown, ...byFolder(Object.entries(texts).map(([path, text]) => {
+    const scenario = JSON.parse(text) as Written;
+    return { folder: path.split("/")[1] ?? "", name: scenario.name ?? nameOf(path), about: scenario.about ?? "", words: path,
+      place: { scenario: nameOf(path) } };
+  }))];
+}
+
+/** The fullest first. */
+function byFolder(all: Entry[]): Entry[] {
   const size = (folder: string): number => all.filter((each) => each.folder === folder).length;
-  return [...shown, ...all.sort((a, b) => size(b.folder) - size(a.folder) || a.folder.localeCompare(b.folder))];
+  return all.sort((a, b) => size(b.folder) - size(a.folder) || a.folder.localeCompare(b.folder));
 }
 
 export function showCatalogue(texts: Texts, choose: (place: Partial<Address>) => void): void {
-  const all = entries(texts);
+  let all = entries(texts);
   const list = el("div", { class: "list" });
   const button = (entry: Entry): HTMLElement =>
     el("button", { click: () => { dialog.close(); choose(entry.place); } }, el("b", {}, entry.name), el("span", {}, entry.about));
@@ -37,6 +56,12 @@ export function showCatalogue(texts: Texts, choose: (place: Partial<Address>) =>
     found.length === 0 ? el("p", {}, "Nothing has these words.") : "");
   };
   const search = el("input", { type: "search", placeholder: "Search", "aria-label": "Search the scenarios", input: () => fill(search.value) });
+  const predict = el("button", { "aria-pressed": "false", title: "Only those that ask something, without what they come to", click: () => {
+    const on = predict.getAttribute("aria-pressed") === "false";
+    predict.setAttribute("aria-pressed", String(on));
+    all = on ? exercises(texts) : entries(texts);
+    fill(search.value);
+  } }, "Exercises");
   fill("");
-  const dialog = show("Scenarios", [search], list);
+  const dialog = show("Scenarios", [search, predict], list);
 }

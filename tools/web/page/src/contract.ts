@@ -9,6 +9,7 @@ export interface Header {
   duration_ns: number;
   nodes: NodeInfo[];
   roles: { name: string; style: RoleStyle }[];
+  rank?: { field: string; letter: string };
   log?: { settled: string; rank: string; letter: string };
   file: string;
   variant: string;
@@ -28,6 +29,8 @@ export interface Opened {
   name: string;
   about: string;
   system: { name: string; about: string };
+  /** What the system says of its roles and of its types of messages. */
+  meanings: { roles: Record<string, string>; messages: Record<string, string> };
   points: { variant: string; sweep: string }[];
   point: number;
   seed: number;
@@ -47,13 +50,23 @@ export interface Mark {
   ends?: boolean;
 }
 
+/** A place in a run: a stop, and a time from that stop's to the next one's. */
+export interface Point {
+  stop: number;
+  ns: number;
+}
+
 export interface Question {
+  /** Among those of the scenario. */
+  index: number;
   question: string;
   options: string[];
   right: number[];
   explain: string;
   asked: number;
+  asked_stop: number;
   judged?: number;
+  judged_stop?: number;
 }
 
 export interface Violation {
@@ -81,6 +94,8 @@ export interface Progress {
   event: number;
   ns: number;
   marks: Mark[];
+  /** All that the run has come to. */
+  questions: Question[];
   ending?: Ending;
 }
 
@@ -89,7 +104,8 @@ export type Fields = Record<string, unknown>;
 export interface LogShown {
   from: number;
   last: number;
-  settled: number;
+  /** Undefined: it is not to be told. */
+  settled: number | undefined;
   cells: { rank: number; label: string }[];
 }
 
@@ -102,6 +118,8 @@ export interface NodeShown {
   log?: LogShown;
   /** No message reaches it or leaves it. */
   cut_off?: boolean;
+  /** Where the servers have fallen into groups that can't reach each other: its own, from 0. */
+  side?: number;
   /** What it has collected for the role that it strives for. */
   tally?: { what: string; has: number; of: number; needed: number };
 }
@@ -159,6 +177,8 @@ export interface Moment {
   messages: MessageShown[];
   /** Those that were lost not long ago. */
   lost?: MessageShown[];
+  /** The last one, as messages name theirs in `by`. */
+  happening?: number;
   sentence?: string;
   node?: number;
   standing?: Standing[];
@@ -166,7 +186,7 @@ export interface Moment {
 }
 
 export interface Stretch {
-  messages: (MessageSent & { gone?: number; lost?: string })[];
+  messages: (MessageSent & { by: number; gone?: number; lost?: string })[];
   more: number;
 }
 
@@ -182,7 +202,7 @@ export interface Why {
 export type About = { event: number } | { message: number } | { node: number; event: number; lost?: true };
 
 /** An action of the scenario language, such as `{"crash": "n1"}`. */
-export type Action = Record<string, string | number>;
+export type Action = Record<string, string | number | string[][]>;
 
 export interface Change {
   at: number;
@@ -192,6 +212,7 @@ export interface Change {
 
 /** Where in a run to look. */
 export type Where =
+  | Point
   | { stop: number }
   | { event: number }
   | { ns: number }

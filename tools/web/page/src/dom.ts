@@ -35,6 +35,10 @@ export function byId<Type extends HTMLElement = HTMLElement>(id: string): Type {
   return element as Type;
 }
 
+export function onClick(id: string, act: () => void): void {
+  byId(id).addEventListener("click", act);
+}
+
 /** Scrolls until the element can be seen: on a phone the controls lie over the lower end of the page. */
 export function reveal(element: Element | null | undefined, block: ScrollLogicalPosition = "nearest"): void {
   document.documentElement.style.scrollPaddingBottom = `${byId("controls").offsetHeight + 12}px`;

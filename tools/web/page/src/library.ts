@@ -13,15 +13,34 @@ export function pathOf(name: string): string {
   return `scenarios/${name}.json`;
 }
 
+/** Stands for a name, and tells nothing: FNV-1a. */
+export function codeOf(name: string): string {
+  let hash = 0x811c9dc5;
+  for (const byte of new TextEncoder().encode(name)) hash = Math.imul(hash ^ byte, 0x01000193);
+  return (hash >>> 0).toString(36);
+}
+
 export class Library {
   private read: Promise<Texts> | undefined;
 
   /** `parsed`: the whole document is there. */
-  constructor(private readonly first: { path: string; text: string }, private readonly parsed: Promise<void>) {}
+  constructor(private readonly first: { path: string; text: string; offered: string[] }, private readonly parsed: Promise<void>) {}
 
   texts(): Promise<Texts> {
     this.read ??= this.parsed.then(() => (block("scenarios") === "" ? "" : unpackedText(block("scenarios")))).then((text) => JSON.parse(text || "{}") as Texts);
     return this.read;
+  }
+
+  /** Those that open here: no part of others, and none that needs a program or a library. */
+  async offered(): Promise<Texts> {
+    const texts = await this.texts();
+    return Object.fromEntries(this.first.offered.map((path) => [path, texts[path] ?? ""]));
+  }
+
+  nameWithCode(code: string): string {
+    const name = this.first.offered.map(nameOf).find((each) => codeOf(each) === code);
+    if (name === undefined) throw new Error(`There is no lesson "${code}" in this page.`);
+    return name;
   }
 
   /** Whether there is one to begin with; else there are none at all. */

@@ -8,13 +8,14 @@ import { Library } from "./library.ts";
 interface First {
   path: string;
   text: string;
+  offered: string[];
   answers: Answers;
 }
 
 async function main(): Promise<void> {
   const parsed = new Promise<void>((resolve) => document.addEventListener("DOMContentLoaded", () => resolve(), { once: true }));
   // A site for students has a page that carries no scenarios: they would tell what is asked there.
-  const first = JSON.parse(block("first") || '{"path":"","text":"","answers":{}}') as First;
+  const first = JSON.parse(block("first") || '{"path":"","text":"","offered":[],"answers":{}}') as First;
   const core = new Core(first.answers);
   const given = block("run");
   const app = new App(core, new Library(first, parsed), given === "" ? undefined : (JSON.parse(given) as { file: string; text: string }));

@@ -19,6 +19,7 @@ const verbs: Record<string, string> = {
 /** A change in words: `n3 is cut off`, `drop RequestVote n3->n1`. */
 export function wordsFor(action: Action): string {
   const [verb, whom] = Object.entries(action)[0] ?? ["", ""];
+  if (verb === "partition" && Array.isArray(whom)) return `${whom[0]?.join(", ")} are parted from the rest`;
   if (action["clock"] === "monotonic") return `${whom}'s time is up`;
   const words = verbs[verb];
   return words === undefined ? `${verb.replaceAll("_", " ")} ${whom}` : `${whom} ${words}`;
@@ -52,17 +53,31 @@ function button(text: string, hint: string, act: () => void): HTMLButtonElement 
   return el("button", { title: hint, click: () => { closeMenu(); act(); } }, text);
 }
 
+/** A server and its next neighbours on the circle: the smaller half, but more than itself. Empty: there are no halves. */
+function halfWith(header: Header, name: string): string[] {
+  const servers = header.nodes.filter((node) => node.kind === "server").map((node) => node.name);
+  const first = servers.indexOf(name);
+  if (first < 0 || servers.length < 3) return [];
+  return [...servers, ...servers].slice(first, first + Math.max(2, Math.floor(servers.length / 2)));
+}
+
+/** In the place of a menu, which would tell or change what is asked. */
+export function lockedMenu(at: Element, name: string): void {
+  open(at, el("h3", {}, name), el("p", {}, "Answer the question first. Then you can look inside, and interfere."));
+}
+
 export function nodeMenu(at: Element, header: Header, moment: Moment, node: number, events: MenuEvents): void {
   const shown = moment.nodes[node];
   const name = header.nodes[node]?.name;
   if (shown === undefined || name === undefined) return;
-  const length = el("select", { "aria-label": "For how long it is cut off, pauses, or its disk stalls" },
+  const length = el("select", { "aria-label": "For how long it is cut off, the halves are, it pauses, or its disk stalls" },
     ...["100ms", "300ms", "1s", "3s"].map((each) => el("option", { value: each, selected: each === "300ms" }, `for ${each.replace(/(\d+)/, "$1 ")}`)),
     el("option", { value: "" }, "until the end"));
   const lasting = (action: Action): void => events.act(length.value === "" ? action : { ...action, for: length.value });
   const up = shown.status === "up";
   const role = [shown.role, shown.rank].filter(Boolean).join(" ");
   const { tally } = shown;
+  const half = halfWith(header, name);
   const wish = header.roles.find((each) => each.style === "active")?.name;
   open(at,
     el("h3", {}, name, el("small", {}, up ? role : shown.status)),
@@ -70,6 +85,8 @@ export function nodeMenu(at: Element, header: Header, moment: Moment, node: numb
       up && button("Crash", "It stops, and loses what its disk has not saved", () => events.act({ crash: name })),
       shown.status === "crashed" && button("Restart", "It boots with what its disk kept", () => events.act({ restart: name })),
       up && button("Cut off", "No message reaches it or leaves it", () => lasting({ isolate: name })),
+      up && half.length > 0 &&
+        button("Cut in two halves", `${half.join(", ")} reach each other, and nobody else`, () => lasting({ partition: [half, ["rest"]] })),
       up && button("Pause", "As a long garbage collection: what comes waits", () => lasting({ pause: name })),
       up && button("Stall disk", "Nothing that it writes is saved meanwhile", () => lasting({ disk_stall: name })),
       up && length),

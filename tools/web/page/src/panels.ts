@@ -3,9 +3,10 @@
 import type { Ending, Header, Moment, Ring, Standing } from "./contract.ts";
 import { el, svg } from "./dom.ts";
 import { time } from "./format.ts";
+import { explained, meaningOf, type Words } from "./words.ts";
 
 /** A table with a row for each server and a column for each entry. */
-export function logPanel(header: Header, moment: Moment): HTMLElement | undefined {
+export function logPanel(header: Header, moment: Moment, words: Words): HTMLElement | undefined {
   const logs = moment.nodes.flatMap((node, index) => (node.log === undefined ? [] : [{ log: node.log, index }]));
   if (header.log === undefined || logs.length === 0) return undefined;
   const last = Math.max(...logs.map(({ log }) => log.last));
@@ -17,16 +18,25 @@ export function logPanel(header: Header, moment: Moment): HTMLElement | undefine
     ...numbers.map((number) => {
       const cell = log.cells[number - log.from];
       if (cell === undefined) return el("td", { class: number < log.from ? "gone" : "none" });
-      const settled = number <= log.settled;
+      const settled = number <= (log.settled ?? 0);
       return el("td", { class: `entry rank${cell.rank % 6} ${settled ? "settled" : ""}`,
-        title: `entry ${number}, ${header.log?.rank} ${cell.rank}${settled ? `, ${header.log?.settled}` : ""}` },
+        "data-explain": `Entry ${number}: ${cell.label}. It was made in ${header.log?.rank} ${cell.rank}${settled ? `, and this server knows that it is ${header.log?.settled}` : ""}.` },
       el("b", {}, `${header.log?.letter}${cell.rank}`), el("span", {}, cell.label));
     })));
-  return el("div", { class: "scroll" }, el("p", { class: "caption" }, `Logs. ${header.log.letter} is the ${header.log.rank}; a thick edge: ${header.log.settled}`),
+  const edge = logs.some(({ log }) => log.settled === undefined) ? `what is ${header.log.settled} is hidden` : `a thick edge: ${header.log.settled}`;
+  return el("div", { class: "scroll" },
+    el("p", { class: "caption" }, explained("Logs", meaningOf("log")), ...words.marked(`. ${header.log.letter} is the ${header.log.rank}; ${edge}`)),
     el("table", { class: "log" },
     el("thead", {}, el("tr", {}, el("td"), ...numbers.map((number) => el("th", { scope: "col" }, String(number))))),
     el("tbody", {}, ...rows)));
 }
+
+const stances: Record<"truth" | "wants" | "doubt" | "belief", [string, string]> = {
+  truth: ["is so", "What is true, by whoever has the say in it. At the right: for how long."],
+  wants: ["waits", "It has asked, and has no answer yet."],
+  doubt: ["doubts", "It is no longer sure."],
+  belief: ["believes", "What this node takes for true. It may be wrong: nobody has told it otherwise yet."],
+};
 
 /** What is so, and who believes what: lines that differ are next to each other. */
 export function standingPanel(header: Header, moment: Moment): HTMLElement | undefined {
@@ -46,7 +56,7 @@ export function standingPanel(header: Header, moment: Moment): HTMLElement | und
   const most = 40;
   return el("div", {}, el("ul", { class: "standing" }, ...order.slice(0, most).map((each) =>
     el("li", { class: each.truth ? "truth" : each.doubt ? "doubt" : each.wants ? "wants" : "belief" },
-      el("i", {}, each.truth ? "is so" : each.wants ? "waits" : each.doubt ? "doubts" : "believes"),
+      el("i", {}, explained(...stances[each.truth ? "truth" : each.wants ? "wants" : each.doubt ? "doubt" : "belief"])),
       el("span", {}, ...words(each)), el("small", {}, time(moment.ns - each.since))))),
   all.length > most && el("p", {}, `and ${all.length - most} more`));
 }
@@ -88,7 +98,8 @@ export function ringPanel(header: Header, ring: Ring): HTMLElement | undefined {
   });
   const total = ring.loads.reduce((sum, load) => sum + load.keys, 0);
   return el("div", { class: "ring" },
-    svg("svg", { viewBox: "-112 -112 224 224", role: "img", "aria-label": ring.about }, ...arcs, ...names, ...keys,
+    svg("svg", { viewBox: "-112 -112 224 224", role: "img", "aria-label": ring.about, tabindex: 0,
+      "data-explain": `${meaningOf("ring")} The dots are keys, each at its hash.\nHash: ${meaningOf("hash")}` }, ...arcs, ...names, ...keys,
       svg("text", { class: "change", dy: "0.35em" }, ring.change)),
     el("ul", {}, ...owners.map((owner) => {
       const load = ring.loads.find((each) => each.node === owner)?.keys;

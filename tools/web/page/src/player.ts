@@ -1,6 +1,6 @@
 // The player: where the clock of the page stands, and how it goes on. It asks the core for a moment whenever the next
 // event is due; between two of them only pictures move.
-import type { Moment, Where } from "./contract.ts";
+import type { Moment, Point, Where } from "./contract.ts";
 import type { Run } from "./run.ts";
 
 export interface PlayerEvents {
@@ -10,7 +10,17 @@ export interface PlayerEvents {
   passed(now: number): void;
   /** The earliest time before `to` at which somebody wants it to stop; `to`: nobody does. */
   limit(from: number, to: number): number;
+  /** Nothing beyond it may be shown, whoever asks. */
+  bar(): Point | undefined;
   failed(error: unknown): void;
+}
+
+/** A way that takes a given time of the reader's, however long it is. */
+interface Trip {
+  from: Point;
+  to: Point | { ns: number };
+  milliseconds: number;
+  passed: number;
 }
 
 export class Player {
@@ -24,6 +34,8 @@ export class Player {
   private run: Run | undefined;
   private shown: Run | undefined;
   private last = 0;
+  private request = 0;
+  private trip: Trip | undefined;
   private asking = false;
   private wanted: Where | undefined;
 
@@ -40,10 +52,20 @@ export class Player {
   }
 
   play(on: boolean): void {
+    this.trip = undefined;
     if (this.playing === on) return;
     this.playing = on;
     this.last = 0;
-    if (on) requestAnimationFrame((time) => this.frame(time));
+    cancelAnimationFrame(this.request);
+    if (on) this.request = requestAnimationFrame((time) => this.frame(time));
+  }
+
+  /** Plays up to there in so many milliseconds, and stops; back it goes at once. */
+  travel(to: Trip["to"], milliseconds: number): void {
+    const from = { stop: this.moment?.stop ?? 0, ns: this.now };
+    this.play(milliseconds > 0 && (to.ns > from.ns || ("stop" in to && to.stop > from.stop)));
+    if (this.playing) this.trip = { from, to, milliseconds, passed: 0 };
+    else void this.go(to);
   }
 
   /** Goes there; of several wishes that come while the core is busy the last counts. */
@@ -55,12 +77,18 @@ export class Player {
       while (this.wanted !== undefined && this.run !== undefined) {
         const [next, run]: [Where, Run] = [this.wanted, this.run];
         this.wanted = undefined;
-        const moment = await run.core.moment(run.id, next);
+        let moment = await run.core.moment(run.id, next);
         if (run !== this.run) continue;
+        let now = "ns" in next ? Math.max(moment.ns, Math.min(next.ns, moment.next ?? Infinity)) : moment.ns;
+        const bar = this.events.bar();
+        if (bar !== undefined && (moment.stop > bar.stop || now > bar.ns)) {
+          this.play(false);
+          [moment, now] = [await run.core.moment(run.id, bar), bar.ns];
+          if (run !== this.run) continue;
+        }
         this.moment = moment;
         this.shown = run;
-        const until = moment.next ?? Infinity;
-        this.now = "ns" in next ? Math.max(moment.ns, Math.min(next.ns, until)) : moment.ns;
+        this.now = now;
         this.events.moved(moment);
       }
     } catch (error) {
@@ -81,9 +109,20 @@ export class Player {
     if (!this.playing || this.run === undefined) return;
     const passed = this.last === 0 ? 16 : Math.min(100, time - this.last);
     this.last = time;
-    const wish = this.now + passed * Math.max(this.least, this.pace());
-    const to = this.events.limit(this.now, Math.min(wish, this.run.reached));
-    if (to < wish && (to < this.run.reached || this.run.complete)) {
+    this.request = requestAnimationFrame((again) => this.frame(again));
+    if (this.trip === undefined) return this.advance(this.run, this.now + passed * Math.max(this.least, this.pace()));
+    const { from, to, milliseconds } = this.trip;
+    const part = (this.trip.passed += passed) / milliseconds;
+    if (part >= 1) return this.travel(to, 0);
+    // Where a scenario says every step, time need not pass between them.
+    if (!("stop" in to && this.run.opened.stepwise)) return this.advance(this.run, from.ns + part * (to.ns - from.ns));
+    const stop = Math.floor(from.stop + part * (to.stop - from.stop));
+    if (stop !== this.moment?.stop) void this.go({ stop });
+  }
+
+  private advance(run: Run, wish: number): void {
+    const to = this.events.limit(this.now, Math.min(wish, run.reached));
+    if (to < wish && (to < run.reached || run.complete)) {
       this.play(false);
       void this.go({ ns: Math.round(to) });
       return;
@@ -95,6 +134,5 @@ export class Player {
       this.now = Math.max(this.now, to);
       this.events.passed(this.now);
     }
-    requestAnimationFrame((again) => this.frame(again));
   }
 }

@@ -1,39 +1,74 @@
-// Predict first: the run stops where its scenario asks something, takes an answer, and tells later who was right.
-import type { Question } from "./contract.ts";
-import { el } from "./dom.ts";
+// Predict first: the run goes no further than to the next question, takes an answer, and stops again where it has decided.
+import type { Moment, Point, Question } from "./contract.ts";
+import type { Lesson } from "./lesson.ts";
+import type { Run } from "./run.ts";
+
+const askedAt = (question: Question): Point => ({ stop: question.asked_stop, ns: question.asked });
+
+/** One that the run has decided. */
+export type Decided = Question & { judged: number; judged_stop: number };
+
+/** A run may end before a question is decided, where a promise breaks: that one is not asked, as on the sheets. */
+export function decidedIn(run: Run): Decided[] {
+  return run.questions.filter((each): each is Decided => each.judged !== undefined && each.right.length > 0);
+}
+
+const judgedAt = (question: Decided): Point => ({ stop: question.judged_stop, ns: question.judged });
+const order = (a: Point, b: Point): number => a.stop - b.stop || a.ns - b.ns;
+
+/** Whether it asks what is so, and not what will come. */
+export function isAboutNow(question: Decided): boolean {
+  return order(judgedAt(question), askedAt(question)) <= 0;
+}
 
 export class Quiz {
-  on = false;
-  private questions: Question[] = [];
-  private readonly answers = new Map<Question, number>();
+  /** How far the run has been shown; going back forgets nothing. */
+  seen = { stop: -1, ns: 0, event: 0 };
+  /** Options by the questions' indexes. */
+  private readonly answers = new Map<number, number>();
 
-  take(questions: Question[]): void {
-    this.questions = [...questions].sort((a, b) => a.asked - b.asked);
-    this.answers.clear();
+  constructor(readonly run: Run, readonly lesson: Lesson) {}
+
+  /** The run has been taken far enough to know what is asked. */
+  get ready(): boolean {
+    return this.run.decided || this.run.complete;
   }
 
-  /** The first question that nobody has answered, if it is asked by then. */
-  open(ns: number): Question | undefined {
-    return this.on ? this.questions.find((each) => each.asked <= ns && !this.answers.has(each)) : undefined;
+  /** In the order in which they are asked. */
+  get questions(): Decided[] {
+    return this.ready ? decidedIn(this.run).sort((a, b) => order(askedAt(a), askedAt(b)) || a.index - b.index) : [];
   }
 
-  /** The cards to show at a moment: what is asked, or the last answer and what came of it. */
-  cards(ns: number, answered: () => void): HTMLElement[] {
-    if (!this.on) return [];
-    const open = this.open(ns);
-    if (open !== undefined) {
-      return [el("section", { class: "card quiz" }, el("h2", {}, "What do you think?"), el("p", {}, open.question),
-        el("div", { class: "choices" }, ...open.options.map((option, index) =>
-          el("button", { click: () => { this.answers.set(open, index); answered(); } }, option))))];
-    }
-    const last = this.questions.filter((each) => each.asked <= ns && this.answers.has(each)).at(-1);
-    if (last === undefined) return [];
-    const answer = this.answers.get(last) ?? 0;
-    if (last.judged === undefined || last.judged > ns)
-      return [el("section", { class: "card quiz" }, el("p", {}, last.question), el("p", {}, el("b", {}, `You say: ${last.options[answer]}`), ". Go on to see."))];
-    const right = last.right.includes(answer);
-    return [el("section", { class: `card quiz ${right ? "right" : "wrong"}` },
-      el("h2", {}, right ? "✓ Right" : "✕ Not quite"), el("p", {}, last.question),
-      el("p", {}, el("b", {}, last.right.map((index) => last.options[index]).join(", "))), el("p", {}, last.explain))];
+  see({ stop, event }: Moment, ns: number): void {
+    if (order({ stop, ns }, this.seen) > 0) this.seen = { stop, ns, event };
+  }
+
+  answer(question: Question, option: number): void {
+    this.answers.set(question.index, option);
+  }
+
+  answerTo(question: Question): number | undefined {
+    return this.answers.get(question.index);
+  }
+
+  /** Those that are asked and wait for an answer: all of one moment. */
+  get open(): Decided[] {
+    return this.questions.filter((each) => !this.answers.has(each.index) && order(askedAt(each), this.seen) <= 0);
+  }
+
+  isTold(question: Decided): boolean {
+    return this.answers.has(question.index) && order(judgedAt(question), this.seen) <= 0;
+  }
+
+  /** Nothing is left to give away. A variant that asks nothing would give away what the others ask. */
+  get over(): boolean {
+    const questions = this.questions;
+    return questions.length > 0 && questions.every((each) => this.isTold(each));
+  }
+
+  /** The next question, or the next moment that decides one; the beginning while those are not known. */
+  get halt(): Point | undefined {
+    if (!this.ready) return { stop: 0, ns: 0 };
+    return this.questions.filter((each) => !this.isTold(each)).map((each) => (this.answers.has(each.index) ? judgedAt(each) : askedAt(each))).sort(order)[0];
   }
 }

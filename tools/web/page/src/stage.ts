@@ -6,6 +6,8 @@ import { time } from "./format.ts";
 import { placesOf, type Places, type Spot } from "./places.ts";
 
 export interface StageEvents {
+  /** What the words below a node mean. */
+  explain(node: NodeShown): string;
   onNode?(node: number, at: Element): void;
   onMessage?(message: MessageShown, at: Element): void;
 }
@@ -22,6 +24,8 @@ interface NodeParts {
   shape: SVGGElement;
   role: SVGTextElement;
   timer: SVGCircleElement;
+  /** Where the timer is pointed at: a whole circle, and wider. */
+  reach: SVGCircleElement;
 }
 
 interface MessageParts {
@@ -38,6 +42,7 @@ function boxOf(text: string, x: number, baseline: number, size: number): Box {
 
 const overlap = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
+const arc = "The grey arc is the timer that ends next. When it has run down, the node acts by itself.";
 const mostLabels = 14;
 const glyphs: Record<NodeShown["status"], string> = { up: "", paused: "II", crashed: "✕", halted: "■" };
 
@@ -46,6 +51,7 @@ export class Stage {
   private readonly places: Places;
   private readonly styles: Map<string, RoleStyle>;
   private readonly nodes: NodeParts[];
+  private readonly walls = svg("path", { class: "wall" });
   private readonly flying = svg("g");
   private readonly messages = new Map<number, MessageParts>();
   private readonly longest = new Map<string, number>();
@@ -62,6 +68,7 @@ export class Stage {
       "svg",
       { viewBox: `0 0 ${this.places.width} ${this.places.height}`, class: "stage", role: "group",
         "aria-label": "The nodes and the messages between them" },
+      this.walls,
       ...this.nodes.map((node) => node.group),
       this.flying,
     );
@@ -74,20 +81,21 @@ export class Stage {
   private makeNode(name: string, kind: string, index: number): NodeParts {
     const { x, y, size } = this.spot(index);
     const timer = svg("circle", { r: size + 6, class: "timer", pathLength: 100, transform: "rotate(-90)" });
+    const reach = svg("circle", { r: size + 8, class: "reach" });
     const halo = svg("circle", { r: size + 12, class: "halo" });
     const shape = svg("g", { class: "shape" });
     const role = svg("text", { class: "role", y: size + 20 });
     const group = svg("g", {
       class: `node ${kind === "server" ? "server" : "other"}`, transform: `translate(${x} ${y})`, tabindex: 0, role: "button",
-      click: () => this.events.onNode?.(index, group),
+      click: (event: MouseEvent) => { if (event.target !== role && event.target !== reach) this.events.onNode?.(index, group); },
       keydown: (event: KeyboardEvent) => {
         if (event.key !== "Enter" && event.key !== " ") return;
         event.preventDefault();
         event.stopPropagation();
         this.events.onNode?.(index, group);
       },
-    }, halo, timer, shape, svg("text", { class: "name", dy: "0.35em", "font-size": Math.max(7, Math.min(17, size * 0.6)) }, name), role);
-    return { group, shape, role, timer };
+    }, halo, timer, reach, shape, svg("text", { class: "name", dy: "0.35em", "font-size": Math.max(7, Math.min(17, size * 0.6)) }, name), role);
+    return { group, shape, role, timer, reach };
   }
 
   /** Leads the eye to a node; undefined: to none. */
@@ -99,11 +107,12 @@ export class Stage {
   show(moment: Moment, at: number): void {
     this.moment = moment;
     moment.nodes.forEach((node, index) => this.showNode(node, index));
+    this.showWalls(moment);
     this.taken = moment.nodes.flatMap((_, index) => this.boxesOf(index));
     const messages = [...moment.messages, ...(moment.lost ?? [])];
-    const present = new Set(messages.map((message) => message.id));
+    const present = new Map(messages.map((message) => [message.id, message.label]));
     for (const [id, parts] of this.messages) {
-      if (present.has(id)) continue;
+      if (present.get(id) === parts.message.label) continue;
       parts.group.remove();
       this.messages.delete(id);
     }
@@ -115,6 +124,19 @@ export class Stage {
     const labels = this.messages.size <= mostLabels;
     this.element.classList.toggle("crowded", !labels);
     this.move(at);
+  }
+
+  /** From the middle of the circle outward, between neighbours that are on different sides of a partition. */
+  private showWalls(moment: Moment): void {
+    const servers = this.header.nodes.flatMap((node, index) => (node.kind === "server" ? [{ ...this.spot(index), side: moment.nodes[index]?.side }] : []));
+    const middle = (axis: "x" | "y"): number => servers.reduce((sum, server) => sum + server[axis], 0) / servers.length;
+    const [x, y] = [middle("x"), middle("y")];
+    this.walls.setAttribute("d", servers.map((server, rank) => {
+      if (server.side === servers[(rank + 1) % servers.length]?.side) return "";
+      const angle = Math.atan2(server.y - y, server.x - x) + Math.PI / servers.length;
+      const length = Math.hypot(server.x - x, server.y - y) + server.size;
+      return `M${x.toFixed(1)} ${y.toFixed(1)}l${(length * Math.cos(angle)).toFixed(1)} ${(length * Math.sin(angle)).toFixed(1)}`;
+    }).join(""));
   }
 
   private boxesOf(node: number): Box[] {
@@ -130,11 +152,14 @@ export class Stage {
     const { size } = this.spot(index);
     const style = node.status === "up" && node.role !== undefined ? (this.styles.get(node.role) ?? "idle") : "idle";
     const state = node.status === "up" ? [node.role, node.rank].filter(Boolean).join(" ") : node.status;
-    const role = [state, node.cut_off === true ? "cut off" : ""].filter(Boolean).join(", ");
+    const role = [state, node.cut_off === true ? "cut off" : "", node.side === undefined ? "" : `side ${node.side + 1}`].filter(Boolean).join(", ");
     const look = `${node.status} ${style}`;
     parts.group.setAttribute("class", `node ${info.kind === "server" ? "server" : "other"} ${look}${this.moment?.node === index ? " touched" : ""}${node.cut_off === true ? " cut" : ""}`);
     parts.group.setAttribute("aria-label", `${info.name}, ${role || info.kind}`);
     parts.role.textContent = size > 16 ? role : "";
+    const meaning = this.events.explain(node);
+    parts.role.setAttribute("data-explain", meaning);
+    parts.group.setAttribute("data-explain-focus", [meaning, info.kind === "server" && node.timers.length > 0 && arc].filter(Boolean).join("\n"));
     if (parts.shape.dataset["look"] === look) return;
     parts.shape.dataset["look"] = look;
     const half = Math.max(size * 1.25, info.name.length * size * 0.21 + size * 0.35);
@@ -210,20 +235,18 @@ export class Stage {
 
   /** The ring shows the timer that ends next, against the longest wait that it was seen to have. */
   private runDown(node: NodeShown, index: number, at: number): void {
-    const ring = this.nodes[index]?.timer;
-    if (ring === undefined) return;
+    const parts = this.nodes[index];
+    if (parts === undefined) return;
+    const { timer: ring, reach } = parts;
     const next = node.status === "up" ? node.timers.reduce<NodeShown["timers"][number] | undefined>(
       (least, each) => (least === undefined || each.due < least.due ? each : least), undefined) : undefined;
-    ring.style.display = next === undefined ? "none" : "";
-    if (next === undefined) return;
+    ring.style.display = reach.style.display = next === undefined ? "none" : "";
+    if (next === undefined) return reach.removeAttribute("data-explain");
     const left = Math.max(0, next.due - at);
     const kind = `${this.header.nodes[index]?.kind} ${next.name}`;
     const longest = Math.max(this.longest.get(kind) ?? 0, left);
     this.longest.set(kind, longest);
     ring.setAttribute("stroke-dasharray", `${((100 * left) / Math.max(1, longest)).toFixed(1)} 100`);
-    const title = `${next.name}: ${time(left)}`;
-    if (ring.dataset["title"] === title) return;
-    ring.dataset["title"] = title;
-    ring.replaceChildren(svg("title", {}, title));
+    reach.setAttribute("data-explain", `${arc}\n"${next.name}": ${time(left)} are left.`);
   }
 }

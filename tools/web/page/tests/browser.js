@@ -4,9 +4,9 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 
-const page = process.env.ORRERY_PAGE ?? "build-web/orrery.html";
+export const page = process.env.ORRERY_PAGE ?? "build-web/orrery.html";
 /** A busy machine takes its time. */
-export const patience = 60_000;
+export const patience = Number(process.env.PATIENCE ?? 60_000);
 
 export function launch() {
   const executablePath = process.env.CHROMIUM ?? execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim();
@@ -16,12 +16,16 @@ export function launch() {
   });
 }
 
-/** Opens the page and waits until it shows a moment; `script` runs before it. Errors of the page and requests to elsewhere end up in `troubles`. */
-export async function open(browser, hash = "", { script, ...options } = {}) {
+/**
+ * Opens the page and waits until it shows a moment; `script` runs before it. The visitor has been here before, unless he is
+ * a `newcomer`. Errors of the page and requests to elsewhere end up in `troubles`.
+ */
+export async function open(browser, hash = "", { script, newcomer = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1400, height: 860 }, acceptDownloads: true, ...options });
   const tab = await context.newPage();
   tab.setDefaultTimeout(patience);
   if (script !== undefined) await tab.addInitScript(script);
+  if (!newcomer) await tab.addInitScript(() => globalThis.localStorage.setItem("orrery.tour", "offered"));
   const troubles = [];
   tab.on("pageerror", (error) => troubles.push(String(error)));
   tab.on("console", (message) => { if (message.type() === "error") troubles.push(message.text()); });
@@ -41,4 +45,23 @@ export async function moment(tab) {
 export async function moved(tab, before) {
   await tab.waitForFunction((old) => !document.getElementById("digest").textContent.includes(old), before.digest);
   return moment(tab);
+}
+
+/** Starts a second core from what the page carries: in the page `ask(request)` asks it, and `files` are the scenarios. */
+export async function ownCore(tab) {
+  await tab.evaluate(async () => {
+    const block = (id) => document.getElementById(id).textContent.trim();
+    const unpack = (id) => {
+      const bytes = Uint8Array.from(atob(block(id)), (letter) => letter.charCodeAt(0));
+      return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
+    };
+    const worker = new Worker(URL.createObjectURL(new Blob([await unpack("worker").text()])));
+    worker.postMessage({ core: block("core") });
+    globalThis.ask = (request) => new Promise((resolve) => {
+      worker.addEventListener("message", ({ data }) => resolve(JSON.parse(data.answer)), { once: true });
+      worker.postMessage({ id: 1, request: JSON.stringify(request) });
+    });
+    globalThis.files = await unpack("scenarios").json();
+    await globalThis.ask({ do: "files", files: globalThis.files });
+  });
 }

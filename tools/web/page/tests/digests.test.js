@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { launch, open } from "./browser.js";
+import { launch, open, ownCore } from "./browser.js";
 
 const mostEvents = process.env.ALL === "1" ? 200_000 : 3_000;
 
@@ -26,22 +26,7 @@ after(() => browser.close());
 
 test("digests in the browser equal the golden ones", { timeout: 3_600_000 }, async () => {
   const { tab, close } = await open(browser);
-  // A core of its own, from what the page carries.
-  await tab.evaluate(async () => {
-    const block = (id) => document.getElementById(id).textContent.trim();
-    const unpack = (id) => {
-      const bytes = Uint8Array.from(atob(block(id)), (letter) => letter.charCodeAt(0));
-      return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
-    };
-    const worker = new Worker(URL.createObjectURL(new Blob([await unpack("worker").text()])));
-    worker.postMessage({ core: block("core") });
-    globalThis.ask = (request) => new Promise((resolve) => {
-      worker.addEventListener("message", ({ data }) => resolve(JSON.parse(data.answer)), { once: true });
-      worker.postMessage({ id: 1, request: JSON.stringify(request) });
-    });
-    globalThis.files = await unpack("scenarios").json();
-    await globalThis.ask({ do: "files", files: globalThis.files });
-  });
+  await ownCore(tab);
   const wrong = [];
   const wanted = golden();
   assert.ok(wanted.length > 100);

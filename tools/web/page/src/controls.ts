@@ -1,0 +1,67 @@
+// The controls below the picture, and the keys that do the same: play, step, and how fast.
+import type { Mark, StepSize } from "./contract.ts";
+import { byId, onClick } from "./dom.ts";
+import { closeMenu } from "./menu.ts";
+import type { Player } from "./player.ts";
+
+export interface ControlEvents {
+  /** Plays, or pauses. */
+  toggle(): void;
+  /** Goes as far as the run may go. */
+  end(): void;
+  chapters(): Mark[];
+  /** An arrow key; true: it was for something else than the run. */
+  arrow(by: 1 | -1): boolean;
+}
+
+export class Controls {
+  constructor(private readonly player: Player, private readonly events: ControlEvents) {
+    onClick("play", () => events.toggle());
+    onClick("forward", () => this.step(false));
+    onClick("back", () => this.step(true));
+    onClick("start", () => { player.play(false); void player.go({ stop: 0 }); });
+    const speed = byId<HTMLSelectElement>("speed");
+    const setSpeed = (): void => { player.speed = Number(speed.value) * 1000; };
+    speed.addEventListener("change", setSpeed);
+    setSpeed();
+    document.addEventListener("keydown", (event) => this.key(event));
+  }
+
+  /** Chapters are there to step by if there are several, and are then the way to go that was meant. */
+  offerChapters(): void {
+    const by = byId<HTMLSelectElement>("by");
+    const chapter = by.querySelector<HTMLOptionElement>("[value=note]");
+    if (chapter === null) return;
+    chapter.hidden = this.events.chapters().length < 2;
+    if (!chapter.hidden) by.value = "note";
+    else if (by.value === "note") by.value = "story";
+  }
+
+  private step(back: boolean, by = byId<HTMLSelectElement>("by").value as StepSize | "note"): void {
+    const moment = this.player.moment;
+    this.player.play(false);
+    closeMenu();
+    if (moment === undefined) return;
+    if (by === "note") {
+      // A chapter ends just before the next one begins.
+      const ends = this.events.chapters().map((mark) => mark.event - 1);
+      const end = back ? ends.filter((event) => event < moment.event).at(-1) : ends.find((event) => event > moment.event);
+      return void this.player.go(end !== undefined ? { event: end } : back ? { stop: 0 } : { end: true });
+    }
+    void this.player.go({ stop: moment.stop, by, back });
+  }
+
+  private key(event: KeyboardEvent): void {
+    if (event.key === "Escape") return closeMenu();
+    const busy = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement || byId<HTMLDialogElement>("dialog").open;
+    if (busy || event.ctrlKey || event.metaKey || event.altKey) return;
+    const arrow = (back: boolean): void => { if (!this.events.arrow(back ? -1 : 1)) this.step(back, event.shiftKey ? "story" : "event"); };
+    if (event.key === " " && !(event.target instanceof HTMLButtonElement)) this.events.toggle();
+    else if (event.key === "ArrowRight") arrow(false);
+    else if (event.key === "ArrowLeft") arrow(true);
+    else if (event.key === "Home") void this.player.go({ stop: 0 });
+    else if (event.key === "End") this.events.end();
+    else return;
+    event.preventDefault();
+  }
+}

@@ -1,0 +1,24 @@
+// The top of the page: what the run is called, and what can be chosen. For somebody who predicts it tells nothing.
+import { byId, el } from "./dom.ts";
+import type { Lesson } from "./lesson.ts";
+import type { Run } from "./run.ts";
+
+/** `lesson`: what is being predicted; `hasAny`: the page carries scenarios. */
+export function drawHeading({ opened, recipe, words }: Run, lesson: Lesson | undefined, hasAny: boolean): void {
+  const secret = lesson !== undefined;
+  const name = lesson?.title ?? opened.name;
+  document.title = `${name} – Orrery`;
+  byId("name").textContent = name;
+  words.write(byId("about"), secret ? "The run stops at each question, and tells later who was right." : opened.about || opened.system.about);
+  const variants = [...new Set(opened.points.map((point) => point.variant))];
+  const called = (variant: string): string => (secret && variant !== "" ? `variant ${variants.indexOf(variant) + 1}` : variant);
+  const points = byId<HTMLSelectElement>("point");
+  points.hidden = opened.points.length < 2;
+  points.replaceChildren(...opened.points.map((point, index) =>
+    el("option", { value: index, selected: index === opened.point }, [called(point.variant), point.sweep].filter(Boolean).join(" ") || "as it is")));
+  byId("mistakes").hidden = secret || opened.mutants.length === 0;
+  byId("mistakes").textContent = recipe.mutants.length === 0 ? "Mistakes" : `Mistakes (${recipe.mutants.length})`;
+  byId("catalogue").hidden = secret || !hasAny;
+  for (const id of ["open", "save", "begin-tour"]) byId(id).hidden = secret;
+  byId("stop-predicting").hidden = !secret;
+}

@@ -1,0 +1,34 @@
+// A link for others. The page's own address is one only if it is on a server that others reach; else it takes the address
+// at which the page is published, and where none is known the page says what works instead.
+import { show } from "./dialogs.ts";
+import { el } from "./dom.ts";
+
+/** Where others find the page; undefined: that is not known. */
+function reachable(): string | undefined {
+  const local = !location.protocol.startsWith("http") || /^(localhost|.*\.localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(location.hostname);
+  if (!local) return location.origin + location.pathname;
+  return document.querySelector<HTMLMetaElement>("meta[name=published]")?.content || undefined;
+}
+
+async function copied(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;  // a page without https has no clipboard, and a browser may refuse it
+  }
+}
+
+/** `hash`: all that makes the run, without anything that only this copy of the page has. */
+export async function copyLink(hash: string): Promise<void> {
+  const page = reachable();
+  const link = (page ?? "") + hash;
+  const done = await copied(link);
+  const field = el("input", { type: "text", class: "link", readonly: true, value: link, "aria-label": "The link" });
+  const words = page !== undefined ? ["Whoever opens it sees this run, with your changes, at this moment."] : [
+    "This page is on your computer, and knows no address at which others find it.",
+    "Put the text below behind the address of any copy of the page, and it shows this run. Or send the file that Save writes: Open takes it."];
+  show(page === undefined ? "Half a link" : "A link to this run", [], ...words.map((each) => el("p", {}, each)), field,
+    el("p", { role: "status" }, el("b", {}, done ? "Copied." : "Copy it from here.")));
+  field.select();
+}

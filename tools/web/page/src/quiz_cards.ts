@@ -1,0 +1,54 @@
+// The cards of a quiz: the question alone while it is asked; between questions the way on, and what came of the answers.
+import { card } from "./cards.ts";
+import { el } from "./dom.ts";
+import { time } from "./format.ts";
+import type { Decided, Quiz } from "./quiz.ts";
+import type { Words } from "./words.ts";
+
+export interface QuizEvents {
+  answer(question: Decided, option: number): void;
+  /** To the next question, or to what decides one; `watching`: not at once. */
+  goOn(watching: boolean): void;
+}
+
+function questionCard(quiz: Quiz, question: Decided, words: Words, events: QuizEvents): HTMLElement {
+  const number = quiz.questions.indexOf(question) + 1;
+  return card("quiz asking", el("h2", {}, "What do you think? ", el("small", {}, `${number} of ${quiz.questions.length}`)),
+    el("p", { class: "question" }, ...words.marked(question.question)),
+    el("div", { class: "choices" }, ...question.options.map((option, index) => el("button", { click: () => events.answer(question, index) }, option))));
+}
+
+function answerCard(quiz: Quiz, question: Decided, answer: number, words: Words): HTMLElement {
+  const asked = el("p", { class: "question" }, question.question);
+  const said = el("p", {}, `You say: ${question.options[answer]}`);
+  if (!quiz.isTold(question)) return card("quiz waiting", asked, said);
+  const right = question.right.includes(answer);
+  return card(`quiz ${right ? "right" : "wrong"}`, el("h2", {}, right ? "✓ Right" : "✕ Not quite"), asked, !right && said,
+    el("p", {}, "The run says: ", el("b", { class: "answer" }, question.right.map((index) => question.options[index]).join(", "))),
+    el("p", {}, ...words.marked(question.explain)));
+}
+
+function onwardCard(quiz: Quiz, events: QuizEvents): HTMLElement {
+  if (!quiz.ready) return card("preparing", el("p", {}, `The run is taken up to its questions, unseen: ${time(quiz.run.reached)} so far.`));
+  if (quiz.questions.length === 0) return card("unasked", el("p", {}, "This run decides none of its questions. Choose another variant, or stop predicting."));
+  if (quiz.over) {
+    const right = quiz.questions.filter((each) => each.right.includes(quiz.answerTo(each) ?? -1)).length;
+    return card("score", el("h2", {}, `${right} of ${quiz.questions.length} right`));
+  }
+  const waits = quiz.questions.some((each) => quiz.answerTo(each) !== undefined && !quiz.isTold(each));
+  return card("onward", el("button", { class: "main", click: () => events.goOn(true) }, waits ? "▶︎ See what comes" : "▶︎ To the next question"),
+    el("button", { click: () => events.goOn(false) }, "Skip ahead"));
+}
+
+export function quizCards(quiz: Quiz, words: Words, events: QuizEvents): (HTMLElement | undefined)[] {
+  const given = quiz.over || quiz.lesson.given.length === 0 ? undefined
+    : card("given", el("h2", {}, "What you know"), el("ul", {}, ...quiz.lesson.given.map((sentence) => el("li", {}, ...words.marked(sentence)))));
+  const [open] = quiz.open;
+  // What explains one answer may tell the next.
+  if (open !== undefined) return [given, questionCard(quiz, open, words, events)];
+  const answered = quiz.questions.reverse().map((question) => {
+    const answer = quiz.answerTo(question);
+    return answer === undefined ? undefined : answerCard(quiz, question, answer, words);
+  });
+  return [onwardCard(quiz, events), ...answered, given];
+}

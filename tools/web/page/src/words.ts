@@ -1,0 +1,73 @@
+// What words mean: those of the courses' glossary, and what a system says of its roles, ranks and messages.
+import type { NodeShown, Opened } from "./contract.ts";
+import { el } from "./dom.ts";
+import { block } from "./embedded.ts";
+
+/** By word; an entry may be for several: "epoch, term". */
+const glossary = new Map(Object.entries(JSON.parse(block("words") || "{}") as Record<string, string>)
+  .flatMap(([words, meaning]) => words.split(", ").map((word) => [word, meaning] as const)));
+
+const escaped = (text: string): string => text.replaceAll(/[^\w ]/g, "\\$&");
+
+/** Text that explains itself. */
+export function explained(text: string, meaning: string): HTMLElement {
+  return el("span", { class: "word", tabindex: 0, "data-explain": meaning }, text);
+}
+
+/** What the glossary says of a word; empty: nothing. */
+export function meaningOf(word: string): string {
+  return glossary.get(word) ?? "";
+}
+
+export class Words {
+  private readonly meanings: Map<string, string>;
+  private readonly pattern: RegExp;
+
+  constructor(private readonly opened: Opened) {
+    const { roles, messages } = opened.meanings;
+    const own = [...Object.entries(roles).map(([name, about]) => [name, `${name}: ${about}.`] as const),
+      ...Object.entries(messages).map(([type, about]) => [type, `A message: ${about}.`] as const)];
+    this.meanings = new Map([...own, ...glossary]);
+    // Most roles are words that a sentence may use otherwise: "open", "full".
+    const active = opened.header.roles.filter((role) => role.style === "active" && /^[a-z]+(er|ary)$/.test(role.name)).map((role) => role.name);
+    const words = [...glossary.keys(), ...Object.keys(messages), ...active].sort((a, b) => b.length - a.length).map(escaped);
+    const letter = opened.header.rank?.letter;
+    this.pattern = new RegExp(`\\b(?:(${words.join("|") || "(?!)"})(?:e?s|t?ed)?${letter === undefined ? "" : `|${escaped(letter)}\\d+`})\\b`, "g");
+  }
+
+  /** `T1 is term 1. A number that rises ...`; empty: it is no rank. */
+  rank(text: string): string {
+    const rank = this.opened.header.rank;
+    if (rank === undefined || !text.startsWith(rank.letter)) return "";
+    return `${text} is ${rank.field} ${text.slice(rank.letter.length)}. ${meaningOf(rank.field)}`.trim();
+  }
+
+  /** What stands below a node. */
+  node({ status, role, rank, cut_off: cut, side }: NodeShown): string {
+    const down = { crashed: "Crashed: it has stopped, and knows only what is on its disk when it comes back.",
+      paused: "Paused: it does nothing and does not notice that time passes. What comes waits.", halted: "Halted: it has stopped itself." };
+    const state = status !== "up" ? [down[status]]
+      : [role === "?" ? "What it is stays hidden until you have answered." : this.meanings.get(role ?? ""), this.rank(rank ?? "")];
+    return [...state, cut === true && "Cut off: no message reaches it or leaves it.", side !== undefined && meaningOf("partition")].filter(Boolean).join("\n");
+  }
+
+  /** The text, in which each word that has a meaning explains itself where it stands first. */
+  marked(text: string): (Node | string)[] {
+    const parts: (Node | string)[] = [];
+    const said = new Set<string>();
+    let from = 0;
+    for (const { 0: found, 1: word, index } of text.matchAll(this.pattern)) {
+      const meaning = word === undefined ? this.rank(found) : (this.meanings.get(word) ?? "");
+      if (meaning === "" || said.has(meaning)) continue;
+      said.add(meaning);
+      parts.push(text.slice(from, index), explained(found, meaning));
+      from = index + found.length;
+    }
+    return [...parts, text.slice(from)];
+  }
+
+  /** Puts the text there, unless it stands there: the focus may be on one of its words. */
+  write(element: HTMLElement, text: string): void {
+    if (element.textContent !== text) element.replaceChildren(...this.marked(text));
+  }
+}
