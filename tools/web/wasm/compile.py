@@ -2,7 +2,7 @@
 """Runs the ninja file of the WebAssembly build, and says how long it still takes: compile.py ROOT FOLDER [JOBS]
 
 Ninja counts steps, but one takes ten times as long as another. So each is weighed by its sources, and the weight that
-is left by how fast this machine has been so far. What ninja says goes to FOLDER/compile.log, and is shown if it fails."""
+is left by how fast this machine has been so far. Ninja writes to FOLDER/compile.log, which is shown if it fails."""
 
 import os
 import pathlib
@@ -48,8 +48,9 @@ def main() -> int:
     ninja = ["ninja", "-C", str(root), "-f", str(folder / "build.ninja"), *(f"-j{jobs}" for jobs in sys.argv[3:])]
     environment = {**os.environ, "NINJA_STATUS": STATUS}
     steps = steps_in(subprocess.run([*ninja, "-n"], env=environment, capture_output=True, text=True).stdout)
-    limits = [os.cpu_count() or 1, len(steps) - 1, *(int(jobs) for jobs in sys.argv[3:] if jobs.isdigit() and int(jobs))]
-    expected = {step: seconds_for(step, root, max(1, min(limits))) for step in steps}
+    jobs = [int(word) for word in sys.argv[3:] if word.isdigit() and int(word) > 0]
+    cores = max(1, min(os.cpu_count() or 1, len(steps) - 1, *jobs))
+    expected = {step: seconds_for(step, root, cores) for step in steps}
     terminal = sys.stderr.isatty()
     log = folder / "compile.log"
     with log.open("w") as output, subprocess.Popen(ninja, env=environment, stdout=output, stderr=output) as process:
