@@ -12,7 +12,7 @@ import sys
 import time
 
 # Seconds of one core: for the headers of any unit, for each byte of its sources, and for the link, which runs alone.
-UNIT_SECONDS, BYTE_SECONDS, LINK_SECONDS = 8.0, 2e-4, 60.0
+UNIT_SECONDS, BYTE_SECONDS, LINK_SECONDS = 8.0, 2e-4, 100.0
 # The first steps say little about the machine: so many seconds are taken to have gone as expected.
 PRIOR_SECONDS = 20.0
 STATUS = "step: "
