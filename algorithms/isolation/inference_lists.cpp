@@ -22,7 +22,7 @@ void ListVersions::find_order() {
   for (const Element element : order_) places_[element] = none;
   order_.clear();
   longest_ = none;
-  std::ptrdiff_t most = -1;
+  std::int64_t most = -1;  // wider than a count, also where pointers have 32 bits
   for (const OpId id : key_.ops) {
     if (key_.op(id).writes || key_.op(id).count <= most) continue;
     const std::ptrdiff_t kept =
