@@ -50,13 +50,16 @@ async function startCore() {
   };
 }
 
-/** The paths of those that the core opens: it has no programs and no libraries of others. `_` begins what is there to be extended. */
+/**
+ * The paths of those that the core opens: it has no programs. Nor has it libraries of others, though some scenarios of
+ * guests/ open without theirs. `_` begins what is there to be extended.
+ */
 async function offered(files) {
   const answer = await startCore();
   const ask = (request) => JSON.parse(answer(JSON.stringify(request)));
   ask({ do: "files", files });
   return Object.keys(files).filter((file) => {
-    const { run } = file.includes("/_") ? {} : ask({ do: "open", file, text: files[file] });
+    const { run } = /\/_|^scenarios\/guests\//.test(file) ? {} : ask({ do: "open", file, text: files[file] });
     if (run !== undefined) ask({ do: "close", run });
     return run !== undefined;
   });
