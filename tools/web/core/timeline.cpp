@@ -2,24 +2,33 @@
 #include "tools/web/core/timeline.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <utility>
 
 #include "algorithms/process/ensure.hpp"
+#include "sim/faults/plan_director.hpp"
 
 namespace orrery::web {
 namespace {
 
 /// Events between two copies that are kept: replaying so many takes less than a frame of the screen.
-constexpr std::uint32_t frame_distance = 512;
+constexpr std::uint32_t first_distance = 512;
+/// A copy with long queues takes megabytes: of more than so many, every other one goes.
+constexpr std::size_t most_kept = 256;
 
 }  // namespace
 
 Timeline::Timeline(std::shared_ptr<const sim::Plan> plan, std::uint64_t seed, const Showing& showing)
-    : plan_(std::move(plan)), seed_(seed), account_(plan_, showing) {
+    : plan_(std::move(plan)),
+      seed_(seed),
+      account_(plan_, showing),
+      distance_(first_distance),
+      question_stops_(plan_->questions.size()) {
   front_.emplace(Frame{sim::make_world(*plan_, seed, nullptr, &account_), sim::RunDriver(plan_)});
   front_->world.watch(&account_);
   stops_.push_back({front_->world.events(), front_->world.now()});
   kept_.push_back(*front_);
+  watch_questions();
 }
 
 bool Timeline::go_on(std::uint32_t events) {
@@ -40,7 +49,24 @@ void Timeline::add_stop() {
   stops_.push_back(
       {front_->world.events(), front_->world.now(), static_cast<std::uint32_t>(front_->driver.steps_done())});
   ++front_->stop;
-  if (front_->stop % frame_distance == 0) kept_.push_back(*front_);
+  if (front_->stop % distance_ == 0) kept_.push_back(*front_);
+  if (kept_.size() > most_kept) {
+    distance_ *= 2;
+    std::vector<Frame> fewer;
+    for (Frame& frame : kept_)
+      if (frame.stop % distance_ == 0) fewer.push_back(std::move(frame));
+    kept_ = std::move(fewer);
+  }
+  watch_questions();
+}
+
+void Timeline::watch_questions() {
+  const std::vector<sim::QuestionState>& states = sim::director_of(front_->world).questions();
+  for (std::size_t i = 0; i < question_stops_.size(); ++i) {
+    QuestionStops& stops = question_stops_[i];
+    if (states[i].came_true && !stops.came_true) stops.came_true = front_->stop;
+    if (states[i].judged && !stops.judged) stops.judged = front_->stop;
+  }
 }
 
 /// As sim::run() ends a run: what is still open is judged.
@@ -84,7 +110,7 @@ std::uint32_t Timeline::stop_at_time(Duration time) const {
 
 const sim::World& Timeline::at(std::uint32_t stop) {
   if (front_->stop == stop && ending_) return front_->world;
-  if (!cursor_ || cursor_->stop > stop || stop - cursor_->stop > frame_distance) {
+  if (!cursor_ || cursor_->stop > stop || stop - cursor_->stop > distance_) {
     const auto after = std::upper_bound(kept_.begin(), kept_.end(), stop,
                                         [](std::uint32_t wanted, const Frame& frame) { return wanted < frame.stop; });
     cursor_.emplace(*std::prev(after));
