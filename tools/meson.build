@@ -54,9 +54,9 @@ tools_lib = static_library('orrery_tools',
 tools_parts_dep = declare_dependency(include_directories: root_include, link_with: tools_lib,
   dependencies: [bench_dep, campaign_dep, compose_dep, diagrams_dep, exports_dep, ground_dep, hashing_dep, histories_dep])
 
+subdir('explore')
 subdir('web/core')
 subdir('labs')
-subdir('explore')
 
 commands_sources = files(
   'commands/cli.cpp',

@@ -176,4 +176,10 @@ void Search::load(const std::function<void(std::span<std::byte>)>& read) {
   get(levels_);
 }
 
+std::uint64_t whole_depth(std::span<const std::uint64_t> levels, std::uint64_t waiting) {
+  std::size_t depth = levels.size();
+  while (waiting > 0) waiting -= std::min(waiting, levels[--depth]);
+  return depth;
+}
+
 }  // namespace orrery::explore

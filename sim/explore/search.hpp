@@ -98,4 +98,7 @@ class Search {
   std::optional<std::vector<Choice>> failure_;
 };
 
+/// Of a search by breadth with these levels, of whose states so many wait: all runs of up to so many moves are judged.
+[[nodiscard]] std::uint64_t whole_depth(std::span<const std::uint64_t> levels, std::uint64_t waiting);
+
 }  // namespace orrery::explore

@@ -77,7 +77,7 @@ _ROOMS = {
     _COMPOSE: {_CONSOLE, _INPUT},
     "tools/templates": {_CONSOLE, _INPUT, _COMPOSE},
     "tools/labs": {_CONSOLE, _INPUT, _PROCESSES, _CAMPAIGN, "tools/programs", "tools/maelstrom", "tools/templates"},
-    "tools/web": {_INPUT},
+    "tools/web": {_INPUT, "tools/explore"},
     "tools/include": set(),
 }
 _BELOW = MAY_INCLUDE.keys() - {"tests"}

@@ -2,7 +2,6 @@
 #include "tools/explore/answer.hpp"
 
 #include <algorithm>
-#include <array>
 #include <ostream>
 #include <vector>
 
@@ -11,18 +10,13 @@
 
 #include "tools/console/text.hpp"
 #include "tools/console/version.hpp"
+#include "tools/explore/frozen.hpp"
 
 namespace orrery::tools {
 namespace {
 
 using explore::Cost;
 using Ending = Exploration::End;
-
-std::string so_many(std::uint64_t count, std::string_view thing) {
-  return thing == "crash" && count != 1 ? fmt::format("{} crashes", count) : counted(count, thing);
-}
-
-bool has_ordered_links(const sim::World& world) { return world.network().connections().any(); }
 
 std::vector<std::string> claims_of(const SearchStart& start, bool judged) {
   std::vector<std::string> names;
@@ -46,14 +40,6 @@ std::string likeness_text(const explore::Likeness& likeness) {
   return fmt::format("states that differ only {}", fmt::join(apart, ", "));
 }
 
-/// Of a search by breadth: no run of so many events fails.
-std::uint64_t sure_depth(const SearchCounts& counts) {
-  std::uint64_t expanded = counts.states - counts.waiting;
-  std::uint64_t depth = 0;
-  for (; depth < counts.levels.size() && counts.levels[depth] <= expanded; ++depth) expanded -= counts.levels[depth];
-  return depth;
-}
-
 std::string bound_text(const SearchAnswer& answer) {
   const SearchLimits& limits = answer.limits;
   switch (answer.exploration.end) {
@@ -70,6 +56,13 @@ std::string bound_text(const SearchAnswer& answer) {
   }
 }
 
+std::string size_text(const SearchStart& start) {
+  std::string text = tools::size_text(start.world, start.budget);
+  for (std::size_t i = 0; i < start.operations.size(); ++i)
+    text += fmt::format(", `{}` by {}", visible(start.operations[i]), start.world.name(start.budget.asks[i].client));
+  return text;
+}
+
 void write_found(Console& console, const SearchAnswer& answer, const FoundRun& found) {
   const bool shortest = answer.limits.order == explore::Order::breadth;
   console.out << fmt::format("{} after {}{}\n", console.painted(Paint::bad, visible(found.claim) + " falls"),
@@ -81,8 +74,10 @@ void write_undecided(Console& console, const SearchAnswer& answer) {
   const SearchCounts& counts = answer.exploration.counts;
   console.out << fmt::format("{}: {}\n", console.painted(Paint::strong, "undecided"), bound_text(answer));
   if (answer.limits.order == explore::Order::breadth)
-    console.out << fmt::format("  no run of up to {} breaks a claim\n",
-                               counted(std::min<std::uint64_t>(sure_depth(counts), answer.limits.depth), "event"));
+    console.out << fmt::format(
+        "  no run of up to {} breaks a claim\n",
+        counted(std::min<std::uint64_t>(explore::whole_depth(counts.levels, counts.waiting), answer.limits.depth),
+                "event"));
   if (counts.waiting == 0) return;
   console.out << (answer.limits.keep.empty()
                       ? "  with --keep FILE the same command goes on where it stopped; --order novelty looks deeper\n"
@@ -90,26 +85,6 @@ void write_undecided(Console& console, const SearchAnswer& answer) {
 }
 
 }  // namespace
-
-std::string size_text(const SearchStart& start) {
-  const explore::Budget& budget = start.budget;
-  std::vector<std::string> parts{counted(start.plan.system_setup.servers.size(), "server")};
-  if (const std::string& rank = start.plan.system->rank_field; !rank.empty())
-    parts.push_back(counted(budget.terms, "more " + rank));
-  static constexpr std::array<std::string_view, explore::cost_count> things{"timer", "crash",     "restart",  "wipe",
-                                                                            "drop",  "partition", "duplicate"};
-  for (std::size_t i = 0; i < things.size(); ++i) {
-    const auto cost = static_cast<Cost>(i);
-    const bool is_free = (cost == Cost::drops || cost == Cost::partitions) && !has_ordered_links(start.world);
-    if ((budget.most.of(cost) > 0 || cost == Cost::timers) && !is_free)
-      parts.push_back(so_many(budget.most.of(cost), things.at(i)));
-  }
-  if (!has_ordered_links(start.world)) parts.emplace_back("any losses and partitions");
-  if (budget.instant_disks) parts.emplace_back("instant disks");
-  for (std::size_t i = 0; i < budget.asks.size(); ++i)
-    parts.push_back(fmt::format("`{}` by {}", visible(start.operations[i]), start.world.name(budget.asks[i].client)));
-  return fmt::format("{}", fmt::join(parts, ", "));
-}
 
 std::string progress_text(const SearchCounts& counts, explore::Order order) {
   std::string text = fmt::format("{}, depth {}", counted(counts.states, "state"), counts.levels.size() - 1);

@@ -22,8 +22,6 @@ struct SearchAnswer {
   std::uint64_t wall_ns = 0;
 };
 
-/// `3 servers, 1 term, 1 crash, put x 1 by c1`.
-[[nodiscard]] std::string size_text(const SearchStart& start);
 /// `120,000 states, depth 14, 31,000 wait; about 900,000 in all`.
 [[nodiscard]] std::string progress_text(const SearchCounts& counts, explore::Order order);
 void write_answer(Console& console, const SearchAnswer& answer);

@@ -2,12 +2,14 @@
 #include "tools/explore/frozen.hpp"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "sim/explore/likeness.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/world/event_text.hpp"
@@ -15,6 +17,7 @@
 namespace orrery::tools {
 namespace {
 
+using explore::Cost;
 using nlohmann::ordered_json;
 
 ordered_json verb_for(const sim::Plan& plan, const explore::Act& act) {
@@ -96,6 +99,47 @@ sim::World frozen_world(const sim::Plan& plan, std::size_t steps) {
                                    follower.stuck().empty() ? "" : ": ", follower.stuck()));
   if (std::ranges::all_of(plan.written_claims, &sim::WrittenClaim::has_bound)) world.dismiss_director();
   return world;
+}
+
+explore::Budget budget_of(const ordered_json& given, const sim::World& world, std::vector<explore::Ask> asks) {
+  const auto count = [&](const std::string& key, unsigned otherwise) {
+    const ordered_json value = given.value(key, ordered_json());
+    return static_cast<std::uint8_t>(value.is_null() ? std::min(otherwise, 255U) : value.get<unsigned>());
+  };
+  explore::Budget budget;
+  const auto allow = [&](Cost cost, unsigned otherwise) {
+    budget.most = budget.most.with(cost, count(std::string(name_of(cost)), otherwise));
+  };
+  budget.asks = std::move(asks);
+  budget.terms = world.setup().system->rank_field.empty() ? 0 : count("terms", 1);
+  budget.instant_disks = given.value("instant_disks", ordered_json()) == true;
+  for (const Cost cost : {Cost::crashes, Cost::wipes, Cost::drops, Cost::partitions, Cost::duplicates}) allow(cost, 0);
+  unsigned down = budget.most.of(Cost::crashes);
+  for (std::uint32_t i = 0; i < world.node_count(); ++i) down += world.up({i}) ? 0U : 1U;
+  allow(Cost::restarts, down);
+  // What reads its clock has little to show until some time has passed.
+  allow(Cost::timers, explore::likeness_of(world, budget, false).timeless ? 0 : 2);
+  return budget;
+}
+
+std::string size_text(const sim::World& world, const explore::Budget& budget) {
+  static constexpr std::array<std::string_view, explore::cost_count> one{"timer", "crash",     "restart",  "wipe",
+                                                                         "drop",  "partition", "duplicate"};
+  const sim::WorldSetup& setup = world.setup();
+  const auto so_many = [](std::uint64_t count, const std::string& thing) {
+    return fmt::format("{} {}{}", count, thing, count == 1 ? "" : "s");
+  };
+  std::string text = so_many(setup.system_setup.servers.size(), "server");
+  if (!setup.system->rank_field.empty()) text += ", " + so_many(budget.terms, "more " + setup.system->rank_field);
+  const bool ordered = world.network().connections().any();
+  for (std::size_t i = 0; i < one.size(); ++i) {
+    const auto cost = static_cast<Cost>(i);
+    const unsigned most = budget.most.of(cost);
+    const bool is_free = !ordered && (cost == Cost::drops || cost == Cost::partitions);
+    if ((most > 0 || cost == Cost::timers) && !is_free)
+      text += fmt::format(", {} {}", most, most == 1 ? one.at(i) : name_of(cost));
+  }
+  return text + (ordered ? "" : ", any losses and partitions") + (budget.instant_disks ? ", instant disks" : "");
 }
 
 ordered_json step_for(const sim::Plan& plan, const explore::Act& act) {

@@ -1,13 +1,16 @@
-// A scenario that is frozen at a moment, and the steps that lead on from there: what the command and the web page
-// share.
+// A scenario that is frozen at a moment, what may be chosen from there, and the steps that say what was: what the
+// command and the web page share.
 #pragma once
 
 #include <cstddef>
 #include <optional>
 #include <stdexcept>
+#include <string>
+#include <vector>
 
 #include <nlohmann/json.hpp>
 
+#include "sim/explore/budget.hpp"
 #include "sim/explore/move.hpp"
 #include "sim/plan/plan.hpp"
 
@@ -29,6 +32,12 @@ void keep_expected_harm(const sim::Plan& plan, nlohmann::ordered_json& file);
 /// The world after so many steps, the last of which is a freeze; without its director, if no claim needs that. Throws
 /// NoSuchMoment, also if the world can't be copied.
 [[nodiscard]] sim::World frozen_world(const sim::Plan& plan, std::size_t steps);
+
+/// `given`: a scenario's `explore`; its `ops` are `asks` by now.
+[[nodiscard]] explore::Budget budget_of(const nlohmann::ordered_json& given, const sim::World& world,
+                                        std::vector<explore::Ask> asks);
+/// `3 servers, 1 more term, 0 timers, 1 crash`: all but its operations.
+[[nodiscard]] std::string size_text(const sim::World& world, const explore::Budget& budget);
 
 /// Of an operation the words are still to be put in: its `op` is null.
 [[nodiscard]] nlohmann::ordered_json step_for(const sim::Plan& plan, const explore::Act& act);

@@ -23,8 +23,6 @@
 namespace orrery::tools {
 namespace {
 
-using explore::Cost;
-
 /// More operations than these have too many orders to be taken without being asked for.
 constexpr std::size_t most_scripted = 6;
 
@@ -109,24 +107,6 @@ std::vector<ClientAsk> operations_of(const sim::Plan& plan, const Json& budget, 
   return plan.scripts.empty() ? generated(plan, plan.streams.empty() ? 0 : 1) : scripted(plan);
 }
 
-explore::Budget budget_of(const Json& given, const System& system) {
-  const auto count = [&](const char* key, std::uint8_t otherwise) {
-    const auto found = given.find(key);
-    return found == given.end() || found->is_null() ? otherwise : found->get<std::uint8_t>();
-  };
-  explore::Budget budget;
-  budget.terms = system.rank_field.empty() ? 0 : count("terms", 1);
-  budget.most = budget.most.with(Cost::timers, count("timers", 0))
-                    .with(Cost::crashes, count("crashes", 0))
-                    .with(Cost::wipes, count("wipes", 0))
-                    .with(Cost::drops, count("drops", 0))
-                    .with(Cost::partitions, count("partitions", 0))
-                    .with(Cost::duplicates, count("duplicates", 0))
-                    .with(Cost::restarts, count("restarts", count("crashes", 0)));
-  budget.instant_disks = given.value("instant_disks", Json()) == true;
-  return budget;
-}
-
 /// The claims that a scenario wrote speak of its faults and operations, or come true in time.
 Json system_claims(const Json& check, std::vector<std::string>& left_out) {
   Json kept = Json::array();
@@ -207,22 +187,15 @@ SearchStart start_of(const scenario::Scenario& scenario, const StartWords& words
   sim::Plan plan = plan_asking(*scenario.system, document, asked);
   sim::World world = world_at_start(plan, document["steps"].size(), label);
 
-  explore::Budget budget = budget_of(given, *scenario.system);
-  if (given.value("restarts", Json()).is_null()) {
-    unsigned restarts = budget.most.of(Cost::crashes);
-    for (std::uint32_t i = 0; i < world.node_count(); ++i) restarts += world.up({i}) ? 0U : 1U;
-    budget.most = budget.most.with(Cost::restarts, static_cast<std::uint8_t>(std::min(restarts, 255U)));
-  }
+  std::vector<explore::Ask> asks;
   std::vector<std::string> operations;
   for (std::size_t i = 0; i < asked.size(); ++i) {
     const sim::Script& script = plan.scripts.at(plan.steps.at(document["steps"].size() + i).index);
-    budget.asks.push_back({script.client, script.operations.front().command});
+    asks.push_back({script.client, script.operations.front().command});
     operations.push_back(asked[i].words);
   }
+  explore::Budget budget = budget_of(given, world, std::move(asks));
   const explore::Likeness likeness = explore::likeness_of(world, budget, words.exact);
-  // What reads its clock has little to show until some time has passed.
-  if (given.value("timers", Json()).is_null() && !explore::likeness_of(world, budget, false).timeless)
-    budget.most = budget.most.with(Cost::timers, 2);
   return {std::move(document),   std::move(plan),    std::move(world), std::move(budget), likeness,
           std::move(operations), std::move(left_out)};
 }

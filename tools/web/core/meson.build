@@ -5,6 +5,7 @@ web_core_sources = files(
   'ending.cpp',
   'explanation.cpp',
   'exports.cpp',
+  'futures.cpp',
   'moment.cpp',
   'questions.cpp',
   'session.cpp',
@@ -13,5 +14,5 @@ web_core_sources = files(
   'words.cpp',
 )
 web_core_lib = static_library('orrery_web_core', web_core_sources, include_directories: root_include, override_options: cool,
-  build_by_default: false, dependencies: tools_parts_dep)
-web_core_dep = declare_dependency(link_with: web_core_lib, dependencies: tools_parts_dep)
+  build_by_default: false, dependencies: explore_dep)
+web_core_dep = declare_dependency(link_with: web_core_lib, dependencies: explore_dep)

@@ -18,6 +18,7 @@
 #include "tools/web/core/changes.hpp"
 #include "tools/web/core/ending.hpp"
 #include "tools/web/core/explanation.hpp"
+#include "tools/web/core/futures.hpp"
 #include "tools/web/core/moment.hpp"
 #include "tools/web/core/questions.hpp"
 #include "tools/web/core/words.hpp"
@@ -202,14 +203,18 @@ Json Session::answer(const Json& request) {
     return stretch_json(timeline, Duration(request.at("from").get<std::int64_t>()),
                         Duration(request.at("to").get<std::int64_t>()), request.value("most", std::size_t{300}));
   if (what == "why") return why(timeline, request);
+  if (what == "futures") {
+    const Stop stop = timeline.stops()[stop_of(timeline, request)];
+    return futures_json(timeline.plan(), run.text, stop.steps, stop.at, request.value("most", std::uint64_t{30'000}));
+  }
   if (what == "text") return {{"text", run.text}};
   if (what == "close") {
     runs_.erase(request["run"].get<std::uint32_t>());
     return Json::object();
   }
   throw BadRequest(
-      fmt::format("\"{}\": expected one of files, open, digest, go_on, moment, node, stretch, why, text, "
-                  "close",
+      fmt::format("\"{}\": expected one of files, open, digest, go_on, moment, node, stretch, why, futures, "
+                  "text, close",
                   what));
 }
 

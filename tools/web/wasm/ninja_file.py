@@ -8,16 +8,16 @@ import sys
 
 # What the page needs of the repository; the linker leaves out what is not called.
 SOURCES = ["algorithms", "sim", "tools/web/core"]
-SINGLE_SOURCES = ["tools/input/formatting.cpp"]
+SINGLE_SOURCES = ["tools/explore/frozen.cpp", "tools/input/formatting.cpp"]
 # Campaigns and what they find are the program's business.
-LEFT_OUT = {"sim/explore", "sim/search", "sim/shrink"}
+LEFT_OUT = {"sim/search", "sim/shrink"}
 # Libraries of others are not there as WebAssembly: these files speak to one, and the catalogue does without.
 NATIVE_SOURCES = ["algorithms/guest/canonical_*.cpp", "algorithms/guest/memcached_*.cpp",
                   "algorithms/guest/opendht_*.cpp", "algorithms/guest/shared_library.cpp",
                   "algorithms/guest/turn.cpp"]
 # Where runs spend their time: compiled with -O2, which takes longer. The rest is -O1.
-HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft", "sim/faults", "sim/history", "sim/measure", "sim/run",
-       "sim/world"}
+HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft", "sim/explore", "sim/faults", "sim/history",
+       "sim/measure", "sim/run", "sim/world"}
 # Headers of libraries. The system's own include folder can't be on the path: it is made for another machine.
 LIBRARY_HEADERS = ["fmt", "nlohmann", "xxhash.h", "xxh3.h"]
 

@@ -3,7 +3,7 @@ import * as address from "./address.ts";
 import { Band } from "./band.ts";
 import { changeCard, endingCard, offerCard, troubleCard, whyCard, card } from "./cards.ts";
 import { showCatalogue } from "./catalogue.ts";
-import type { About, Action, Mark, Moment, Why } from "./contract.ts";
+import type { About, Action, Futures, Mark, Moment, Why } from "./contract.ts";
 import { Controls } from "./controls.ts";
 import type { Core, Recipe } from "./core.ts";
 import { chooseMistakes, showState } from "./dialogs.ts";
@@ -11,6 +11,7 @@ import { compared, firstDifference, type Comparison } from "./difference.ts";
 import { byId, el, onClick, refill, reveal } from "./dom.ts";
 import { listenForFiles, saveFile } from "./files.ts";
 import { clock, duration, time } from "./format.ts";
+import { futuresCard } from "./futures.ts";
 import { drawHeading } from "./heading.ts";
 import { Lanes } from "./lanes.ts";
 import { lessonOf } from "./lesson.ts";
@@ -372,6 +373,7 @@ export class App {
     const [run, moment, veil] = [this.run, this.moment(), this.veil()];
     if (run === undefined || moment === undefined) return;
     byId<HTMLButtonElement>("ask-why").disabled = veil?.asking === true;
+    byId("ask-futures").hidden = veil !== undefined;
     const sentence = byId("sentence");
     // Whoever listens to the page hears of each step, but not of everything that passes by.
     sentence.setAttribute("aria-live", this.player.playing ? "off" : "polite");
@@ -527,6 +529,26 @@ export class App {
     void this.drawLanes();
   }
 
+  private async countFutures(): Promise<void> {
+    const [run, moment] = [this.run, this.player.moment];
+    if (run === undefined || moment === undefined) return;
+    this.player.play(false);
+    const show = (futures?: Futures): HTMLElement => {
+      const shown = futuresCard(futures, ({ text, event }) => void this.open({ ...nowhere, text, at: { event } }), () => this.closeWhy());
+      byId("why").replaceChildren(shown);
+      reveal(shown);
+      return shown;
+    };
+    const waiting = show();
+    try {
+      const futures = await this.core.futures(run.id, moment.stop);
+      if (waiting.isConnected) show(futures);
+    } catch (error) {
+      waiting.remove();
+      this.fail(error);
+    }
+  }
+
   private closeWhy(): void {
     this.why = undefined;
     byId("why").replaceChildren();
@@ -566,6 +588,7 @@ export class App {
 
   private listen(): void {
     onClick("ask-why", () => { if (this.player.moment !== undefined) void this.ask({ event: this.player.moment.event }); });
+    onClick("ask-futures", () => void this.countFutures());
     onClick("catalogue", () => void this.library.offered().then((texts) => showCatalogue(texts, (place) => void this.open({ ...nowhere, ...place }))));
     onClick("mistakes", () => chooseMistakes(this.run?.opened.mutants ?? [], this.place.mutants, (mutants) =>
       void this.open({ ...this.place, mutants, changes: [], at: { event: 0 } })));

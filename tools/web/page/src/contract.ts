@@ -220,3 +220,15 @@ export type Where =
   | { stop: number; by: StepSize; back?: boolean };
 
 export type StepSize = "event" | "round" | "story";
+
+/** Every order of events from a moment on. */
+export interface Futures {
+  states: number;
+  /** There are no more. */
+  all: boolean;
+  /** All futures of up to so many events are among them. */
+  depth: number;
+  size: string;
+  /** A scenario that is this run up to `event`, and breaks a promise so many steps later. */
+  bad?: { steps: number; event: number; text: string };
+}

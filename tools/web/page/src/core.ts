@@ -1,6 +1,6 @@
 // The core, as the page sees it: requests go to the worker, answers come back in their order.
 import type {
-  About, Change, Fields, Moment, Opened, Progress, Stretch, Where, Why,
+  About, Change, Fields, Futures, Moment, Opened, Progress, Stretch, Where, Why,
 } from "./contract.ts";
 import { block, unpackedText } from "./embedded.ts";
 
@@ -77,6 +77,9 @@ export class Core {
   /** `now`: what was lost by then counts, too. */
   why(run: number, about: About, since: number, now: number): Promise<Why> {
     return this.ask({ do: "why", run, ...about, since: Math.max(0, Math.round(since)), now: Math.round(now) });
+  }
+  futures(run: number, stop: number): Promise<Futures> {
+    return this.ask({ do: "futures", run, stop });
   }
   async text(run: number): Promise<string> {
     return (await this.ask<{ text: string }>({ do: "text", run })).text;

@@ -1,0 +1,18 @@
+// The futures of a moment: every order in which the run could go on, as `orrery explore --at` finds them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "sim/plan/plan.hpp"
+
+namespace orrery::web {
+
+/// `text`: the plain file of `plan`. The moment is behind so many of its `steps`, and all that happens up to `at`.
+/// Throws tools::NoSuchMoment.
+[[nodiscard]] nlohmann::ordered_json futures_json(const sim::Plan& plan, const std::string& text, std::uint32_t steps,
+                                                  Duration at, std::uint64_t most_states);
+
+}  // namespace orrery::web
