@@ -309,28 +309,63 @@ void Canvas::drop_half_hidden() {
   });
 }
 
+std::vector<Canvas::Element> Canvas::pieces_beside(const Element& line, const std::vector<Rect>& rects) {
+  constexpr double shortest = 12;  // the strokes of a cross stay whole
+  constexpr double stub = 0.1;     // of a shaft, which gives the head its direction
+  const Point a = line.places.front();
+  const Point b = line.places.back();
+  const auto point = [&](double share) { return Point{a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share}; };
+  const auto distance = [](Point p, Point q) {
+    return std::sqrt((q.x - p.x) * (q.x - p.x) + (q.y - p.y) * (q.y - p.y));
+  };
+  if (distance(a, line.end) < shortest || distance(point(1.0 / 3), line.places[1]) > stub) return {line};  // or a curve
+  std::vector<std::pair<double, double>> gaps;
+  for (const Rect& rect : rects)
+    if (const auto gap = part_within(a, b, rect)) gaps.push_back(*gap);
+  if (gaps.empty()) return {line};
+  std::sort(gaps.begin(), gaps.end());
+  std::vector<Element> pieces;
+  const auto add = [&](double from, double to) -> Element& {
+    Element& piece = pieces.emplace_back(line);
+    piece.places = {point(from), point(from + (to - from) / 3), point(from + (to - from) * 2 / 3), point(to)};
+    return piece;
+  };
+  double from = 0;
+  for (const auto& [begin, end] : gaps) {
+    if (begin > from) {
+      Element& piece = add(from, begin);
+      piece.end = piece.places.back();
+      piece.head.reset();
+      const std::size_t head = piece.words.find("arrowhead=");
+      piece.words.replace(head, piece.words.find(',', head) - head, "arrowhead=none");
+    }
+    from = std::max(from, end);
+  }
+  if (from < 1 || line.head) add(std::min(from, 1 - stub / std::max(distance(a, b), stub)), 1);
+  return pieces;
+}
+
 void Canvas::part_lines_for_words() {
   constexpr double gap = 1;        // between the words and the line
   constexpr double shortest = 40;  // what is not much longer than a text is high would be lost
+  constexpr double narrowest = 4;  // of a letter
   struct Words {
     Rect rect;
     std::size_t box;  // that they stand in, and that hides lines drawn before it
   };
+  std::vector<Words> boxes;  // that are wide enough for a letter
+  for (std::size_t i = 0; i < elements_.size(); ++i)
+    if (const Element& box = elements_[i]; box.opaque && box.width >= narrowest)
+      boxes.push_back({around(box.places.front(), box.width, box.height), i});
   std::vector<Words> words;
   for (std::size_t i = 0; i < elements_.size(); ++i) {
     if (!elements_[i].text) continue;
     const Rect& rect = elements_[i].text->rect;
+    const double middle = rect.center().y;
     Words own{rect, 0};
-    bool hidden = false;
-    for (std::size_t j = 0; j < elements_.size(); ++j) {
-      if (!elements_[j].opaque) continue;
-      const Rect box = around(elements_[j].places.front(), elements_[j].width, elements_[j].height);
-      const bool is_in = box.left <= rect.left && rect.right <= box.right && box.top <= rect.center().y &&
-                         rect.center().y <= box.bottom;
-      if (is_in && j < i) own.box = j;
-      hidden = hidden || (is_in && j > i);
-    }
-    if (!hidden) words.push_back(own);
+    for (const auto& [box, at] : boxes)
+      if (box.left <= rect.left && rect.right <= box.right && box.top <= middle && middle <= box.bottom) own.box = at;
+    if (own.box <= i) words.push_back(own);  // else it is hidden
   }
   std::vector<Element> parted;
   parted.reserve(elements_.size());
@@ -339,14 +374,21 @@ void Canvas::part_lines_for_words() {
     const Point a = element.places.empty() ? Point{} : element.places.front();
     const Point b = element.end;
     const bool upright = a.x == b.x;
-    const bool is_straight = element.kind == Element::Kind::line && element.places.size() == 4 && !element.head;
+    const bool is_straight = element.kind == Element::Kind::line && element.places.size() == 4;
+    if (is_straight && (element.head || (!upright && a.y != b.y))) {
+      std::vector<Rect> rects;
+      for (const auto& [rect, box] : words)
+        if (box <= i) rects.push_back({rect.left - gap, rect.top, rect.right + gap, rect.bottom});
+      for (Element& piece : pieces_beside(element, rects)) parted.push_back(std::move(piece));
+      continue;
+    }
     // Along the line, and across it.
     const auto along = [&](Point p) { return upright ? p.y : p.x; };
     const auto point = [&](double at) { return upright ? Point{a.x, at} : Point{at, a.y}; };
     double from = std::min(along(a), along(b));
     const double to = std::max(along(a), along(b));
     std::vector<std::pair<double, double>> gaps;
-    if (is_straight && (upright || a.y == b.y) && to - from >= shortest)
+    if (is_straight && to - from >= shortest)
       for (const auto& [rect, box] : words) {
         if (box > i) continue;
         const Rect room{rect.left - gap, rect.top - gap, rect.right + gap, rect.bottom + gap};

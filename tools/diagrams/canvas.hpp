@@ -111,7 +111,8 @@ class Canvas {
   // Takes away the texts of which a box that was drawn later hides a part. O(texts * elements).
   void drop_half_hidden();
 
-  // Upright and level lines stop before the words that they would go through, and go on behind them. O(texts * lines).
+  // Straight lines and arrows stop before the words that they would go through, and go on behind them.
+  // O(texts * lines).
   void part_lines_for_words();
 
   // The whole graph, `zoom` times as large as it was drawn. REQUIRES: name is an identifier.
@@ -132,6 +133,8 @@ class Canvas {
     bool opaque = false;              // a box that hides what is below it
   };
 
+  // What is left of a slanted line or an arrow beside these rectangles, in pieces; the last one has its head.
+  [[nodiscard]] static std::vector<Element> pieces_beside(const Element& line, const std::vector<Rect>& rects);
   void spline(const std::vector<Point>& points, const LineStyle& style, std::string_view tooltip);
   void shape(Point center, double width, double height, std::string attributes, std::optional<DrawnText> text = {});
 

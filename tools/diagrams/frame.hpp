@@ -34,6 +34,7 @@ struct CutShape {
   bool scattered = false;   // some side has several bands: sides are then named by letters
 };
 
+inline constexpr double kRolesAbove = 10;  // how much higher names stand that have roles below them
 inline constexpr double kBriefGap = 78;  // lanes that are nearer have no room for whole labels
 
 struct Frame {
@@ -49,6 +50,7 @@ struct Frame {
   TraceTime reveal = kNever;  // what happens later keeps its place but is not drawn
   bool blank = false;         // roles and facts are left to be filled in
   bool brief = false;         // lanes are narrow: labels of messages are abbreviated
+  bool roles_above = false;   // what the nodes are at the beginning stands below their names, where it hides nothing
 
   [[nodiscard]] double x(std::size_t node) const { return lane_x[node]; }
   [[nodiscard]] bool has(std::size_t node) const { return selection.has_lane(node); }

@@ -2,6 +2,9 @@
 // Graphviz has its origin below; only the canvas knows.
 #pragma once
 
+#include <optional>
+#include <utility>
+
 namespace orrery::diagrams {
 
 struct Point {
@@ -30,6 +33,10 @@ struct Rect {
   return outer.left <= inner.left && outer.top <= inner.top && inner.right <= outer.right &&
          inner.bottom <= outer.bottom;
 }
+
+// Where the segment from a to b enters the rectangle and where it leaves it, as shares of its length. Nothing: it
+// passes by.
+[[nodiscard]] std::optional<std::pair<double, double>> part_within(Point a, Point b, const Rect& rect);
 
 // The rectangle of the given size around a centre.
 [[nodiscard]] inline Rect around(Point center, double width, double height) {

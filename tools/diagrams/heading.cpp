@@ -2,6 +2,7 @@
 #include "tools/diagrams/heading.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@ namespace orrery::diagrams {
 namespace {
 
 constexpr double kTitleSize = 16;
+constexpr double kTitleSizeLeast = 12;
 constexpr double kTitleY = 22;
 constexpr double kCaptionSize = 9.5;
 constexpr double kCaptionLine = 13;
@@ -26,12 +28,11 @@ std::string nodes_text(const TraceHeader& header) {
 }
 
 // What tells one variant from the other is not cut off.
-std::string fit_title(const std::string& title, double width) {
+std::string fit_title(const std::string& title, double width, double size) {
   const std::size_t at = title.rfind(kSeparator);
-  if (at == std::string::npos || text_width(title, kTitleSize, true) <= width)
-    return fit_text(title, width, kTitleSize, true);
+  if (at == std::string::npos || text_width(title, size, true) <= width) return fit_text(title, width, size, true);
   const std::string variant = title.substr(at);
-  return fit_text(title.substr(0, at), width - text_width(variant, kTitleSize, true), kTitleSize, true) + variant;
+  return fit_text(title.substr(0, at), width - text_width(variant, size, true), size, true) + variant;
 }
 
 }  // namespace
@@ -44,6 +45,15 @@ std::string joined(const std::vector<std::string>& words, const std::string& sep
   std::string out;
   for (const std::string& word : words) out += (out.empty() ? "" : separator) + word;
   return out;
+}
+
+bool has_word(const std::string& text, const std::string& word) {
+  const auto is_part = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; };
+  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) {
+    const std::size_t end = at + word.size();
+    if ((at == 0 || !is_part(text[at - 1])) && (end == text.size() || !is_part(text[end]))) return true;
+  }
+  return false;
 }
 
 std::string title_of(const TraceHeader& header) {
@@ -87,8 +97,10 @@ Heading make_heading(const TraceHeader& header, const std::string& scale, const 
 void paint_heading(Canvas& canvas, const Heading& heading, const Theme& theme, double page_width) {
   canvas.section("title");
   if (!heading.foot.empty()) canvas.say_at_foot(heading.foot);
-  canvas.text({kPageMargin, kTitleY}, fit_title(heading.title, page_width - 2 * kPageMargin),
-              {kTitleSize, theme.ink, true, Align::left});
+  const double width = page_width - 2 * kPageMargin;
+  double size = kTitleSize;
+  while (size > kTitleSizeLeast && text_width(heading.title, size, true) > width) --size;
+  canvas.text({kPageMargin, kTitleY}, fit_title(heading.title, width, size), {size, theme.ink, true, Align::left});
   canvas.section("what is drawn");
   double y = kCaptionY;
   for (const std::string& line : heading.lines) {

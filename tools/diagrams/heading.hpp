@@ -45,6 +45,9 @@ void paint_heading(Canvas& canvas, const Heading& heading, const Theme& theme, d
 
 [[nodiscard]] std::string joined(const std::vector<std::string>& words, const std::string& separator = ", ");
 
+// Whether the word stands in the text, and not as a part of another.
+[[nodiscard]] bool has_word(const std::string& text, const std::string& word);
+
 // Between the parts of a caption.
 inline const std::string kSeparator = " \xC2\xB7 ";
 

@@ -12,6 +12,7 @@ constexpr double kHiddenCost = 0.025;  // of each point of a line that the label
 constexpr double kOrderCost = 0.03;    // of going one further down the candidates
 constexpr double kSpoiltCost = 0.6;    // of a line of which little or no end is left
 constexpr double kHiddenMost = 0.5;    // of a line
+constexpr double kHiddenMuch = 0.3;    // of a line, by all labels together
 constexpr double kEndLength = 7;       // of the head of an arrow
 
 bool meets_any(const Rect& rect, const std::vector<Rect>& others) {
@@ -20,25 +21,19 @@ bool meets_any(const Rect& rect, const std::vector<Rect>& others) {
 
 }  // namespace
 
-// Liang and Barsky: clip the segment against the four sides; what is left, if anything, lies inside.
 double hidden_length(Point a, Point b, const Rect& rect) {
-  double enter = 0;
-  double leave = 1;
-  const auto clip = [&](double direction, double distance) {
-    if (direction == 0) return distance >= 0;
-    const double t = distance / direction;
-    if (direction < 0) {
-      enter = std::max(enter, t);
-    } else {
-      leave = std::min(leave, t);
-    }
-    return enter <= leave;
-  };
+  const auto part = part_within(a, b, rect);
   const double dx = b.x - a.x;
   const double dy = b.y - a.y;
-  const bool inside = clip(-dx, a.x - rect.left) && clip(dx, rect.right - a.x) && clip(-dy, a.y - rect.top) &&
-                      clip(dy, rect.bottom - a.y);
-  return inside ? (leave - enter) * std::sqrt(dx * dx + dy * dy) : 0;
+  return part ? (part->second - part->first) * std::sqrt(dx * dx + dy * dy) : 0;
+}
+
+std::size_t LabelSpace::hidden_lines() const {
+  return static_cast<std::size_t>(std::count_if(lines_.begin(), lines_.end(), [&](const Segment& line) {
+    double points = 0;
+    for (const PlacedLabel& label : labels_) points += hidden_length(line.a, line.b, label.rect);
+    return points > kHiddenMuch * std::hypot(line.b.x - line.a.x, line.b.y - line.a.y);
+  }));
 }
 
 LabelSpace::Hiding LabelSpace::hidden(const Rect& rect) const {

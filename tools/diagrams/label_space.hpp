@@ -2,6 +2,7 @@
 // label, the one that hides the least of the lines wins, and the earlier of two equal ones.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,6 +33,8 @@ class LabelSpace {
                             const std::vector<double>& costs = {}, std::optional<double> moment = std::nullopt);
 
   [[nodiscard]] const std::vector<PlacedLabel>& labels() const { return labels_; }
+  // How many lines are hard to follow for the labels on them. O(lines * labels).
+  [[nodiscard]] std::size_t hidden_lines() const;
 
  private:
   struct Segment {

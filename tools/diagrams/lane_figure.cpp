@@ -49,6 +49,7 @@ Figure paint(const Recording& recording, const Frame& frame, const std::vector<A
   figure.alt = alt_text(recording, frame, arrows);
   figure.window = {frame.selection.from, frame.selection.to};
   figure.left_out = dropped;
+  figure.hidden = space.hidden_lines();
   return figure;
 }
 
@@ -61,8 +62,9 @@ std::vector<Figure> draw_lanes(const Recording& recording, const ViewOptions& op
   const Theme& look = theme(options.theme);
   const PageShape page = tall_page(options);
   const Heading heading = make_heading(recording.trace.header, scale_text(options.time), sentences, page.width);
-  const double plot_top = heading.height() + kHeadersHeight;
   const bool slide = options.size == PageSize::slide;
+  const bool roles_above = slide && !story.faces.empty();
+  const double plot_top = heading.height() + kHeadersHeight + (roles_above ? kRolesAbove / 2 : 0);
   const double below =
       violations_height(story, selection, page.width - 2 * kPageMargin) + (slide ? kLegendOnSlide : kLegendReserve);
   const FrameArea area{0, page.width, plot_top,
@@ -74,6 +76,7 @@ std::vector<Figure> draw_lanes(const Recording& recording, const ViewOptions& op
   for (const double stretch : {1.0, 2.0, 4.0}) {
     Frame frame = make_frame(story, selection, look, area, options.time, nullptr, stretch);
     frame.blank = options.blank;
+    frame.roles_above = roles_above;
     frame.brief = frame.gap < kBriefGap;
     const double width = std::max(page.width, frame.plot.right + 16);
     const std::vector<Arrow> arrows = make_arrows(frame);
@@ -82,8 +85,9 @@ std::vector<Figure> draw_lanes(const Recording& recording, const ViewOptions& op
       frame.reveal = step;
       figures.push_back(paint(recording, frame, arrows, heading, width, view, apex));
     }
-    if (best.empty() || figures.back().left_out < best.back().left_out) best = std::move(figures);
-    if (best.back().left_out == 0 || frame.plot.height() * 2 > area.height) break;
+    // A slide is filled in any case.
+    if (best.empty() || figures.back().left_out < best.back().left_out + (slide ? 1 : 0)) best = std::move(figures);
+    if ((best.back().left_out == 0 && !slide) || frame.plot.height() * 2 > area.height) break;
   }
   return best;
 }

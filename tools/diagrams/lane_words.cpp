@@ -77,7 +77,7 @@ std::string left_out_text(const Story& story, const Selection& selection) {
   std::vector<std::string> left_out;
   if (!selection.repeated.empty()) left_out.push_back(repeated_text(story, selection.repeated));
   if (selection.hidden_clients > 0) {
-    left_out.push_back(counted(selection.hidden_messages, "message") + " of " +
+    left_out.push_back((selection.hidden_messages == 0 ? "" : counted(selection.hidden_messages, "message") + " of ") +
                        counted(selection.hidden_clients, "client"));
   }
   return left_out.empty() ? std::string() : "not drawn: " + joined(left_out, "; ");

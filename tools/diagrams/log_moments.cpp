@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
@@ -124,6 +125,44 @@ class Candidates {
   std::map<TraceTime, Candidate> moments_;
 };
 
+// What the nodes are after a record. REQUIRES: it was given all records before it.
+void follow(const TraceRecord& record, FaceCursor& faces, std::vector<NodeMoment>& now) {
+  if (const auto* change = std::get_if<LogChanged>(&record.what)) apply(*change, now[*record.node].log);
+  if (const auto* status = std::get_if<StatusChanged>(&record.what))
+    now[*record.node].down = status->status == NodeStatus::crashed || status->status == NodeStatus::halted;
+  if (const FaceMark* face = faces.at(record)) {
+    now[face->node].role = face->role;
+    now[face->node].rank = face->rank;
+    now[face->node].style = face->style;
+  }
+}
+
+// A note, and the last record of what it tells.
+struct Stage {
+  std::string note;
+  std::size_t last = 0;
+};
+
+std::vector<Stage> stages_in(const std::vector<TraceRecord>& records, TimeSpan window) {
+  std::vector<Stage> stages;
+  std::optional<std::uint64_t> changing;  // the last event of this stage in which a log changed
+  std::size_t end = 0;
+  for (; end < records.size() && records[end].time <= window.to; ++end) {
+    const TraceRecord& record = records[end];
+    if (record.time < window.from) continue;
+    if (const auto* note = std::get_if<NoteSaid>(&record.what)) {
+      stages.push_back({note->text, end});
+      changing.reset();
+    }
+    if (std::holds_alternative<LogChanged>(record.what)) changing = record.event;
+    const bool is_of_change =
+        record.event == changing && record.node && !std::holds_alternative<StatusChanged>(record.what);
+    if (!stages.empty() && (!changing || is_of_change)) stages.back().last = end;
+  }
+  if (!stages.empty()) stages.back().last = end - 1;
+  return stages;
+}
+
 // Walks through the run once; at the end of each chosen moment everything is copied.
 std::vector<Moment> moments_of(const Recording& recording, const std::vector<Candidate>& chosen) {
   const Story& story = recording.story;
@@ -140,13 +179,7 @@ std::vector<Moment> moments_of(const Recording& recording, const std::vector<Can
   };
   for (const TraceRecord& record : recording.trace.records) {
     snap(record.time);
-    if (const auto* change = std::get_if<LogChanged>(&record.what)) apply(*change, now[*record.node].log);
-    if (const auto* status = std::get_if<StatusChanged>(&record.what))
-      now[*record.node].down = status->status == NodeStatus::crashed || status->status == NodeStatus::halted;
-    if (const FaceMark* face = faces.at(record)) {
-      now[face->node].role = face->rank.empty() ? face->role : face->role + " " + face->rank;
-      now[face->node].style = face->style;
-    }
+    follow(record, faces, now);
   }
   snap(kNever);
   return out;
@@ -168,6 +201,21 @@ void apply(const LogChanged& change, LogState& state) {
 LogMoments log_moments(const Recording& recording, TimeSpan window, std::size_t most) {
   const Candidates candidates(recording, window);
   return {moments_of(recording, candidates.choose(most)), candidates.size()};
+}
+
+std::vector<Moment> log_stages(const Recording& recording, TimeSpan window) {
+  const std::vector<TraceRecord>& records = recording.trace.records;
+  std::vector<NodeMoment> now(recording.story.nodes.size());
+  FaceCursor faces(recording.story);
+  std::vector<Moment> moments;
+  std::size_t next = 0;
+  for (const Stage& stage : stages_in(records, window)) {
+    for (; next <= stage.last; ++next) follow(records[next], faces, now);
+    moments.push_back({records[stage.last].time, "", nullptr, now, stage.note});
+  }
+  for (const ViolationMark& mark : recording.story.violations)
+    if (!moments.empty() && mark.time == moments.back().time) moments.back().violation = &mark;
+  return moments;
 }
 
 }  // namespace orrery::diagrams

@@ -29,7 +29,7 @@ void apply(const LogChanged& change, LogState& state);
 // What every node is at the end of one moment.
 struct NodeMoment {
   LogState log;
-  std::string role;  // with its rank: "primary T2"
+  std::string role, rank;  // "primary", "T2"
   RoleStyle style = RoleStyle::other;
   bool down = false;
 };
@@ -50,5 +50,9 @@ struct LogMoments {
 // At most `most` of the window, in the order of the run: its end, then what must be seen (faults, new roles, entries
 // that are overwritten, broken claims), then other changes of logs. O(records + moments * entries).
 [[nodiscard]] LogMoments log_moments(const Recording& recording, TimeSpan window, std::size_t most);
+
+// Of a run that is told in notes: a moment for each note in the window, with the note as its words. It is the last
+// event before the next note in which a log changed, or the end of the window. O(records + notes * entries).
+[[nodiscard]] std::vector<Moment> log_stages(const Recording& recording, TimeSpan window);
 
 }  // namespace orrery::diagrams

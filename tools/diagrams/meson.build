@@ -11,6 +11,7 @@ diagrams_sources = files(
   'difference.cpp',
   'filter.cpp',
   'frame.cpp',
+  'geometry.cpp',
   'handovers.cpp',
   'heading.cpp',
   'history_window.cpp',

@@ -26,7 +26,8 @@ constexpr double kSlideZoom = 1000 / kSlideWidth;  // a slide is as large as it 
 constexpr std::size_t kSlideMessages = 24;
 constexpr std::size_t kNodesLeast = 2;
 constexpr std::size_t kNamesMost = 12;  // of nodes that are left out; more are counted
-constexpr double kPressMost = 0.3;      // of its height that a picture may lose rather than a node
+constexpr double kPressStep = 0.25;
+constexpr double kPressMost = 0.3;  // of its height that a picture may lose rather than a node
 
 std::vector<std::string> foot_lines(const Figure& figure, const ViewOptions& options, const std::string& left_out) {
   const double width = figure.width - 2 * kPageMargin;
@@ -52,13 +53,13 @@ double whole_height(const Figure& figure, const ViewOptions& options, const std:
 bool has_room(const Figure& figure, const ViewOptions& options, const std::string& left_out) {
   const double height = whole_height(figure, options, left_out);
   if (options.size == PageSize::slide)
-    return figure.width <= kSlideWidth + 0.5 && height <= page_shape(PageSize::slide).height + 0.5;
+    return figure.width <= kSlideWidth + 0.5 && height <= slide_page(options).height + 0.5;
   return print_scale(figure.width, height) >= kPrintLeast - 1e-6;
 }
 
 // How high a picture of this width may be.
 double height_most(double width, const ViewOptions& options) {
-  if (options.size == PageSize::slide) return page_shape(PageSize::slide).height;
+  if (options.size == PageSize::slide) return slide_page(options).height;
   const PageShape sheet = page_shape(PageSize::a4);
   return (width * kPrintLeast <= sheet.width ? sheet.height : sheet.width) / kPrintLeast;
 }
@@ -75,12 +76,18 @@ std::map<std::string, std::size_t> weights_of(const Recording& recording, const 
   for (const ViolationMark& mark : story.violations)
     if (mark.node) add(*mark.node, mark.time, mark.time, 10'000);
   for (const StatusSpan& span : story.statuses) add(span.node, span.from, span.to, 1'000);
-  for (const FaultSpan& span : story.fault_spans)
+  for (const FaultSpan& span : story.fault_spans) {
     for (const std::size_t node : span.nodes) add(node, span.from, span.to, 500);
-  std::set<std::pair<std::size_t, bool>> tellers;  // who believes to have something, and who truly says so
+    for (std::size_t node = 0; span.nodes.empty() && node < weights.size(); ++node)  // the ends of a link
+      if (has_word(span.text, story.nodes[node].name)) add(node, span.from, span.to, 300);
+  }
+  // Who believes to have something, and who truly says so: the fewer tell of a kind, the less each can be spared.
+  std::map<std::size_t, std::set<std::size_t>> tellers;  // by kind
   for (const Interval& interval : intervals_of(recording.trace))
-    tellers.emplace(interval.by, recording.trace.header.intervals[interval.kind].truth);
-  for (const auto& [node, truth] : tellers) add(node, from, to, truth ? 2'000 : 1'000);
+    if (interval.to >= from && interval.from <= to && !recording.trace.header.intervals[interval.kind].wants)
+      tellers[interval.kind].insert(interval.by);
+  for (const auto& [kind, nodes] : tellers)
+    for (const std::size_t node : nodes) add(node, from, to, std::max<std::size_t>(1'000, 5'000 / nodes.size()));
   for (const FaceMark& mark : story.faces)
     if (mark.time > 0 && mark.role_changed) add(mark.node, mark.time, mark.time, 4);
   for (const FactMark& mark : story.facts) add(mark.node, mark.time, mark.time, 2);
@@ -107,6 +114,14 @@ std::vector<std::string> by_weight(const std::vector<const Recording*>& recordin
   return names;
 }
 
+void cut_off_title(Figure& figure) {
+  figure.canvas.drop("title");
+  Canvas moved;
+  moved.add(figure.canvas, {0, -kAboveCaption});
+  figure.canvas = std::move(moved);
+  figure.height -= kAboveCaption;
+}
+
 // One picture on one kind of page.
 class Fitting {
  public:
@@ -120,7 +135,8 @@ class Fitting {
     draw();
     if (options_.size == PageSize::column || options_.page || fits()) return finished();
     if (!is_slide() && recordings_.size() == 1) turn_page();
-    if (!fits()) tighten();
+    if (!fits() && is_slide() && figures_.front().time_right) tighten(0.5);
+    if (!fits()) tighten(1);
     if (!fits() && is_slide()) leave_out_legends();
     if (!fits()) press();
     if (!fits() && has_nodes_) leave_out_nodes();
@@ -159,10 +175,10 @@ class Fitting {
     options_.page.reset();
   }
 
-  void tighten() {
+  void tighten(double tight) {
     // Not as wide as its lanes made it: that is what has to change.
     PageShape page = figures_.front().time_right ? wide_page(options_) : tall_page(options_);
-    page.tight = 1;
+    page.tight = tight;
     options_.page = page;
     draw();
   }
@@ -176,7 +192,11 @@ class Fitting {
   // that much lower.
   void press() {
     if (figures_.front().time_right && options_.page) {
-      if (options_.page->tight < 2) options_.page->tight = 2, draw();
+      PageShape& page = *options_.page;
+      while (page.tight < 2 && !fits()) {
+        page.tight = is_slide() ? page.tight + kPressStep : 2;
+        draw();
+      }
       return;
     }
     double over = 0;
@@ -192,7 +212,7 @@ class Fitting {
   void leave_out_nodes() {
     if (const auto& window = figures_.front().window; window && options_.pages == 1) options_.from = window->first;
     ViewOptions shown = options_;
-    if (figures_.front().window) shown.to = figures_.front().window->second;
+    if (const auto& window = figures_.back().window) shown.to = window->second;
     const std::vector<std::string> names = by_weight(recordings_, shown);
     std::size_t few = 0;
     std::size_t many = names.size() - std::min(names.size(), kNodesLeast);
@@ -261,8 +281,12 @@ void finish_page(Figure& figure, const ViewOptions& options, const std::string& 
   const std::vector<std::string> lines = foot_lines(figure, options, left_out);
   const bool slide = options.size == PageSize::slide;
   if (lines.empty() && !slide) return;
+  PageShape page = page_shape(options.size);
+  if (slide && options.above > 0) {
+    cut_off_title(figure);
+    page.height -= options.above;
+  }
   const double height = figure.height + foot_height(lines.size());
-  const PageShape page = page_shape(options.size);
   double zoom = 1;
   if (slide) {
     // Where even the least does not fit, all of it is smaller.

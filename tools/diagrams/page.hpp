@@ -15,6 +15,8 @@ inline constexpr double kTextLeast = 8.5;
 inline constexpr double kPrintLeast = 8 / kTextLeast;
 // Drawings for slides are so wide: shown on 1280 pixels their least text has 20.
 inline constexpr double kSlideWidth = 544;
+// From the top of a page to its caption.
+inline constexpr double kAboveCaption = 33;
 
 // Draws with options that ask for ever less, until all of it has room on the page: lower rows, no legend on a slide, at
 // last fewer nodes; then adds the foot. A column may be as long as it likes. `of`: the runs that are drawn.

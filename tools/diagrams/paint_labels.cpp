@@ -50,7 +50,12 @@ class Labeller {
     for (const FaultMark& mark : frame_.story.faults)
       if (mark.nodes.empty()) fault_of_none(mark);
     for (const StatusSpan& span : frame_.story.statuses) status(span);
-    for (const FaceMark& mark : initial_faces()) pill(mark, true);
+    for (const FaceMark& mark : initial_faces()) {
+      if (frame_.roles_above)
+        pill_above(mark);
+      else
+        pill(mark, true);
+    }
     for (const FaceMark& mark : frame_.story.faces) {
       if (mark.time > frame_.selection.from && frame_.shows(mark.node, mark.time)) pill(mark, false);
     }
@@ -204,6 +209,18 @@ class Labeller {
       out.back().timer.clear();
     }
     return out;
+  }
+
+  void pill_above(const FaceMark& mark) {
+    if (!frame_.selection.filter.roles() || mark.role.empty()) return;
+    const RoleLook& look = frame_.theme.role(mark.style);
+    const std::string text =
+        fit_text(mark.rank.empty() ? mark.role : mark.role + " " + mark.rank, frame_.gap - 8, kSize, true);
+    const Rect shape =
+        around({frame_.x(mark.node), frame_.plot.top - kRolesAbove}, text_width(text, kSize, true) + 7, kPillHeight);
+    canvas_.box(shape, {look.pill_fill, look.stroke_width > 0 ? look.stroke : look.pill_fill, 0.8, true});
+    canvas_.text(shape.center(), text, {kSize, look.pill_text, true, Align::center});
+    space_.block(shape);
   }
 
   void pill(const FaceMark& mark, bool initial) {

@@ -211,7 +211,7 @@ void paint_headers(Canvas& canvas, const Frame& frame) {
   for (const std::size_t node : frame.selection.lanes) {
     const std::string name = fit_text(frame.story.nodes[node].name, frame.gap - 14, 11.5, true);
     const double width = std::max(44.0, text_width(name, 11.5, true) + 16);
-    const Point center{frame.x(node), frame.plot.top - 18};
+    const Point center{frame.x(node), frame.plot.top - 18 - (frame.roles_above ? kRolesAbove : 0)};
     canvas.box(around(center, width, 20),
                {frame.theme.header_fill, frame.theme.header_stroke, 1, true, frame.story.is_client(node)},
                frame.story.nodes[node].kind);

@@ -108,6 +108,24 @@ bool complains(const std::string& said) {
   return said.starts_with("Error:") || said.find("\nError:") != std::string::npos;
 }
 
+std::string drawn_by_neato(const std::string& dot, const std::string& ending, const std::string& path) {
+  std::vector<std::string> words{"neato", "-n2", "-T" + ending.substr(1)};
+  if (ending == ".png") words.emplace_back("-Gdpi=144");
+  const MemoryFile text(dot + "\n// " + escape_xml(path) + "\n");  // tells whoever reads along which one it is
+  const MemoryFile image;
+  const MemoryFile errors;
+  const int status = run(words, text, image, errors);
+  std::string said = errors.text();
+  while (!said.empty() && said.back() == '\n') said.pop_back();
+  constexpr std::string_view input = "<stdin>";
+  for (std::size_t at = said.find(input); at != std::string::npos; at = said.find(input, at))
+    said.replace(at, input.size(), "the diagram");
+  std::string picture = image.text();
+  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || picture.empty() || complains(said))
+    throw RefusedDiagram(path, fmt::format("neato failed: {}", said.empty() ? "it said nothing" : said));
+  return picture;
+}
+
 }  // namespace
 
 void check_ending(const std::string& path) {
@@ -122,21 +140,33 @@ std::string drawn(const Figure& figure, const std::string& path) {
   check_ending(path);
   const std::string ending = fs::path(path).extension().string();
   if (ending == ".dot") return figure.dot;
-  std::vector<std::string> words{"neato", "-n2", "-T" + ending.substr(1)};
-  if (ending == ".png") words.emplace_back("-Gdpi=144");
-  const MemoryFile text(figure.dot + "\n// " + escape_xml(path) + "\n");  // tells whoever reads along which one it is
-  const MemoryFile image;
-  const MemoryFile errors;
-  const int status = run(words, text, image, errors);
-  std::string said = errors.text();
-  while (!said.empty() && said.back() == '\n') said.pop_back();
-  constexpr std::string_view input = "<stdin>";
-  for (std::size_t at = said.find(input); at != std::string::npos; at = said.find(input, at))
-    said.replace(at, input.size(), "the diagram");
-  std::string picture = image.text();
-  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || picture.empty() || complains(said))
-    throw RefusedDiagram(path, fmt::format("neato failed: {}", said.empty() ? "it said nothing" : said));
+  std::string picture = drawn_by_neato(figure.dot, ending, path);
   return ending == ".svg" && !figure.alt.empty() ? described(std::move(picture), figure.alt) : picture;
+}
+
+std::vector<std::string> drawn_together(const std::vector<WantedSvg>& pictures) {
+  if (pictures.empty()) return {};
+  std::string dots;
+  std::string paths;
+  for (const WantedSvg& picture : pictures) {
+    dots += picture.dot;
+    paths += (paths.empty() ? "" : " ") + picture.path;
+  }
+  const std::string all = drawn_by_neato(dots, ".svg", paths);
+  constexpr std::string_view end = "</svg>\n";
+  constexpr std::string_view later_page = "<g id=\"page0,1_";  // as Graphviz calls all graphs but the first
+  std::vector<std::string> svgs;
+  std::size_t from = 0;
+  for (const WantedSvg& picture : pictures) {
+    const std::size_t to = all.find(end, from);
+    if (to == std::string::npos) throw RefusedDiagram(picture.path, "neato failed: it drew nothing");
+    std::string svg = all.substr(from, to + end.size() - from);
+    from = to + end.size();
+    if (const std::size_t at = svg.find(later_page); at != std::string::npos)
+      svg.replace(at, later_page.size(), "<g id=\"");
+    svgs.push_back(picture.alt.empty() ? std::move(svg) : described(std::move(svg), picture.alt));
+  }
+  return svgs;
 }
 
 void render(const std::string& dot, const std::string& path) {

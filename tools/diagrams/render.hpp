@@ -33,6 +33,16 @@ void check_ending(const std::string& path);
 // The bytes of the picture that render() writes to `path`. Throws as it does, but for what a disk has to say.
 [[nodiscard]] std::string drawn(const Figure& figure, const std::string& path);
 
+// A picture that is to be drawn as SVG.
+struct WantedSvg {
+  std::string dot, alt;
+  std::string path;  // for errors
+};
+
+// What drawn() gives for each, from one Graphviz: most of its time goes into starting. Throws as drawn() does, if any
+// of them is refused.
+[[nodiscard]] std::vector<std::string> drawn_together(const std::vector<WantedSvg>& pictures);
+
 // Writes the diagram to `path`, in the format that its ending names: .svg, .png or .pdf drawn by `neato -n2`, .dot as
 // it is. The file appears whole or not at all: it is written beside its place and renamed. Throws RenderError: an
 // unknown ending, no neato, a folder that cannot be written; RefusedDiagram: anything that Graphviz says on stderr (it

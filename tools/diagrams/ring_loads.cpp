@@ -2,6 +2,7 @@
 // from there, hollow. Counts are of all keys; from whom they came is told only where all keys are drawn.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
@@ -20,6 +21,7 @@ constexpr double kLoadsLine = 10;  // of words that go on
 constexpr double kNameWidthMost = 70;
 constexpr double kRowRoomy = 26;
 constexpr double kRowTight = 20;
+constexpr double kRowLeast = 10.5;    // without the bar of before
 constexpr double kMoreRow = 14;       // "and 3 nodes with less change"
 constexpr double kLoadsWords = 170;   // the longest bar leaves at most so much for words
 constexpr double kLoadsShare = 0.55;  // of the width, too
@@ -141,6 +143,16 @@ class LoadBars {
       row.words = wrap_text(load_words(sheet, facts, row), room - length(row.after + row.copies_after) - 5, kLoadsText);
   }
 
+  // A line for each node, if there is no room for more. False: there is none for that either.
+  bool keep_within(double most) {
+    if (height() <= most) return true;
+    const double row = (most - kLoadsHead - (is_cut() ? kMoreRow : 0)) / static_cast<double>(rows_.size());
+    low_ = std::min(row, kRowTight);
+    for (LoadRow& each : rows_)
+      if (each.words.size() > 1) each.words = {count_words(each.after, each.copies_after)};
+    return row >= kRowLeast;
+  }
+
   [[nodiscard]] double height() const {
     double sum = kLoadsHead + (is_cut() ? kMoreRow : 0);
     for (const LoadRow& row : rows_) sum += height_of(row);
@@ -169,7 +181,7 @@ class LoadBars {
 
  private:
   [[nodiscard]] bool is_cut() const { return facts_.nodes.size() > rows_.size(); }
-  [[nodiscard]] double base_height() const { return rows_.size() <= kRoomyRows ? kRowRoomy : kRowTight; }
+  [[nodiscard]] double base_height() const { return low_.value_or(rows_.size() <= kRoomyRows ? kRowRoomy : kRowTight); }
   [[nodiscard]] double height_of(const LoadRow& row) const {
     return base_height() + kLoadsLine * static_cast<double>(row.words.size() - 1);
   }
@@ -178,7 +190,8 @@ class LoadBars {
   void paint_row(RingSheet& sheet, const LoadRow& row, double left, double middle) const {
     const Theme& theme = sheet.theme;
     const OwnerLook& look = sheet.look(row.node);
-    const bool compares = facts_.change.before.has_value();
+    const bool is_change = facts_.change.before.has_value();
+    const bool compares = is_change && base_height() >= kRowTight;
     const double thick = base_height() > kRowTight ? 8 : 7;
     const double apart = compares ? thick / 2 + 1 : 0;
     const double start = left + start_;
@@ -189,7 +202,7 @@ class LoadBars {
                          fmt::format("{} {}: {}", sheet.name(row.node), what, tools::grouped(to - from)));
     };
     sheet.canvas.text({left, middle}, fit_text(sheet.name(row.node), names_, 11, true),
-                      {11, look.text, true, Align::left});
+                      {low_ ? 9.5 : 11, look.text, true, Align::left});
     if (compares) {
       const std::uint64_t end = row.before + row.copies_before;
       bar(0, row.before, middle - apart, {look.fill + "66", "", 0}, "before");
@@ -198,8 +211,8 @@ class LoadBars {
                         {kLoadsText, theme.muted, false, Align::left});
     }
     const std::uint64_t end = row.after + row.copies_after;
-    const std::uint64_t kept = compares ? row.after - std::min(gained(row), row.after) : row.after;
-    bar(0, kept, middle + apart, {look.fill, "", 0}, compares ? "kept" : "holds");
+    const std::uint64_t kept = is_change ? row.after - std::min(gained(row), row.after) : row.after;
+    bar(0, kept, middle + apart, {look.fill, "", 0}, is_change ? "kept" : "holds");
     bar(row.after, end, middle + apart, {"", look.fill, 0.9}, "further copies");
     bar(kept, row.after, middle + apart, {look.fill, theme.violation, 1.6}, "got");
     double y = middle + apart + (compares ? 0.5 : 0);
@@ -220,6 +233,7 @@ class LoadBars {
   const RingFacts& facts_;
   std::vector<LoadRow> rows_;
   double names_ = 0, start_ = 0, per_key_ = 0;
+  std::optional<double> low_;  // the height of a row, where room is short
 };
 
 }  // namespace
@@ -230,6 +244,11 @@ double ring_loads_height(const RingSheet& sheet, const RingFacts& facts, double 
 
 double paint_ring_loads(RingSheet& sheet, const RingFacts& facts, double left, double right, double top) {
   return LoadBars(sheet, facts, right - left).paint(sheet, left, top);
+}
+
+void paint_ring_loads_within(RingSheet& sheet, const RingFacts& facts, const Rect& room) {
+  LoadBars bars(sheet, facts, room.width());
+  if (bars.keep_within(room.height())) bars.paint(sheet, room.left, room.top);
 }
 
 }  // namespace orrery::diagrams

@@ -76,6 +76,8 @@ void paint_ring(RingSheet& sheet, const RingFacts& facts, const RingPlace& place
 
 // The bars of what each node holds. Returns the y below.
 double paint_ring_loads(RingSheet& sheet, const RingFacts& facts, double left, double right, double top);
+// With lower rows if they must be; nothing if those have no room either.
+void paint_ring_loads_within(RingSheet& sheet, const RingFacts& facts, const Rect& room);
 // How tall that gets.
 [[nodiscard]] double ring_loads_height(const RingSheet& sheet, const RingFacts& facts, double width);
 

@@ -20,8 +20,10 @@ constexpr std::size_t kMessagesBeforeViolation = 40;
 constexpr std::size_t kMessagesBeforeFault = 6;
 constexpr std::size_t kMessagesUntilHealed = 12;  // more that are drawn to show how a fault ends
 constexpr double kFlightsHigh = 34;               // how many flights, one after the other, a page can show
+constexpr double kFlightsHighOnSlide = 8;         // if there are more slides to go on with
 constexpr double kLaneGapWithClients = 92;        // narrower lanes leave no room for labels
 constexpr TraceTime kDefaultFlight = 1'000'000;
+constexpr TraceTime kFlightsOfSilence = 6;
 constexpr TraceTime kFlightsAfterNote = 12;
 constexpr std::size_t kServersShare = 3;  // clients are only hidden if one message in so many stays
 
@@ -65,7 +67,7 @@ class Chooser {
     if (!options_.from) window.from = complete_start(window);
     Thinned thinned{visible_in(window), {}};
     if (!fits(thinned.drawn, window, options_.max_messages)) thinned = diagrams::thin(story_, thinned.drawn);
-    if (!options_.to) window.to = std::min(window.to, last_moment(window, thinned.drawn) + flight_time_ / 2);
+    if (!options_.to) window.to = std::min(window.to, busy_part(window, thinned.drawn).to + flight_time_ / 2);
     fill(out, window, std::move(thinned));
     return out;
   }
@@ -82,7 +84,7 @@ class Chooser {
       TimeSpan window{begin, whole.to};
       if (!fits(window, options_.max_messages)) window.to = end_with(window, options_.max_messages);
       const bool last = window.to >= whole.to;
-      if (!last) window.to = std::min(whole.to, quiet_moment(window));
+      if (!last) window.to = std::min(whole.to, is_paging_slides() ? end_of_slide(window) : quiet_moment(window));
       Selection page = empty_selection();
       if (narrow) hide_clients(page, window);
       Thinned thinned{visible_in(window), {}};
@@ -101,11 +103,19 @@ class Chooser {
     }
     for (Selection& page : out) page.pages = out.size();
     out.back().unpaged = whole.to - out.back().to;
+    if (is_paging_slides())  // which have no room for idle time between them
+      for (Selection& page : out) {
+        const TimeSpan busy = busy_part({page.from, page.to}, page.flights);
+        if (page.page > 1) page.from = std::max(page.from, busy.from - flight_time_);
+        page.to = std::min(page.to, busy.to + flight_time_);
+      }
     return out;
   }
 
  private:
   Selection empty_selection() const { return {.filter = filter_}; }
+
+  bool is_paging_slides() const { return paging_ && options_.size == PageSize::slide; }
 
   bool too_narrow(const std::vector<std::size_t>& nodes) const {
     return tall_page(options_).width / static_cast<double>(nodes.size()) < kLaneGapWithClients;
@@ -182,7 +192,7 @@ class Chooser {
         busy_until = ended;
       }
     }
-    return height <= kFlightsHigh;
+    return height <= (is_paging_slides() ? kFlightsHighOnSlide : kFlightsHigh);
   }
 
   TimeSpan choose_window(bool& shortened) const {
@@ -335,11 +345,27 @@ class Chooser {
     return start < window.from ? std::max<TraceTime>(0, start - flight_time_ / 4) : start;
   }
 
-  // The last moment of the window at which something that is drawn happens.
-  TraceTime last_moment(const TimeSpan& window, const std::vector<std::size_t>& drawn) const {
-    TraceTime last = window.from;
+  // Where a slide ends that can't show all: before the last round of messages that begins after a silence, if there is
+  // one, so that no round is torn in two.
+  TraceTime end_of_slide(const TimeSpan& window) const {
+    const std::vector<std::size_t> drawn = diagrams::thin(story_, visible_in(window)).drawn;
+    std::optional<TraceTime> end;
+    TraceTime busy_until = window.from;
+    for (std::size_t count = 0; count < drawn.size(); ++count) {
+      const Flight& flight = story_.flights[drawn[count]];
+      if (count * 3 >= drawn.size() && flight.sent - busy_until > kFlightsOfSilence * flight_time_)
+        end = flight.sent - 1;
+      busy_until = std::max(busy_until, std::min(flight.ended, flight.sent + 8 * flight_time_));
+    }
+    return end ? *end : quiet_moment(window);
+  }
+
+  // From the first to the last moment of the window at which something that is drawn happens; its beginning if nothing
+  // does.
+  TimeSpan busy_part(const TimeSpan& window, const std::vector<std::size_t>& drawn) const {
+    TimeSpan busy{window.to, window.from};
     const auto happens = [&](TraceTime time) {
-      if (time <= window.to) last = std::max(last, time);
+      if (window.from <= time && time <= window.to) busy = {std::min(busy.from, time), std::max(busy.to, time)};
     };
     for (const std::size_t i : drawn) {
       const Flight& flight = story_.flights[i];
@@ -353,7 +379,7 @@ class Chooser {
     for (const ViolationMark& mark : story_.violations) happens(mark.time);
     for (const StatusSpan& span : story_.statuses) happens(span.from), happens(span.to);
     for (const Cut& cut : story_.cuts) happens(cut.from), happens(cut.to);
-    return last;
+    return {std::min(busy.from, busy.to), busy.to};
   }
 
   const Story& story_;

@@ -24,6 +24,7 @@ constexpr double kFaultWordsLeast = 40;  // of their width; less would tell noth
 constexpr std::size_t kFaultLinesMax = 8;
 constexpr std::size_t kFaultLinesOnSlide = 2;
 constexpr double kSlideHeightMost = 400;
+constexpr double kViolationRoom = 4;  // for its mark, below the words of faults
 constexpr double kRowGap = 6;
 constexpr double kTickSize = 9;
 constexpr double kAir = 0.05;  // of the width
@@ -151,6 +152,10 @@ Rect Strip::stretch(std::size_t row, TraceTime from, TraceTime to, double inset)
   return {left, all.top + inset, std::max(left, x(to)), all.bottom - inset};
 }
 
+Rect Strip::bar(std::size_t row, TraceTime from, TraceTime to, double inset) const {
+  return stretch(row, from, to, std::clamp((rows[row].height() - kBarWithWords) / 2, 0.0, inset));
+}
+
 Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows, const PageShape& page, double top,
                  const std::vector<TimeSpan>* active) {
   const double left = kPageMargin + names_width(rows);
@@ -166,7 +171,7 @@ Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows
   top = place_notes(story, strip);
   for (const FaultSpan& span : story.fault_spans)
     if (span.to >= window.from && span.from <= window.to) strip.faults.push_back(span);
-  const bool on_slide = page.tight > 0 && page.height < kSlideHeightMost;
+  const bool on_slide = page.tight >= 1 && page.height < kSlideHeightMost;
   const std::size_t lines_most = on_slide ? kFaultLinesOnSlide : kFaultLinesMax;
   std::vector<double> line_ends;  // the right ends of what stands in each line
   for (FaultGroup& group : grouped_faults(strip)) {
@@ -185,6 +190,9 @@ Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows
   }
   strip.bands = bands_of(strip.faults, window);
   double y = top + kFaultLine * static_cast<double>(line_ends.size()) + 8;
+  const auto is_shown = [&](const ViolationMark& mark) { return window.from <= mark.time && mark.time <= window.to; };
+  if (!line_ends.empty() && std::any_of(story.violations.begin(), story.violations.end(), is_shown))
+    y += kViolationRoom;
   strip.plot.top = y;
   for (std::size_t i = 0; i < strip.what.size(); ++i) {
     StripRow& row = strip.what[i];
@@ -244,8 +252,9 @@ void paint_strip(Canvas& canvas, const Strip& strip, const Theme& theme) {
     const StripRow& row = strip.what[i];
     if (row.name.empty()) continue;
     const std::string name = fit_text(row.name, strip.plot.left - kPageMargin - 16, kNameSize, true);
-    const Rect box{kPageMargin, strip.rows[i].top, strip.plot.left - 6,
-                   strip.rows[i].top + std::min(16.0, strip.rows[i].height())};
+    const double height = std::min(16.0, strip.rows[i].height());
+    const double top = row.centred ? strip.rows[i].center().y - height / 2 : strip.rows[i].top;
+    const Rect box{kPageMargin, top, strip.plot.left - 6, top + height};
     if (row.dashed || row.height >= row.least)
       canvas.box(box, {theme.header_fill, theme.header_stroke, 0.8, true, row.dashed});
     canvas.text(box.center(), name, {kNameSize, theme.ink, true, Align::center});

@@ -23,7 +23,11 @@ struct StripRow {
   bool continues = false;  // a further line of the row above: no gap, no rule between them
   double least = 13;       // how low it may become on a page that is tight
   double pressed = 0.82;   // what is left of that on a page that is tighter still
+  bool centred = false;    // its name stands at its middle, where its line runs, and not at its top
 };
+
+// The least height of a bar with words in it.
+inline constexpr double kBarWithWords = 10.5;
 
 // What the scenario says of a moment, above the rows.
 struct StripNote {
@@ -60,6 +64,8 @@ struct Strip {
   [[nodiscard]] double x(TraceTime time) const { return axis.at(time); }
   // The part of a row between two moments, `inset` points lower and higher than the row.
   [[nodiscard]] Rect stretch(std::size_t row, TraceTime from, TraceTime to, double inset) const;
+  // The same for a bar with words in it: a low row gives up as much of the inset as they need.
+  [[nodiscard]] Rect bar(std::size_t row, TraceTime from, TraceTime to, double inset) const;
   [[nodiscard]] double bottom() const { return plot.bottom + 26; }  // below the scale
 };
 

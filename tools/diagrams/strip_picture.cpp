@@ -24,7 +24,8 @@ StripPicture::StripPicture(const Recording& recording, const ViewOptions& option
       theme_(theme(options.theme)),
       page_(wide_page(options)),
       window_(asked_window(options, recording.story.end)),
-      has_faults_(!recording.story.fault_spans.empty()) {}
+      has_faults_(!recording.story.fault_spans.empty()),
+      evidence_lines_(options.size == PageSize::slide ? kEvidenceLinesOnSlide : kEvidenceLines) {}
 
 void StripPicture::lay_out(std::vector<std::string> sentences, std::vector<StripRow> rows,
                            const std::vector<TimeSpan>* active) {
@@ -53,7 +54,7 @@ void StripPicture::paint_violations() {
 double StripPicture::paint_below(std::vector<LegendEntry> entries) {
   double bottom = strip_.bottom();
   for (const ViolationMark* mark : violations())
-    bottom = paint_violation_words(canvas_, theme_, story_, *mark, page_.width, bottom);
+    bottom = paint_violation_words(canvas_, theme_, story_, *mark, page_.width, bottom, evidence_lines_);
   if (has_faults_) entries.push_back(fault_entry());
   if (!violations().empty()) entries.push_back(violation_entry());
   if (!strip_.axis.breaks().empty()) entries.push_back(break_entry());

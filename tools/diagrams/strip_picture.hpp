@@ -2,6 +2,7 @@
 // them the words of violated claims and the legend. Rows are painted in between, by each view.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -61,6 +62,7 @@ class StripPicture {
  private:
   [[nodiscard]] std::vector<const ViolationMark*> violations() const;
 
+  std::size_t evidence_lines_;
   bool down_ = false, paused_ = false;
 };
 

@@ -24,8 +24,15 @@ bool gives_way(const TraceNode& node, const ViewOptions& options) {
   return std::find(options.without.begin(), options.without.end(), node.name) != options.without.end();
 }
 
+PageShape slide_page(const ViewOptions& options) {
+  PageShape page = page_shape(PageSize::slide);
+  if (options.above > 0) page.height += kAboveCaption - options.above;
+  return page;
+}
+
 PageShape tall_page(const ViewOptions& options) {
-  PageShape page = options.page.value_or(page_shape(options.size));
+  PageShape page =
+      options.page.value_or(options.size == PageSize::slide ? slide_page(options) : page_shape(options.size));
   page.height -= options.lower;
   return page;
 }

@@ -66,9 +66,14 @@ struct ViewOptions {
   std::optional<TraceTime> axis_to{};
   std::vector<std::string> without{};  // nodes that give way, by name: there is no room for them
   double lower = 0;                    // by how much the page is lower than it would be: what else is on it needs that
+  // Of a slide: how much of its height is taken by words that stand above the picture, in the place of its title.
+  double above = 0;
 };
 
 [[nodiscard]] bool gives_way(const TraceNode& node, const ViewOptions& options);
+
+// What a slide leaves to the drawing. If words stand above it, that is with a title that will be cut off.
+[[nodiscard]] PageShape slide_page(const ViewOptions& options);
 
 // The page of a picture that is read downwards, and of one in which time runs to the right: A4 lies on its side there.
 [[nodiscard]] PageShape tall_page(const ViewOptions& options);
@@ -103,6 +108,9 @@ struct Figure {
   std::optional<TimeToTheRight> time_right{};
   std::optional<std::pair<TraceTime, TraceTime>> window{};  // that is drawn, where time runs downwards
   std::size_t left_out = 0;                                 // labels for which there was no room, likewise
+  std::size_t hidden = 0;                                   // arrows of which labels hide much, likewise
+
+  [[nodiscard]] std::size_t crowding() const { return left_out + hidden; }
 };
 
 // Makes a page of a drawing: all of the figure that follows from it.

@@ -15,7 +15,6 @@ namespace {
 constexpr double kClaimSize = 10.5;
 constexpr double kEvidenceSize = 9;
 constexpr double kEvidenceLine = 12.5;
-constexpr std::size_t kEvidenceLinesMax = 6;
 
 }  // namespace
 
@@ -27,14 +26,14 @@ double ViolationWords::width() const {
 
 double ViolationWords::height() const { return 24 + kEvidenceLine * static_cast<double>(lines.size()); }
 
-ViolationWords violation_words(const Story& story, const ViolationMark& mark, double width) {
+ViolationWords violation_words(const Story& story, const ViolationMark& mark, double width, std::size_t most_lines) {
   const double room = width - kViolationMargin;
   const std::string where = mark.node ? fmt::format("   at {}", story.nodes[*mark.node].name) : std::string();
   ViolationWords words{fmt::format("VIOLATED   {}{}   t = {}", mark.title, where, time_text(mark.time)),
                        wrap_text(mark.evidence, room, kEvidenceSize)};
   words.title = fit_text(words.title, room, kClaimSize, true);
-  if (words.lines.size() > kEvidenceLinesMax) {
-    words.lines.resize(kEvidenceLinesMax);
+  if (words.lines.size() > most_lines) {
+    words.lines.resize(most_lines);
     words.lines.back() = fit_text(words.lines.back() + " \xE2\x80\xA6", room, kEvidenceSize);
   }
   return words;
@@ -51,9 +50,9 @@ void paint_violation_box(Canvas& canvas, const Theme& theme, const ViolationWord
 }
 
 double paint_violation_words(Canvas& canvas, const Theme& theme, const Story& story, const ViolationMark& mark,
-                             double page_width, double top) {
+                             double page_width, double top, std::size_t most_lines) {
   const double width = page_width - 2 * kPageMargin;
-  ViolationWords words = violation_words(story, mark, width);
+  ViolationWords words = violation_words(story, mark, width, most_lines);
   const std::string with_event = fmt::format("{}, event #{}", words.title, mark.event);
   if (text_width(with_event, kClaimSize, true) <= width - kViolationMargin) words.title = with_event;
   const Rect box{kPageMargin, top, kPageMargin + width, top + words.height()};

@@ -124,6 +124,55 @@ TEST_CASE("what the scenario says is a heading, and a pick that it gives is no f
   }
 }
 
+TEST_CASE("an arrow stops before words and goes on behind them, with one head") {
+  Canvas canvas;
+  canvas.text({50, 50}, "lease over", {10, "#000000"});
+  canvas.line({{40, 10}, {60, 90}}, {"#000000", 1, "solid", "normal"});
+  const auto page = [&] { return page_of(canvas, "g", {100, 100}, theme(ThemeName::light), ""); };
+  CHECK(tests::faults_of_page(page(), PageSize::a4) ==
+        std::vector<std::string>{"an arrow goes through \"lease over\""});
+  canvas.part_lines_for_words();
+  CHECK(tests::faults_of_page(page(), PageSize::a4).empty());
+  CHECK(tests::occurrences(page().dot, "arrowhead=none") == 1);
+  CHECK(tests::occurrences(page().dot, "arrowhead=normal") == 1);
+  CHECK(has(page().dot, "e,60.00,-90.00 "));
+}
+
+TEST_CASE("words in a bar that is lower than they are are a fault") {
+  Canvas canvas;
+  canvas.box({0, 46.5, 100, 53.5}, {"#556677", ""});
+  canvas.text({50, 50}, "follower", {8.5, "#FFFFFF"});
+  CHECK(tests::faults_of_page(page_of(canvas, "g", {100, 100}, theme(ThemeName::light), ""), PageSize::a4) ==
+        std::vector<std::string>{"\"follower\" is higher than its bar"});
+}
+
+TEST_CASE("words above a slide take the place of its title, and its own keep their size") {
+  const ViewOptions options{.size = PageSize::slide, .above = 70};
+  for (const char* view : {"space-time", "timeline"}) {
+    const Figure slide = tests::pages(view, tests::heartbeats(5, 200 * kMs, true), options).front();
+    CHECK(slide.width == doctest::Approx(544));
+    CHECK(slide.height == doctest::Approx(306 - 70));
+    CHECK(tests::written(slide, "Heartbeats") == 0);
+    CHECK(tests::faults_of_page(slide, PageSize::slide).empty());
+  }
+}
+
+TEST_CASE("a past shows the other node that the broken claim names, though it has told nobody") {
+  TraceFile trace;
+  trace.header.nodes = {{"n1", "server"}, {"n2", "server"}};
+  trace.header.roles = {{"leader", RoleStyle::active}, {"electing", RoleStyle::contending}};
+  trace.records = {{0, 0, 0, {}, FaceChanged{"electing", {}}},
+                   {0, 0, 1, {}, FaceChanged{"electing", {}}},
+                   {1, 30 * kMs, 0, {1, 0}, TimerFired{"answer"}},
+                   {1, 30 * kMs, 0, {}, FaceChanged{"leader", {}}},
+                   {2, 50 * kMs, 1, {0, 1}, TimerFired{"answer"}},
+                   {2, 50 * kMs, 1, {}, FaceChanged{"leader", {}}},
+                   {2, 50 * kMs, 1, {}, ClaimViolated{"one_leader", "n2 leads, and so does n1"}}};
+  const Figure past = tests::pages("past", trace).front();
+  CHECK(tests::written(past, "n1") == 1);
+  CHECK(tests::written(past, "leader") == 3);  // at each of them, and in the legend
+}
+
 TEST_CASE("a text that a later box hides is none, and one that it hides in part is a fault") {
   Canvas canvas;
   canvas.text({50, 50}, "hidden", {10, "#000000"});

@@ -124,5 +124,18 @@ TEST_CASE("a missing neato is named, with the package that has it") {
   CHECK(folder.files() == 0);
 }
 
+TEST_CASE("pictures that are drawn together are what each would be alone") {
+  std::vector<WantedSvg> wanted;
+  std::vector<std::string> alone;
+  for (const PageSize size : {PageSize::a4, PageSize::slide, PageSize::column}) {
+    const Figure figure = tests::pages("timeline", tests::trace("lease.jsonl"), {.size = size}).front();
+    wanted.push_back({figure.dot, figure.alt, "a.svg"});
+    alone.push_back(drawn(figure, "a.svg"));
+  }
+  CHECK(drawn_together(wanted) == alone);
+  wanted[1].dot = "digraph { -> }\n";
+  CHECK_THROWS_AS((void)drawn_together(wanted), RefusedDiagram);
+}
+
 }  // namespace
 }  // namespace orrery::diagrams::render_test

@@ -66,7 +66,7 @@ constexpr std::array<View, 18> kViews{{
      .compare = with_foot<draw_divergence>},
     {.name = "log",
      .help = "what each node's log holds, at a few moments",
-     .takes = " from to build nodes ",
+     .takes = " from to pages build nodes ",
      .draw = on_page<draw_log>},
     {.name = "timeline",
      .help = "roles, failures, beliefs and operations as bars, time to the right",

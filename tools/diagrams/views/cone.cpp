@@ -1,7 +1,6 @@
 // Two views of cause and effect. The messages that carried knowledge are drawn, the last ones before the event and the
 // first ones after it; the rest of the run is left out, and counted.
 #include <algorithm>
-#include <cctype>
 #include <optional>
 #include <stdexcept>
 #include <string_view>
@@ -77,15 +76,6 @@ struct Witness {
   std::string text;  // what it did then: "it said commit 2"
 };
 
-bool has_word(const std::string& text, const std::string& word) {
-  const auto is_part = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; };
-  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) {
-    const std::size_t end = at + word.size();
-    if ((at == 0 || !is_part(text[at - 1])) && (end == text.size() || !is_part(text[end]))) return true;
-  }
-  return false;
-}
-
 // The number that the evidence gives to an index; empty: none.
 std::string index_named(const std::string& evidence) {
   static constexpr std::string_view kWord = "index ";
@@ -105,7 +95,8 @@ std::vector<Witness> witnesses_of(const Story& story, const ViolationMark& mark,
     for (const FaceMark& face : story.faces)
       if (face.node == node && face.time <= mark.time && face.role_changed && face.event > 0) last = &face;
     if (last != nullptr && last->time > cone.known_until[node])
-      out.push_back({node, last->event, last->time, fmt::format("it became {} {}", last->role, last->rank)});
+      out.push_back(
+          {node, last->event, last->time, "it became " + last->role + (last->rank.empty() ? "" : " " + last->rank)});
   }
   const std::string index = index_named(mark.evidence);
   const auto fact = std::find_if(story.facts.begin(), story.facts.end(), [&](const FactMark& seen) {
@@ -116,8 +107,10 @@ std::vector<Witness> witnesses_of(const Story& story, const ViolationMark& mark,
   return out;
 }
 
-std::vector<std::size_t> lanes_of(const Story& story, const Chosen& chosen, const Cone& cone) {
+std::vector<std::size_t> lanes_of(const Story& story, const Chosen& chosen, const Cone& cone,
+                                  const std::vector<Witness>& witnesses) {
   std::vector<std::size_t> nodes{cone.node};
+  for (const Witness& witness : witnesses) nodes.push_back(witness.node);  // it may have told nobody
   for (const std::size_t i : chosen.drawn) {
     nodes.push_back(story.flights[i].from);
     nodes.push_back(story.flights[i].to);
@@ -128,7 +121,8 @@ std::vector<std::size_t> lanes_of(const Story& story, const Chosen& chosen, cons
 }
 
 std::vector<Figure> draw(const Recording& recording, const ViewOptions& options, const Cone& cone, bool effects,
-                         const std::string& view, const std::string& about, const std::optional<Apex>& apex) {
+                         const std::string& view, const std::string& about, const std::optional<Apex>& apex,
+                         const std::vector<Witness>& witnesses = {}) {
   const Story& story = recording.story;
   const Filter filter(story, options.only);
   const VisibleFlights visible(story, nodes_asked_for(story, options), filter);
@@ -136,13 +130,16 @@ std::vector<Figure> draw(const Recording& recording, const ViewOptions& options,
       effects ? cone.touched_from : std::vector<TraceTime>(cone.touched_from.size(), kNever);
   Chosen chosen = nearest(story, visible, cone, effects, options.max_messages);
   const TraceTime air = median_flight(story) / 2;
-  const TraceTime from = options.from.value_or(std::max<TraceTime>(0, first_moment(story, chosen, cone) - air));
+  TraceTime first = first_moment(story, chosen, cone);
+  if (chosen.earlier == 0)
+    for (const Witness& witness : witnesses) first = std::min(first, witness.time);
+  const TraceTime from = options.from.value_or(std::max<TraceTime>(0, first - air));
   const TraceTime to =
       std::min(std::max(story.end, cone.time), options.to.value_or(last_moment(story, chosen, cone) + air));
   if (from > to) throw std::invalid_argument("expected a window whose beginning is not after its end");
   std::erase_if(chosen.drawn,
                 [&](std::size_t i) { return story.flights[i].ended < from || story.flights[i].sent > to; });
-  std::vector<std::size_t> lanes = order_lanes(story, lanes_of(story, chosen, cone), from, to);
+  std::vector<std::size_t> lanes = order_lanes(story, lanes_of(story, chosen, cone, witnesses), from, to);
   const std::size_t drawn = chosen.drawn.size();
   const std::size_t in_window = visible.in(from, to).size();
   const Selection selection{.from = from,
@@ -185,13 +182,14 @@ std::vector<Figure> draw_past(const Recording& recording, const ViewOptions& opt
   if (mark.shown == mark.event) cone.known_until[cone.node] = std::max(cone.known_until[cone.node], mark.time);
   // A claim about the whole run is broken by what its node may know nothing of.
   std::string about = fmt::format("what {} knew at the violation", story.nodes[cone.node].name);
-  for (const Witness& witness : witnesses_of(story, mark, cone)) {
+  const std::vector<Witness> witnesses = witnesses_of(story, mark, cone);
+  for (const Witness& witness : witnesses) {
     Cone seen = cone_of(recording.trace, story, witness.event, witness.node);
     seen.known_until[witness.node] = std::max(seen.known_until[witness.node], witness.time);
     add_past(cone, seen);
     about += fmt::format(", and what {} did when {}", story.nodes[witness.node].name, witness.text);
   }
-  return draw(recording, options, cone, false, "past", about + "; nothing else", std::nullopt);
+  return draw(recording, options, cone, false, "past", about + "; nothing else", std::nullopt, witnesses);
 }
 
 std::vector<Figure> draw_cone(const Recording& recording, const ViewOptions& options) {

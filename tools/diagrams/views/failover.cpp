@@ -99,7 +99,7 @@ class FailoverPicture : StripPicture {
     return spec(interval).name == kind;
   }
   // On a slide one of each kind tells the story.
-  [[nodiscard]] bool is_small() const { return page_.tight > 0 && page_.width < kSmallPage; }
+  [[nodiscard]] bool is_small() const { return page_.tight >= 1 && page_.width < kSmallPage; }
 
   // A round time of which the window has about kBins.
   void choose_bins() {
@@ -234,7 +234,7 @@ class FailoverPicture : StripPicture {
   void bar(std::size_t row, TimeSpan time, const BoxStyle& style, const Color& ink, const std::string& words,
            const std::string& tooltip) {
     if (!meets(time)) return;
-    const Rect box = strip_.stretch(row, time.from, time.to, 1);
+    const Rect box = strip_.bar(row, time.from, time.to, 1);
     canvas_.box(box, style, tooltip);
     if (text_width(words, kStateWords, true) + 4 < box.width())
       canvas_.text(box.center(), words, {kStateWords, ink, true, Align::center});

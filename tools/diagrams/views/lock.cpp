@@ -2,6 +2,7 @@
 // given it, on the lane of whoever gave it; the messages between them, slanted; what a resource took and whom it
 // refused. Where a belief outlasts what is so, it is wrong, and its bar turns pale.
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <optional>
 #include <set>
@@ -27,6 +28,7 @@ namespace {
 
 constexpr double kLane = 62;
 constexpr double kLaneLeast = 31;
+constexpr double kLanePressed = 16;  // bars alone, rather than fewer of them
 constexpr double kStateRow = 17;
 constexpr double kBar = 15;
 constexpr double kBarGap = 3;
@@ -34,6 +36,8 @@ constexpr double kWords = 8.5;
 constexpr double kMark = 15;
 constexpr std::size_t kLanesMax = 9;
 constexpr std::size_t kArrowsMax = 90;
+constexpr std::size_t kArrowsFew = 20;
+constexpr std::size_t kBarsOnSlide = 30;
 constexpr double kTogether = 14;  // in points: what begins so near to each other is told together
 
 class LockPicture : StripPicture {
@@ -58,8 +62,9 @@ class LockPicture : StripPicture {
                                       arrows_.empty() ? "" : " that begin or end nothing"));
     std::vector<StripRow> rows;
     for (const std::size_t node : lanes_)
-      rows.push_back(
-          {name(node), kLane + stack(node) - kBar, story_.is_client(node), false, kLaneLeast + stack(node) - kBar, 1});
+      rows.push_back({name(node), kLane + stack(node) - kBar, story_.is_client(node), false,
+                      kLaneLeast + stack(node) - kBar,
+                      (kLanePressed + stack(node) - kBar) / (kLaneLeast + stack(node) - kBar), true});
     for (const auto& state : states_) rows.push_back({state.second, kStateRow});
     lay_out(std::move(sentences), std::move(rows));
     paint_frame();
@@ -72,6 +77,8 @@ class LockPicture : StripPicture {
     for (std::size_t i = 0; i < states_.size(); ++i) paint_state(lanes_.size() + i, states_[i]);
     paint_refusals();
     paint_arrows();
+    for (const Remark& remark : remarks_) paint_remark(remark);
+    label_arrows();
     paint_violations();
     double bottom = paint_below(legend());
     if (unlabelled_ > 0) {
@@ -194,13 +201,14 @@ class LockPicture : StripPicture {
     for (const StatusSpan& span : story_.statuses) {
       if (span.node != node || !meets(span)) continue;
       Rect box = bar(row, span.from, span.to);
-      box.top -= 13;
-      box.bottom += 6;
+      const double above = std::min(13.0, strip_.rows[row].height() - kBar);
+      box.top -= above;
+      box.bottom += std::min(6.0, above / 2);
       canvas_.box(box, status_style(span));
       for (const double edge : {box.top, box.bottom}) space_.line({box.left, edge}, {box.right, edge});
       const std::string words = span.status == NodeStatus::paused ? "paused" : "down";
-      if (text_width(words, kWords) + 4 < box.width()) {
-        const Point at{box.center().x, box.top + 6};
+      if (text_width(words, kWords) + 4 < box.width() && above >= kWords + 1) {
+        const Point at{box.center().x, box.top + above / 2 - 0.5};
         canvas_.text(at, words, {kWords, theme_.muted});
         space_.block(around(at, text_width(words, kWords), kWords));
       }
@@ -241,7 +249,8 @@ class LockPicture : StripPicture {
     const double x = strip_.x(interval.to);
     const double y = bar(row, interval.from, interval.to, interval.of).center().y;
     canvas_.line({{x, y - kBar}, {x, y + kBar}}, {theme_.violation, 1.6});
-    place(interval.last_words, {x + 3, y + kBar / 2 + 7}, theme_.violation, true, x);
+    space_.line({x, y - kBar}, {x, y + kBar});
+    remarks_.push_back({interval.last_words, {x + 3, y + kBar / 2 + 7}, true, x});
   }
 
   void paint_belief(std::size_t row, const Interval& belief) {
@@ -267,15 +276,15 @@ class LockPicture : StripPicture {
       write_first(rest, {"still believes it: wrong", "wrong"}, theme_.ink);
     }
     if (!belief.last_words.empty() && belief.to <= window_.to)
-      place(belief.last_words, {strip_.x(belief.to) + 3, lane_y(row) - kBar / 2 - 6}, theme_.violation, false,
-            strip_.x(belief.to));
+      remarks_.push_back(
+          {belief.last_words, {strip_.x(belief.to) + 3, lane_y(row) - kBar / 2 - 6}, false, strip_.x(belief.to)});
   }
 
   void paint_state(std::size_t row, const std::pair<std::size_t, std::string>& state) {
     canvas_.section(state.second);
     const auto paint = [&](TraceTime from, TraceTime to, const std::string& words, const Color& fill) {
       if (to < window_.from || from > window_.to) return;
-      const Rect rect = strip_.stretch(row, from, to, 1);
+      const Rect rect = strip_.bar(row, from, to, 1);
       canvas_.box(rect, {fill, theme_.background, 0.8}, words);
       const double width = text_width(words, kWords);
       if (width + 4 < rect.width())
@@ -298,7 +307,7 @@ class LockPicture : StripPicture {
       canvas_.shape("octagon", at, kMark, {theme_.violation, theme_.violation, 1}, "x",
                     {kWords, theme_.background, true}, refusal.words);
       space_.block(around(at, kMark, kMark));
-      place(refusal.words, {at.x + kMark / 2 + 3, at.y - 1}, theme_.violation, true, at.x);
+      remarks_.push_back({refusal.words, {at.x + kMark / 2 + 3, at.y - 1}, true, at.x});
       refused_.insert(refusal.event);
     }
   }
@@ -398,6 +407,9 @@ class LockPicture : StripPicture {
       space_.line(a, b);
       lost_ |= lost;
     }
+  }
+
+  void label_arrows() {
     for (const Told& each : told()) {
       const std::string words =
           each.arrows.size() > 1 ? fmt::format("{} \xC3\x97{}", each.words, each.arrows.size()) : each.words;
@@ -406,15 +418,27 @@ class LockPicture : StripPicture {
       for (const double part : {0.5, 0.35, 0.65, 0.2, 0.8, 0.12, 0.88, 0.27, 0.73})
         for (const auto& [a, b] : each.arrows) {
           const Point at{a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part};
-          candidates.push_back({at.x + 4, at.y - 5, at.x + 4 + width, at.y + 5});
-          candidates.push_back({at.x - 4 - width, at.y - 5, at.x - 4, at.y + 5});
+          // The flatter an arrow, the farther aside its words are clear of it.
+          const double aside = 3 + 5 * std::min(std::abs(b.x - a.x) / std::max(std::abs(b.y - a.y), 1.0), 3.0);
+          candidates.push_back({at.x + aside, at.y - 5, at.x + aside + width, at.y + 5});
+          candidates.push_back({at.x - aside - width, at.y - 5, at.x - aside, at.y + 5});
         }
-      if (const auto placed = space_.place(candidates, words, false))
+      // Among many arrows a label that cuts one makes both harder to follow.
+      std::erase_if(candidates,
+                    [&](const Rect& rect) { return arrows_through(rect) > (arrows_.size() > kArrowsFew ? 0U : 1U); });
+      if (const auto placed = space_.place(candidates, words, false, costs_of(candidates)))
         canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.ink, false, Align::left},
                      each.arrows.front().first.x);
       else
         ++unlabelled_;
     }
+  }
+
+  [[nodiscard]] std::size_t arrows_through(const Rect& rect) const {
+    return static_cast<std::size_t>(std::count_if(arrows_.begin(), arrows_.end(), [&](const Flight* flight) {
+      const auto [a, b] = ends(*flight, end_of(*flight));
+      return part_within(a, b, rect).has_value();
+    }));
   }
 
   // How much of its way a message has behind it where the picture ends; half, if nobody knows when it arrives.
@@ -435,8 +459,23 @@ class LockPicture : StripPicture {
     return {{strip_.x(flight.sent), begin}, {strip_.x(end), begin + (until - begin) * share}};
   }
 
-  // `moment`: where the time that it speaks of is.
-  void place(const std::string& words, Point left, const Color& ink, bool bold, double moment) {
+  // The order of the places counts for less than an arrow through the words.
+  [[nodiscard]] static std::vector<double> costs_of(const std::vector<Rect>& candidates) {
+    std::vector<double> costs;
+    for (std::size_t i = 0; i < candidates.size(); ++i)
+      costs.push_back(0.1 * static_cast<double>(i) / static_cast<double>(candidates.size()));
+    return costs;
+  }
+
+  // Why a bar ends, or what is refused. It is placed when the arrows are known.
+  struct Remark {
+    std::string words;
+    Point left;  // where it would best begin
+    bool bold = false;
+    double moment = 0;  // where the time that it speaks of is
+  };
+  void paint_remark(const Remark& remark) {
+    const auto& [words, left, bold, moment] = remark;
     if (words.empty()) return;
     const double width = text_width(words, kWords, bold);
     const std::vector<Rect> candidates{{left.x, left.y - 5, left.x + width, left.y + 5},
@@ -444,8 +483,8 @@ class LockPicture : StripPicture {
                                        {left.x, left.y + 7, left.x + width, left.y + 17},
                                        {left.x - width / 2, left.y - 19, left.x + width / 2, left.y - 9},
                                        {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9}};
-    if (const auto placed = space_.place(candidates, words, true))
-      canvas_.text({placed->left, placed->center().y}, words, {kWords, ink, bold, Align::left}, moment);
+    if (const auto placed = space_.place(candidates, words, true, costs_of(candidates)))
+      canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.violation, bold, Align::left}, moment);
     else
       ++unlabelled_;
   }
@@ -493,16 +532,31 @@ class LockPicture : StripPicture {
   std::vector<std::pair<std::size_t, std::string>> states_;  // kind and of what
   std::set<std::uint64_t> refused_;                          // events
   std::vector<const Flight*> arrows_;
+  std::vector<Remark> remarks_;
   std::size_t left_out_ = 0, arrows_left_out_ = 0, repeated_ = 0, unlabelled_ = 0;
   bool wrong_ = false, waits_ = false, lost_ = false, under_way_ = false;
 };
+
+// A slide shows the last bars of very many, and leaves out a long time in which there is none yet.
+TraceTime start_on_slide(const Recording& recording, TraceTime to) {
+  std::vector<TraceTime> begins;
+  for (const Interval& interval : kept_intervals(recording))
+    if (interval.from <= to) begins.push_back(interval.from);
+  if (begins.empty()) return 0;
+  std::sort(begins.begin(), begins.end());
+  const TraceTime first = begins.size() > 4 * kBarsOnSlide ? begins[begins.size() - kBarsOnSlide] : begins.front();
+  return first < to && first > to / 4 * 3 ? first - (to - first) / 5 : 0;
+}
 
 }  // namespace
 
 std::vector<Figure> draw_lock(const Recording& recording, const ViewOptions& options) {
   if (recording.trace.header.intervals.empty())
     throw std::invalid_argument("expected a system with beliefs or leases to show, and this one says of none");
-  return {LockPicture(recording, options).draw()};
+  ViewOptions own = options;
+  if (options.size == PageSize::slide && !options.from)
+    own.from = start_on_slide(recording, asked_window(options, recording.story.end).to);
+  return {LockPicture(recording, own).draw()};
 }
 
 }  // namespace orrery::diagrams

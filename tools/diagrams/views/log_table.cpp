@@ -1,7 +1,8 @@
 // The log table: for each of a few moments, which entry every node has at every index. Colour and text tell an entry's
 // rank; a heavy line under a node's entries reaches as far as it knows them settled; an entry that the node had at the
 // moment before and has no more stays as an empty dashed place. What all nodes agree on is left out first; whose log
-// ends before what is drawn says where.
+// ends before what is drawn says where. A run that is told in notes has a moment for each of them; on a slide these
+// stand side by side, as in a paper, if their logs are short.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -40,6 +41,13 @@ constexpr double kCellMin = 27;   // room for "T12"
 constexpr double kCellWide = 74;  // room for an entry's words
 constexpr double kGapWidth = 46;  // of a column that stands for many
 constexpr double kMomentsApart = 16;
+constexpr double kStagesApart = 6;
+constexpr double kPillOfStage = 26;  // room for "down"
+constexpr double kCellOfStage = 20;  // room for "T5"
+constexpr double kRowOfStage = 19;
+constexpr double kStageWords = 9;
+constexpr double kStageLine = 10.5;
+constexpr std::size_t kStageLinesMost = 7;
 constexpr std::size_t kRanksExplained = 12;
 
 // A column: an index, or several that are told together.
@@ -78,28 +86,39 @@ class LogTable {
     for (const ViolationMark& mark : story_.violations)
       if (window_.from <= mark.time && mark.time <= window_.to) violations_.push_back(&mark);
     const double room = page_.height - (beside_ > 1 ? 80 : 130) - 60 * static_cast<double>(violations_.size());
-    const std::size_t most = beside_ * static_cast<std::size_t>(std::max(1.0, room / panel_height()));
+    on_page_ = beside_ * static_cast<std::size_t>(std::max(1.0, room / panel_height()));
+    const std::size_t most = on_page_ * (options.build > 1 ? 1 : std::max<std::size_t>(options.pages, 1));
     LogMoments told = log_moments(recording, window_, most);
+    caption_ = window_text(window_, story_) + kSeparator;
+    if (std::vector<Moment> stages = log_stages(recording, window_);
+        stages.size() > 1 && told.moments.size() < told.of) {
+      if (beside_ > 1 && stages.size() > beside_) line_up(stages);
+      if (is_lined_up_ || stages.size() <= most) {
+        moments_ = std::move(stages);
+        caption_ += fmt::format("the logs after each of {}", counted(moments_.size(), "stage"));
+        return;
+      }
+    }
     moments_ = std::move(told.moments);
-    caption_ = fmt::format("{}{}{}", window_text(window_, story_), kSeparator, counted(moments_.size(), "moment"));
+    caption_ += counted(moments_.size(), "moment");
     if (moments_.size() < told.of) caption_ += fmt::format(" of {} at which a log or a role changed", told.of);
   }
 
-  // All moments, or the first `shown` of them on the same frame.
-  Figure draw(std::size_t shown) {
+  // The moments of a page: all, or the first `shown` of them on the same frame.
+  Figure draw(std::size_t page, std::size_t shown) {
+    const std::size_t first = page * on_page_;
+    const std::size_t end = std::min(first + on_page_, moments_.size());
     const Heading heading = make_heading(header_, "the log of each node, moment by moment", {caption_}, page_.width);
     Canvas canvas;
     paint_heading(canvas, heading, theme_, page_.width);
     double y = heading.height() + 6;
-    const Moment* before = nullptr;
-    for (std::size_t i = 0; i < moments_.size(); ++i) {
+    for (std::size_t i = first; i < end; ++i) {
       const Canvas::Mute mute(canvas, i >= shown);
-      left_ = kPageMargin + (panel_width() + kMomentsApart) * static_cast<double>(i % beside_);
-      paint_panel(canvas, moments_[i], before, y);
-      if ((i + 1) % beside_ == 0 || i + 1 == moments_.size()) y += panel_height();
-      before = &moments_[i];
+      left_ = kPageMargin + (panel_width() + apart()) * static_cast<double>(i % beside_);
+      paint_panel(canvas, moments_[i], i == 0 ? nullptr : &moments_[i - 1], y);
+      if ((i + 1) % beside_ == 0 || i + 1 == end) y += panel_height();
     }
-    {
+    if (end == moments_.size()) {
       const Canvas::Mute mute(canvas, shown < moments_.size());
       for (const ViolationMark* mark : violations_)
         y = paint_violation_words(canvas, theme_, story_, *mark, page_.width, y);
@@ -108,17 +127,40 @@ class LogTable {
     return page_of(std::move(canvas), "log", {page_.width, y + 12}, theme_, alt());
   }
   [[nodiscard]] std::size_t size() const { return moments_.size(); }
+  [[nodiscard]] std::size_t pages() const { return std::max<std::size_t>(1, (size() + on_page_ - 1) / on_page_); }
 
  private:
-  [[nodiscard]] double panel_height() const {
-    return kTitle + kIndexRow + kLogRow * static_cast<double>(nodes_.size()) + kLogPanelGap;
+  // All stages in one row, if each has room there for its whole logs and its note.
+  void line_up(const std::vector<Moment>& stages) {
+    const auto count = static_cast<double>(stages.size());
+    const double width = (page_.width - 2 * kPageMargin - name_width_ - kStagesApart * (count - 1)) / count;
+    std::size_t lines = 0;
+    for (const Moment& stage : stages) {
+      if (kPillOfStage + 2 + kCellOfStage * static_cast<double>(extent(stage, nullptr).second) > width) return;
+      lines = std::max(lines, wrap_text(stage.note, width, kStageWords).size());
+    }
+    if (lines > kStageLinesMost) return;
+    is_lined_up_ = true;
+    on_page_ = beside_ = stages.size();
+    pill_width_ = kPillOfStage;
+    cell_least_ = kCellOfStage;
+    title_ = kStageLine * static_cast<double>(lines) + 6;
+    row_ = page_.tight > 0 ? kRowOfStage - 2.5 : kRowOfStage;
   }
+
+  [[nodiscard]] double apart() const { return is_lined_up_ ? kStagesApart : kMomentsApart; }
+  [[nodiscard]] double panel_height() const {
+    return title_ + kIndexRow + row_ * static_cast<double>(nodes_.size()) + (is_lined_up_ ? 4 : kLogPanelGap);
+  }
+  // Stages that are lined up have the names of the nodes once, before them all.
   [[nodiscard]] double panel_width() const {
     const auto panels = static_cast<double>(beside_);
-    return (page_.width - 2 * kPageMargin - kMomentsApart * (panels - 1)) / panels;
+    return (page_.width - 2 * kPageMargin - (is_lined_up_ ? name_width_ : 0) - apart() * (panels - 1)) / panels;
   }
-  [[nodiscard]] double cells_left() const { return left_ + name_width_ + pill_width_ + 8; }
-  [[nodiscard]] double cells_width() const { return left_ + panel_width() - cells_left(); }
+  [[nodiscard]] double cells_left() const { return left_ + name_width_ + pill_width_ + (is_lined_up_ ? 2 : 8); }
+  [[nodiscard]] double cells_width() const {
+    return left_ + (is_lined_up_ ? name_width_ : 0) + panel_width() - cells_left();
+  }
 
   // Whether the nodes differ at an index, in what they have or in what they know, or something is new there.
   [[nodiscard]] bool interesting(const Moment& moment, const Moment* before, std::uint64_t index) const {
@@ -169,7 +211,7 @@ class LogTable {
   [[nodiscard]] std::vector<std::uint64_t> shown_indices(const Moment& moment, const Moment* before) const {
     const auto [low, high] = extent(moment, before);
     if (high == 0) return {};
-    auto most = static_cast<std::size_t>(std::max(2.0, cells_width() / kCellMin));
+    auto most = static_cast<std::size_t>(std::max(2.0, cells_width() / cell_least_));
     if (high > most) most = static_cast<std::size_t>(std::max(2.0, (cells_width() - 2 * kGapWidth) / kCellMin));
     std::set<std::uint64_t> kept;
     if (const auto index = violating(moment); index && low <= *index && *index <= high) kept.insert(*index);
@@ -196,7 +238,8 @@ class LogTable {
     const auto gaps = static_cast<double>(
         std::count_if(out.begin(), out.end(), [](const Column& column) { return column.is_gap(); }));
     const double singles = std::max(1.0, static_cast<double>(out.size()) - gaps);
-    const double width = std::clamp((cells_width() - kGapWidth * gaps) / singles, kCellMin, kCellWide);
+    const double width =
+        is_lined_up_ ? kCellOfStage : std::clamp((cells_width() - kGapWidth * gaps) / singles, kCellMin, kCellWide);
     const double gap = std::min(kGapWidth, (cells_width() - width * singles) / std::max(1.0, gaps));
     double x = cells_left();
     for (Column& column : out) {
@@ -206,8 +249,17 @@ class LogTable {
     return out;
   }
 
-  void paint_panel(Canvas& canvas, const Moment& moment, const Moment* before, double top) {
-    canvas.section(fmt::format("at {} ns", moment.time));
+  void paint_note(Canvas& canvas, const Moment& moment, double top) const {
+    const double left = left_ + name_width_;
+    canvas.line({{left, top}, {left + panel_width(), top}}, {theme_.muted, 1});
+    double y = top + 9;
+    for (const std::string& line : wrap_text(moment.note, panel_width(), kStageWords)) {
+      canvas.text({left, y}, line, {kStageWords, theme_.ink, false, Align::left});
+      y += kStageLine;
+    }
+  }
+
+  void paint_title(Canvas& canvas, const Moment& moment, double top) const {
     canvas.line({{left_, top}, {left_ + panel_width(), top}}, {theme_.grid, 1});
     const std::string when = time_text(moment.time);
     canvas.text({left_, top + 10}, when, {10, theme_.ink, true, Align::left});
@@ -220,19 +272,27 @@ class LogTable {
     }
     if (right - x > 60 || moment.note.empty())
       canvas.text({x, top + 10}, fit_text(moment.what, right - x, 9.5), {9.5, theme_.ink, false, Align::left});
+  }
+
+  void paint_panel(Canvas& canvas, const Moment& moment, const Moment* before, double top) {
+    canvas.section(fmt::format("at {} ns", moment.time));
+    if (is_lined_up_)
+      paint_note(canvas, moment, top);
+    else
+      paint_title(canvas, moment, top);
     const std::vector<Column> all = columns(moment, before);
     for (const Column& column : all) {
       const std::string words = column.is_gap() ? fmt::format("{}\xE2\x80\x93{}", column.first, column.last)
                                                 : fmt::format("{}", column.first);
-      canvas.text({(column.left + column.right) / 2, top + kTitle + kIndexRow / 2},
+      canvas.text({(column.left + column.right) / 2, top + title_ + kIndexRow / 2},
                   fit_text(words, column.right - column.left, 8.5), {8.5, theme_.muted});
     }
     const bool compare = worth_comparing(moment, before, all);
-    double y = top + kTitle + kIndexRow;
+    double y = top + title_ + kIndexRow;
     for (const std::size_t node : nodes_) {
       paint_node(canvas, moment.nodes[node], node, y);
       for (const Column& column : all) {
-        const Rect rect{column.left + 1, y + 1.5, column.right - 1, y + kLogRow - 3.5};
+        const Rect rect{column.left + 1, y + 1.5, column.right - 1, y + row_ - 3.5};
         if (column.is_gap()) {
           paint_gap(canvas, moment, node, column, rect);
           continue;
@@ -240,13 +300,13 @@ class LogTable {
         const TraceLogCell* old = before == nullptr ? nullptr : before->nodes[node].log.at(column.first);
         paint_cell(canvas, moment.nodes[node], column.first, old, compare, rect);
         if (violating(moment) == column.first && moment.violation->node.value_or(node) == node)
-          canvas.box({column.left, y + 0.5, column.right, y + kLogRow - 2.5},
+          canvas.box({column.left, y + 0.5, column.right, y + row_ - 2.5},
                      {"", theme_.violation, 2, false, moment.nodes[node].log.at(column.first) == nullptr},
                      "violated: " + moment.violation->title);
       }
       paint_early_end(canvas, moment.nodes[node].log, all, y);
       paint_settled(canvas, moment.nodes[node].log, all, y);
-      y += kLogRow;
+      y += row_;
     }
   }
 
@@ -267,6 +327,8 @@ class LogTable {
     if (count == 0 && !is_compacted) return;
     const std::uint64_t all = column.last - column.first + 1;
     std::string words = count == all ? fmt::format("{}", all) : fmt::format("{} of {}", count, all);
+    if (text_width(differs ? words + " \xE2\x89\xA0" : words, 8.5) > rect.width() - 2)
+      words = fmt::format("{}", count);  // no number is cut
     if (is_compacted) words = "snapshot";
     if (differs) words += " \xE2\x89\xA0";
     gaps_ = true;
@@ -277,9 +339,10 @@ class LogTable {
   }
 
   void paint_node(Canvas& canvas, const NodeMoment& node, std::size_t index, double y) {
-    const double middle = y + kLogRow / 2 - 1;
-    canvas.text({left_ + 2, middle}, fit_text(story_.nodes[index].name, name_width_ - 4, 10, true),
-                {10, node.down ? theme_.muted : theme_.ink, true, Align::left});
+    const double middle = y + row_ / 2 - 1;
+    if (!is_lined_up_ || left_ == kPageMargin)
+      canvas.text({left_ + 2, middle}, fit_text(story_.nodes[index].name, name_width_ - 4, 10, true),
+                  {10, node.down && !is_lined_up_ ? theme_.muted : theme_.ink, true, Align::left});
     const Rect pill{left_ + name_width_, middle - 7, left_ + name_width_ + pill_width_, middle + 7};
     if (node.down) {
       canvas.box(pill, {theme_.down_fill, theme_.down_stroke, 1, true, true});
@@ -289,7 +352,12 @@ class LogTable {
     if (node.role.empty()) return;
     const RoleLook& look = theme_.role(node.style);
     canvas.box(pill, {look.pill_fill, look.stroke_width > 0 ? look.stroke : Color(), look.stroke_width, true});
-    canvas.text(pill.center(), fit_text(node.role, pill_width_ - 4, 8.5, true), {8.5, look.pill_text, true});
+    std::string words = node.rank.empty() ? node.role : node.role + " " + node.rank;
+    if (is_lined_up_ && !node.rank.empty()) {  // the legend tells the role
+      words = node.rank;
+      roles_[node.role] = node.style;
+    }
+    canvas.text(pill.center(), fit_text(words, pill_width_ - 4, 8.5, true), {8.5, look.pill_text, true});
   }
 
   // The lightness of a rank repeats in the print theme, its text never does.
@@ -364,7 +432,10 @@ class LogTable {
     const std::string text = log.cells.empty()
                                  ? std::string("empty")
                                  : fmt::format("ends at {} ({})", log.last(), rank_text(log.cells.back().rank));
-    canvas.text({first->left + 3, y + kLogRow / 2 - 1}, text, {8.5, theme_.muted, false, Align::left});
+    const Point at{first->left + 3, y + row_ / 2 - 1};
+    const TextStyle style{8.5, theme_.muted, false, Align::left};
+    if (gone_) canvas.box(text_rect(at, text, style), {theme_.background, "", 0});  // over the edges of what is gone
+    canvas.text(at, text, style);
   }
 
   void paint_settled(Canvas& canvas, const LogState& log, const std::vector<Column>& all, double y) {
@@ -378,14 +449,16 @@ class LogTable {
     }
     if (end == 0) return;
     settled_ = true;
-    canvas.line({{cells_left(), y + kLogRow - 2}, {end, y + kLogRow - 2}}, {theme_.fact, 2.4});
-    canvas.line({{end, y + kLogRow - 7}, {end, y + kLogRow - 0.8}}, {theme_.fact, 2.4});
+    canvas.line({{cells_left(), y + row_ - 2}, {end, y + row_ - 2}}, {theme_.fact, 2.4});
+    canvas.line({{end, y + row_ - 7}, {end, y + row_ - 0.8}}, {theme_.fact, 2.4});
   }
 
   [[nodiscard]] std::vector<LegendEntry> legend() const {
     std::vector<LegendEntry> entries;
+    for (const auto& [role, style] : roles_)
+      entries.push_back(box_entry(role, {theme_.role(style).pill_fill, "", 0, true}, 12));
     for (const std::uint64_t rank : ranks_)
-      if (entries.size() < kRanksExplained)
+      if (entries.size() < kRanksExplained && !is_lined_up_)
         entries.push_back({fmt::format("{} {}", header_.log->rank, rank),
                            [this, rank, text = rank_text(rank)](Canvas& canvas, const Theme& look, Point at) {
                              const Rect sample = around({at.x + kSampleWidth / 2, at.y}, 20, 13);
@@ -399,7 +472,8 @@ class LogTable {
              canvas.line({at, {at.x + kSampleWidth, at.y}}, {look.fact, 2.4});
              canvas.line({{at.x + kSampleWidth, at.y - 5}, {at.x + kSampleWidth, at.y + 1.2}}, {look.fact, 2.4});
            }});
-    if (fresh_) entries.push_back(box_entry("new since the moment above", {"", theme_.ink, 1.7}, 12));
+    if (fresh_)
+      entries.push_back(box_entry(beside_ > 1 ? "new" : "new since the moment above", {"", theme_.ink, 1.7}, 12));
     if (gone_) entries.push_back(box_entry("gone since then", {"", theme_.muted, 0.9, false, true}, 12));
     if (gaps_)
       entries.push_back(
@@ -415,7 +489,7 @@ class LogTable {
   [[nodiscard]] std::string alt() const {
     std::string text = fmt::format("Logs of the nodes of \"{}\", {}.", header_.scenario, caption_);
     for (const Moment& moment : moments_) {
-      text += fmt::format(" {}, {}:", time_text(moment.time), moment.what);
+      text += fmt::format(" {}, {}:", time_text(moment.time), moment.what.empty() ? moment.note : moment.what);
       for (const std::size_t node : nodes_) {
         const LogState& log = moment.nodes[node].log;
         text += fmt::format(" {} has {} entries", story_.nodes[node].name, log.cells.size());
@@ -434,7 +508,11 @@ class LogTable {
   PageShape page_;
   TimeSpan window_;
   std::size_t beside_;  // panels in a row
+  std::size_t on_page_ = 1;
+  bool is_lined_up_ = false;
   double name_width_, pill_width_;
+  double title_ = kTitle, row_ = kLogRow, cell_least_ = kCellMin;
+  std::map<std::string, RoleStyle> roles_;  // that only their colour tells
   std::vector<std::size_t> nodes_;
   std::vector<const ViolationMark*> violations_;
   std::vector<Moment> moments_;
@@ -452,8 +530,9 @@ std::vector<Figure> draw_log(const Recording& recording, const ViewOptions& opti
   LogTable table(recording, options);
   std::vector<Figure> figures;
   const std::size_t build = std::max<std::size_t>(options.build, 1);
-  for (std::size_t step = 1; step <= build; ++step)
-    figures.push_back(table.draw((table.size() * step + build - 1) / build));
+  for (std::size_t page = 0; page < table.pages(); ++page)
+    for (std::size_t step = 1; step <= build; ++step)
+      figures.push_back(table.draw(page, (table.size() * step + build - 1) / build));
   return figures;
 }
 

@@ -69,10 +69,10 @@ class MembershipFigure : StripPicture {
 
   void paint_member(std::size_t row, std::size_t member) {
     canvas_.section(name(member));
-    canvas_.box(strip_.stretch(row, window_.from, std::min(window_.to, story_.end), 2), {runs_fill(theme_), "", 0});
+    canvas_.box(strip_.bar(row, window_.from, std::min(window_.to, story_.end), 2), {runs_fill(theme_), "", 0});
     for (const StatusSpan& span : story_.statuses) {
       if (span.node != member || !meets(span)) continue;
-      const Rect box = strip_.stretch(row, span.from, span.to, 2);
+      const Rect box = strip_.bar(row, span.from, span.to, 2);
       canvas_.box(box, {theme_.background, "", 0});
       paint_status(box, span);
     }
@@ -91,7 +91,7 @@ class MembershipFigure : StripPicture {
     const std::string& who = name(observer);
     for (const Interval& each : intervals_) {
       if (each.node != observer || each.of != name(member) || !meets(each)) continue;
-      Rect bar = strip_.stretch(row, each.from, each.to, 1);
+      Rect bar = strip_.bar(row, each.from, each.to, 1);
       // What began as the run ended is seen too.
       if (bar.width() < kShortest) bar.left = bar.right - kShortest;
       drawn_.insert(each.kind);

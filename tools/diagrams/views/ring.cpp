@@ -21,7 +21,8 @@ constexpr double kRadiusLeast = 44;
 constexpr double kTitleRow = 24;
 constexpr double kAcross = kRingLabelAt + 14;  // above and below a circle: half the band, its arcs and labels
 constexpr double kSlideFoot = 17;
-constexpr double kSlideWords = 46;
+constexpr double kSlideWords = 49;
+constexpr double kSlideWordsOfState = 36;
 constexpr double kSideWidth = 290;  // of what stands beside the circles on a wide page
 
 std::string nodes_title(const RingSheet& sheet, const RingState& state, double width, const TextStyle& style) {
@@ -113,9 +114,8 @@ class RingFigure {
     }
     keep_to_room(place);
     paint_ring(sheet_, facts_, place, true);
-    const double loads = top + kSlideWords;
-    if (!blank_ && loads + ring_loads_height(sheet_, facts_, right - left) <= page_.height - kSlideFoot)
-      paint_ring_loads(sheet_, facts_, left, right, loads);
+    const double loads = top + (facts_.change.before ? kSlideWords : kSlideWordsOfState);
+    if (!blank_) paint_ring_loads_within(sheet_, facts_, {left, loads, right, page_.height - kSlideFoot});
     return finished(page_.height - kSlideFoot);
   }
 

@@ -136,7 +136,7 @@ class Timeline : StripPicture {
       shades_.insert(shade);
       // The more a role matters, the taller its bar.
       const double inset = span.style == RoleStyle::idle ? 3.0 : span.style == RoleStyle::contending ? 2.0 : 0.0;
-      Rect bar = strip_.stretch(row, span.from, span.to, inset);
+      Rect bar = strip_.bar(row, span.from, span.to, inset);
       bar.right = std::max(bar.right, std::min(bar.left + kBarLeast, strip_.plot.right));
       if (!crowded.shows(bar, static_cast<std::size_t>(span.style))) continue;
       // Who led, however briefly, unless another one is named there.
@@ -159,7 +159,7 @@ class Timeline : StripPicture {
     for (const Interval& interval : intervals_) {
       if (interval.kind != what.kind || interval.of != what.of || (what.node && *what.node != interval.node)) continue;
       if (!meets(interval)) continue;
-      const Rect bar = strip_.stretch(row, interval.from, interval.to, 2);
+      const Rect bar = strip_.bar(row, interval.from, interval.to, 2);
       const std::string words = spec(interval).ends.empty() ? interval.words
                                 : what.node                 ? fmt::format("{} {}", spec(interval).name, interval.of)
                                             : fmt::format("{} {}", name(interval.node), spec(interval).name);
