@@ -1,6 +1,7 @@
 // Exercise sheets, exports and the catalogue, as commands: what is written, that it is the same twice, that nothing
 // foreign is overwritten, and that a student's sheet does not hold the answer.
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -14,6 +15,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 #include "tools/pages/html.hpp"
+#include "tools/pages/site_progress.hpp"
 
 namespace orrery::tools::catalogue_test {
 namespace {
@@ -174,7 +176,7 @@ TEST_CASE("a catalogue is whole, works offline and is the same twice") {
   const auto files = contents_of(site);
   for (const char* name :
        {"index.html", "words.html", "asks.html", "deep/plain.html", "asks-right-student.html",
-        "figures/asks-right-question-1.svg", "figures/asks-right-small.png", "deep/figures/plain-run-space-time.svg",
+        "figures/asks-right-question-1.svg", "figures/asks-right-small.svg", "deep/figures/plain-run-space-time.svg",
         "deep/figures/plain-run-space-time-narrow.svg", "deep/figures/plain-run-history.svg"})
     CHECK_MESSAGE(files.contains(name), name);
   CHECK_FALSE(files.contains("deep/figures/plain-run-log.svg"));  // echo keeps no log
@@ -272,8 +274,8 @@ TEST_CASE("what is swept and asks for its picture has it on its page, with all r
   CHECK_FALSE(has(files.at("plain.html"), "sweep"));
 }
 
-/// Stands before the real neato on PATH while it lives, and does `first` before each diagram; the last line of its text
-/// names the file, $diagram.
+/// Stands before the real neato on PATH while it lives, and does `first` each time; the last line of its text names
+/// the files, $diagram.
 class NeatoBefore {
  public:
   NeatoBefore(const Folder& folder, const std::string& first) : path_(std::getenv("PATH")) {
@@ -329,7 +331,7 @@ TEST_CASE("a second time only what has changed is drawn, and the rest stays the 
     return orrery({"catalogue", folder.at("lessons"), "-o", folder.at("site")});
   };
   make();
-  CHECK(lines_in(folder.at("drawn.txt")) > 5);
+  CHECK(lines_in(folder.at("drawn.txt")) == 3);  // one Graphviz for each run
   const auto before = contents_of(folder.at("site"));
   // Another file with the same content is no change.
   folder.write("lessons/plain.json", echo_scenario);
@@ -372,6 +374,106 @@ TEST_CASE("a catalogue that is stopped writes no half site, and goes on where it
   CHECK_FALSE(folder.has("site.part"));
   CHECK(orrery({"catalogue", folder.at("lessons"), "-o", folder.at("whole")}).status == 0);
   CHECK(contents_of(folder.at("site")) == contents_of(folder.at("whole")));
+}
+
+constexpr std::string_view two_courses = R"({"courses": [
+  {"name": "early", "title": "Early", "about": "One.", "steps": [{"lesson": "m/b", "say": "See <b>."}]},
+  {"name": "late", "title": "Late", "about": "Two.", "steps": [{"lesson": "z/asks#right", "say": "Ask & see."}]}]})";
+
+void write_two_courses(const Folder& folder) {
+  folder.write("lessons/courses.json", two_courses);
+  folder.write("lessons/a.json", echo_scenario);
+  folder.write("lessons/m/b.json", echo_scenario);
+  std::string asks(asking_scenario);
+  const std::string wrong = R"({"expect": {"violates": "echo.remembers"}})";
+  folder.write("lessons/z/asks.json", asks.replace(asks.find(wrong), wrong.size(), "{}"));
+}
+
+TEST_CASE("one course is made alone, with the addresses and the parts that it has in the whole site") {
+  const Folder folder;
+  write_two_courses(folder);
+  const Ran one = orrery({"catalogue", folder.at("lessons"), "--course", "late", "-o", folder.at("site")});
+  REQUIRE_MESSAGE(one.status == 0, one.err);
+  for (const char* name :
+       {"course-late.html", "z/asks.html", "course-late-class-1-slides.html", "course-late-class-1-exercises.html"})
+    CHECK_MESSAGE(folder.has(std::string("site/") + name), name);
+  for (const char* name : {"course-early.html", "a.html", "m", "course-late-class-1-answers.html"})
+    CHECK_FALSE_MESSAGE(folder.has(std::string("site/") + name), name);
+  CHECK(has(*read_file(folder.at("site/course-late.html")), "href=\"course-late-class-1-slides.html\""));
+  CHECK(has(orrery({"catalogue", folder.at("lessons"), "-o", folder.at("site")}).err, "4 runs (2 as before)"));
+}
+
+TEST_CASE("a course that there is not is refused with the nearest; without a folder they are those that are shipped") {
+  const Folder folder;
+  for (const char* option : {"--course", "--first"}) {
+    const Ran refused = orrery({"catalogue", option, "rafft", "-o", folder.at("site")});
+    CHECK(refused.status == 2);
+    CHECK(has(refused.err, std::string(option) + ": expected one of raft, hashing, locks"));
+    CHECK(has(refused.err, "did you mean \"raft\"?"));
+  }
+  folder.write("lessons/a.json", echo_scenario);
+  CHECK(has(orrery({"catalogue", folder.at("lessons"), "--course", "raft", "-o", folder.at("site")}).err,
+            "there are no courses"));
+  CHECK(folder.files() == 1);
+}
+
+TEST_CASE("courses are made first, and the one that is wanted first can be read while the rest is made") {
+  const Folder folder;
+  write_two_courses(folder);
+  const auto make = [&](const std::string& site, std::vector<std::string> more) {
+    more.insert(more.begin(), {"catalogue", folder.at("lessons"), "-o", folder.at(site)});
+    return orrery(more);
+  };
+  const std::string plain = make("plain", {"--jobs", "1"}).err;
+  CHECK(plain.starts_with("0 of 4 runs\n"));
+  CHECK(has(plain, "\n1 of 4 runs, about "));
+  CHECK(plain.find("m/b.json") < plain.find("z/asks.json"));
+  CHECK(plain.find("z/asks.json") < plain.find("lessons/a.json"));
+  {
+    const NeatoBefore looking(folder, fmt::format("case \"$diagram\" in *a-run-*) ls {} > {} ;; esac",
+                                                  folder.at("first"), folder.at("seen.txt")));
+    const std::string said = make("first", {"--first", "late", "--jobs", "3"}).err;
+    CHECK(said.find("z/asks.json") < said.find("course-late.html can be used now"));
+    CHECK(said.find("course-late.html can be used now") < said.find("m/b.json"));
+  }
+  const std::string seen = read_file(folder.at("seen.txt")).value_or("");
+  CHECK(has(seen, "course-late-class-1-slides.html"));
+  CHECK_FALSE(has(seen, "course-early"));
+  CHECK(contents_of(folder.at("first")) == contents_of(folder.at("plain")));
+  CHECK_FALSE(folder.has("first.part"));
+}
+
+TEST_CASE("what is left of a site is taken to be as slow as what is done") {
+  using std::chrono::seconds;
+  CHECK(progress_text(0, 480, seconds(3)) == "0 of 480 runs");
+  CHECK(progress_text(120, 480, seconds(60)) == "120 of 480 runs, about 3 min left");
+  CHECK(progress_text(400, 480, seconds(100)) == "400 of 480 runs, about 21 s left");
+  CHECK(progress_text(480, 480, seconds(120)) == "480 of 480 runs");
+}
+
+TEST_CASE("a deck is one file; that of students has the questions, that of lecturers each answer behind its own") {
+  const Folder folder;
+  write_two_courses(folder);
+  const auto deck = [&](const std::string& readers) {
+    CHECK(orrery({"catalogue", folder.at("lessons"), "--course", "late", "--for", readers, "-o", folder.at(readers)})
+              .status == 0);
+    return read_file(folder.at(readers + "/course-late-class-1-slides.html")).value_or("");
+  };
+  const std::string students = deck("students");
+  const std::string lecturers = deck("lecturers");
+  const std::string question = "1. At 100 ms: Will n1 have heard a word by 150 ms?";
+  for (const std::string& page : {students, lecturers}) {
+    for (const char* words : {"Echo &amp; &lt;asks&gt;", "Ask &amp; see.", "<b>B</b> it won't", "src=\"data:image/svg"})
+      CHECK_MESSAGE(has(page, words), words);
+    CHECK(has(page, question));
+    for (const char* foreign : {"<script", "href=", "src=\"z/", "src=\"figures"}) CHECK_FALSE(has(page, foreign));
+  }
+  for (const char* answer : {"Answer 1: (A) it will", "Clients speak 50 times a second."}) {
+    CHECK_FALSE(has(students, answer));
+    CHECK(has(lecturers, answer));
+    CHECK(lecturers.find(question) < lecturers.find(answer));
+  }
+  CHECK_FALSE(has(students, "id=\"slide-4\""));  // the class, the lesson, the question
 }
 
 TEST_CASE("what a catalogue did not make is left alone") {

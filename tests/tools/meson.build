@@ -37,6 +37,7 @@ runners += {'tools': [files(
   'shrink_test.cpp',
   'shrink_time_test.cpp',
   'site_test.cpp',
+  'slides_test.cpp',
   'streams_test.cpp',
   'targets_test.cpp',
   'validate_test.cpp',

@@ -3,10 +3,11 @@
 #include "tools/pages/catalogue.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -16,7 +17,6 @@
 #include "sim/scenario/json_document.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/console/interrupt.hpp"
-#include "tools/console/progress.hpp"
 #include "tools/console/version.hpp"
 #include "tools/input/files.hpp"
 #include "tools/input/formatting.hpp"
@@ -26,8 +26,10 @@
 #include "tools/pages/lesson.hpp"
 #include "tools/pages/site_folder.hpp"
 #include "tools/pages/site_pages.hpp"
+#include "tools/pages/site_progress.hpp"
 #include "tools/pages/web_page.hpp"
 #include "tools/processes/worker_pool.hpp"
+#include "tools/runs/drawing.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -48,11 +50,12 @@ std::string page_name_part(const std::string& text) {
   return out;
 }
 
-/// The folder that all files are in.
-std::string common_folder(const std::vector<Scenario>& scenarios) {
+/// The folder that all files are in, and all of `others`.
+std::string common_folder(const std::vector<Scenario>& scenarios, std::vector<std::string> others) {
   fs::path common = fs::path(scenarios.front().file).parent_path();
-  for (const Scenario& each : scenarios)
-    while (!common.empty() && fs::path(each.file).lexically_relative(common).generic_string().rfind("..", 0) == 0)
+  for (const Scenario& each : scenarios) others.push_back(each.file);
+  for (const std::string& file : others)
+    while (!common.empty() && fs::path(file).lexically_relative(common).generic_string().rfind("..", 0) == 0)
       common = common.parent_path();
   return common.empty() ? "." : common.generic_string();
 }
@@ -85,6 +88,7 @@ Lesson lesson_of(const Scenario& scenario, const std::string& common) {
   lesson.told = text_beside(scenario.file);
   const JsonValue* teach = scenario.document.root.find("teach");
   if (teach == nullptr) return lesson;
+  if (const JsonValue* title = teach->find("title")) lesson.title_for_students = title->text;
   if (const JsonValue* objective = teach->find("objective")) lesson.objective = objective->text;
   if (const JsonValue* minutes = teach->find("minutes"))
     lesson.minutes = static_cast<std::uint64_t>(std::max<std::int64_t>(0, minutes->as_integer().value_or(0)));
@@ -102,39 +106,55 @@ struct LessonJob {
   std::size_t lesson = 0, variant = 0;
   std::vector<Scenario> points;
   std::string key{};
+  bool has_slides = false;
+  bool is_done = false;
 };
+
+/// The variants that a class sees on slides: the one that it is asked about, and the two that the scenario draws beside
+/// each other, or else its first two. `jobs`: of one lesson.
+void choose_for_slides(const std::vector<LessonJob*>& jobs, const CourseStep& step) {
+  const auto asks = [](const LessonJob* job) { return !job->points.front().plan.questions.empty(); };
+  if (const auto asked = std::find_if(jobs.begin(), jobs.end(), asks); asked != jobs.end()) (*asked)->has_slides = true;
+  const std::vector<std::string> pair = drawing_of(&jobs.front()->points.front(), {}).variants;
+  for (LessonJob* job : jobs) {
+    const std::string& name = job->points.front().plan.variant;
+    if (name == step.variant || (pair.empty() ? job->variant < 2 : sim::contains(pair, name))) job->has_slides = true;
+  }
+}
 
 class Catalogue {
  public:
   Catalogue(const std::vector<Scenario>& scenarios, const CatalogueWish& wish, Console& console)
-      : wish_(wish), console_(console), folder_(wish.site, name_of_readers(wish.readers)), web_page_(web_page()) {
+      : wish_(wish), console_(console), web_page_(web_page()) {
     content_.book = wish.book;
     content_.readers = wish.readers;
     made_.notes = wish.book.notes;
-    const std::string common = common_folder(scenarios);
+    const std::string common = common_folder(scenarios, wish.left_out);
     for (const Scenario& each : scenarios) add(each, common);
+    for (const Course& course : wish.book.courses)
+      for (const CourseStep& step : course.steps)
+        if (const std::vector<LessonJob*> jobs = jobs_of(step); !jobs.empty()) choose_for_slides(jobs, step);
     const std::string program = program_identity();
     for (LessonJob& job : jobs_) job.key = key_of(job, program);
   }
 
   CatalogueMade make() {
-    std::vector<std::string> keys;
-    for (const LessonJob& job : jobs_) keys.push_back(job.key);
-    const std::map<std::string, SitePart> made = folder_.take_over(keys);
-    std::vector<const LessonJob*> open;
-    for (const LessonJob& job : jobs_) {
-      const auto before = made.find(job.key);
-      std::optional<ShownRun> shown = before == made.end() ? std::nullopt : shown_run(before->second.words);
-      if (shown)
-        place(job, *std::move(shown));
-      else
-        open.push_back(&job);
+    const std::map<std::string, SitePart> before = open_folder();
+    for (LessonJob& job : jobs_) {
+      const auto part = before.find(job.key);
+      std::optional<MadeRun> made = part == before.end() ? std::nullopt : made_run(part->second.words);
+      if (made) place(job, *std::move(made));
+      made_.runs_kept += job.is_done ? 1 : 0;
     }
     made_.lessons = content_.lessons.size();
     made_.runs = jobs_.size();
-    made_.runs_kept = jobs_.size() - open.size();
-    run(open);
-    if (!made_.interrupted) write_pages();
+    const InterruptWatch watch;
+    SiteProgress progress(console_, made_.runs - made_.runs_kept);
+    for (const Course& course : wish_.book.courses)
+      if (course.name == wish_.first) make_first(course, progress);
+    if (!made_.interrupted) run(open_jobs(wish_.book.courses, true), progress);
+    if (!made_.interrupted) write_pages(content_);
+    collect_findings();
     return std::move(made_);
   }
 
@@ -157,7 +177,8 @@ class Catalogue {
   }
 
   [[nodiscard]] std::string key_of(const LessonJob& job, const std::string& program) const {
-    std::string text = fmt::format("{}\n{}\n{}\n", program, program_name(), static_cast<int>(wish_.readers));
+    std::string text = fmt::format("{}\n{}\n{}\n{}\n{}\n", program, program_name(), static_cast<int>(wish_.readers),
+                                   content_.lessons[job.lesson].page, job.has_slides);
     for (const Scenario& point : job.points)
       text += fmt::format("{}\n{}\n{}\n{}\n", point.file, point.plan.variant, point.plan.sweep,
                           scenario::canonical_text(point.document.root));
@@ -167,19 +188,78 @@ class Catalogue {
   [[nodiscard]] LessonPlace place_of(const LessonJob& job) const {
     const Lesson& lesson = content_.lessons[job.lesson];
     const fs::path page(lesson.page);
-    return {folder_.path(), page.parent_path(),
-            fmt::format("{}-{}", page.stem().string(), lesson.variants[job.variant].anchor), wish_.readers};
+    return {folder_->path(), page.parent_path(),
+            fmt::format("{}-{}", page.stem().string(), lesson.variants[job.variant].anchor), wish_.readers,
+            job.has_slides};
   }
 
-  void place(const LessonJob& job, ShownRun shown) {
-    made_.unexpected += shown.unexpected;
-    made_.notes.insert(made_.notes.end(), shown.notes.begin(), shown.notes.end());
-    made_.undrawn.insert(made_.undrawn.end(), shown.undrawn.begin(), shown.undrawn.end());
-    content_.lessons[job.lesson].variants[job.variant].shown = std::move(shown);
+  /// Those of all variants of its lesson.
+  [[nodiscard]] std::vector<LessonJob*> jobs_of(const CourseStep& step) {
+    std::vector<LessonJob*> jobs;
+    for (LessonJob& job : jobs_)
+      if (content_.lessons[job.lesson].file == step.file) jobs.push_back(&job);
+    return jobs;
   }
 
-  void run(const std::vector<const LessonJob*>& open) {
-    const InterruptWatch watch;
+  /// What is not done of these courses, in the order in which it is taught; then all the rest, if that is wanted.
+  [[nodiscard]] std::vector<LessonJob*> open_jobs(const std::vector<Course>& courses, bool with_rest) {
+    std::vector<LessonJob*> open;
+    const auto add = [&](LessonJob* job) {
+      if (!job->is_done && std::find(open.begin(), open.end(), job) == open.end()) open.push_back(job);
+    };
+    for (const Course& course : courses)
+      for (const CourseStep& step : course.steps)
+        for (LessonJob* job : jobs_of(step)) add(job);
+    if (with_rest)
+      for (LessonJob& job : jobs_) add(&job);
+    return open;
+  }
+
+  /// Returns the parts that were made before.
+  std::map<std::string, SitePart> open_folder() {
+    folder_.reset();  // which has the lock
+    folder_ = std::make_unique<SiteFolder>(wish_.site, name_of_readers(wish_.readers));
+    std::vector<std::string> keys;
+    keys.reserve(jobs_.size());
+    for (const LessonJob& job : jobs_) keys.push_back(job.key);
+    return folder_->take_over(keys);
+  }
+
+  /// The site takes its place with all lessons that are whole by then.
+  void make_first(const Course& course, SiteProgress& progress) {
+    run(open_jobs({course}, false), progress);
+    const std::vector<LessonJob*> rest = open_jobs({}, true);
+    if (made_.interrupted || rest.empty()) return;
+    SiteContent part = content_;
+    for (const LessonJob* job : rest)
+      std::erase_if(part.lessons, [&](const Lesson& each) { return each.file == content_.lessons[job->lesson].file; });
+    write_pages(part);
+    made_.has_first = true;
+    progress.tell(fmt::format("{} can be used now; the other lessons follow",
+                              (fs::path(wish_.site) / page_of_course(course)).string()));
+    open_folder();
+  }
+
+  void place(LessonJob& job, MadeRun made) {
+    LessonVariant& variant = content_.lessons[job.lesson].variants[job.variant];
+    variant.shown = std::move(made.shown);
+    variant.slides = std::move(made.slides);
+    job.is_done = true;
+  }
+
+  /// In the order of the lessons, whichever was done first.
+  void collect_findings() {
+    for (const Lesson& lesson : content_.lessons)
+      for (const LessonVariant& variant : lesson.variants) {
+        const ShownRun& shown = variant.shown;
+        made_.unexpected += shown.unexpected;
+        made_.notes.insert(made_.notes.end(), shown.notes.begin(), shown.notes.end());
+        made_.undrawn.insert(made_.undrawn.end(), shown.undrawn.begin(), shown.undrawn.end());
+      }
+    std::sort(made_.failed.begin(), made_.failed.end());
+  }
+
+  void run(const std::vector<LessonJob*>& open, SiteProgress& progress) {
     campaign::WorkerLimits limits;
     limits.workers = wish_.jobs;
     limits.memory = kMemoryOfProcess;
@@ -195,78 +275,87 @@ class Catalogue {
       }
     });
     for (std::size_t i = 0; i < open.size(); ++i) pool.submit(std::to_string(i));
-    Progress progress(console_, open.size());
-    while (const std::optional<campaign::Answer> answer = pool.next()) {
-      const LessonJob& job = *open[answer->job];
-      progress.advance(label_of(job.points.front().plan));
-      take(job, *answer);
+    while (true) {
+      if (const std::optional<campaign::Answer> answer = pool.next(std::chrono::seconds(1))) {
+        LessonJob& job = *open[answer->job];
+        take(job, *answer);
+        progress.advance(label_of(job.points.front().plan));
+      } else if (pool.busy() > 0) {
+        progress.wait();
+      } else {
+        break;
+      }
     }
     made_.interrupted = pool.open() > 0;
   }
 
-  void take(const LessonJob& job, const campaign::Answer& answer) {
+  void take(LessonJob& job, const campaign::Answer& answer) {
     if (answer.text.starts_with(kRefused)) throw BadInput(answer.text.substr(kRefused.size()));
-    std::optional<ShownRun> shown = shown_run(answer.text);
-    if (shown) {
+    std::optional<MadeRun> made = made_run(answer.text);
+    if (made) {
       // A figure that was refused is tried again the next time: then nobody may know that the run was shown.
-      folder_.add({job.key, shown->undrawn.empty() ? answer.text : "", shown->files});
+      folder_->add({job.key, made->shown.undrawn.empty() ? answer.text : "", made->shown.files});
     } else {
       made_.failed.push_back(fmt::format("{}: {}", label_of(job.points.front().plan), answer.death));
-      shown = ShownRun{};
-      shown->verdict = "This run could not be shown";
+      made = MadeRun{};
+      made->shown.verdict = "This run could not be shown";
     }
-    place(job, *std::move(shown));
+    place(job, *std::move(made));
   }
 
-  void write_pages() {
-    folder_.write("index.html", index_page(content_));
+  void write_pages(const SiteContent& site) {
+    folder_->write("index.html", index_page(site));
     std::vector<const System*> systems;
     for (const System* system : console_.systems)
-      if (std::any_of(content_.lessons.begin(), content_.lessons.end(),
+      if (std::any_of(site.lessons.begin(), site.lessons.end(),
                       [&](const Lesson& lesson) { return lesson.system == system->name; }))
         systems.push_back(system);
-    folder_.write("words.html", words_page(content_, systems));
-    for (const Course& course : content_.book.courses)
-      if (!steps_in(content_, course).empty()) {
-        folder_.write(page_of_course(course), course_page(content_, course));
-        if (wish_.readers == SiteReaders::lecturers) write_classes(course);
+    folder_->write("words.html", words_page(site, systems));
+    for (const Course& course : site.book.courses)
+      if (!steps_in(site, course).empty()) {
+        folder_->write(page_of_course(course), course_page(site, course));
+        write_classes(site, course);
       }
-    for (const Reference& reference : content_.book.references)
+    for (const Reference& reference : site.book.references)
       if (std::ranges::any_of(systems,
                               [&](const System* each) { return sim::contains(reference.systems, each->name); }))
-        folder_.write(page_of_reference(reference), reference_page(reference));
-    for (const Lesson& lesson : content_.lessons) folder_.write(lesson.page, lesson_page(content_, lesson));
+        folder_->write(page_of_reference(reference), reference_page(reference));
+    for (const Lesson& lesson : site.lessons) folder_->write(lesson.page, lesson_page(site, lesson));
     if (web_page_)
-      folder_.write(std::string(web_page_name),
-                    wish_.readers == SiteReaders::students ? without_scenarios(*web_page_) : *web_page_);
-    folder_.finish();
+      folder_->write(std::string(web_page_name),
+                     wish_.readers == SiteReaders::students ? without_scenarios(*web_page_) : *web_page_);
+    folder_->finish();
   }
 
-  /// The sheets of each class, to be printed at once.
-  void write_classes(const Course& course) {
-    const std::vector<std::vector<LessonStep>> classes = classes_of(steps_in(content_, course));
-    for (std::size_t i = 0; i < classes.size(); ++i)
-      for (const SheetKind kind : {SheetKind::student, SheetKind::answers}) {
-        std::vector<PlacedSheet> sheets;
-        for (const LessonStep& step : classes[i]) {
-          const LessonVariant* asked = asked_in_class(step);
-          if (asked == nullptr) continue;
-          const fs::path folder = fs::path(step.lesson->page).parent_path();
-          const std::string& page = kind == SheetKind::student ? asked->shown.student : asked->shown.answers;
-          if (const std::optional<std::string> html = read_file(folder_.path() / folder / page))
-            sheets.push_back({*html, folder.empty() ? "" : folder.generic_string() + "/"});
-        }
-        if (!sheets.empty())
-          folder_.write(page_of_class(course, i, kind),
-                        pages_together(fmt::format("{}, class {}: {}", course.title, i + 1,
-                                                   kind == SheetKind::student ? "exercises" : "answers"),
-                                       sheets));
-      }
+  /// The slides of each class, and its sheets to be printed at once.
+  void write_classes(const SiteContent& site, const Course& course) {
+    const std::vector<std::vector<LessonStep>> classes = classes_of(steps_in(site, course));
+    for (std::size_t i = 0; i < classes.size(); ++i) {
+      folder_->write(deck_of_class(course, i), deck_page(site, course, i, folder_->path()));
+      write_sheets(course, i, classes[i], SheetKind::student);
+      if (wish_.readers == SiteReaders::lecturers) write_sheets(course, i, classes[i], SheetKind::answers);
+    }
+  }
+
+  void write_sheets(const Course& course, std::size_t number, const std::vector<LessonStep>& steps, SheetKind kind) {
+    std::vector<PlacedSheet> sheets;
+    for (const LessonStep& step : steps) {
+      const LessonVariant* asked = asked_in_class(step);
+      if (asked == nullptr) continue;
+      const fs::path folder = fs::path(step.lesson->page).parent_path();
+      const std::string& page = kind == SheetKind::student ? asked->shown.student : asked->shown.answers;
+      if (const std::optional<std::string> html = read_file(folder_->path() / folder / page))
+        sheets.push_back({*html, folder.empty() ? "" : folder.generic_string() + "/"});
+    }
+    if (sheets.empty()) return;
+    const std::string title =
+        fmt::format("{}, class {}: {}", course.title, number + 1, kind == SheetKind::student ? "exercises" : "answers");
+    folder_->write(page_of_class(course, number, kind), pages_together(title, sheets));
   }
 
   const CatalogueWish& wish_;
   Console& console_;
-  SiteFolder folder_;
+  std::unique_ptr<SiteFolder> folder_;
   std::optional<std::string> web_page_;  // one for all lessons
   SiteContent content_;
   std::vector<LessonJob> jobs_;

@@ -9,11 +9,13 @@
 #include <system_error>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/language/nearest.hpp"
 #include "sim/scenario/json_document.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tools/console/failure.hpp"
+#include "tools/console/text.hpp"
 #include "tools/input/plain_text.hpp"
 #include "tools/input/shipped.hpp"
 #include "tools/input/targets.hpp"
@@ -181,6 +183,18 @@ CourseBook courses_of(const std::vector<std::string>& targets) {
     std::move(book.notes.begin(), book.notes.end(), std::back_inserter(all.notes));
   }
   return all;
+}
+
+const Course& course_called(const CourseBook& book, const std::string& name, std::string_view option) {
+  std::vector<std::string> names;
+  for (const Course& course : book.courses) {
+    if (course.name == name) return course;
+    names.push_back(course.name);
+  }
+  if (names.empty())
+    throw BadInput(fmt::format("{} {}: there are no courses; expected a folder with a courses.json", option, name));
+  throw BadInput(fmt::format("{}: expected one of {}, found \"{}\"{}", option, fmt::join(names, ", "), name,
+                             did_you_mean(name, names)));
 }
 
 }  // namespace orrery::tools

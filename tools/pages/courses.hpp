@@ -41,4 +41,7 @@ struct CourseBook {
 /// there or stands twice, a variant that its file does not have.
 [[nodiscard]] CourseBook courses_of(const std::vector<std::string>& targets);
 
+/// Throws BadInput that begins with `option`, with the courses that there are and the nearest.
+[[nodiscard]] const Course& course_called(const CourseBook& book, const std::string& name, std::string_view option);
+
 }  // namespace orrery::tools

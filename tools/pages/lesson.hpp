@@ -8,6 +8,7 @@
 #include "tools/pages/courses.hpp"
 #include "tools/pages/lesson_run.hpp"
 #include "tools/pages/shown_run.hpp"
+#include "tools/pages/slide.hpp"
 
 namespace orrery::tools {
 
@@ -19,6 +20,7 @@ struct LessonVariant {
   std::size_t points = 1;
   ShownRun shown{};
   std::string play{};  ///< where its run can be gone along, from the site's folder; empty: nowhere
+  RunSlides slides{};
 };
 
 struct Lesson {
@@ -29,6 +31,7 @@ struct Lesson {
   std::vector<std::string> needs{};
   std::string told{};  ///< the text that stands beside the scenario; empty: none
   std::vector<LessonVariant> variants{};
+  std::string title_for_students{};  ///< empty: its name
 };
 
 struct SiteContent {

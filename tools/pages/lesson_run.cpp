@@ -20,6 +20,7 @@
 #include "tools/input/loading.hpp"
 #include "tools/pages/bounded_run.hpp"
 #include "tools/pages/html.hpp"
+#include "tools/pages/lesson_slides.hpp"
 #include "tools/pages/page_figures.hpp"
 #include "tools/pages/sheet.hpp"
 #include "tools/processes/lost_run.hpp"
@@ -68,40 +69,99 @@ bool is_drawn_from_all(const scenario::Scenario& first, const Drawing& own) {
   return is_of_results(own) && (!first.document.swept.empty() || own.view->of_samples);
 }
 
+/// What the runs of a variant came to.
+struct VariantRuns {
+  Drawing drawing;  // as the scenario says
+  Drawing own;      // of one run
+  BoundedRun first;
+  std::uint64_t unexpected = 0;                 // points
+  std::optional<diagrams::SweepResults> sweep;  // where all points are in one picture
+};
+
+/// Takes some runs of each point, and counts the points behind the first that do not end as expected.
+diagrams::SweepResults sweep_of(std::vector<scenario::Scenario> points, const Console& console, VariantRuns& runs) {
+  for (scenario::Scenario& point : points) point.plan.runs = std::min(point.plan.runs, kMostRunsOfPoint);
+  std::istringstream in;
+  std::ostringstream out;
+  Console quiet{in, out, out, console.systems};
+  Progress progress(quiet, 0);
+  SweepCollector collector(points, runs.drawing, {});
+  for (const scenario::Scenario& point : points) {
+    const std::vector<sim::RunResult> results = runs_of(point, progress);
+    if (&point != &points.front() && !results.front().as_expected) ++runs.unexpected;
+    std::vector<const sim::RunResult*> pointers;
+    pointers.reserve(results.size());
+    for (const sim::RunResult& result : results) pointers.push_back(&result);
+    collector.add(pointers);
+  }
+  return collector.take();
+}
+
+// The first run is recorded last: each other one has a process of its own, which begins as a copy of this one.
+VariantRuns run_variant(const std::vector<scenario::Scenario>& points, SiteReaders readers, const Console& console) {
+  const scenario::Scenario& first = points.front();
+  VariantRuns runs;
+  runs.drawing = drawing_of(&first, {});
+  runs.own = runs.drawing.view->draw == nullptr ? Drawing{&diagrams::views().front(), {}} : runs.drawing;
+  const bool is_secret = readers == SiteReaders::students && !first.plan.questions.empty();
+  if (is_drawn_from_all(first, runs.drawing) && !is_secret)
+    runs.sweep = sweep_of(points, console, runs);
+  else
+    for (std::size_t i = 1; i < points.size(); ++i)
+      runs.unexpected += run_apart(points[i].plan, points[i].plan.seed).as_expected ? 0U : 1U;
+  runs.first = bounded_run(first.plan, runs.own);
+  runs.unexpected += runs.first.result.as_expected ? 0U : 1U;
+  return runs;
+}
+
 class LessonRun {
  public:
-  LessonRun(const std::vector<scenario::Scenario>& points, const LessonPlace& place, const Console& console)
-      : points_(points), place_(place), console_(console), figures_(place.site, place.folder, place.stem) {}
+  LessonRun(const std::vector<scenario::Scenario>& points, const VariantRuns& runs, const LessonPlace& place,
+            PageFigures::Drawn when)
+      : points_(points), runs_(runs), place_(place), figures_(place.site, place.folder, place.stem, when) {}
 
-  ShownRun show() {
-    const scenario::Scenario& first = points_.front();
-    const Drawing drawing = drawing_of(&first, {});
-    const Drawing own = drawing.view->draw == nullptr ? Drawing{&diagrams::views().front(), {}} : drawing;
-    const BoundedRun run = bounded_run(first.plan, own);
-    judge(run.result);
+  /// Nothing: Graphviz has refused one of the figures that it got together.
+  std::optional<MadeRun> show() {
+    const BoundedRun& run = runs_.first;
+    shown_.unexpected = runs_.unexpected;
+    shown_.as_expected = shown_.unexpected == 0;
     shown_.questions = questions_of(run.recording);
     is_quiet_ = shown_.questions > 0 && place_.readers == SiteReaders::students;
     if (!is_quiet_) {
-      shown_.verdict = sentence_of(first.plan, run.result);
+      shown_.verdict = sentence_of(points_.front().plan, run.result);
       remark_on(run);
-      if (is_drawn_from_all(first, drawing)) add_sweep(drawing);
-      add_own(run.recording, own);
-      if (run.kept != KeptOfRun::load) add_others(run, own);
+      if (runs_.sweep) add_sweep(*runs_.sweep);
+      add_own(run.recording, runs_.own);
+      if (run.kept != KeptOfRun::load) add_others(run, runs_.own);
     }
     if (shown_.questions > 0) shown_.student = add_sheet(run.recording, SheetKind::student);
     if (shown_.questions > 0 && place_.readers == SiteReaders::lecturers)
       shown_.answers = add_sheet(run.recording, SheetKind::answers);
+    RunSlides slides = place_.has_slides ? make_slides() : RunSlides{};
+    if (!figures_.finish()) return std::nullopt;
+    for (ShownPicture& picture : shown_.pictures)
+      for (ShownFigure& figure : picture.figures)
+        if (!figure.image.path.empty()) figure.bytes = figures_.bytes_of(figure.image.path);
     shown_.undrawn = figures_.undrawn();
     shown_.files = figures_.files();
-    return std::move(shown_);
+    return MadeRun{std::move(shown_), std::move(slides)};
   }
 
  private:
-  void judge(const sim::RunResult& first) {
-    shown_.unexpected = first.as_expected ? 0 : 1;
-    for (std::size_t i = 1; i < points_.size(); ++i)
-      shown_.unexpected += run_apart(points_[i].plan, points_[i].plan.seed).as_expected ? 0U : 1U;
-    shown_.as_expected = shown_.unexpected == 0;
+  RunSlides make_slides() {
+    const diagrams::Recording& recording = runs_.first.recording;
+    const PlaceFigures to = [&](const std::string& name, const std::vector<diagrams::Figure>& drawn) {
+      return figures_.place(name, drawn, kMostOfOwnView, HoverWords::no);
+    };
+    RunSlides slides;
+    if (shown_.questions > 0)
+      slides.asked =
+          question_slides(recording, place_.readers == SiteReaders::lecturers ? SheetKind::answers : SheetKind::student,
+                          sheet_words(points_.front()), to);
+    if (is_quiet_) return slides;
+    slides.told = story_slides(
+        runs_.sweep ? sweep_figures(*runs_.sweep, runs_.drawing) : story_figures(recording, runs_.own), to);
+    return slides;
   }
 
   void remark_on(const BoundedRun& run) {
@@ -112,17 +172,11 @@ class LessonRun {
   }
 
   /// All points in one picture.
-  void add_sweep(const Drawing& own) {
-    std::vector<scenario::Scenario> few = points_;
-    for (scenario::Scenario& point : few) point.plan.runs = std::min(point.plan.runs, kMostRunsOfPoint);
+  void add_sweep(const diagrams::SweepResults& results) {
+    const Drawing& own = runs_.drawing;
     if (const std::uint32_t all = points_.front().plan.runs; all > kMostRunsOfPoint)
       shown_.remark += fmt::format("{}Drawn from {} of {} runs of each point.", shown_.remark.empty() ? "" : " ",
                                    kMostRunsOfPoint, grouped(all));
-    std::istringstream in;
-    std::ostringstream out;
-    std::ostringstream err;
-    Console quiet{in, out, err, console_.systems};
-    const diagrams::SweepResults results = run_sweep(few, own, {}, quiet);
     try {
       add(std::string(own.view->name), own.view->plot(results, own.options), kMostOfOwnView);
     } catch (const std::invalid_argument& error) {
@@ -186,13 +240,8 @@ class LessonRun {
   ShownPicture& add_placed(const std::string& view, const std::vector<diagrams::Figure>& figures,
                            const std::vector<std::string>& addresses) {
     ShownPicture picture{view, {}};
-    for (std::size_t i = 0; i < figures.size(); ++i) {
-      const std::string& address = addresses[i];
-      picture.figures.push_back({image_of(address, figures[i]),
-                                 {},
-                                 figures[i].alt.substr(0, kMostWords),
-                                 address.empty() ? 0 : figures_.bytes_of(address)});
-    }
+    for (std::size_t i = 0; i < figures.size(); ++i)
+      picture.figures.push_back({image_of(addresses[i], figures[i]), {}, figures[i].alt.substr(0, kMostWords)});
     // What is too large for a page may still be seen small.
     if (shown_.thumbnail.empty() && !figures.empty() && figures.front().dot.size() <= kMostOfThumbnail)
       shown_.thumbnail = figures_.place_thumbnail(figures.front());
@@ -227,8 +276,8 @@ class LessonRun {
   static constexpr std::size_t kMostWords = 1100;  // of a description; pages cut it to what somebody listens to
 
   const std::vector<scenario::Scenario>& points_;
+  const VariantRuns& runs_;
   const LessonPlace& place_;
-  const Console& console_;
   PageFigures figures_;
   ShownRun shown_;
   bool is_quiet_ = false;  // nothing may tell what the questions ask
@@ -236,9 +285,23 @@ class LessonRun {
 
 }  // namespace
 
-ShownRun show_lesson_run(const std::vector<scenario::Scenario>& points, const LessonPlace& place,
-                         const Console& console) {
-  return LessonRun(points, place, console).show();
+MadeRun show_lesson_run(const std::vector<scenario::Scenario>& points, const LessonPlace& place,
+                        const Console& console) {
+  const VariantRuns runs = run_variant(points, place.readers, console);
+  std::optional<MadeRun> made = LessonRun(points, runs, place, PageFigures::Drawn::all_at_finish).show();
+  if (!made) made = LessonRun(points, runs, place, PageFigures::Drawn::each_at_once).show();
+  return std::move(made).value_or(MadeRun{});
+}
+
+std::string text_of(const MadeRun& run) { return text_of(run.shown) + "\n" + text_of(run.slides); }
+
+std::optional<MadeRun> made_run(std::string_view text) {
+  const std::size_t end = text.find('\n');
+  if (end == std::string_view::npos) return std::nullopt;
+  std::optional<ShownRun> shown = shown_run(text.substr(0, end));
+  std::optional<RunSlides> slides = run_slides(text.substr(end + 1));
+  if (!shown || !slides) return std::nullopt;
+  return MadeRun{*std::move(shown), *std::move(slides)};
 }
 
 std::string lesson_target(const std::string& file, const std::string& variant) {

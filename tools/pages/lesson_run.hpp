@@ -2,12 +2,15 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/scenario/load.hpp"
 #include "tools/console/console.hpp"
 #include "tools/pages/shown_run.hpp"
+#include "tools/pages/slide.hpp"
 
 namespace orrery::tools {
 
@@ -24,14 +27,26 @@ struct LessonPlace {
   std::filesystem::path folder;  ///< of the page, from the site's
   std::string stem;              ///< begins the name of each file
   SiteReaders readers = SiteReaders::students;
+  bool has_slides = false;  ///< a class is shown this variant
 };
+
+/// All that is made of a variant.
+struct MadeRun {
+  ShownRun shown;
+  RunSlides slides;
+};
+
+/// For the journal of a site.
+[[nodiscard]] std::string text_of(const MadeRun& run);
+/// Nothing: the text is none of text_of().
+[[nodiscard]] std::optional<MadeRun> made_run(std::string_view text);
 
 /// Runs the first point of a variant with its first seed and draws it; of the other points it only sees how they end.
 /// Where the scenario's own view is one of many runs, it is drawn from some hundred runs of each point at most.
 /// REQUIRES: `points` are all that the variant sweeps, at least one. Throws BadInput: a question names a view that
 /// can't be drawn, there is no Graphviz, or the folder can't be written.
-[[nodiscard]] ShownRun show_lesson_run(const std::vector<scenario::Scenario>& points, const LessonPlace& place,
-                                       const Console& console);
+[[nodiscard]] MadeRun show_lesson_run(const std::vector<scenario::Scenario>& points, const LessonPlace& place,
+                                      const Console& console);
 
 /// `scenarios/raft/leader-crash.json#fenced`, as a shell takes it.
 [[nodiscard]] std::string lesson_target(const std::string& file, const std::string& variant);

@@ -38,10 +38,10 @@ LoadSieve::LoadSieve(const trace::TraceHeader& header, std::vector<TraceRecord>&
   }
 }
 
-void LoadSieve::add(TraceRecord record) {
+void LoadSieve::add(const TraceRecord& record) {
   if (record.time / moment_ != now_) end_moment();
   now_ = record.time / moment_;
-  if (const auto* sent = std::get_if<trace::Sent>(&record.what)) return add(std::move(record), *sent);
+  if (const auto* sent = std::get_if<trace::Sent>(&record.what)) return add(record, *sent);
   if (const auto* delivered = std::get_if<trace::Delivered>(&record.what)) {
     const auto found = under_way_.find(delivered->message);
     if (found == under_way_.end()) return;
@@ -57,10 +57,10 @@ void LoadSieve::add(TraceRecord record) {
   const auto* fact = std::get_if<trace::FactObserved>(&record.what);
   if (is_of_a_node(record) && (fact == nullptr || !facts_.contains(fact->type))) return;
   end_moment();
-  kept_.push_back(std::move(record));
+  kept_.push_back(record);
 }
 
-void LoadSieve::add(TraceRecord&& record, const trace::Sent& sent) {
+void LoadSieve::add(const TraceRecord& record, const trace::Sent& sent) {
   const auto type = types_.find(sent.type);
   if (type == types_.end()) return;
   const bool is_answer = type->second;
@@ -72,8 +72,7 @@ void LoadSieve::add(TraceRecord&& record, const trace::Sent& sent) {
     came->second.pop_back();
     return;
   }
-  record.clock = {};
-  kept_.push_back(std::move(record));
+  kept_.push_back({record.event, record.time, record.node, {}, sent});
 }
 
 void LoadSieve::end_moment() {

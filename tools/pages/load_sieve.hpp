@@ -20,7 +20,7 @@ class LoadSieve {
   /// What is left is appended to `kept`, in an order in which it can be drawn. `kept` outlives the sieve.
   LoadSieve(const trace::TraceHeader& header, std::vector<trace::TraceRecord>& kept);
 
-  void add(trace::TraceRecord record);
+  void add(const trace::TraceRecord& record);
 
  private:
   struct Request {
@@ -30,7 +30,7 @@ class LoadSieve {
     const std::string* type = nullptr;  // of types_
   };
 
-  void add(trace::TraceRecord&& record, const trace::Sent& sent);
+  void add(const trace::TraceRecord& record, const trace::Sent& sent);
   /// Hands on what came since the last moment and has no answer yet.
   void end_moment();
 

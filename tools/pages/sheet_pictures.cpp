@@ -30,6 +30,7 @@ using diagrams::Story;
 using diagrams::TraceTime;
 using diagrams::ViewOptions;
 
+constexpr std::size_t kSlidesOfAnswer = 3;
 constexpr std::size_t kMessagesBefore = 14;
 constexpr std::size_t kFewestMessages = 4;
 constexpr std::size_t kMessagesAfter = 30;
@@ -93,7 +94,8 @@ TraceTime start_with(const Story& story, const ViewOptions& options, TraceTime e
 ViewOptions options_until(const Recording& seen, const Drawing& drawing, TraceTime end, std::size_t messages) {
   ViewOptions options = drawing.options;
   // Words can be read on A4 and on a phone; beside a ring its loads have room, below it they would take a page.
-  options.size = drawing.view->name == "ring" ? diagrams::PageSize::slide : diagrams::PageSize::column;
+  const bool is_slide = drawing.view->name == "ring" || options.above > 0;
+  options.size = is_slide ? diagrams::PageSize::slide : diagrams::PageSize::column;
   options.event.reset();
   options.build = options.pages = 1;
   options.to = end;
@@ -243,9 +245,14 @@ QuestionFigures draw_question(const Recording& recording, const QuestionPicture&
                               bool is_about_now, double most_height) {
   QuestionFigures drawn = draw_with_messages(recording, picture, asked, is_about_now, kMessagesBefore);
   if (!is_space_time(*picture.drawing.view)) return drawn;
+  const bool is_slide = picture.drawing.options.above > 0;  // which is never too high, but may be crowded
   for (std::size_t messages = kMessagesBefore - 2;
-       messages >= kFewestMessages && drawn.figures.front().height > most_height; messages -= 2)
-    drawn = draw_with_messages(recording, picture, asked, is_about_now, messages);
+       messages >= kFewestMessages &&
+       (is_slide ? drawn.figures.front().crowding() > 0 : drawn.figures.front().height > most_height);
+       messages -= 2) {
+    QuestionFigures fewer = draw_with_messages(recording, picture, asked, is_about_now, messages);
+    if (!is_slide || fewer.figures.front().crowding() < drawn.figures.front().crowding()) drawn = std::move(fewer);
+  }
   return drawn;
 }
 
@@ -267,6 +274,12 @@ std::vector<Figure> draw_answer(const Recording& recording, const QuestionPictur
   ViewOptions options = options_until(known, picture.drawing, end, kMessagesAfter);
   if (view.name == "ring") return draw_ring_answer(recording, std::move(known), picture, options, asked);
   if (is_space_time(view)) options.from = std::max(asked, *options.from);
+  if (options.above > 0 && is_space_time(view)) {  // all that came of it, or else its end on one slide
+    if (options.from == asked)
+      options.pages = kSlidesOfAnswer;
+    else
+      options.from = start_with(known.story, options, end, kMessagesBefore);
+  }
   return draw_or_lines(recording, known, picture, options);
 }
 

@@ -99,21 +99,24 @@ std::string advice_for_lecturers() {
       "<section class=\"task\">\n<h2>Prepare a class</h2>\n<ol>\n"
       "<li>Open a course. Its lessons are cut into classes of 90 minutes.</li>\n"
       "<li>Each class has its exercises on one page, and its answers on another: print them (A4).</li>\n"
-      "<li>For slides there is a command under \"Run it yourself\".</li>\n"
+      "<li>Its slides are one file: open it, press F11, and go on with Page Down.</li>\n"
       "<li>Students get a site of their own, without answers: <code>{} catalogue scenarios -o "
       "for-students</code></li>\n"
       "</ol>\n</section>\n",
       program_name());
 }
 
-std::string sheets_of_class(const SiteContent& site, const Course& course, const std::vector<LessonStep>& steps,
-                            std::size_t number) {
+std::string files_of_class(const SiteContent& site, const Course& course, const std::vector<LessonStep>& steps,
+                           std::size_t number) {
   const bool any = std::any_of(steps.begin(), steps.end(), [](const LessonStep& step) { return asked_in_class(step); });
-  if (site.readers != SiteReaders::lecturers || !any) return "";
-  return fmt::format(
-      "<p class=\"task\">To print: <a href=\"{}\">the exercises of this class</a>, <a href=\"{}\">their "
-      "answers</a>.</p>\n",
-      page_of_class(course, number, SheetKind::student), page_of_class(course, number, SheetKind::answers));
+  std::string links = fmt::format("<a href=\"{}\">The slides of this class</a>.", deck_of_class(course, number));
+  if (any)
+    links += fmt::format(
+        " To print: <a href=\"{}\">its exercises</a>{}.", page_of_class(course, number, SheetKind::student),
+        site.readers == SiteReaders::lecturers
+            ? fmt::format(", <a href=\"{}\">their answers</a>", page_of_class(course, number, SheetKind::answers))
+            : "");
+  return fmt::format("<p class=\"task\">{}</p>\n", links);
 }
 
 }  // namespace
@@ -209,7 +212,7 @@ std::string course_page(const SiteContent& site, const Course& course) {
     for (const LessonStep& step : classes[i])
       cards += lesson_card(site, {step.lesson, address_of(step), escape_html(step.step->say), ++number});
     main += fmt::format("<h2>Class {}: {} minutes</h2>\n{}<ol class=\"cards\" start=\"{}\">\n{}</ol>\n", i + 1,
-                        minutes_of(classes[i]), sheets_of_class(site, course, classes[i], i), first, cards);
+                        minutes_of(classes[i]), files_of_class(site, course, classes[i], i), first, cards);
   }
   return site_page(course.title, "", header, main);
 }

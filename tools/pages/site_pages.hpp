@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -27,8 +28,13 @@ namespace orrery::tools {
 [[nodiscard]] std::vector<std::vector<LessonStep>> classes_of(const std::vector<LessonStep>& steps);
 /// The variant whose questions a class is asked: the one that the course names, or the first that has any. Null: none.
 [[nodiscard]] const LessonVariant* asked_in_class(const LessonStep& step);
-/// Where the sheets of a class stand together, for lecturers. `number`: from 0.
+/// Where the sheets of a class stand together; their answers do for lecturers alone. `number`: from 0.
 [[nodiscard]] std::string page_of_class(const Course& course, std::size_t number, SheetKind kind);
+
+/// The slides of a class as one file, and where it goes. `folder`: the site's, in which their pictures are.
+[[nodiscard]] std::string deck_page(const SiteContent& site, const Course& course, std::size_t number,
+                                    const std::filesystem::path& folder);
+[[nodiscard]] std::string deck_of_class(const Course& course, std::size_t number);
 
 /// The algorithm to be read, and where it goes.
 [[nodiscard]] std::string reference_page(const Reference& reference);

@@ -1,0 +1,43 @@
+// A slide: a few words, and below them a picture that was drawn for the room they leave. Lengths are those of the
+// drawings for slides, which are 544 wide and 306 high.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace orrery::tools {
+
+struct Slide {
+  std::string heading{};               ///< a question, or its answer; empty: the picture has its own
+  std::vector<std::string> options{};  ///< to choose from
+  std::string words{};                 ///< below them
+  std::string image{};                 ///< from the lesson's page; empty: there is none
+  std::string alt{};
+};
+
+/// What a deck shows of one variant of a lesson.
+struct RunSlides {
+  std::vector<Slide> asked;  ///< its questions; for lecturers each with its answer behind it
+  std::vector<Slide> told;   ///< the picture of the whole run
+};
+
+/// Sizes of the words above a picture, and the heights of their lines.
+inline constexpr double slide_heading_size = 12, slide_words_size = 10.5, slide_line = 1.2;
+/// Around them.
+inline constexpr double slide_margin = 20, slide_top = 10, slide_options_gap = 16;
+
+/// `B`, for the second.
+[[nodiscard]] std::string letter_of_option(std::size_t option);
+
+/// How much of its height the words of a slide take above a picture.
+[[nodiscard]] double height_of_words(const Slide& slide);
+
+/// On one line.
+[[nodiscard]] std::string text_of(const RunSlides& slides);
+/// Nothing: the text is none of text_of().
+[[nodiscard]] std::optional<RunSlides> run_slides(std::string_view text);
+
+}  // namespace orrery::tools
