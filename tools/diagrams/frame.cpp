@@ -123,6 +123,24 @@ double Frame::half_width(std::size_t node, TraceTime time) const {
   return half;
 }
 
+std::vector<FaceMark> initial_faces(const Frame& frame) {
+  std::vector<FaceMark> out;
+  for (const std::size_t node : frame.selection.lanes) {
+    const FaceMark* last = nullptr;
+    for (const FaceMark& mark : frame.story.faces) {
+      if (mark.time > frame.selection.from) break;
+      if (mark.node == node) last = &mark;
+    }
+    const bool down =
+        std::any_of(frame.story.statuses.begin(), frame.story.statuses.end(), [&](const StatusSpan& span) {
+          return span.node == node && span.from <= frame.selection.from && span.to > frame.selection.from &&
+                 span.status != NodeStatus::paused;
+        });
+    if (last != nullptr && !down) out.push_back(*last);
+  }
+  return out;
+}
+
 std::vector<LastingFault> lasting_faults(const Frame& frame) {
   std::vector<LastingFault> out;
   const Selection& selection = frame.selection;

@@ -83,6 +83,9 @@ struct FrameArea {
 // How fast time may run at most, for an axis of flights that take so long.
 [[nodiscard]] double points_per_ns_max(TraceTime flight_time);
 
+// What the nodes with a lane are where the window begins, but for those that are down.
+[[nodiscard]] std::vector<FaceMark> initial_faces(const Frame& frame);
+
 // A fault that lasts at a node, or at no node, and shows neither as a status nor as a cut.
 struct LastingFault {
   std::size_t span = 0;  // an index into Story::fault_spans

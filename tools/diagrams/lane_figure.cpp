@@ -22,6 +22,7 @@ constexpr double kLegendReserve = 78;
 constexpr double kLegendOnSlide = 38;  // a slide does without one if there is no room
 constexpr double kPlotHeightMin = 160;
 constexpr double kPlotOnSlide = 90;
+constexpr double kPlotFlat = 12;  // no arrow can be followed in less
 
 Figure paint(const Recording& recording, const Frame& frame, const std::vector<Arrow>& arrows, const Heading& heading,
              double page_width, const std::string& view, const std::optional<Apex>& apex) {
@@ -49,7 +50,7 @@ Figure paint(const Recording& recording, const Frame& frame, const std::vector<A
   figure.alt = alt_text(recording, frame, arrows);
   figure.window = {frame.selection.from, frame.selection.to};
   figure.left_out = dropped;
-  figure.hidden = space.hidden_lines();
+  figure.hidden = frame.plot.height() < kPlotFlat ? arrows.size() : space.hidden_lines();
   return figure;
 }
 
@@ -85,8 +86,9 @@ std::vector<Figure> draw_lanes(const Recording& recording, const ViewOptions& op
       frame.reveal = step;
       figures.push_back(paint(recording, frame, arrows, heading, width, view, apex));
     }
-    // A slide is filled in any case.
-    if (best.empty() || figures.back().left_out < best.back().left_out + (slide ? 1 : 0)) best = std::move(figures);
+    const bool fills_slide = slide && !best.empty() && figures.back().left_out == best.back().left_out &&
+                             figures.back().height > best.back().height + kPlotFlat;
+    if (best.empty() || figures.back().left_out < best.back().left_out || fills_slide) best = std::move(figures);
     if ((best.back().left_out == 0 && !slide) || frame.plot.height() * 2 > area.height) break;
   }
   return best;

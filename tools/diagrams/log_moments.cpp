@@ -145,21 +145,20 @@ struct Stage {
 
 std::vector<Stage> stages_in(const std::vector<TraceRecord>& records, TimeSpan window) {
   std::vector<Stage> stages;
-  std::optional<std::uint64_t> changing;  // the last event of this stage in which a log changed
-  std::size_t end = 0;
-  for (; end < records.size() && records[end].time <= window.to; ++end) {
-    const TraceRecord& record = records[end];
+  std::optional<std::uint64_t> changing;  // the last event of this stage in which a log changed or a claim broke
+  for (std::size_t at = 0; at < records.size() && records[at].time <= window.to; ++at) {
+    const TraceRecord& record = records[at];
     if (record.time < window.from) continue;
     if (const auto* note = std::get_if<NoteSaid>(&record.what)) {
-      stages.push_back({note->text, end});
+      stages.push_back({note->text, at});
       changing.reset();
     }
-    if (std::holds_alternative<LogChanged>(record.what)) changing = record.event;
+    if (std::holds_alternative<LogChanged>(record.what) || std::holds_alternative<ClaimViolated>(record.what))
+      changing = record.event;
     const bool is_of_change =
         record.event == changing && record.node && !std::holds_alternative<StatusChanged>(record.what);
-    if (!stages.empty() && (!changing || is_of_change)) stages.back().last = end;
+    if (!stages.empty() && (!changing || is_of_change)) stages.back().last = at;
   }
-  if (!stages.empty()) stages.back().last = end - 1;
   return stages;
 }
 

@@ -52,7 +52,7 @@ struct LogMoments {
 [[nodiscard]] LogMoments log_moments(const Recording& recording, TimeSpan window, std::size_t most);
 
 // Of a run that is told in notes: a moment for each note in the window, with the note as its words. It is the last
-// event before the next note in which a log changed, or the end of the window. O(records + notes * entries).
+// event before the next note in which a log changed or a claim broke. O(records + notes * entries).
 [[nodiscard]] std::vector<Moment> log_stages(const Recording& recording, TimeSpan window);
 
 }  // namespace orrery::diagrams

@@ -50,7 +50,7 @@ class Labeller {
     for (const FaultMark& mark : frame_.story.faults)
       if (mark.nodes.empty()) fault_of_none(mark);
     for (const StatusSpan& span : frame_.story.statuses) status(span);
-    for (const FaceMark& mark : initial_faces()) {
+    for (const FaceMark& mark : initial_faces(frame_)) {
       if (frame_.roles_above)
         pill_above(mark);
       else
@@ -173,24 +173,6 @@ class Labeller {
       space_.line(arrow.begin, arrow.tip);
       if (arrow.dies) space_.block(around(arrow.tip, 7, 7));
     }
-  }
-
-  std::vector<FaceMark> initial_faces() const {
-    std::vector<FaceMark> out;
-    for (const std::size_t node : frame_.selection.lanes) {
-      const FaceMark* last = nullptr;
-      for (const FaceMark& mark : frame_.story.faces) {
-        if (mark.time > frame_.selection.from) break;
-        if (mark.node == node) last = &mark;
-      }
-      const bool down =
-          std::any_of(frame_.story.statuses.begin(), frame_.story.statuses.end(), [&](const StatusSpan& span) {
-            return span.node == node && span.from <= frame_.selection.from && span.to > frame_.selection.from &&
-                   span.status != NodeStatus::paused;
-          });
-      if (last != nullptr && !down) out.push_back(*last);
-    }
-    return out;
   }
 
   // What nodes are when their lives begin to count again, if nothing has said so since they last did.

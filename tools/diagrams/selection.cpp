@@ -345,7 +345,7 @@ class Chooser {
     return start < window.from ? std::max<TraceTime>(0, start - flight_time_ / 4) : start;
   }
 
-  // Where a slide ends that can't show all: before the last round of messages that begins after a silence, if there is
+  // Where a slide ends that can't show all: in the last silence between two rounds of messages, if there is
   // one, so that no round is torn in two.
   TraceTime end_of_slide(const TimeSpan& window) const {
     const std::vector<std::size_t> drawn = diagrams::thin(story_, visible_in(window)).drawn;
@@ -354,7 +354,7 @@ class Chooser {
     for (std::size_t count = 0; count < drawn.size(); ++count) {
       const Flight& flight = story_.flights[drawn[count]];
       if (count * 3 >= drawn.size() && flight.sent - busy_until > kFlightsOfSilence * flight_time_)
-        end = flight.sent - 1;
+        end = busy_until + 2 * flight_time_;
       busy_until = std::max(busy_until, std::min(flight.ended, flight.sent + 8 * flight_time_));
     }
     return end ? *end : quiet_moment(window);

@@ -130,6 +130,8 @@ class QuestionSlides {
                   : draw_answer(seen_until(recording_, until), picture, question.time, question.judged);
       // The ring as it was stands on the slide before.
       if (figures.size() == 2 && figures.back().graph == "ring") figures.erase(figures.begin());
+      // The next question is asked at once: no time has passed.
+      if (!figures.empty() && figures.front().window && until == question.time) figures.clear();
       return figures;
     };
     const bool is_short = height_of_words(whole) <= kMostAboveAnswer;

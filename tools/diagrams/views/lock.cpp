@@ -207,8 +207,8 @@ class LockPicture : StripPicture {
       canvas_.box(box, status_style(span));
       for (const double edge : {box.top, box.bottom}) space_.line({box.left, edge}, {box.right, edge});
       const std::string words = span.status == NodeStatus::paused ? "paused" : "down";
-      if (text_width(words, kWords) + 4 < box.width() && above >= kWords + 1) {
-        const Point at{box.center().x, box.top + above / 2 - 0.5};
+      if (text_width(words, kWords) + 4 < box.width()) {  // in a low row where a bar may hide it
+        const Point at{box.center().x, above > kWords + 1 ? box.top + above / 2 - 0.5 : y};
         canvas_.text(at, words, {kWords, theme_.muted});
         space_.block(around(at, text_width(words, kWords), kWords));
       }
@@ -483,10 +483,13 @@ class LockPicture : StripPicture {
                                        {left.x, left.y + 7, left.x + width, left.y + 17},
                                        {left.x - width / 2, left.y - 19, left.x + width / 2, left.y - 9},
                                        {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9}};
-    if (const auto placed = space_.place(candidates, words, true, costs_of(candidates)))
+    if (const auto placed = space_.place(candidates, words, true, costs_of(candidates))) {
       canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.violation, bold, Align::left}, moment);
-    else
+      space_.block(
+          around(placed->center(), width + 6, placed->height()));  // or other words would seem to go on with it
+    } else {
       ++unlabelled_;
+    }
   }
 
   [[nodiscard]] std::vector<LegendEntry> legend() const {

@@ -43,7 +43,7 @@ std::size_t crowding_of(const std::vector<Figure>& figures) {
   return crowding;
 }
 
-// With fewer messages on each slide, as long as that makes them less crowded and all still has a slide.
+// With fewer messages on each slide, where each further slide makes them less crowded and all still has one.
 std::vector<Figure> spread_over_slides(const Recording& recording, ViewOptions options) {
   std::vector<Figure> best = draw_pages(recording, options, select_pages(recording.story, options));
   while (crowding_of(best) > 0 && options.max_messages > kMessagesOnSlideLeast) {
@@ -51,7 +51,7 @@ std::vector<Figure> spread_over_slides(const Recording& recording, ViewOptions o
     const std::vector<Selection> pages = select_pages(recording.story, options);
     if (pages.back().unpaged > 0) break;
     std::vector<Figure> figures = draw_pages(recording, options, pages);
-    if (crowding_of(figures) < crowding_of(best)) best = std::move(figures);
+    if (crowding_of(figures) + figures.size() < crowding_of(best) + best.size()) best = std::move(figures);
   }
   return best;
 }
