@@ -386,6 +386,7 @@ void write_two_courses(const Folder& folder) {
   folder.write("lessons/m/b.json", echo_scenario);
   std::string asks(asking_scenario);
   const std::string wrong = R"({"expect": {"violates": "echo.remembers"}})";
+  asks.insert(asks.find("\"objective\""), R"("title": "Who <hears>?", "given": ["Nothing is lost."], )");
   folder.write("lessons/z/asks.json", asks.replace(asks.find(wrong), wrong.size(), "{}"));
 }
 
@@ -463,17 +464,18 @@ TEST_CASE("a deck is one file; that of students has the questions, that of lectu
   const std::string lecturers = deck("lecturers");
   const std::string question = "1. At 100 ms: Will n1 have heard a word by 150 ms?";
   for (const std::string& page : {students, lecturers}) {
-    for (const char* words : {"Echo &amp; &lt;asks&gt;", "Ask &amp; see.", "<b>B</b> it won't", "src=\"data:image/svg"})
+    for (const char* words : {"Who &lt;hears&gt;?", "<p>Nothing is lost.</p>", "Ask &amp; see.", "<b>B</b> it won't",
+                              "src=\"data:image/svg"})
       CHECK_MESSAGE(has(page, words), words);
     CHECK(has(page, question));
     for (const char* foreign : {"<script", "href=", "src=\"z/", "src=\"figures"}) CHECK_FALSE(has(page, foreign));
   }
-  for (const char* answer : {"Answer 1: (A) it will", "Clients speak 50 times a second."}) {
+  for (const char* answer : {"Answer 1: (A) it will", "Clients speak 50 times a second.", "Echo &amp; &lt;asks&gt;"}) {
     CHECK_FALSE(has(students, answer));
     CHECK(has(lecturers, answer));
     CHECK(lecturers.find(question) < lecturers.find(answer));
   }
-  CHECK_FALSE(has(students, "id=\"slide-4\""));  // the class, the lesson, the question
+  CHECK_FALSE(has(students, "id=\"slide-5\""));  // the class, the lesson, what is given, the question
 }
 
 TEST_CASE("what a catalogue did not make is left alone") {

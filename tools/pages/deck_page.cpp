@@ -2,6 +2,7 @@
 // since scrolling snaps to them. --u is one point of a drawing for slides.
 #include <filesystem>
 #include <optional>
+#include <sstream>
 
 #include <fmt/format.h>
 
@@ -84,7 +85,9 @@ class DeckWriter {
     for (std::size_t i = 0; i < slide.options.size(); ++i)
       options += fmt::format("<li><b>{}</b> {}</li>", letter_of_option(i), escape_html(slide.options[i]));
     if (!options.empty()) html += "<ol>" + options + "</ol>";
-    return slide.words.empty() ? html : html + fmt::format("<p>{}</p>", escape_html(slide.words));
+    std::istringstream paragraphs(slide.words);
+    for (std::string each; std::getline(paragraphs, each);) html += fmt::format("<p>{}</p>", escape_html(each));
+    return html;
   }
 
   /// Words without a picture are as large as they have room to be: their height grows with the square of their size.

@@ -151,7 +151,9 @@ class QuestionSlides {
 
 std::vector<Slide> question_slides(const diagrams::Recording& recording, SheetKind kind, const SheetWords& words,
                                    const PlaceFigures& place) {
-  return QuestionSlides(recording, words, place).make(kind);
+  std::vector<Slide> slides = QuestionSlides(recording, words, place).make(kind);
+  if (!words.given.empty()) slides.insert(slides.begin(), Slide{"Given", {}, diagrams::joined(words.given, "\n")});
+  return slides;
 }
 
 std::vector<diagrams::Figure> story_figures(const diagrams::Recording& recording, const Drawing& own) {

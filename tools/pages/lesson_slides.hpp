@@ -9,8 +9,8 @@
 
 namespace orrery::tools {
 
-/// A slide for each question, with the numbers and the pictures of the sheets. With the answers each is followed by its
-/// own, whose picture ends before the next question is asked.
+/// What is given, then a slide for each question, with the numbers and the pictures of the sheets. With the answers
+/// each is followed by its own, whose picture ends before the next question is asked.
 [[nodiscard]] std::vector<Slide> question_slides(const diagrams::Recording& recording, SheetKind kind,
                                                  const SheetWords& words, const PlaceFigures& place);
 

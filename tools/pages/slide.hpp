@@ -13,7 +13,7 @@ namespace orrery::tools {
 struct Slide {
   std::string heading{};               ///< a question, or its answer; empty: the picture has its own
   std::vector<std::string> options{};  ///< to choose from
-  std::string words{};                 ///< below them
+  std::string words{};                 ///< below them; a newline ends a paragraph
   std::string image{};                 ///< from the lesson's page; empty: there is none
   std::string alt{};
 };
