@@ -19,6 +19,12 @@ class LabelSpace {
   // No label goes here.
   void block(const Rect& rect) { taken_.push_back(rect); }
 
+  // A label that has its place, within the page of the others or not.
+  void put(const Rect& rect, std::string_view text) {
+    taken_.push_back(rect);
+    labels_.push_back({rect, std::string(text)});
+  }
+
   // Only labels that respect walls keep off.
   void wall(const Rect& rect) { walls_.push_back(rect); }
 

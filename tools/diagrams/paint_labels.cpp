@@ -202,7 +202,7 @@ class Labeller {
         around({frame_.x(mark.node), frame_.plot.top - kRolesAbove}, text_width(text, kSize, true) + 7, kPillHeight);
     canvas_.box(shape, {look.pill_fill, look.stroke_width > 0 ? look.stroke : look.pill_fill, 0.8, true});
     canvas_.text(shape.center(), text, {kSize, look.pill_text, true, Align::center});
-    space_.block(shape);
+    space_.put(shape, text);
   }
 
   void pill(const FaceMark& mark, bool initial) {
@@ -221,7 +221,10 @@ class Labeller {
     const double height = kPillHeight + (timer.empty() ? 0 : kLine);
     std::vector<Rect> candidates;
     if (!timer.empty()) candidates.push_back(around({x, y - height / 2 - 1}, width, height));
-    const double clear = look.width / 2 + 4;
+    const bool breaks_claim = std::ranges::any_of(frame_.story.violations, [&](const ViolationMark& violation) {
+      return violation.node == mark.node && violation.time == mark.time;
+    });
+    const double clear = breaks_claim ? kOctagon / 2 + 1 : look.width / 2 + 4;
     for (const Rect& rect : beside(mark.node, y + (timer.empty() ? 3 : -4), width, height, clear)) {
       candidates.push_back(rect);
       // Rather on the lane itself than far from where it belongs.

@@ -38,6 +38,7 @@ constexpr std::size_t kLanesMax = 9;
 constexpr std::size_t kArrowsMax = 90;
 constexpr std::size_t kArrowsFew = 20;
 constexpr std::size_t kBarsOnSlide = 30;
+constexpr double kArrowHead = 6;
 constexpr double kTogether = 14;  // in points: what begins so near to each other is told together
 
 class LockPicture : StripPicture {
@@ -441,6 +442,15 @@ class LockPicture : StripPicture {
     }));
   }
 
+  // An arrow can stop before words and go on behind them; its head can't.
+  [[nodiscard]] bool has_head(const Rect& rect) const {
+    return std::any_of(arrows_.begin(), arrows_.end(), [&](const Flight* flight) {
+      const auto [a, b] = ends(*flight, end_of(*flight));
+      const auto part = part_within(a, b, rect);
+      return part && (1 - part->second) * std::hypot(b.x - a.x, b.y - a.y) < kArrowHead;
+    });
+  }
+
   // How much of its way a message has behind it where the picture ends; half, if nobody knows when it arrives.
   [[nodiscard]] double share_of(const Flight& flight) const {
     if (flight.ended == kNever) return 0.5;
@@ -478,11 +488,12 @@ class LockPicture : StripPicture {
     const auto& [words, left, bold, moment] = remark;
     if (words.empty()) return;
     const double width = text_width(words, kWords, bold);
-    const std::vector<Rect> candidates{{left.x, left.y - 5, left.x + width, left.y + 5},
-                                       {left.x - width - 6, left.y - 5, left.x - 6, left.y + 5},
-                                       {left.x, left.y + 7, left.x + width, left.y + 17},
-                                       {left.x - width / 2, left.y - 19, left.x + width / 2, left.y - 9},
-                                       {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9}};
+    std::vector<Rect> candidates{{left.x, left.y - 5, left.x + width, left.y + 5},
+                                 {left.x - width - 6, left.y - 5, left.x - 6, left.y + 5},
+                                 {left.x, left.y + 7, left.x + width, left.y + 17},
+                                 {left.x - width / 2, left.y - 19, left.x + width / 2, left.y - 9},
+                                 {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9}};
+    std::erase_if(candidates, [&](const Rect& rect) { return has_head(rect); });
     if (const auto placed = space_.place(candidates, words, true, costs_of(candidates))) {
       canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.violation, bold, Align::left}, moment);
       space_.block(
