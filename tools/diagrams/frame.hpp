@@ -34,6 +34,7 @@ struct CutShape {
   bool scattered = false;   // some side has several bands: sides are then named by letters
 };
 
+inline constexpr double kRolesAbove = 10;  // how much higher names stand that have roles below them
 inline constexpr double kBriefGap = 78;  // lanes that are nearer have no room for whole labels
 
 struct Frame {
@@ -49,6 +50,7 @@ struct Frame {
   TraceTime reveal = kNever;  // what happens later keeps its place but is not drawn
   bool blank = false;         // roles and facts are left to be filled in
   bool brief = false;         // lanes are narrow: labels of messages are abbreviated
+  bool roles_above = false;   // what the nodes are at the beginning stands below their names, where it hides nothing
 
   [[nodiscard]] double x(std::size_t node) const { return lane_x[node]; }
   [[nodiscard]] bool has(std::size_t node) const { return selection.has_lane(node); }
@@ -80,6 +82,9 @@ struct FrameArea {
 
 // How fast time may run at most, for an axis of flights that take so long.
 [[nodiscard]] double points_per_ns_max(TraceTime flight_time);
+
+// What the nodes with a lane are where the window begins, but for those that are down.
+[[nodiscard]] std::vector<FaceMark> initial_faces(const Frame& frame);
 
 // A fault that lasts at a node, or at no node, and shows neither as a status nor as a cut.
 struct LastingFault {

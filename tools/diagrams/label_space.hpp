@@ -2,6 +2,7 @@
 // label, the one that hides the least of the lines wins, and the earlier of two equal ones.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,6 +19,12 @@ class LabelSpace {
   // No label goes here.
   void block(const Rect& rect) { taken_.push_back(rect); }
 
+  // A label that has its place, within the page of the others or not.
+  void put(const Rect& rect, std::string_view text) {
+    taken_.push_back(rect);
+    labels_.push_back({rect, std::string(text)});
+  }
+
   // Only labels that respect walls keep off.
   void wall(const Rect& rect) { walls_.push_back(rect); }
 
@@ -32,6 +39,8 @@ class LabelSpace {
                             const std::vector<double>& costs = {}, std::optional<double> moment = std::nullopt);
 
   [[nodiscard]] const std::vector<PlacedLabel>& labels() const { return labels_; }
+  // How many lines are hard to follow for the labels on them. O(lines * labels).
+  [[nodiscard]] std::size_t hidden_lines() const;
 
  private:
   struct Segment {

@@ -50,7 +50,12 @@ class Labeller {
     for (const FaultMark& mark : frame_.story.faults)
       if (mark.nodes.empty()) fault_of_none(mark);
     for (const StatusSpan& span : frame_.story.statuses) status(span);
-    for (const FaceMark& mark : initial_faces()) pill(mark, true);
+    for (const FaceMark& mark : initial_faces(frame_)) {
+      if (frame_.roles_above)
+        pill_above(mark);
+      else
+        pill(mark, true);
+    }
     for (const FaceMark& mark : frame_.story.faces) {
       if (mark.time > frame_.selection.from && frame_.shows(mark.node, mark.time)) pill(mark, false);
     }
@@ -170,24 +175,6 @@ class Labeller {
     }
   }
 
-  std::vector<FaceMark> initial_faces() const {
-    std::vector<FaceMark> out;
-    for (const std::size_t node : frame_.selection.lanes) {
-      const FaceMark* last = nullptr;
-      for (const FaceMark& mark : frame_.story.faces) {
-        if (mark.time > frame_.selection.from) break;
-        if (mark.node == node) last = &mark;
-      }
-      const bool down =
-          std::any_of(frame_.story.statuses.begin(), frame_.story.statuses.end(), [&](const StatusSpan& span) {
-            return span.node == node && span.from <= frame_.selection.from && span.to > frame_.selection.from &&
-                   span.status != NodeStatus::paused;
-          });
-      if (last != nullptr && !down) out.push_back(*last);
-    }
-    return out;
-  }
-
   // What nodes are when their lives begin to count again, if nothing has said so since they last did.
   std::vector<FaceMark> faces_taken_up() const {
     std::vector<FaceMark> out;
@@ -206,6 +193,18 @@ class Labeller {
     return out;
   }
 
+  void pill_above(const FaceMark& mark) {
+    if (!frame_.selection.filter.roles() || mark.role.empty()) return;
+    const RoleLook& look = frame_.theme.role(mark.style);
+    const std::string text =
+        fit_text(mark.rank.empty() ? mark.role : mark.role + " " + mark.rank, frame_.gap - 8, kSize, true);
+    const Rect shape =
+        around({frame_.x(mark.node), frame_.plot.top - kRolesAbove}, text_width(text, kSize, true) + 7, kPillHeight);
+    canvas_.box(shape, {look.pill_fill, look.stroke_width > 0 ? look.stroke : look.pill_fill, 0.8, true});
+    canvas_.text(shape.center(), text, {kSize, look.pill_text, true, Align::center});
+    space_.put(shape, text);
+  }
+
   void pill(const FaceMark& mark, bool initial) {
     if (!frame_.selection.filter.roles()) return;
     const Canvas::Mute mute(canvas_, !initial && !frame_.revealed(mark.time));
@@ -222,7 +221,10 @@ class Labeller {
     const double height = kPillHeight + (timer.empty() ? 0 : kLine);
     std::vector<Rect> candidates;
     if (!timer.empty()) candidates.push_back(around({x, y - height / 2 - 1}, width, height));
-    const double clear = look.width / 2 + 4;
+    const bool breaks_claim = std::ranges::any_of(frame_.story.violations, [&](const ViolationMark& violation) {
+      return violation.node == mark.node && violation.time == mark.time;
+    });
+    const double clear = breaks_claim ? kOctagon / 2 + 1 : look.width / 2 + 4;
     for (const Rect& rect : beside(mark.node, y + (timer.empty() ? 3 : -4), width, height, clear)) {
       candidates.push_back(rect);
       // Rather on the lane itself than far from where it belongs.
