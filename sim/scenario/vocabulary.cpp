@@ -67,6 +67,7 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"explore", Value::explore, "how large the runs are that `orrery explore` goes through"},
 });
 constexpr std::array kExplore = with_note({
+    {"at", Value::text, "where it begins: a time of the run, or \"end\" of the steps; at the boot"},
     {"terms", Value::whole, "how many more terms, or epochs, there may be; 1"},
     {"timers", Value::whole, "how many other timers may fire; 2, or 0 where no clock is read"},
     {"crashes", Value::whole, "how many nodes may crash; 0"},

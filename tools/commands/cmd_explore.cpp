@@ -212,11 +212,14 @@ int explore_rare_moments(Console& console, const ExploreOptions& options, scenar
   return limits.interrupted() ? interrupted : undecided;
 }
 
-int explore_command(Console& console, const ExploreOptions& options) {
-  const StartWords words = start_words(options);
-  SearchLimits limits = search_limits(options);
+int explore_command(Console& console, ExploreOptions options) {
   const std::vector<scenario::Scenario> scenarios = load_all(options.selection, console);
   const scenario::Scenario& scenario = the_scenario(scenarios, "explore needs");
+  const scenario::JsonValue plain = scenario::resolved(scenario);
+  if (const auto* own = plain.find("explore"); own != nullptr && own->find("at") != nullptr && options.at.empty())
+    options.at = own->find("at")->text;
+  const StartWords words = start_words(options);
+  SearchLimits limits = search_limits(options);
   const InterruptWatch watch;
   if (options.at == "rare") return explore_rare_moments(console, options, scenario, words, limits);
   const SearchStart start = start_of(scenario, words);
