@@ -1,4 +1,5 @@
 // orrery explore: every order of events within a budget, from the beginning or from a moment of a run.
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <memory>
@@ -128,11 +129,18 @@ std::string found_name(const sim::Plan& plan, const std::string& claim) {
 /// Of the steps that were found, and not of all that led to where the search began.
 void draw_found(const Console& console, const SearchAnswer& answer) {
   const scenario::Scenario found = scenario::load_scenarios(answer.file, answer.found->text, console.systems).at(0);
+  // Messages take no time there: a nanosecond between two events gives each a line of its own.
+  trace::TraceFile trace{header_of(found.plan, {}), {}, {}};
+  static_cast<void>(record_run(found.plan, "", [&records = trace.records](trace::TraceRecord record) {
+    if (!records.empty())
+      record.time = std::max(record.time, records.back().time + (record.event > records.back().event ? 1 : 0));
+    records.push_back(std::move(record));
+  }));
   std::vector<Subject> subjects;
-  subjects.push_back({answer.file, recorded_run(found.plan, {}, "").recording});
+  subjects.push_back({answer.file, diagrams::recording_of(std::move(trace))});
   DrawingWords words;
   words.time = "events";
-  if (answer.start.world.now() > Duration(0)) words.from = print_duration(answer.start.world.now());
+  words.from = print_duration(answer.start.world.now());
   draw_to(answer.picture, drawing_of(&found, words), subjects, nullptr);
 }
 

@@ -110,7 +110,7 @@ void write_answer(Console& console, const SearchAnswer& answer) {
       rough_time(answer.wall_ns),
       counts.resumed == 0 ? "" : fmt::format(", behind {} states that were kept", grouped(counts.resumed)));
   if (answer.found) {
-    console.out << fmt::format("wrote {} and {}\n{} why {}\n", answer.file, answer.picture, program_name(),
+    console.out << fmt::format("wrote {} and {}\n{} run {}\n", answer.file, answer.picture, program_name(),
                                shell_word(answer.file));
     return;
   }

@@ -1,4 +1,4 @@
-// One act, one step.
+// Each act of a search is one step of the scenario.
 #include "tools/explore/frozen.hpp"
 
 #include <algorithm>

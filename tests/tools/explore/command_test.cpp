@@ -1,4 +1,4 @@
-// orrery explore, as it is used.
+// orrery explore, as it is used: answers, bounds, moments and refusals.
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -107,8 +107,9 @@ TEST_CASE("a mutant of Raft's core is refuted by a run no longer than the one wr
 
 TEST_CASE("figure 8 is found from an empty start" * doctest::skip(sanitized)) {
   const Folder folder;
-  const Explored found = explored("-", {"--terms", "4", "--instant-disks", "--order", "novelty", "-o", folder.at("8.json")},
-                                  R"({"name": "by count", "duration": "1s", "mutants": ["raft.commit_old_term"],
+  const Explored found =
+      explored("-", {"--terms", "4", "--instant-disks", "--order", "novelty", "-o", folder.at("8.json")},
+               R"({"name": "by count", "duration": "1s", "mutants": ["raft.commit_old_term"],
       "system": {"kind": "raft", "nodes": 3, "max_entries_per_append": 1},
       "check": ["raft", "!raft.never_commit_previous_terms"], "expect": {"violates": "raft.leader_completeness"}})");
   CHECK(found.report["found"]["claim"] == "raft.leader_completeness");
@@ -180,16 +181,16 @@ TEST_CASE("what can't be explored is refused with what was expected") {
     const Ran ran = orrery(words);
     return ran.status == 2 ? ran.err : "status " + std::to_string(ran.status);
   };
-  for (const auto& [words, said] : std::vector<std::pair<Words, std::string>>{
-           {{"--op", "pot x 1"}, "did you mean \"put\"?"},
-           {{"--op", "put x"}, "put KEY VALUE"},
-           {{"--crashes", "256"}, "--crashes: expected 0 to 255"},
-           {{"--at", "soon"}, "expected a time such as 12s"},
-           {{"--at", "end"}, "has no steps"},
-           {{"--at", "5s"}, "the run ends at 1s"},
-           {{"--ops", "1"}, "no workload"},
-           {{"--memory", "much"}, "expected a size"},
-           {{"--keep", "README.md"}, "no search that was kept"}}) {
+  for (const auto& [words, said] :
+       std::vector<std::pair<Words, std::string>>{{{"--op", "pot x 1"}, "did you mean \"put\"?"},
+                                                  {{"--op", "put x"}, "put KEY VALUE"},
+                                                  {{"--crashes", "256"}, "--crashes: expected 0 to 255"},
+                                                  {{"--at", "soon"}, "expected a time such as 12s"},
+                                                  {{"--at", "end"}, "has no steps"},
+                                                  {{"--at", "5s"}, "the run ends at 1s"},
+                                                  {{"--ops", "1"}, "no workload"},
+                                                  {{"--memory", "much"}, "expected a size"},
+                                                  {{"--keep", "README.md"}, "no search that was kept"}}) {
     const std::string err = refusal(words);
     INFO(err);
     CHECK(err.find(said) != std::string::npos);

@@ -22,8 +22,8 @@ namespace orrery::tools {
 namespace {
 
 SearchStart start_for(const std::string& system, const std::string& budget, const std::string& more = "") {
-  const std::string text = fmt::format(R"({{"name": "small", "duration": "1s", "system": {{{}}}, "explore": {{{}}}{}}})",
-                                       system, budget, more);
+  const std::string text = fmt::format(
+      R"({{"name": "small", "duration": "1s", "system": {{{}}}, "explore": {{{}}}{}}})", system, budget, more);
   return start_of(scenario::load_scenarios("small.json", text, catalog()).front(), {});
 }
 
