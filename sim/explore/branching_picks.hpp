@@ -17,6 +17,7 @@ namespace orrery::explore {
 class BranchingPicks final : public sim::ChoiceSource {
  public:
   static constexpr std::uint32_t most_answers = 8;
+  static constexpr std::uint32_t most_ways = 64;  ///< of all picks of one move together
   struct Pick {
     std::string_view site;
     std::uint32_t repetition = 0;
@@ -47,8 +48,12 @@ class BranchingPicks final : public sim::ChoiceSource {
   [[nodiscard]] std::uint32_t pick(const Site& site, const sim::PickAddress& address,
                                    std::uint32_t count) const override {
     if (count == 1 || count > most_answers) return sim::Quiet().pick(site, address, count);
-    for (const Pick& each : picks_)
+    std::uint32_t ways = count;
+    for (const Pick& each : picks_) {
       if (each.site == site.name && each.repetition == address.repetition) return std::min(each.answer, count - 1);
+      ways *= each.count;
+    }
+    if (ways > most_ways) return sim::Quiet().pick(site, address, count);
     picks_.push_back({site.name, address.repetition, count, 0});
     return 0;
   }

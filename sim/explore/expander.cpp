@@ -12,6 +12,8 @@ namespace {
 
 using Kind = Move::Kind;
 
+static_assert(BranchingPicks::most_ways <= choice_of(1, 0));
+
 /// Of a situation: a message that arrives does the same whether a copy stays or not.
 std::uint64_t key_of(SituationId situation, const Move& move) {
   const bool arrives = move.is_about_message();
@@ -198,7 +200,6 @@ std::uint32_t Expander::outcomes_of(const Move& move) {
   do {
     outcomes_.push_back(try_out(move));
     outcomes_.back().last = !picks_->advance();
-    ENSURE(outcomes_.size() - first < choice_of(1, 0));
   } while (!outcomes_.back().last);
   known_.add(key, first);
   // Without times and picks what a timer does is up to its node alone.

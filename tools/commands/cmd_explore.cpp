@@ -16,6 +16,7 @@
 #include "tools/explore/answer.hpp"
 #include "tools/explore/rare_moments.hpp"
 #include "tools/input/files.hpp"
+#include "tools/input/formatting.hpp"
 #include "tools/input/loading.hpp"
 #include "tools/input/moment.hpp"
 #include "tools/runs/drawing.hpp"
@@ -167,20 +168,26 @@ std::uint64_t nanoseconds_since(std::chrono::steady_clock::time_point begin) {
   return static_cast<std::uint64_t>(std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count());
 }
 
+/// With what is picked for that seed.
+scenario::Scenario with_seed(const scenario::Scenario& given, std::uint64_t seed) {
+  scenario::LoadOptions options;
+  options.set.emplace_back("seed", std::to_string(seed));
+  return scenario::load_scenarios(given.file, formatted(given.document.root), std::span(&given.system, 1), {}, options)
+      .at(0);
+}
+
 /// Seed after seed, a small search from each rare moment of its run, until one finds something or the time is over.
-int explore_rare_moments(Console& console, const ExploreOptions& options, scenario::Scenario scenario, StartWords words,
-                         const SearchLimits& limits) {
+int explore_rare_moments(Console& console, const ExploreOptions& options, const scenario::Scenario& given,
+                         StartWords words, const SearchLimits& limits) {
   const auto begin = std::chrono::steady_clock::now();
   const auto goes_on = [&] { return !limits.interrupted() && std::chrono::steady_clock::now() - begin < limits.time; };
-  const std::string target = label_of(scenario.plan);
-  const std::uint64_t first = scenario.plan.seed;
+  const std::string target = label_of(given.plan);
+  const std::uint64_t first = given.plan.seed;
   std::uint64_t seed = first;
   std::uint64_t searches = 0;
   SearchCounts all;
   for (; goes_on(); ++seed) {
-    Overrides overrides = options.selection.overrides;
-    overrides.seed = seed;
-    scenario = load_all({options.selection.targets, overrides, options.selection.keyword}, console).at(0);
+    const scenario::Scenario scenario = with_seed(given, seed);
     const RareMoments rare = rare_moments_of(scenario.plan);
     all.events += rare.run.events;
     for (const RareMoment& moment : rare.moments) {
@@ -197,7 +204,7 @@ int explore_rare_moments(Console& console, const ExploreOptions& options, scenar
                                    moment.claim);
       exploration.counts.states = all.states;
       exploration.counts.events = all.events;
-      return hand_over(console, options, scenario.plan,
+      return hand_over(console, options, given.plan,
                        {target, start, limits, exploration, {}, {}, {}, nanoseconds_since(begin)});
     }
     if (rare.run.outcome != sim::RunOutcome::pass && console.verbosity >= 0)

@@ -140,8 +140,7 @@ TEST_CASE("each mutant of Raft has the verdict of the plain search, and a run as
       if (own.fails_after) refuted.insert(mutant.name);
     }
   }
-  MESSAGE(refuted.size());
-  CHECK(refuted.size() >= (sanitized ? 2 : 12));
+  CHECK(refuted.size() >= (sanitized ? 2 : 15));
 }
 
 TEST_CASE("three servers have ten times fewer states than in the plain search") {
