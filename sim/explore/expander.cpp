@@ -101,7 +101,6 @@ Expansion Expander::expand(const Paths& paths) {
     depth_ = kept + same;
     for (const Choice choice : choices.subspan(same)) go_on(depth_, choice);
     expand_last(path, expansion);
-    if (!expansion.successors.empty() && expansion.successors.back().fails != 0) break;
   }
   expansion.events = events_;
   return expansion;
@@ -139,7 +138,6 @@ void Expander::expand_last(std::uint32_t path, Expansion& expansion) {
       expansion.successors.push_back({situations_->digest(next_.situation, next_.letters), next_.used, path,
                                       choice_of(i, place - first), situations_->look(next_.situation),
                                       outcome.fails ? 1U : 0U});
-      if (outcome.fails) return;
     }
   }
 }

@@ -22,7 +22,7 @@ class Expander {
   Expander& operator=(const Expander&) = delete;
 
   [[nodiscard]] std::uint64_t root_digest() const { return root_digest_; }
-  /// Ends with the first successor that fails. Throws Unlike.
+  /// Throws Unlike.
   [[nodiscard]] Expansion expand(const Paths& paths);
   /// What is done along a path. Its last move may fail.
   [[nodiscard]] std::vector<Act> acts_of(std::span<const Choice> path);
