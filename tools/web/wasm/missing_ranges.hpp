@@ -8,6 +8,7 @@
 #include <ranges>
 #include <utility>
 
+#if defined(_LIBCPP_VERSION) && _LIBCPP_VERSION < 14000
 namespace orrery::missing {
 
 struct Same {
@@ -125,3 +126,4 @@ constexpr void reverse(Range&& range) {
 }
 
 }  // namespace std::ranges
+#endif
