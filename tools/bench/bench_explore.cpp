@@ -21,6 +21,7 @@ struct Searched {
   std::uint64_t states = 0;
   std::uint64_t bytes = 0;
   double seconds = 0;
+  bool holds = false;
 };
 
 Searched search_whole(const sim::World& root, const explore::Budget& budget) {
@@ -30,10 +31,11 @@ Searched search_whole(const sim::World& root, const explore::Budget& budget) {
     explore::Search search(explore::Order::breadth, std::numeric_limits<std::uint32_t>::max(), expander.root_digest(),
                            *std::pmr::new_delete_resource());
     while (const std::optional<explore::Job> job = search.next_job()) search.take(*job, expander.expand(job->paths));
-    ENSURE(!search.failure());
+    searched.holds = !search.failure();
     searched.states = search.states();
     searched.bytes = search.bytes();
   });
+  ENSURE(searched.holds);
   return searched;
 }
 

@@ -28,7 +28,7 @@ def seconds_for(step: str, root: pathlib.Path, cores: int) -> float:
     if not step.endswith(".cpp"):
         return LINK_SECONDS
     sources = re.findall(r'#include "(.+)"', pathlib.Path(step).read_text())
-    return (UNIT_SECONDS + BYTE_SECONDS * sum((root / source).stat().st_size for source in sources)) / cores
+    return float((UNIT_SECONDS + BYTE_SECONDS * sum((root / source).stat().st_size for source in sources)) / cores)
 
 
 def seconds_left(expected: dict[str, float], done: list[str], until_last: float, since_last: float) -> float:
