@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/trace/json_value.hpp"
+#include "tests/support/sanitized.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 #include "tools/input/loading.hpp"
@@ -177,7 +178,7 @@ TEST_CASE("the example of EXERCISES.md has no finding, and ends as expected") {
   CHECK(orrery({"run", "-"}, example).status == 0);
 }
 
-TEST_CASE("no shipped exercise has a finding, and no course tells an answer") {
+TEST_CASE("no shipped exercise has a finding, and no course tells an answer" * doctest::skip(sanitized)) {
   std::istringstream in;
   std::ostringstream out;
   Console console{in, out, out, with_shipped({})};
