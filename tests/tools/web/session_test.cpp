@@ -63,6 +63,25 @@ Json opened_changed(Session& session, const Json& action, Json& ending) {
                 ending);
 }
 
+TEST_CASE("the futures of a moment are counted, and a bad one is a scenario that opens") {
+  Session session(catalog());
+  const std::string text = text_of("scenarios/raft/every-order.json");
+  Json ending;
+  const auto futures_of = [&](int point) {
+    const Json run = opened(session, {{"text", text}, {"point", point}}, ending);
+    return ask(session, {{"do", "futures"}, {"run", run["run"]}, {"stop", 0}});
+  };
+  const Json right = futures_of(0);
+  CHECK(right["all"] == true);
+  CHECK(right["states"] > 1'000);
+  CHECK_FALSE(right.contains("bad"));
+  const Json wrong = futures_of(1);
+  REQUIRE(wrong.contains("bad"));
+  CHECK(wrong["bad"]["steps"] == 4);
+  static_cast<void>(opened(session, {{"text", wrong["bad"]["text"]}}, ending));
+  CHECK(ending["violation"]["claim"] == "raft.vote_once");
+}
+
 }  // namespace
 
 TEST_CASE("a run that is gone along piece by piece is the program's, and going back finds the same moments") {
