@@ -10,9 +10,9 @@ endif
 # Whole: what no command needs is there for those who embed it.
 orrery_lib = library('orrery',
   link_whole: [balancing_lib, bench_lib, campaign_lib, catalog_lib, cluster_lib, commands_lib, commit_lib, compose_lib, diagrams_lib,
-    echo_lib, exports_lib, failover_lib, ground_lib, guest_lib, hashing_lib, histories_lib, history_lib, isolation_lib, kv_lib, locking_lease_lib,
+    echo_lib, explore_lib, exports_lib, failover_lib, ground_lib, guest_lib, hashing_lib, histories_lib, history_lib, isolation_lib, kv_lib, locking_lease_lib,
     locking_lib, locking_service_lib, membership_lib, monitoring_lib, placement_lib, process_lib, raft_lib, scenario_lib, sim_faults_lib,
-    sim_language_lib, sim_measure_lib, sim_plan_lib, sim_run_lib, sim_search_lib, sim_shrink_lib, sim_world_lib, store_lib,
+    sim_explore_lib, sim_language_lib, sim_measure_lib, sim_plan_lib, sim_run_lib, sim_search_lib, sim_shrink_lib, sim_world_lib, store_lib,
     tools_lib, trace_lib, transactions_lib] + (has_programs ? [maelstrom_lib, programs_lib] + labs_libs : []),
   link_args: ['-Wl,-Bsymbolic-functions'],  # its own calls don't ask where a function is
   dependencies: [fmt_dep, nettle_dep, xxhash_lib_dep, yaml_dep, zlib_dep],
@@ -57,7 +57,7 @@ if fs.is_file(web_page)
 endif
 
 # From --help: orrery.1, a page for each command, completions.
-manual_commands = ['bench', 'catalogue', 'check', 'describe', 'diff', 'draw', 'figures', 'fmt', 'fuzz', 'hash', 'lab', 'list',
+manual_commands = ['bench', 'catalogue', 'check', 'describe', 'diff', 'draw', 'explore', 'figures', 'fmt', 'fuzz', 'hash', 'lab', 'list',
   'maelstrom', 'merge', 'mutants', 'new', 'play', 'run', 'schema', 'show', 'shrink', 'validate', 'why']
 manual_pages = ['orrery.1']
 foreach command : manual_commands
