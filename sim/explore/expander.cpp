@@ -99,15 +99,15 @@ Expansion Expander::expand(const Paths& paths) {
     std::uint32_t same = 0;
     while (same < choices.size() && kept + same < depth_ && levels_[kept + same + 1].choice == choices[same]) ++same;
     depth_ = kept + same;
-    for (const Choice choice : choices.subspan(same)) go_on(depth_, choice);
+    for (const Choice choice : choices.subspan(same)) go_on(choice);
     expand_last(path, expansion);
   }
   expansion.events = events_;
   return expansion;
 }
 
-void Expander::go_on(std::uint32_t depth, Choice choice) {
-  depth_ = depth;
+void Expander::go_on(Choice choice) {
+  const std::uint32_t depth = depth_;
   if (levels_.size() == depth + 1) levels_.emplace_back();
   list_moves(levels_[depth].state);
   if (choice >> answer_bits >= moves_.size()) throw Unlike();
@@ -296,7 +296,7 @@ const sim::World& Expander::last_world() {
 
 std::vector<Act> Expander::acts_of(std::span<const Choice> path) {
   depth_ = 0;
-  for (const Choice choice : path) go_on(depth_, choice);
+  for (const Choice choice : path) go_on(choice);
   std::vector<Act> acts;
   sim::World world = root_;
   try {

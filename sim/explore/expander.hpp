@@ -52,8 +52,8 @@ class Expander {
   };
 
   void begin_anew();
-  /// The levels up to `depth` stay.
-  void go_on(std::uint32_t depth, Choice choice);
+  /// Adds a level behind the last.
+  void go_on(Choice choice);
   void expand_last(std::uint32_t path, Expansion& expansion);
   void list_moves(const State& state);
   void list_message_moves(const State& state);
