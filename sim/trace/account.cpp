@@ -3,12 +3,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <utility>
+#include <variant>
 
-#include "sim/trace/json_text.hpp"
 #include "sim/trace/reading.hpp"
-#include "sim/trace/run_header.hpp"
-#include "sim/world/world.hpp"
 
 namespace orrery::trace {
 namespace {
@@ -24,16 +23,16 @@ Intervals intervals_with_waits(const TraceHeader& header) {
 
 }  // namespace
 
-Account::Account(std::shared_ptr<const sim::Plan> plan, const Showing& showing)
-    : Turns(*plan),
-      plan_(std::move(plan)),
-      intervals_(intervals_with_waits(header_of(*plan_, {{}, 0, {}, showing}))),
-      last_(plan_->nodes.size(), nowhere) {}
+Account::Account(const TraceHeader& header, AlsoTold also)
+    : turns_(header, also),
+      intervals_(intervals_with_waits(header)),
+      ring_type_(header.ring ? header.ring->shown : ""),
+      last_(header.nodes.size(), nowhere) {
+  for (const TraceMessageType& kind : header.messages) kinds_.emplace(kind.type, kind);
+}
 
 Index Account::happening_at(std::uint64_t event) const {
-  const auto after = std::upper_bound(happenings_.begin(), happenings_.end(), event,
-                                      [](std::uint64_t number, const Happening& each) { return number < each.event; });
-  return after == happenings_.begin() ? nowhere : static_cast<Index>(after - happenings_.begin()) - 1;
+  return static_cast<Index>(std::min<std::uint64_t>(event, happenings_.size())) - 1;
 }
 
 std::span<const Told> Account::told_in(Index happening) const {
@@ -44,12 +43,9 @@ std::span<const Told> Account::told_in(Index happening) const {
                                   static_cast<std::size_t>(last - first));
 }
 
-const Told* Account::last_told(const Type* type, Index happening) const {
-  auto after = std::upper_bound(told_.begin(), told_.end(), happening,
-                                [](Index wanted, const Told& told) { return wanted < told.in; });
-  while (after != told_.begin())
-    if (&(--after)->fact.type() == type) return &*after;
-  return nullptr;
+const JsonText* Account::ring_at(Index happening) const {
+  const auto after = rings_.upper_bound(happening);
+  return after == rings_.begin() ? nullptr : &std::prev(after)->second;
 }
 
 std::span<const Flight> Account::sent_in(Index happening) const {
@@ -58,41 +54,81 @@ std::span<const Flight> Account::sent_in(Index happening) const {
   return std::span(sent_).subspan(begin, end - begin);
 }
 
-void Account::on_event(const sim::World& world, const sim::Event& event) {
-  Turns::on_event(world, event);
-  end_round();
-  Happening happening{world.events(), world.now(), event.kind, event.node, event.argument};
-  if (event.kind == EventKind::fault) happening.node = no_node;
-  if (happening.node != no_node) happening.before = std::exchange(last_[event.node.value], present() + 1);
-  happening.sends = sent_.size();
-  happenings_.push_back(happening);
-  if (event.kind != EventKind::deliver) return;
-  take_away(world, {event.argument});
-  sent_[event.argument].arrived = present();
+void Account::add(const TraceRecord& record) {
+  turns_.add(record);
+  intervals_.add(record);
+  if (begin_with(record)) return;
+  const Duration now(record.time);
+  pass_to(record.event, now);
+  // A boot and a request are recorded before the events that they are.
+  if (const auto* sent = std::get_if<Sent>(&record.what))
+    take(record, *sent);
+  else if (const auto* lost = std::get_if<Lost>(&record.what))
+    take(record, *lost);
+  else if (const auto* fact = std::get_if<FactObserved>(&record.what))
+    take(*fact);
+  else if (const auto* changed = std::get_if<StatusChanged>(&record.what); changed != nullptr && is_boot(*changed))
+    begin(EventKind::start, node_id(record.node), now);
+  else if (const auto* step = std::get_if<OperationStep>(&record.what); step != nullptr && is_request(*step))
+    begin(EventKind::arrival, node_id(record.node), now);
 }
 
-void Account::on_send(const sim::World& world, sim::SendId send, sim::Link link, const Message& message, sim::SendId) {
-  if (sent_.size() <= send.value) sent_.resize(send.value + 1);
-  sent_[send.value] = {present(), link, world.now(), message};
-  sent_[send.value].round = round_ + 1;
+void Account::pass_to(std::uint64_t event, Duration now) {
+  while (happenings_.size() < event) begin(EventKind::fault, no_node, now);
+}
+
+Happening& Account::begin(EventKind kind, NodeId node, Duration now) {
+  end_round();
+  const Index before = node == no_node ? nowhere : std::exchange(last_[node.value], present() + 1);
+  return happenings_.emplace_back(Happening{happenings_.size() + 1, now, kind, node, before, sent_.size()});
+}
+
+bool Account::begin_with(const TraceRecord& record) {
+  const auto* delivered = std::get_if<Delivered>(&record.what);
+  const auto* fired = std::get_if<TimerFired>(&record.what);
+  if (delivered == nullptr && fired == nullptr && !std::holds_alternative<Durable>(record.what)) return false;
+  const Duration now(record.time);
+  pass_to(record.event - 1, now);
+  if (delivered != nullptr) {
+    begin(EventKind::deliver, node_id(record.node), now).message = delivered->message;
+    take_away(delivered->message, now).arrived = present();
+  } else if (fired != nullptr) {
+    begin(EventKind::timer, node_id(record.node), now).timer = kept(fired->timer);
+  } else {
+    begin(EventKind::durable, node_id(record.node), now);
+  }
+  return true;
+}
+
+void Account::take(const TraceRecord& record, const Sent& sent) {
+  const auto [kind, is_new] = kinds_.try_emplace(sent.type);
+  if (is_new) kind->second.type = sent.type;  // the system does not declare it
+  if (sent_.size() <= sent.message) sent_.resize(sent.message + 1);
+  Flight& flight = sent_[sent.message];
+  flight = {present(), {node_id(record.node), node_id(sent.to)}, Duration(record.time), &kind->second, sent.label};
+  flight.round = round_ + 1;
   ++following_;
 }
 
-void Account::on_lost(const sim::World& world, sim::SendId send, sim::Link link, const Message& message, sim::Loss why,
-                      bool at_receiver) {
-  if (sent_.size() <= send.value || sent_[send.value].by == nowhere) on_send(world, send, link, message, send);
-  take_away(world, send);
-  sent_[send.value].lost = name_of(why);
-  sent_[send.value].at_receiver = at_receiver;
+void Account::take(const TraceRecord& record, const Lost& lost) {
+  Flight& flight = take_away(lost.message, Duration(record.time));
+  flight.lost = kept(lost.why);
+  // A cut meets a message as it leaves, or as it arrives.
+  flight.at_receiver = lost.where == LossPlace::cut ? flight.gone > flight.at : lost.where == LossPlace::receiver;
 }
 
-void Account::take_away(const sim::World& world, sim::SendId send) {
-  if (send.value >= sent_.size()) sent_.resize(send.value + 1);
-  Flight& sent = sent_[send.value];
-  if (sent.by == nowhere || sent.gone != Duration::max()) return;
-  sent.gone = world.now();
+void Account::take(const FactObserved& fact) {
+  told_.push_back({present(), kept(fact.type), fact.label});
+  if (fact.type == ring_type_) rings_[present()] = fact.body;
+}
+
+Flight& Account::take_away(std::uint64_t message, Duration now) {
+  Flight& sent = sent_.at(message);
+  if (sent.by == nowhere || sent.gone != Duration::max()) return sent;
+  sent.gone = now;
   std::uint64_t& left = sent.round == round_ ? open_ : following_;
   if (left > 0) --left;
+  return sent;
 }
 
 void Account::end_round() {
@@ -102,24 +138,6 @@ void Account::end_round() {
   open_ = std::exchange(following_, 0);
 }
 
-void Account::on_fact(const sim::World& world, NodeId node, const Message& fact) {
-  Turns::on_fact(world, node, fact);
-  told_.push_back({present(), node, fact});
-  if (!intervals_.heeds(fact.type().name)) return;
-  TextBuffer body;
-  append_json(body, fact, [this](NodeId named) -> std::string_view { return name(named); });
-  intervals_.add({world.events(),
-                  world.now().count(),
-                  node.value,
-                  {},
-                  FactObserved{std::string(fact.type().name), label_of(plan_->system->facts, fact),
-                               JsonText(std::string(body.view()))}});
-}
-
-void Account::on_status(const sim::World& world, NodeId node, sim::Status status, std::string_view why) {
-  Turns::on_status(world, node, status, why);
-  if (status == sim::Status::crashed)
-    intervals_.add({world.events(), world.now().count(), node.value, {}, StatusChanged{NodeStatus::crashed, {}}});
-}
+std::string_view Account::kept(const std::string& word) { return *words_.insert(word).first; }
 
 }  // namespace orrery::trace

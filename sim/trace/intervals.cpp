@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -23,10 +24,6 @@ void end_with(Interval& interval, const TraceRecord& record) {
 
 Intervals::Intervals(std::vector<TraceInterval> kinds, std::vector<TraceNode> nodes, Truth truth)
     : kinds_(std::move(kinds)), nodes_(std::move(nodes)), truth_(truth) {}
-
-bool Intervals::heeds(std::string_view type) const {
-  return std::any_of(kinds_.begin(), kinds_.end(), [&](const TraceInterval& spec) { return is_told_by(spec, type); });
-}
 
 template <class Ends>
 void Intervals::end_all(const TraceRecord& record, Ends ends) {

@@ -7,7 +7,6 @@
 #include <limits>
 #include <map>
 #include <string>
-#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -37,8 +36,6 @@ class Intervals {
  public:
   Intervals(std::vector<TraceInterval> kinds, std::vector<TraceNode> nodes, Truth truth = Truth::outlives_crash);
 
-  /// Whether a fact of this type begins or ends anything.
-  [[nodiscard]] bool heeds(std::string_view type) const;
   /// The next record of the run. O(kinds).
   void add(const TraceRecord& record);
 

@@ -1,6 +1,7 @@
 // Roles are asked in the order in which their system declares them.
 #include "sim/trace/reading.hpp"
 
+#include <charconv>
 #include <string_view>
 #include <variant>
 
@@ -26,6 +27,23 @@ std::string rank_value(const System& system, const FaceBox& face) {
 std::string rank_of(const System& system, const FaceBox& face) {
   const std::string value = rank_value(system, face);
   return value.empty() ? value : system.rank_letter + value;
+}
+
+std::string rank_of(const TraceHeader& header, const FaceChanged& face) {
+  const std::optional<std::string> value = header.rank ? face.face.member(header.rank->field) : std::nullopt;
+  return value && *value != "null" ? header.rank->letter + *value : std::string();
+}
+
+RoleStyle style_of(const TraceHeader& header, const FaceChanged& face) {
+  const auto role = std::find_if(header.roles.begin(), header.roles.end(),
+                                 [&](const TraceRole& each) { return each.name == face.role; });
+  return role == header.roles.end() ? RoleStyle::other : role->style;
+}
+
+bool is_request(const OperationStep& step) {
+  std::uint64_t number = 0;
+  std::from_chars(step.id.data(), step.id.data() + step.id.size(), number);
+  return step.phase == OperationPhase::invoke && number < first_told_operation;
 }
 
 ClaimStatus status_of(const sim::RunResult& run, const sim::ClaimReport& claim) {

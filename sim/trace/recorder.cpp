@@ -48,7 +48,7 @@ Recorder::Recorder(const sim::Plan& plan, Showing showing, Sink sink, Reach reac
       sink_(std::move(sink)),
       reach_(reach),
       name_of_([&nodes = plan.nodes](NodeId node) -> std::string_view { return nodes.at(node.value).name; }),
-      clocks_(plan.nodes.size()),
+      clocks_(plan.nodes.size(), reach.detail == Detail::all),
       faces_(plan.nodes.size()),
       logs_(plan.nodes.size()) {}
 
@@ -85,6 +85,7 @@ bool Recorder::goes_on(const sim::World& world, const sim::Event* current) {
 void Recorder::catch_up(const sim::World& world, const sim::Event* current) {
   for (std::uint32_t i = 0; i < world.node_count(); ++i)
     if (!world.node({i}).face.empty()) record_face(world, {i});
+  if (reach_.detail == Detail::turns) return;
   if (current != nullptr && current->kind == EventKind::deliver)
     record_send(world, current->argument, {current->from, current->node}, current->message, current->argument);
   for (const sim::PendingEvent& event : world.pending())
@@ -97,7 +98,7 @@ void Recorder::on_event(const sim::World& world, const sim::Event& event) {
   if (!ended_ && world.events() > reach_.events && now > last_) full_at_ = last_;
   ended_ = ended_ || full_at_ || now > reach_.time;
   last_ = now;
-  if (!goes_on(world, &event)) return;
+  if (!goes_on(world, &event) || reach_.detail == Detail::turns) return;
   switch (event.kind) {
     case EventKind::deliver:
       clocks_.receive(event.argument, event.node);
@@ -121,7 +122,7 @@ void Recorder::on_event(const sim::World& world, const sim::Event& event) {
 void Recorder::on_send(const sim::World& world, sim::SendId send, sim::Link link, const Message& message,
                        sim::SendId copy_of) {
   // A message that was in flight when the watching began has been recorded already.
-  if (goes_on(world) && !clocks_.is_on_its_way(send.value))
+  if (tells_causes(world) && !clocks_.is_on_its_way(send.value))
     record_send(world, send.value, link, message, copy_of.value);
 }
 
@@ -133,7 +134,7 @@ void Recorder::record_send(const sim::World& world, std::uint64_t send, sim::Lin
     if (last.message.empty()) sent.type = as_utf8(message.type().name);
     sent.label = label_of(plan_.system->messages, message);
     make_utf8(sent.label);
-    sent.body.text() = text_of(message);
+    if (reach_.detail == Detail::all) sent.body.text() = text_of(message);
     last.message = message;
   }
   sent.message = send;
@@ -145,7 +146,7 @@ void Recorder::record_send(const sim::World& world, std::uint64_t send, sim::Lin
 
 void Recorder::on_lost(const sim::World& world, sim::SendId send, sim::Link link, const Message& message, sim::Loss why,
                        bool at_receiver) {
-  if (!goes_on(world)) return;
+  if (!tells_causes(world)) return;
   if (!clocks_.is_on_its_way(send.value)) record_send(world, send.value, link, message, send.value);
   clocks_.lose(send.value);
   add(world, no_node, Lost{send.value, place_of(why, at_receiver), std::string(name_of(why))});
@@ -196,7 +197,7 @@ void Recorder::record_log(const sim::World& world, NodeId node) {
 }
 
 void Recorder::on_fact(const sim::World& world, NodeId node, const Message& fact) {
-  if (ended_) return;
+  if (ended_ || (reach_.detail == Detail::turns && !plan_.system->runs_programs)) return;
   add(world, node,
       FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact)),
                    JsonText(std::string(text_of(fact)))});
@@ -209,8 +210,7 @@ void Recorder::record_told(const sim::World& world, NodeId node, const ToldOpera
   if (const auto open = told_.extract(key))  // who begins anew has crashed
     on_finish(world, node, {open.mapped(), told.outcome.value_or(Outcome::unknown), told.result});
   if (told.outcome) return;
-  constexpr std::uint64_t first_told = std::uint64_t{1} << 48U;  // beyond those that the world numbers
-  const OperationId id{first_told + told_count_++};
+  const OperationId id{first_told_operation + told_count_++};
   told_.emplace(key, id);
   record_invoke(world, node, id, told.words);
 }
@@ -222,17 +222,18 @@ void Recorder::on_status(const sim::World& world, NodeId node, sim::Status statu
 }
 
 void Recorder::on_invoke(const sim::World& world, NodeId node, const Operation& operation) {
-  if (!ended_) record_invoke(world, node, operation.id, operation_text(plan_.system->operations, operation.command));
+  if (tells_causes(world))
+    record_invoke(world, node, operation.id, operation_text(plan_.system->operations, operation.command));
 }
 
 void Recorder::record_invoke(const sim::World& world, NodeId node, OperationId id, std::string_view words) {
-  if (!goes_on(world)) return;
+  if (!tells_causes(world)) return;
   const std::string& label = operations_[id.value] = as_utf8(words);
   add(world, node, OperationStep{std::to_string(id.value), label, OperationPhase::invoke, {}});
 }
 
 void Recorder::on_finish(const sim::World& world, NodeId node, const Finish& finish) {
-  if (!goes_on(world)) return;
+  if (!tells_causes(world)) return;
   const std::uint64_t id = finish.operation.value;
   OperationStep step{std::to_string(id), {}, value_named<OperationPhase>(name_of(finish.outcome)).value(), {}};
   if (const auto begun = operations_.extract(id)) step.label = std::move(begun.mapped());

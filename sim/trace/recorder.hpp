@@ -25,10 +25,18 @@
 
 namespace orrery::trace {
 
+/// What is recorded of an event. Each has all that those before it have.
+enum class Detail : std::uint8_t {
+  turns,   ///< faces, statuses, faults, notes and violations; of programs also facts
+  causes,  ///< messages without their bodies, timers, syncs, operations and facts
+  all      ///< bodies and vector clocks
+};
+
 /// How much of a run is recorded. Violations and what is told at its end are, whenever they come.
 struct Reach {
   TraceTime time = std::numeric_limits<TraceTime>::max();
   std::uint64_t events = std::numeric_limits<std::uint64_t>::max();  ///< and the others of the last one's moment
+  Detail detail = Detail::all;
 };
 
 /// The last records of a run that ended with its process; `how`: what ended it.
@@ -66,6 +74,8 @@ class Recorder : public sim::Observer {
  private:
   /// Whether what happens now is recorded. If so, what happened before anybody watched has been, too.
   [[nodiscard]] bool goes_on(const sim::World& world, const sim::Event* current = nullptr);
+  /// The same, of what is no turn of a run.
+  [[nodiscard]] bool tells_causes(const sim::World& world) { return reach_.detail != Detail::turns && goes_on(world); }
   void catch_up(const sim::World& world, const sim::Event* current);
   void record_send(const sim::World& world, std::uint64_t send, sim::Link link, const Message& message,
                    std::uint64_t copy_of);

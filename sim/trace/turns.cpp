@@ -2,40 +2,19 @@
 #include "sim/trace/turns.hpp"
 
 #include <algorithm>
-#include <span>
+#include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/enum_names.hpp"
 #include "sim/trace/reading.hpp"
-#include "sim/world/world.hpp"
 
 namespace orrery::trace {
 namespace {
 
 constexpr std::string_view isolate = "isolate";  // the scenario language's verb
-
-std::string names(const sim::World& world, std::span<const NodeId> nodes) {
-  std::vector<std::string_view> words;
-  for (const NodeId node : nodes) words.push_back(world.name(node));
-  return fmt::format("{}", fmt::join(words, ", "));
-}
-
-std::string sentence(const sim::World& world, const sim::Observer::FaultNote& note) {
-  const bool own_words = !note.label.starts_with(note.verb);
-  if (own_words) return std::string(note.label);
-  const bool one = note.nodes.size() == 1;
-  if (note.verb == "crash") return names(world, note.nodes) + (one ? " crashes" : " crash");
-  if (note.verb == "pause") return names(world, note.nodes) + (one ? " stands still" : " stand still");
-  if (note.verb == isolate) return names(world, note.nodes) + (one ? " is cut off" : " are cut off");
-  if (note.verb == "replace") return names(world, note.nodes) + (one ? " loses its disk" : " lose their disks");
-  if (note.verb == "partition") {
-    std::vector<std::string> sides;
-    for (const std::vector<NodeId>& group : note.groups) sides.push_back(names(world, group));
-    return fmt::format("the network is parted: {}", fmt::join(sides, " | "));
-  }
-  return std::string(note.label);
-}
 
 /// What is done to whom, as one would order it: `cut off n3`.
 std::string order(std::string_view verb, std::string_view label) {
@@ -49,28 +28,48 @@ std::string order(std::string_view verb, std::string_view label) {
 
 bool goes_down(const Turn& turn) {
   return turn.kind == Turn::Kind::status &&
-         (turn.text == name_of(sim::Status::crashed) || turn.text == name_of(sim::Status::halted));
+         (turn.text == name_of(NodeStatus::crashed) || turn.text == name_of(NodeStatus::halted));
+}
+
+Turns::Turns(const TraceHeader& header, AlsoTold also) : header_(header), also_(also), shown_(header.nodes.size()) {}
+
+std::string Turns::names(const std::vector<std::size_t>& nodes) const {
+  std::string words;
+  for (const std::size_t node : nodes) words.append(words.empty() ? "" : ", ").append(name(node));
+  return words;
+}
+
+std::string Turns::sentence_of(const FaultPhase& fault) const {
+  const bool own_words = !fault.label.starts_with(fault.verb);
+  if (own_words) return fault.label;
+  const bool one = fault.nodes.size() == 1;
+  if (fault.verb == "crash") return names(fault.nodes) + (one ? " crashes" : " crash");
+  if (fault.verb == "pause") return names(fault.nodes) + (one ? " stands still" : " stand still");
+  if (fault.verb == isolate) return names(fault.nodes) + (one ? " is cut off" : " are cut off");
+  if (fault.verb == "replace") return names(fault.nodes) + (one ? " loses its disk" : " lose their disks");
+  if (fault.verb != "partition") return fault.label;
+  std::vector<std::string> sides;
+  sides.reserve(fault.groups.size());
+  for (const std::vector<std::size_t>& group : fault.groups) sides.push_back(names(group));
+  return fmt::format("the network is parted: {}", fmt::join(sides, " | "));
 }
 
 std::string Turns::sentence_of(const Turn& turn) const {
+  const std::string who = turn.node == no_node ? std::string() : name(turn.node.value);
   switch (turn.kind) {
-    case Turn::Kind::role: {
-      if (turn.role == nullptr) return name(turn.node) + " is nothing any more";
-      const System& system = *plan_.system;
-      const std::string_view rank =
-          std::string_view(turn.detail).substr(turn.detail.empty() ? 0 : system.rank_letter.size());
-      return fmt::format("{} is {}{}", name(turn.node), turn.text,
-                         rank.empty() ? "" : fmt::format(" of {} {}", system.rank_field, rank));
-    }
+    case Turn::Kind::role:
+      if (!turn.style) return who + " is nothing any more";
+      if (turn.detail.empty()) return fmt::format("{} is {}", who, turn.text);
+      return fmt::format("{} is {} of {} {}", who, turn.text, header_.rank->field,
+                         turn.detail.substr(header_.rank->letter.size()));
     case Turn::Kind::status:
-      if (turn.text == name_of(sim::Status::crashed)) return name(turn.node) + " crashes";
-      if (turn.text == name_of(sim::Status::halted)) return fmt::format("{} halts: {}", name(turn.node), turn.detail);
-      return name(turn.node) + (turn.text == name_of(sim::Status::paused) ? " stands still" : " is back");
+      if (turn.text == name_of(NodeStatus::crashed)) return who + " crashes";
+      if (turn.text == name_of(NodeStatus::halted)) return fmt::format("{} halts: {}", who, turn.detail);
+      return who + (turn.text == name_of(NodeStatus::paused) ? " stands still" : " is back");
     case Turn::Kind::fault:
       return turn.told;
     case Turn::Kind::violation:
-      return fmt::format("{} falls{}: {}", turn.text, turn.node == no_node ? "" : " at " + name(turn.node),
-                         turn.detail);
+      return fmt::format("{} falls{}: {}", turn.text, who.empty() ? "" : " at " + who, turn.detail);
     case Turn::Kind::note:
     case Turn::Kind::message:
     case Turn::Kind::request:
@@ -80,61 +79,77 @@ std::string Turns::sentence_of(const Turn& turn) const {
   return turn.text;
 }
 
-void Turns::on_event(const sim::World&, const sim::Event&) { ++events_; }
-
-void Turns::on_face(const sim::World& world, NodeId node) {
-  const FaceBox& face = world.node(node).face;
-  const RoleSpec* const role = role_of(*plan_.system, face);
-  Shown& shown = shown_[node.value];
-  const bool idle = role == nullptr || role->style == orrery::RoleStyle::idle;
-  if (shown.role == role && idle) return;  // a new rank alone is no news of such a node
-  Shown now{role, role == nullptr ? std::string() : rank_of(*plan_.system, face)};
-  if (now == shown) return;
-  Turn& turn = add(world, Turn::Kind::role, node, role == nullptr ? std::string_view() : role->name, now.rank);
-  turn.role = role;
-  turn.first = shown.role == nullptr;
-  shown = std::move(now);
+void Turns::add(const TraceRecord& record) {
+  if (const auto* face = std::get_if<FaceChanged>(&record.what)) {
+    take(record, *face);
+  } else if (const auto* changed = std::get_if<StatusChanged>(&record.what)) {
+    take(record, *changed);
+  } else if (const auto* fault = std::get_if<FaultPhase>(&record.what)) {
+    take(record, *fault);
+  } else if (const auto* note = std::get_if<NoteSaid>(&record.what)) {
+    tell(record, Turn::Kind::note, note->text);
+  } else if (const auto* violated = std::get_if<ClaimViolated>(&record.what)) {
+    tell(record, Turn::Kind::violation, violated->claim, violated->evidence);
+  } else if (const auto* fact = std::get_if<FactObserved>(&record.what)) {
+    if (also_.facts && !fact->label.empty())
+      tell(record, Turn::Kind::fact, fmt::format("{}: {}", name(*record.node), fact->label));
+  } else if (also_.traffic) {
+    take_traffic(record);
+  }
 }
 
-void Turns::on_fact(const sim::World& world, NodeId node, const Message& fact) {
-  if (!plan_.system->runs_programs) return;
-  for (const FactSpec& spec : plan_.system->facts)
-    if (const std::string label = spec.type == &fact.type() ? spec.label(fact) : std::string(); !label.empty())
-      add(world, Turn::Kind::fact, node, fmt::format("{}: {}", name(node), label));
+void Turns::take(const TraceRecord& record, const FaceChanged& face) {
+  Shown& shown = shown_[*record.node];
+  const bool stays = shown.role == face.role;
+  if (stays && shown.is_idle) return;  // a new rank alone is no news of such a node
+  std::string rank = face.role.empty() ? std::string() : rank_of(header_, face);
+  if (stays && shown.rank == rank) return;
+  Turn& turn = tell(record, Turn::Kind::role, face.role, rank);
+  if (!face.role.empty()) turn.style = style_of(header_, face);
+  turn.first = shown.role.empty();
+  shown = {face.role, std::move(rank), turn.style.value_or(RoleStyle::idle) == RoleStyle::idle};
 }
 
-void Turns::on_status(const sim::World& world, NodeId node, sim::Status status, std::string_view why) {
-  if (world.now() == Duration(0) && status == sim::Status::up) return;  // everybody boots at the beginning
-  if (status == sim::Status::up && why == "boot") shown_[node.value] = {};
-  add(world, Turn::Kind::status, node, name_of(status), why);
+void Turns::take(const TraceRecord& record, const StatusChanged& changed) {
+  if (record.time == 0 && changed.status == NodeStatus::up) return;  // everybody boots at the beginning
+  if (is_boot(changed)) shown_[*record.node] = {};
+  tell(record, Turn::Kind::status, name_of(changed.status), changed.why);
 }
 
-void Turns::on_violation(const sim::World& world, const sim::Violation& violation) {
-  add(world, Turn::Kind::violation, violation.node, violation.claim, violation.evidence);
-}
-
-void Turns::on_fault(const sim::World& world, const FaultNote& note) {
-  const std::string key = fmt::format("{} {}", note.id, note.label);
-  if (!note.start) {
-    if (open_.contains(key)) turns_[open_.extract(open_.lower_bound(key)).mapped()].until = world.now();
-  } else if (!note.once) {
+void Turns::take(const TraceRecord& record, const FaultPhase& fault) {
+  const std::string key = fmt::format("{} {}", fault.id, fault.label);
+  if (!fault.start) {
+    if (open_.contains(key)) turns_[open_.extract(open_.lower_bound(key)).mapped()].until = Duration(record.time);
+  } else if (!fault.once) {
     open_.emplace(key, turns_.size());
   }
-  const NodeId node = note.nodes.size() == 1 ? note.nodes.front() : no_node;
-  Turn& turn = add(world, Turn::Kind::fault, node, note.verb, order(note.verb, note.label));
-  turn.told = sentence(world, note);
-  turn.ends = !note.start;
+  Turn& turn = tell(record, Turn::Kind::fault, fault.verb, order(fault.verb, fault.label));
+  if (fault.nodes.size() == 1) turn.node = node_id(fault.nodes.front());
+  turn.told = sentence_of(fault);
+  turn.ends = !fault.start;
 }
 
-void Turns::on_note(const sim::World& world, std::string_view text) { add(world, Turn::Kind::note, no_node, text); }
+void Turns::take_traffic(const TraceRecord& record) {
+  if (const auto* sent = std::get_if<Sent>(&record.what)) {
+    const std::string& words = on_way_[sent->message] =
+        fmt::format("{} from {} to {}", sent->type, name(*record.node), name(sent->to));
+    if (sent->copy_of) tell(record, Turn::Kind::message, words + " comes twice");
+  } else if (const auto* delivered = std::get_if<Delivered>(&record.what)) {
+    on_way_.erase(delivered->message);
+  } else if (const auto* lost = std::get_if<Lost>(&record.what)) {
+    const auto gone = on_way_.extract(lost->message);
+    if (gone && lost->why == name_of(sim::Loss::dropped)) tell(record, Turn::Kind::message, gone.mapped() + " is lost");
+  } else if (const auto* step = std::get_if<OperationStep>(&record.what); step != nullptr && is_request(*step)) {
+    tell(record, Turn::Kind::request, fmt::format("{} asks: {}", name(*record.node), step->label));
+  }
+}
 
-Turn& Turns::add(const sim::World& world, Turn::Kind kind, NodeId node, std::string_view text,
-                 std::string_view detail) {
+Turn& Turns::tell(const TraceRecord& record, Turn::Kind kind, std::string_view text, std::string_view detail) {
   Turn& turn = turns_.emplace_back();
   turn.kind = kind;
-  turn.in = events_ == 0 ? 0 : events_ - 1;
-  turn.at = world.now();
-  turn.node = node;
+  turn.in = static_cast<std::uint32_t>(std::max<std::uint64_t>(record.event, 1) - 1);
+  turn.at = Duration(record.time);
+  turn.node = node_id(record.node);
   turn.text = text;
   turn.detail = detail;
   return turn;

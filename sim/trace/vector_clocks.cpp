@@ -6,10 +6,11 @@
 
 namespace orrery::trace {
 
-VectorClocks::VectorClocks(std::size_t nodes) : nodes_(nodes), clocks_(nodes, std::vector<std::uint64_t>(nodes)) {}
+VectorClocks::VectorClocks(std::size_t nodes, bool counts)
+    : nodes_(counts ? nodes : 0), clocks_(nodes, std::vector<std::uint64_t>(nodes_)) {}
 
 const std::vector<std::uint64_t>& VectorClocks::step(NodeId node) {
-  ++clocks_[node.value][node.value];
+  if (nodes_ > 0) ++clocks_[node.value][node.value];
   return clocks_[node.value];
 }
 
@@ -27,7 +28,7 @@ const VectorClocks::Carried* VectorClocks::find(std::uint64_t message) const {
 
 void VectorClocks::send(std::uint64_t message, NodeId from) {
   if (free_.empty()) {
-    free_.push_back(static_cast<std::uint32_t>(carried_.size() / nodes_));
+    free_.push_back(made_++);
     carried_.resize(carried_.size() + nodes_);
   }
   const std::uint32_t clock = free_.back();

@@ -12,7 +12,8 @@ namespace orrery::trace {
 
 class VectorClocks {
  public:
-  explicit VectorClocks(std::size_t nodes);
+  /// Without `counts` every clock is empty, and only which messages are on their way is known.
+  explicit VectorClocks(std::size_t nodes, bool counts = true);
 
   /// The node takes a step: its own entry counts them. Returns its clock.
   const std::vector<std::uint64_t>& step(NodeId node);
@@ -35,10 +36,11 @@ class VectorClocks {
   [[nodiscard]] const Carried* find(std::uint64_t message) const;
   void forget(const Carried& carried);
 
-  std::size_t nodes_;
+  std::size_t nodes_;                               // entries of a clock
   std::vector<std::vector<std::uint64_t>> clocks_;  // by node
   std::vector<std::uint64_t> carried_;
-  std::vector<std::uint32_t> free_;    // clocks in it
+  std::uint32_t made_ = 0;             // clocks in it
+  std::vector<std::uint32_t> free_;    // those that no message carries
   std::vector<Carried> on_their_way_;  // by message, among them some that are gone
   std::size_t gone_ = 0;
 };

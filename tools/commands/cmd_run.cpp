@@ -175,12 +175,12 @@ void make_runs(const RunOptions& options, const scenario::Scenario& scenario, st
   for (std::uint32_t i = first; i < scenario.plan.runs; ++i) {
     const sim::Plan plan = plan_of_run(scenario, i);
     sim::Attempted made;
-    RunStory story(plan);
-    sim::Observer* observer = is_told_at_once(plan) ? &story : nullptr;
+    std::optional<RunStory> story;
+    sim::Observer* observer = is_told_at_once(plan) ? &story.emplace(plan) : nullptr;
     if (stop) observer = &*stop;
     made.result = run_as_asked(options, plan, scenario.plan.seed + i, limits_of(options), observer, &made.pct);
     if (made.result.interrupted) return;
-    put_story(story, done);
+    if (story) put_story(*story, done);
     if (options.verify) {
       const std::string difference = difference_of(options, plan, made.result);
       if (!difference.empty()) return done.put(difference_piece, difference);

@@ -13,6 +13,7 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/enum_names.hpp"
+#include "sim/trace/reading.hpp"
 #include "tools/diagrams/story.hpp"
 #include "tools/diagrams/time_axis.hpp"
 
@@ -105,10 +106,8 @@ class Telling {
 
  private:
   [[nodiscard]] std::string rank_of(const FaceChanged& face) const {
-    if (!trace_.header.rank) return {};
-    const Json fields = face.face.parse();
-    const auto rank = fields.find(trace_.header.rank->field);
-    return rank == fields.end() || rank->is_null() ? std::string() : " " + trace_.header.rank->letter + rank->dump();
+    const std::string rank = trace::rank_of(trace_.header, face);
+    return rank.empty() ? rank : " " + rank;
   }
 
   [[nodiscard]] const Sent& sent_of(const Delivered& delivered) const {

@@ -11,6 +11,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "sim/trace/reading.hpp"
+
 namespace orrery::diagrams {
 namespace {
 
@@ -132,13 +134,8 @@ class Teller {
     mark.time = record.time;
     mark.event = record.event;
     mark.role = changed.role;
-    for (const TraceRole& role : header_.roles) {
-      if (role.name == changed.role) mark.style = role.style;
-    }
-    if (header_.rank) {
-      if (const auto rank = changed.face.member(header_.rank->field); rank && *rank != "null")
-        mark.rank = header_.rank->letter + *rank;
-    }
+    mark.style = trace::style_of(header_, changed);
+    mark.rank = trace::rank_of(header_, changed);
     std::optional<FaceMark>& last = last_face_[mark.node];
     mark.role_changed = !last || last->role != mark.role;
     if (!mark.role_changed && last->rank == mark.rank) return;

@@ -5,23 +5,29 @@
 #include <string>
 #include <vector>
 
+#include "sim/trace/recorder.hpp"
 #include "sim/trace/turns.hpp"
 
 namespace orrery::tools {
 
-class RunStory final : public trace::Turns {
+class RunStory final : public trace::Recorder {
  public:
   struct Line {
     Duration at{};
     std::string text;
   };
-  using Turns::Turns;
+  /// `plan` outlives it.
+  explicit RunStory(const sim::Plan& plan);
 
   /// In the order of time. A role that goes from hand to hand all the time (who is busy) makes no story and is left
   /// out.
   [[nodiscard]] std::vector<Line> lines() const;
 
-  void on_face(const sim::World& world, NodeId node) override;
+ private:
+  void take(const trace::TraceRecord& record);
+
+  const System& system_;
+  trace::Turns turns_;
 };
 
 }  // namespace orrery::tools

@@ -1,4 +1,4 @@
-// Story: what the turns of a run leave out, requests and messages that were lost or came twice, matters in a small one.
+// Story: what other stories leave out, requests and messages that were lost or came twice, matters in a small run.
 #include "tools/shrink/story.hpp"
 
 #include <cstddef>
@@ -8,7 +8,8 @@
 #include <fmt/format.h>
 
 #include "sim/run/run.hpp"
-#include "sim/trace/operation_text.hpp"
+#include "sim/trace/recorder.hpp"
+#include "sim/trace/run_header.hpp"
 #include "sim/trace/turns.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/shrink/recorded.hpp"
@@ -25,27 +26,18 @@ bool shows_by_itself(std::string_view verb) {
   return verb == "crash" || verb == "restart" || verb == "drop" || verb == "duplicate";
 }
 
-class Teller final : public trace::Turns {
+class Teller final : public trace::Recorder {
  public:
   Teller(const sim::Plan& plan, sim::TrialProgress& progress, std::uint64_t last = 0)
-      : Turns(plan), plan_(plan), mark_(progress, last), last_(last) {}
+      : Recorder(plan, {}, [this](const auto& record) { turns_.add(record); }, {.detail = trace::Detail::causes}),
+        turns_(trace::header_of(plan, {}), {.facts = plan.system->runs_programs, .traffic = true}),
+        mark_(progress, last),
+        last_(last) {}
 
   void on_event(const sim::World& world, const sim::Event& event) override {
     if (world.events() == last_) event_ = sim::event_text(world.setup(), event);
-    Turns::on_event(world, event);
     mark_.on_event(world, event);
-  }
-  void on_send(const sim::World& world, sim::SendId send, sim::Link link, const Message& message,
-               sim::SendId copy_of) override {
-    if (send != copy_of) tell(world, message, link, "comes twice");
-  }
-  void on_lost(const sim::World& world, sim::SendId, sim::Link link, const Message& message, sim::Loss why,
-               bool) override {
-    if (why == sim::Loss::dropped) tell(world, message, link, "is lost");
-  }
-  void on_invoke(const sim::World& world, NodeId node, const Operation& operation) override {
-    const std::string words = trace::operation_text(plan_.system->operations, operation.command);
-    add(world, Turn::Kind::request, node, fmt::format("{} asks: {}", name(node), words));
+    Recorder::on_event(world, event);
   }
 
   /// `end`: the last sentence.
@@ -61,7 +53,7 @@ class Teller final : public trace::Turns {
     if (!result.violation) return result.failure + ".";
     const sim::Violation& violation = *result.violation;
     return fmt::format("Then {} falls{}: {}.", violation.claim,
-                       violation.node == no_node ? "" : " at " + name(violation.node), violation.evidence);
+                       violation.node == no_node ? "" : " at " + turns_.name(violation.node.value), violation.evidence);
   }
   /// In the last event that began.
   [[nodiscard]] std::string end_of(const std::string& death) const {
@@ -71,14 +63,10 @@ class Teller final : public trace::Turns {
   }
 
  private:
-  void tell(const sim::World& world, const Message& message, sim::Link link, std::string_view what) {
-    add(world, Turn::Kind::message, no_node,
-        fmt::format("{} from {} to {} {}", message.type().name, name(link.from), name(link.to), what));
-  }
   [[nodiscard]] static bool is_told(const Turn& turn) {
     switch (turn.kind) {
       case Turn::Kind::role:
-        return turn.role != nullptr && !(turn.first && turn.role->style == RoleStyle::idle);
+        return turn.style && !(turn.first && turn.style == trace::RoleStyle::idle);
       case Turn::Kind::status:
         return turn.text != name_of(sim::Status::paused);
       case Turn::Kind::fault:
@@ -96,15 +84,15 @@ class Teller final : public trace::Turns {
   /// Each once where it would come several times in a row. What clients ask all the time a long story leaves out.
   [[nodiscard]] std::vector<std::string> sentences(bool with_requests) const {
     std::vector<std::string> told;
-    for (const Turn& turn : turns()) {
+    for (const Turn& turn : turns_.so_far()) {
       if (!is_told(turn) || (turn.kind == Turn::Kind::request && !with_requests)) continue;
-      std::string sentence = sentence_of(turn);
+      std::string sentence = turns_.sentence_of(turn);
       if (told.empty() || told.back() != sentence) told.push_back(std::move(sentence));
     }
     return told;
   }
 
-  const sim::Plan& plan_;
+  trace::Turns turns_;
   sim::TrialMark mark_;
   std::uint64_t last_;
   std::string event_;  // the last one

@@ -1,4 +1,5 @@
 runners += {'trace': [files(
+  'account_test.cpp',
   'json_value_test.cpp',
   'plain_line_test.cpp',
   'recorder_test.cpp',

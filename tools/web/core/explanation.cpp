@@ -14,7 +14,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/trace/reading.hpp"
+#include "sim/world/event_text.hpp"
 #include "tools/web/core/verdict.hpp"
 #include "tools/web/core/words.hpp"
 
@@ -29,11 +29,11 @@ constexpr std::size_t most_lost = 3;    // and about messages that never arrived
 constexpr std::size_t often = 8;
 
 /// How often each kind of fact was told up to there.
-std::map<const Type*, std::size_t> counts_of(const Account& account, Index until) {
-  std::map<const Type*, std::size_t> counts;
+std::map<std::string_view, std::size_t> counts_of(const Account& account, Index until) {
+  std::map<std::string_view, std::size_t> counts;
   for (const Told& told : account.told()) {
     if (told.in > until) break;
-    ++counts[&told.fact.type()];
+    ++counts[told.type];
   }
   return counts;
 }
@@ -43,8 +43,8 @@ bool waits(Timeline& timeline, Index after, const Happening& expiry) {
   const std::uint64_t event = timeline.account().happenings()[after].event;
   const std::vector<sim::PendingEvent> pending = timeline.at(timeline.stop_at_event(event)).pending();
   return std::any_of(pending.begin(), pending.end(), [&](const sim::PendingEvent& each) {
-    return each.kind == EventKind::timer && each.node == expiry.node && each.argument == expiry.argument &&
-           each.at == expiry.at;
+    return each.kind == EventKind::timer && each.node == expiry.node && each.at == expiry.at &&
+           sim::timer_name(timeline.plan(), each.node, {static_cast<std::uint32_t>(each.argument)}) == expiry.timer;
   });
 }
 
@@ -104,7 +104,7 @@ class Explainer {
       const Happening& each = at(next);
       if (each.kind == EventKind::timer) continue;
       const bool delivers = each.kind == EventKind::deliver;
-      if (delivers) open.insert(account().sent()[each.argument].by);
+      if (delivers) open.insert(account().sent()[each.message].by);
       if (!delivers || each.node == at(asked_).node) open.insert(each.before);
       open.erase(nowhere);
       while (!open.empty() && at(*open.rbegin()).at < since_) open.erase(std::prev(open.end()));
@@ -113,14 +113,14 @@ class Explainer {
   }
 
   void tell_facts() {
-    const std::map<const Type*, std::size_t> counts = counts_of(account(), until_);
+    const std::map<std::string_view, std::size_t> counts = counts_of(account(), until_);
     std::size_t asked = 1;
-    for (const Told& told : account().told_in(asked_)) asked = std::max(asked, counts.at(&told.fact.type()));
+    for (const Told& told : account().told_in(asked_)) asked = std::max(asked, counts.at(told.type));
     for (const Index cause : steps()) {
       if (lines_.size() + most_waited > most_told) return;
       const std::span<const Told> facts = account().told_in(cause);
       if (std::any_of(facts.begin(), facts.end(),
-                      [&](const Told& told) { return counts.at(&told.fact.type()) <= often * asked; }))
+                      [&](const Told& told) { return counts.at(told.type) <= often * asked; }))
         tell(cause, sentence_of(timeline_, cause));
     }
   }
@@ -139,7 +139,7 @@ class Explainer {
     if (start == nowhere) return;
     const Happening& began = at(start);
     const NodeId node = at(expiry).node;
-    const NodeId other = began.kind == EventKind::deliver ? account().sent()[began.argument].link.from : node;
+    const NodeId other = began.kind == EventKind::deliver ? account().sent()[began.message].link.from : node;
     for (const Turn& turn : account().turns()) {
       if (turn.kind != Turn::Kind::fault || turn.ends || turn.in <= start || turn.in >= expiry) continue;
       if (turn.node == no_node || turn.node == node || turn.node == other)
@@ -162,9 +162,8 @@ class Explainer {
 
   /// Whether the node became what others strive for: then nothing that it missed matters.
   [[nodiscard]] bool has_succeeded() const {
-    return std::any_of(account().turns().begin(), account().turns().end(), [&](const Turn& turn) {
-      return turn.in == asked_ && turn.role != nullptr && turn.role->style == RoleStyle::active;
-    });
+    return std::any_of(account().turns().begin(), account().turns().end(),
+                       [&](const Turn& turn) { return turn.in == asked_ && turn.style == trace::RoleStyle::active; });
   }
 
   /// The last event by then.
@@ -193,8 +192,8 @@ class Explainer {
       const bool from = sent.link.from == node;
       if (sent.by == nowhere || sent.lost.empty() || (!from && sent.link.to != node)) continue;
       if (sent.by < begin || sent.at < since_ || sent.gone > now_) continue;
-      if (judged_ && !from && !is_reply(timeline_.plan(), sent.message)) continue;  // that could not have helped it
-      Lost& lost = all[{!from, sent.message.type().name, why_lost(account(), timeline_.plan(), sent)}];
+      if (judged_ && !from && !sent.kind->reply) continue;  // that could not have helped it
+      Lost& lost = all[{!from, sent.kind->type, why_lost(account(), timeline_.plan(), sent)}];
       lost.others.insert(name(from ? sent.link.to : sent.link.from));
       lost.at = std::max(lost.at, sent.gone);
     }

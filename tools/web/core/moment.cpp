@@ -113,15 +113,14 @@ void add_logs(Json& nodes, const sim::World& world, const LogSpec& spec) {
   }
 }
 
-Json message_json(const sim::Plan& plan, std::uint64_t id, const Flight& sent) {
-  const MessageSpec* const spec = trace::spec_of(plan.system->messages, sent.message);
+Json message_json(std::uint64_t id, const Flight& sent) {
   return {{"id", id},
           {"from", sent.link.from.value},
           {"to", sent.link.to.value},
-          {"type", sent.message.type().name},
-          {"family", spec == nullptr ? 0 : spec->family},
-          {"reply", spec != nullptr && spec->reply},
-          {"label", trace::label_of(plan.system->messages, sent.message)},
+          {"type", sent.kind->type},
+          {"family", sent.kind->family},
+          {"reply", sent.kind->reply},
+          {"label", sent.label},
           {"sent", sent.at.count()}};
 }
 
@@ -150,9 +149,9 @@ Json pending_json(Json& nodes, const Timeline& timeline, const sim::World& world
            {"fire", fmt::format("{} {}", sim::first_word(name), plan.nodes[event.node.value].name)}});
     } else if (event.kind == EventKind::deliver && event.argument < timeline.account().sent().size()) {
       const Flight& sent = timeline.account().sent()[event.argument];
-      if (sent.message.empty()) continue;
+      if (sent.kind == nullptr) continue;
       const std::tuple kind{&event.message->type(), event.from, event.node};
-      Json message = message_json(plan, event.argument, sent);
+      Json message = message_json(event.argument, sent);
       message["due"] = event.at.count();
       message["selector"] = selector_of(plan, event, ++seen[kind], alike[kind]);
       if (!sent.lost.empty()) message["lost"] = why_lost(timeline.account(), plan, sent);
@@ -179,10 +178,10 @@ Json lost_json(const Timeline& timeline, Index happening, Duration now) {
   Json messages = Json::array();
   for (std::size_t id = std::min(end, sent.size()); id-- > 0 && end - id <= most;) {
     const Flight& each = sent[id];
-    if (each.by == nowhere || each.lost.empty() || each.message.empty() || each.gone > now) continue;
+    if (each.by == nowhere || each.lost.empty() || each.gone > now) continue;
     const Duration flight = each.at_receiver ? each.gone - each.at : usual_flight(sent, id);
     if (timeline.plan().steps_only ? each.by != happening : each.at + 2 * flight < now) continue;
-    Json message = message_json(timeline.plan(), id, each);
+    Json message = message_json(id, each);
     message["due"] = (each.at + flight).count();
     message["gone"] = each.gone.count();
     message["lost"] = why_lost(timeline.account(), timeline.plan(), each);
@@ -238,9 +237,7 @@ Json moment_json(Timeline& timeline, const Showing& showing, std::uint32_t stop)
   const Happening& last = timeline.account().happenings()[happening];
   if (last.node != no_node) moment["node"] = last.node.value;
   moment["standing"] = standing_json(timeline.account().intervals(), stops[stop].event);
-  if (showing.ring)
-    if (const Told* told = timeline.account().last_told(showing.ring->shown, happening))
-      moment["ring"] = trace::json_of(told->fact, names_of(timeline.plan()));
+  if (const trace::JsonText* ring = timeline.account().ring_at(happening)) moment["ring"] = ring->parse();
   return moment;
 }
 
@@ -270,7 +267,7 @@ Json stretch_json(const Timeline& timeline, Duration from, Duration to, std::siz
       ++more;
       continue;
     }
-    Json message = message_json(timeline.plan(), id, each);
+    Json message = message_json(id, each);
     message["by"] = each.by;
     if (each.gone != Duration::max()) message["gone"] = each.gone.count();
     if (each.arrived != nowhere) message["arrived"] = each.arrived;

@@ -150,7 +150,7 @@ Json why(Timeline& timeline, const Json& request) {
     const Happening& each = account.happenings()[cause];
     causes.push_back(place_of(cause));
     if (each.node != no_node) causes.back()["node"] = each.node.value;
-    if (each.kind == EventKind::deliver) messages.push_back(each.argument);
+    if (each.kind == EventKind::deliver) messages.push_back(each.message);
   }
   Json told = Json::array();
   for (const Explanation::Line& line : explanation.told) {

@@ -7,6 +7,7 @@
 
 #include "algorithms/process/ensure.hpp"
 #include "sim/faults/plan_director.hpp"
+#include "sim/trace/run_header.hpp"
 
 namespace orrery::web {
 namespace {
@@ -21,11 +22,12 @@ constexpr std::size_t most_kept = 256;
 Timeline::Timeline(std::shared_ptr<const sim::Plan> plan, std::uint64_t seed, const Showing& showing)
     : plan_(std::move(plan)),
       seed_(seed),
-      account_(plan_, showing),
+      account_(trace::header_of(*plan_, {{}, seed, {}, showing}), {.facts = plan_->system->runs_programs}),
+      recorder_(*plan_, {}, [this](const auto& record) { account_.add(record); }, {.detail = trace::Detail::causes}),
       distance_(first_distance),
       question_stops_(plan_->questions.size()) {
-  front_.emplace(Frame{sim::make_world(*plan_, seed, nullptr, &account_), sim::RunDriver(plan_)});
-  front_->world.watch(&account_);
+  front_.emplace(Frame{sim::make_world(*plan_, seed, nullptr, &recorder_), sim::RunDriver(plan_)});
+  front_->world.watch(&recorder_);
   stops_.push_back({front_->world.events(), front_->world.now()});
   kept_.push_back(*front_);
   watch_questions();
@@ -46,6 +48,7 @@ bool Timeline::go_on(std::uint32_t events) {
 }
 
 void Timeline::add_stop() {
+  account_.pass_to(front_->world.events(), front_->world.now());
   stops_.push_back(
       {front_->world.events(), front_->world.now(), static_cast<std::uint32_t>(front_->driver.steps_done())});
   ++front_->stop;

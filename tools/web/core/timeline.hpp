@@ -12,6 +12,7 @@
 #include "sim/run/run.hpp"
 #include "sim/run/run_driver.hpp"
 #include "sim/trace/account.hpp"
+#include "sim/trace/recorder.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::web {
@@ -85,6 +86,7 @@ class Timeline {
   std::shared_ptr<const sim::Plan> plan_;
   std::uint64_t seed_;
   Account account_;
+  trace::Recorder recorder_;
   std::optional<Frame> front_;  // the far end, which is watched
   std::vector<Frame> kept_;
   std::uint32_t distance_;       // between two of them, in stops

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/showing.hpp"
-#include "sim/trace/reading.hpp"
 #include "tools/web/core/words.hpp"
 
 namespace orrery::web {
@@ -77,7 +76,7 @@ class Judgement {
     std::size_t missed = 0;
     for (const Flight& sent : account().sent()) {
       if (sent.by == nowhere || sent.by < attempt_.begin || sent.by > attempt_.end) continue;
-      if (sent.link.from != attempt_.node || is_reply(timeline_.plan(), sent.message)) continue;
+      if (sent.link.from != attempt_.node || sent.kind->reply) continue;
       ++asked;
       if (sent.lost.empty() || sent.gone > attempt_.seen) continue;
       ++missed;
@@ -94,16 +93,14 @@ class Judgement {
     Others lost;
     Others refused;
     for (const Flight& sent : account().sent()) {
-      if (sent.by == nowhere || sent.by < attempt_.begin || sent.link.to != attempt_.node ||
-          !is_reply(timeline_.plan(), sent.message))
+      if (sent.by == nowhere || sent.by < attempt_.begin || sent.link.to != attempt_.node || !sent.kind->reply)
         continue;
       if (!sent.lost.empty() && sent.gone <= attempt_.seen) {
         lost[why_lost(account(), timeline_.plan(), sent)].insert(name(sent.link.from));
       } else if (sent.arrived != nowhere && sent.arrived <= attempt_.end && tally) {
         const bool gave = std::any_of(tally->from.begin(), tally->from.end(),
                                       [&](std::uint32_t rank) { return server(rank) == sent.link.from; });
-        if (!gave)
-          refused[trace::label_of(timeline_.plan().system->messages, sent.message)].insert(name(sent.link.from));
+        if (!gave) refused[sent.label].insert(name(sent.link.from));
       }
     }
     for (const auto& [why, whom] : lost)
@@ -122,13 +119,13 @@ std::optional<Attempt> last_attempt(const Timeline& timeline, NodeId node, Index
   for (const Turn& turn : timeline.account().turns()) {
     if (turn.in > until) break;
     const bool is_role = turn.kind == Turn::Kind::role;
-    const RoleStyle style = turn.role == nullptr ? RoleStyle::idle : turn.role->style;
+    const bool succeeds = turn.style == trace::RoleStyle::active;
     const bool own = turn.node == node;
-    if (own && style == RoleStyle::contending) {
+    if (own && turn.style == trace::RoleStyle::contending) {
       last = Attempt{node, turn.in, until, false, now};
-    } else if (own && style == RoleStyle::active) {
+    } else if (own && succeeds) {
       last.reset();
-    } else if (last && !last->lost && ((own && (is_role || goes_down(turn))) || style == RoleStyle::active)) {
+    } else if (last && !last->lost && ((own && (is_role || goes_down(turn))) || succeeds)) {
       last->end = turn.in;
       last->lost = true;
       last->seen = turn.at;

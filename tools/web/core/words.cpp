@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 
 #include "sim/trace/reading.hpp"
-#include "sim/world/event_text.hpp"
 
 namespace orrery::web {
 namespace {
@@ -47,16 +46,12 @@ std::string trigger_of(const Timeline& timeline, const Happening& happening, Ind
   const auto name = [&](NodeId node) -> const std::string& { return plan.nodes[node.value].name; };
   switch (happening.kind) {
     case EventKind::deliver: {
-      const Flight& sent = account.sent()[happening.argument];
-      if (sent.message.empty()) return fmt::format("A message reached {}", name(happening.node));
-      const std::string label = trace::label_of(plan.system->messages, sent.message);
-      return fmt::format("{} from {} reached {}{}", sent.message.type().name, name(sent.link.from),
-                         name(happening.node), label.empty() ? "" : fmt::format(" ({})", label));
+      const Flight& sent = account.sent()[happening.message];
+      return fmt::format("{} from {} reached {}{}", sent.kind->type, name(sent.link.from), name(happening.node),
+                         sent.label.empty() ? "" : fmt::format(" ({})", sent.label));
     }
     case EventKind::timer:
-      return fmt::format(
-          "{}'s timer \"{}\" ran out", name(happening.node),
-          sim::timer_name(plan, happening.node, TimerId{static_cast<std::uint32_t>(happening.argument)}));
+      return fmt::format("{}'s timer \"{}\" ran out", name(happening.node), happening.timer);
     case EventKind::durable:
       return fmt::format("What {} wrote is safe on its disk", name(happening.node));
     case EventKind::arrival:
@@ -78,20 +73,20 @@ std::string trigger_of(const Timeline& timeline, const Happening& happening, Ind
 
 /// `it sends RequestVote to n1, n2`, for each type that left in the event.
 std::vector<std::string> sends_of(const Timeline& timeline, Index index) {
-  std::vector<std::pair<const Type*, std::string>> receivers;
+  std::vector<std::pair<const trace::TraceMessageType*, std::string>> receivers;
   for (const Flight& sent : timeline.account().sent_in(index)) {
-    if (sent.by != index || sent.message.empty()) continue;
+    if (sent.by != index) continue;
     const std::string& name = timeline.plan().nodes[sent.link.to.value].name;
-    const auto same = std::find_if(receivers.begin(), receivers.end(),
-                                   [&](const auto& each) { return each.first == &sent.message.type(); });
+    const auto same =
+        std::find_if(receivers.begin(), receivers.end(), [&](const auto& each) { return each.first == sent.kind; });
     if (same == receivers.end())
-      receivers.emplace_back(&sent.message.type(), name);
+      receivers.emplace_back(sent.kind, name);
     else
       same->second += ", " + name;
   }
   std::vector<std::string> said;
   said.reserve(receivers.size());
-  for (const auto& [type, names] : receivers) said.push_back(fmt::format("it sends {} to {}", type->name, names));
+  for (const auto& [kind, names] : receivers) said.push_back(fmt::format("it sends {} to {}", kind->type, names));
   return said;
 }
 
@@ -111,15 +106,13 @@ std::string sentence_of(const Timeline& timeline, Index index) {
   std::string text = trigger_of(timeline, happening, index);
   std::vector<std::string> said;
   for (const Told& told : account.told_in(index)) {
-    const FactSpec* const spec = trace::spec_of(system.facts, told.fact);
+    const FactSpec* const spec = trace::spec_named(system.facts, told.type);
     if (spec == nullptr) continue;
-    const std::string label = trace::label_of(system.facts, told.fact);
-    std::string words = label.empty() ? spec->about : fmt::format("{} ({})", spec->about, label);
+    std::string words = told.label.empty() ? spec->about : fmt::format("{} ({})", spec->about, told.label);
     if (std::find(said.begin(), said.end(), words) == said.end()) said.push_back(std::move(words));
   }
   if (said.empty() && happening.kind == EventKind::deliver) {
-    const Message& message = account.sent()[happening.argument].message;
-    const MessageSpec* const spec = trace::spec_of(system.messages, message);
+    const MessageSpec* const spec = trace::spec_named(system.messages, account.sent()[happening.message].kind->type);
     if (spec != nullptr && !spec->about.empty()) said.push_back(spec->about);
   }
   if (said.empty()) said = sends_of(timeline, index);
@@ -141,14 +134,9 @@ std::vector<Index> causes_of(const Account& account, Index happening, Duration s
     causes.push_back(next);
     const Happening& each = account.happenings()[next];
     follow(each.before);
-    if (each.kind == EventKind::deliver) follow(account.sent()[each.argument].by);
+    if (each.kind == EventKind::deliver) follow(account.sent()[each.message].by);
   }
   return causes;
-}
-
-bool is_reply(const sim::Plan& plan, const Message& message) {
-  const MessageSpec* const spec = trace::spec_of(plan.system->messages, message);
-  return spec != nullptr && spec->reply;
 }
 
 }  // namespace orrery::web

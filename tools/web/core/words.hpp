@@ -19,7 +19,4 @@ namespace orrery::web {
 /// `since`; the newest first, at most `most`. The order of an index is the order of time.
 [[nodiscard]] std::vector<Index> causes_of(const Account& account, Index happening, Duration since, std::size_t most);
 
-/// Whether it answers another.
-[[nodiscard]] bool is_reply(const sim::Plan& plan, const Message& message);
-
 }  // namespace orrery::web
