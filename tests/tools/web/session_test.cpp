@@ -294,6 +294,19 @@ TEST_CASE("nodes have the side of a partition, and none where one is cut off") {
   CHECK(sides_after(R"({"isolate": "n3"})") == "-------");
 }
 
+TEST_CASE("what was still to come true when a claim fell is not said to have held") {
+  Session session(catalog());
+  Json ending;
+  static_cast<void>(opened(session, {{"text", R"({"orrery": 1, "name": "Falls early", "duration": "5s", "calm": "4s",
+      "system": {"kind": "raft", "nodes": 3}, "check": ["raft", {"id": "idle", "always": "count(candidate) == 0"}]})"}},
+                           ending));
+  REQUIRE(ending["outcome"] == "violation");
+  std::string status;
+  for (const Json& claim : ending["claims"])
+    if (claim["name"] == "raft.leader_elected") status = claim["status"];
+  CHECK(status == "not judged");
+}
+
 TEST_CASE("what can't be answered is said in words") {
   Session session(catalog());
   CHECK(ask(session, {{"do", "moment"}, {"run", 7}})["error"] == "run: there is none of this number");

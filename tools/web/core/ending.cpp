@@ -3,9 +3,10 @@
 
 #include <algorithm>
 #include <string>
-#include <string_view>
 
+#include "algorithms/process/enum_names.hpp"
 #include "sim/faults/plan_director.hpp"
+#include "sim/trace/reading.hpp"
 #include "tools/web/core/questions.hpp"
 
 namespace orrery::web {
@@ -13,11 +14,13 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string_view status_of(const sim::ClaimReport& claim, const sim::Violation* violation) {
+std::string status_of(const sim::ClaimReport& claim, const sim::Violation* violation) {
   if (claim.ignored) return "left out";
-  if (claim.broken || (violation != nullptr && violation->claim == claim.info.name)) return "violated";
-  if (claim.info.kind == ClaimKind::sometimes) return claim.holds ? "reached" : "not reached";
-  return claim.checks == 0 ? "not judged" : "held";
+  sim::RunResult run;
+  if (violation != nullptr) run.violation = *violation;
+  std::string words(name_of(trace::status_of(run, claim)));
+  std::replace(words.begin(), words.end(), '_', ' ');
+  return words;
 }
 
 Json violation_json(const sim::Violation& violation, const std::vector<sim::ClaimReport>& claims) {
