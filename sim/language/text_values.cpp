@@ -15,7 +15,6 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/process/ensure.hpp"
 #include "sim/language/decimal.hpp"
 #include "sim/language/value_error.hpp"
 #include "sim/language/words.hpp"
@@ -289,20 +288,6 @@ IntegerRange parse_integer_range(std::string_view text) {
   return range;
 }
 
-std::string text_of(const IntegerRange& range) {
-  return range.is_fixed() ? fmt::format("{}", range.lo) : fmt::format("{}..{}", range.lo, range.hi);
-}
-
-Duration Rate::due(std::uint64_t i) const {
-  ENSURE(events != 0);
-  // i * per / events without overflow: split both by `events`, which is below 2^32.
-  const auto period = static_cast<std::uint64_t>(per.count());
-  const std::uint64_t rounds = i / events;
-  const std::uint64_t rest = i % events;
-  return Duration{
-      static_cast<std::int64_t>(rounds * period + rest * (period / events) + rest * (period % events) / events)};
-}
-
 Rate parse_rate(std::string_view text) {
   Cursor cursor(text, kRateExpected);
   const Decimal number = cursor.decimal();
@@ -327,43 +312,11 @@ Rate parse_rate(std::string_view text) {
   return {static_cast<std::uint32_t>(events), Duration{per / common}};
 }
 
-std::string text_of(const Rate& rate) {
-  // per divides a power of ten times 1 s, 1 m or 1 h: with that unit the number has an end.
-  for (const std::size_t unit : {std::size_t{3}, std::size_t{4}, std::size_t{5}}) {
-    std::int64_t rest = rate.per.count();
-    const std::int64_t common = std::gcd(rest, kTimes[unit].size);
-    rest /= common;
-    const std::int64_t factor = kTimes[unit].size / common;
-    std::uint32_t decimals = 0;
-    std::int64_t scale = 1;
-    while (scale % rest != 0 && decimals < 18) {
-      scale *= 10;
-      ++decimals;
-    }
-    if (scale % rest != 0) continue;
-    const std::optional<std::int64_t> mantissa = Decimal{static_cast<std::int64_t>(rate.events), 0}.times(factor);
-    if (!mantissa || *mantissa > std::numeric_limits<std::int64_t>::max() / (scale / rest)) continue;
-    return fmt::format("{}/{}", text_of(Decimal{*mantissa * (scale / rest), decimals}), kTimes[unit].name);
-  }
-  return fmt::format("{}/{}", rate.events, text_of(rate.per));
-}
-
 std::uint64_t parse_size(std::string_view text) {
   Cursor cursor(text, kSizeExpected);
   const std::int64_t bytes = cursor.quantity(kSizes);
   cursor.require_end();
   return static_cast<std::uint64_t>(bytes);
-}
-
-std::string text_of_size(std::uint64_t bytes) {
-  if (bytes != 0) {
-    for (const std::size_t unit :
-         {std::size_t{6}, std::size_t{5}, std::size_t{4}, std::size_t{3}, std::size_t{2}, std::size_t{1}}) {
-      const auto size = static_cast<std::uint64_t>(kSizes[unit].size);
-      if (bytes % size == 0) return fmt::format("{}{}", bytes / size, kSizes[unit].name);
-    }
-  }
-  return fmt::format("{}B", bytes);
 }
 
 std::uint64_t parse_bandwidth(std::string_view text) {
@@ -374,8 +327,6 @@ std::uint64_t parse_bandwidth(std::string_view text) {
   if (bytes == 0) cursor.fail("a bandwidth must be above zero", 0);
   return static_cast<std::uint64_t>(bytes);
 }
-
-std::string text_of_bandwidth(std::uint64_t bytes_per_second) { return text_of_size(bytes_per_second) + "/s"; }
 
 Ratio parse_chance(std::string_view number) {
   const std::string digits = without_exponent(number.substr(number.starts_with('-') ? 1 : 0));

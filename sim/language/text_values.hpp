@@ -26,7 +26,6 @@ enum class Sign : std::uint8_t { none, allowed };
 
 /// `-500..500` or `7`.
 [[nodiscard]] IntegerRange parse_integer_range(std::string_view text);
-[[nodiscard]] std::string text_of(const IntegerRange& range);
 
 /// How often something happens: `events` times in `per`, in lowest terms, so that equal rates have equal members.
 struct Rate {
@@ -34,24 +33,17 @@ struct Rate {
   Duration per = std::chrono::seconds(1);
 
   [[nodiscard]] bool is_zero() const { return events == 0; }
-  /// When event i of an even schedule that begins at 0 is due: i * per / events, rounded down. REQUIRES: !is_zero().
-  [[nodiscard]] Duration due(std::uint64_t i) const;
 
   friend bool operator==(const Rate&, const Rate&) = default;
 };
 /// `100/s`, `0.5/s`, `3/ms`, `10/m`; the unit after the stroke is one of ns us ms s m h.
 [[nodiscard]] Rate parse_rate(std::string_view text);
-/// In events a second where that is a decimal number, otherwise a minute or an hour.
-[[nodiscard]] std::string text_of(const Rate& rate);
 
 /// Bytes: `64KiB`, `1.5MB`; units B kB MB GB (powers of 1000) and KiB MiB GiB (powers of 1024).
 [[nodiscard]] std::uint64_t parse_size(std::string_view text);
-/// In the largest unit in which it is whole, powers of 1024 before powers of 1000.
-[[nodiscard]] std::string text_of_size(std::uint64_t bytes);
 
 /// Bytes a second: `1MB/s`. REQUIRES nothing; zero is an error, since nothing would ever pass.
 [[nodiscard]] std::uint64_t parse_bandwidth(std::string_view text);
-[[nodiscard]] std::string text_of_bandwidth(std::uint64_t bytes_per_second);
 
 /// The text of a JSON number (`0.05`, `1`, `1e-3`) in [0, 1], rounded to the nearest billionth, halves up. A number
 /// above zero that rounds to zero is an error. REQUIRES: it is a JSON number.

@@ -106,8 +106,6 @@ TEST_CASE("integer ranges") {
   CHECK(parse_integer_range("-500..500") == IntegerRange{-500, 500});
   CHECK(parse_integer_range("3..7") == IntegerRange{3, 7});
   CHECK(parse_integer_range("-4") == IntegerRange{-4, -4});
-  CHECK(text_of(IntegerRange{-500, 500}) == "-500..500");
-  CHECK(text_of(IntegerRange{3, 3}) == "3");
   const auto range = [](std::string_view text) { return error_of([&] { (void)parse_integer_range(text); }); };
   CHECK(range("7..3") == "3: the end of a range must not be below its beginning");
   CHECK(range("1.5..3").find("0: this is not a whole number") == 0);
@@ -115,22 +113,16 @@ TEST_CASE("integer ranges") {
   CHECK(range("-9223372036854775807..9223372036854775807") == "22: this range is too wide");
 }
 
-TEST_CASE("rates are fractions in lowest terms, whose schedule does not drift") {
+TEST_CASE("rates are fractions in lowest terms") {
   CHECK(parse_rate("100/s") == Rate{1, 10ms});
   CHECK(parse_rate("0.5/s") == Rate{1, 2s});
   CHECK(parse_rate("3/s") == Rate{3, 1s});
   CHECK(parse_rate("3/ms") == parse_rate("3000/s"));
   CHECK(parse_rate("10/m") == Rate{1, 6s});
   CHECK(parse_rate("0/s").is_zero());
-  for (const char* text :
-       {"100/s", "0.5/s", "6500/s", "0.001/s", "10/m", "1/h", "7/h", "0/s", "33.333/s", "1000000000/s"}) {
-    CAPTURE(text);
-    CHECK(text_of(parse_rate(text)) == text);
-  }
-  CHECK(parse_rate("3/s").due(0) == 0s);
-  CHECK(parse_rate("3/s").due(1) == Duration(333'333'333));
-  CHECK(parse_rate("3/s").due(3) == 1s);
-  CHECK(parse_rate("3/s").due(3'000'000'001) == 1'000'000'000s + Duration(333'333'333));
+  CHECK(parse_rate("33.333/s") == Rate{33'333, 1000s});
+  CHECK(parse_rate("7/h") == Rate{7, 1h});
+  CHECK(parse_rate("1000000000/s") == Rate{1, 1ns});
   const auto rate = [](std::string_view text) { return error_of([&] { (void)parse_rate(text); }); };
   CHECK(rate("100") == "3: expected a rate such as 100/s (units ns us ms s m h), found the end");
   CHECK(rate("100 /s") == "3: expected a rate such as 100/s (units ns us ms s m h), found \" /s\"");
@@ -145,9 +137,6 @@ TEST_CASE("sizes and bandwidths are whole bytes") {
   CHECK(parse_size("2GiB") == std::uint64_t{2} << 30);
   CHECK(parse_size("0B") == 0);
   CHECK(parse_bandwidth("1MB/s") == 1'000'000);
-  for (const char* text : {"64KiB", "1MB", "3GiB", "1500B", "25kB", "0B", "1GB"})
-    CHECK(text_of_size(parse_size(text)) == text);
-  CHECK(text_of_bandwidth(1'000'000) == "1MB/s");
   const auto size = [](std::string_view text) { return error_of([&] { (void)parse_size(text); }); };
   const auto bandwidth = [](std::string_view text) { return error_of([&] { (void)parse_bandwidth(text); }); };
   CHECK(size("64") == "2: a unit is missing behind 64; expected a size such as 64KiB (units B kB MB GB KiB MiB GiB)");
