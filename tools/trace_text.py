@@ -11,12 +11,13 @@ Usage: trace_text.py TRACE        (a file of `orrery run TARGET --trace TRACE`, 
 Where steps move a run times say little and are left out; else each line begins with its milliseconds. Events in a row
 that are alike but for the node or the sender share a line. A log is shown by the terms of its entries, with a bar
 behind those that the server knows to be committed; (..4) stands for what a snapshot took the place of. What happens is
-told in the trace's own labels, and what has none by its name: `lease used`, `last epoch 1`. The tables below have words
-for what would read badly so.
+told in the trace's own labels, and what has none by its name: `lease used`, `last epoch 1`. trace_words.json beside
+this file has words for what would read badly so.
 """
 
 import itertools
 import json
+import pathlib
 import re
 import sys
 import zlib
@@ -24,29 +25,24 @@ from dataclasses import dataclass, field
 
 WHO_WIDTH_MAX, CAUSE_WIDTH, LINE_WIDTH = 14, 38, 120
 
-# What a reader of text wants to know of a message beside its label in diagrams, from its fields.
-MESSAGE_DETAILS = {
-    "RequestVote": ", log ends {last_log_index}:T{last_log_term}",
-    "PreVote": ", log ends {last_log_index}:T{last_log_term}",
-    "AppendEntries": " after {prev_log_index}:T{prev_log_term}, commit {leader_commit}",
-}
-# Fields of a face that come first, in words.
-FACE_WORDS = {
-    "role": "{}", "term": "term {}", "voted_for": "votes for {}", "leader": "follows {}",
-    "config.voters": "{} voters", "config.learners": "{} learning", "config.joint": "joint",
-}
-TOLD_BY_LOG = {"first_index", "last_index", "last_term", "commit_index", "applied_index", "settled", "hash"}
-GIVEN_ANEW = {"voted_for"}  # in each term, to the same or another
-FACT_WORDS = {
-    "ConflictBackup": "{follower} goes on at {to}", "ReadServed": "reads at {index}",
-    "PreVoteRefused": "hears its leader", "LeaseUsed": "has a lease", "LeaseMissed": "has no lease",
-    "TransferBegan": "hands over to {to}", "TransferAborted": "does not hand over",
-    "LearnerPromoted": "{server} may vote", "RequestExpired": "entry {index} has no effect",
-    "SnapshotTaken": "writes a snapshot", "DuplicateSuppressed": "did that already",
-}
-# Facts that say no more than the role, the vote or the log beside them.
-SILENT_FACTS = {"BecamePreCandidate", "BecameCandidate", "BecameLeader", "SteppedDown", "VoteGranted", "HeartbeatRound",
-                "Committed", "EntriesTruncated", "SnapshotSent"}
+
+@dataclass
+class Words:
+    """What would read badly by its name alone. No algorithm is known here: trace_words.json has these for them."""
+
+    messages: dict  # by type: what a reader wants to know beside its label, from its fields
+    fields: dict  # of a face: those that come first, in words
+    silent_fields: list  # that the log tells
+    usual: dict  # the value of a field that is no news; "servers": how many there are
+    not_of_itself: list  # fields that are not told where they name their own node
+    anew_with: dict  # a field is told again when this other one changes
+    implied_by: dict  # where a node stands, a field is left out that is equal to this other one
+    facts: dict  # by type, from its fields
+    silent_facts: list  # that say no more than the face or the log beside them
+    silent_in_facts: list  # fields
+
+
+WORDS = Words(**json.loads(pathlib.Path(__file__).resolve().with_name("trace_words.json").read_text(encoding="utf-8")))
 
 
 class BadTrace(Exception):
@@ -71,11 +67,12 @@ def words_of(name):
 
 def fact_text(record):
     """A fact in words: its label in diagrams, or `lease used`, `pre vote refused: candidate n3`."""
-    if record["type"] in FACT_WORDS:
-        return FACT_WORDS[record["type"]].format_map(record["body"])
+    if record["type"] in WORDS.facts:
+        return WORDS.facts[record["type"]].format_map(record["body"])
     if record["label"]:
         return record["label"]
-    fields = [f"{words_of(name)} {value}" for name, value in flat(record["body"]).items() if name != "term"]
+    fields = [f"{words_of(name)} {value}" for name, value in flat(record["body"]).items()
+              if name not in WORDS.silent_in_facts]
     return words_of(record["type"]) + (": " + " ".join(fields) if fields else "")
 
 
@@ -84,7 +81,7 @@ class Node:
 
     def __init__(self, header, servers):
         self.name, self.is_client = header["name"], header["kind"] == "client"
-        self.usual = {"config.voters": servers, "config.learners": 0, "config.joint": False}
+        self.usual = {name: servers if value == "servers" else value for name, value in WORDS.usual.items()}
         self.asked = None  # a client: the operation that it was just given
         self.face, self.status, self.is_new = {}, "up", True
         self.first, self.settled, self.terms = 1, 0, []
@@ -92,15 +89,16 @@ class Node:
     def face_changes(self, face, boots=False):
         """Returns what is new in the face, in words: all of it if the node boots. What became nothing is not told."""
         before, self.face = {} if boots else self.face, face
-        if before.get("term") != face.get("term"):
-            before = {name: value for name, value in before.items() if name not in GIVEN_ANEW}
+        anew = {name for name, other in WORDS.anew_with.items() if before.get(other) != face.get(other)}
+        before = {name: value for name, value in before.items() if name not in anew}
         if self.is_client:
             return []
         words = []
-        for name in dict.fromkeys([*FACE_WORDS, *face]):
-            template, value = FACE_WORDS.get(name, words_of(name) + " {}"), self.face.get(name)
+        for name in dict.fromkeys([*WORDS.fields, *face]):
+            template, value = WORDS.fields.get(name, words_of(name) + " {}"), self.face.get(name)
             news = value is not None and value != before.get(name, self.usual.get(name))
-            if news and name.split(".")[-1] not in TOLD_BY_LOG and not (name == "leader" and value == self.name):
+            is_itself = name in WORDS.not_of_itself and value == self.name
+            if news and name.split(".")[-1] not in WORDS.silent_fields and not is_itself:
                 is_over = value is False and "{}" not in template
                 words.append(f"no longer {template}" if is_over else template.format(value))
         return words
@@ -113,12 +111,12 @@ class Node:
         return self.log()
 
     def standing(self):
-        """Returns in words what all events so far have made of it; its vote unless it follows whom that is for."""
+        """Returns in words what all events so far have made of it."""
         if self.status == "crashed":
             return ["down"]
         face = self.face
-        is_told = face.get("voted_for") == face.get("leader")
-        words = self.face_changes({**face, "voted_for": None} if is_told else face, boots=True)
+        implied = {name: None for name, other in WORDS.implied_by.items() if face.get(name) == face.get(other)}
+        words = self.face_changes({**face, **implied}, boots=True)
         self.face = face
         return words + ([self.log()] if self.terms else [])
 
@@ -251,13 +249,13 @@ class Teller:
                 line.told += node.face_changes(flat(record["face"]), boots)
             elif kind == "log":
                 line.told.append(node.log_change(record))
-            elif kind == "fact" and record["type"] not in SILENT_FACTS:
+            elif kind == "fact" and record["type"] not in WORDS.silent_facts:
                 line.told.append(fact_text(record))
             elif kind == "op" and record["phase"] != "invoke":
                 line.told.append(f"{record['label']}: {record['phase']}")
             elif kind == "send":
                 self.sent[record["m"]] = record
-                details = MESSAGE_DETAILS.get(record["type"], "") if record["body"] else ""
+                details = WORDS.messages.get(record["type"], "") if record["body"] else ""
                 text = (record["label"] or record["type"]) + details.format_map(record["body"])
                 sends.setdefault(text, []).append(self.nodes[record["to"]].name)
         if node.asked and sends:
