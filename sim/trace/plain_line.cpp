@@ -112,7 +112,7 @@ class Scanner {
 
 }  // namespace
 
-bool PlainLine::read(std::string_view line) {
+bool PlainLine::read(std::string_view line, std::string_view last) {
   count_ = 0;
   next_ = 0;
   Scanner scanner(line);
@@ -128,6 +128,7 @@ bool PlainLine::read(std::string_view line) {
     if (!scanner.value(member.kind, 0)) return false;
     member.text = line.substr(begin, scanner.at() - begin);
     if (member.kind == '"') member.text = member.text.substr(1, member.text.size() - 2);
+    if (!last.empty() && member.key == last) return true;
   } while (scanner.take(','));
   if (!scanner.take('}')) return false;
   scanner.blanks();

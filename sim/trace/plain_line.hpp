@@ -15,7 +15,8 @@ namespace orrery::trace {
 class PlainLine {
  public:
   // Takes a line apart. False: this line is not for us. The views point into the line. O(length).
-  [[nodiscard]] bool read(std::string_view line);
+  // `last`: of a line that is known to be JSON nothing behind the member with this key is looked at.
+  [[nodiscard]] bool read(std::string_view line, std::string_view last = {});
 
   // The text of a member: a string without its quotes, anything else as it is written.
   struct Member {

@@ -21,7 +21,7 @@ nlohmann::ordered_json JsonText::parse() const {
 
 std::optional<std::string> JsonText::member(std::string_view key) const {
   PlainLine line;
-  if (line.read(text_)) {
+  if (line.read(text_, key)) {
     const PlainLine::Member* const found = line.find(key);
     if (found == nullptr) return std::nullopt;
     if (found->kind != '{' && found->kind != '[') return std::string(found->text);

@@ -24,6 +24,14 @@ TEST_CASE("a plain line is taken apart") {
   CHECK(line.find("y") == nullptr);
 }
 
+TEST_CASE("nothing is looked at behind the last member that is wanted") {
+  PlainLine line;
+  constexpr std::string_view text = R"({"log":{"term":1},"term":2,"load":0.5})";
+  CHECK_FALSE(line.read(text));
+  REQUIRE(line.read(text, "term"));
+  CHECK(line.find("term")->text == "2");
+}
+
 TEST_CASE("what is no JSON is never taken, and what is taken is JSON") {
   PlainLine line;
   for (const std::string_view text : {"",
