@@ -21,6 +21,15 @@ namespace orrery::sim {
 [[nodiscard]] std::string_view trimmed(std::string_view text, std::string_view blanks = " ");
 /// What stands before, between and behind the separators; one at the very end has nothing behind it.
 [[nodiscard]] std::vector<std::string_view> parts_of(std::string_view text, char separator);
+/// What stands between the blanks.
+[[nodiscard]] std::vector<std::string_view> words_in(std::string_view text, std::string_view blanks = " ");
+
+/// With `to` wherever `from` stood.
+[[nodiscard]] std::string replaced(std::string text, std::string_view from, std::string_view to);
+/// With a blank for each newline and other control character.
+[[nodiscard]] std::string one_line(std::string_view text);
+/// Of a text of more than `most` bytes the whole characters within them, and `...`.
+[[nodiscard]] std::string cut_to(std::string text, std::size_t most);
 
 /// Whether this is one of the words of a list, which stand with one separator between them.
 [[nodiscard]] bool has_word(std::string_view list, std::string_view word, char separator = ' ');

@@ -13,18 +13,6 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-std::vector<std::string_view> words_of(std::string_view text) {
-  std::vector<std::string_view> words;
-  while (true) {
-    const std::size_t begin = text.find_first_not_of(' ');
-    if (begin == std::string_view::npos) return words;
-    text.remove_prefix(begin);
-    const std::size_t end = std::min(text.find(' '), text.size());
-    words.push_back(text.substr(0, end));
-    text.remove_prefix(end);
-  }
-}
-
 class OperationReader {
  public:
   explicit OperationReader(const Binding& binding) : binding_(binding), read_(binding.read) {}
@@ -58,7 +46,7 @@ class OperationReader {
   void command(const JsonValue& op, sim::ScriptedOperation& into) const {
     std::vector<std::string_view> words;
     if (op.is(Kind::string)) {
-      words = words_of(op.text);
+      words = sim::words_in(op.text);
     } else if (op.is(Kind::array)) {
       for (const JsonValue& item : op.items) {
         if (!read_.text(item, "a word of the operation")) return;
@@ -100,7 +88,7 @@ sim::ScriptedOperation read_operation(const Binding& binding, const JsonValue& e
 bool is_result_test(std::string_view text) {
   while (true) {
     const std::size_t bar = std::min(text.find('|'), text.size());
-    const std::vector<std::string_view> words = words_of(text.substr(0, bar));
+    const std::vector<std::string_view> words = sim::words_in(text.substr(0, bar));
     if (words.empty() || !sim::contains(outcome_names, words[0])) return false;
     if (bar == text.size()) return true;
     text.remove_prefix(bar + 1);

@@ -3,6 +3,7 @@
 
 #include <charconv>
 
+#include "sim/language/words.hpp"
 #include "sim/trace/plain_letters.hpp"
 
 namespace orrery::trace {
@@ -144,20 +145,8 @@ const PlainLine::Member* PlainLine::find(std::string_view key) const {
   return nullptr;
 }
 
-namespace {
-
-template <class Number>
-std::optional<Number> number_of(std::string_view text) {
-  Number value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
-}  // namespace
-
-std::optional<std::int64_t> integer_of(std::string_view text) { return number_of<std::int64_t>(text); }
-std::optional<std::uint64_t> count_of(std::string_view text) { return number_of<std::uint64_t>(text); }
+std::optional<std::int64_t> integer_of(std::string_view text) { return sim::number_in<std::int64_t>(text); }
+std::optional<std::uint64_t> count_of(std::string_view text) { return sim::number_in<std::uint64_t>(text); }
 
 std::optional<std::vector<std::uint64_t>> counts_of(std::string_view text) {
   std::vector<std::uint64_t> out;

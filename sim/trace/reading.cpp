@@ -1,10 +1,10 @@
 // Roles are asked in the order in which their system declares them.
 #include "sim/trace/reading.hpp"
 
-#include <charconv>
 #include <string_view>
 #include <variant>
 
+#include "sim/language/words.hpp"
 #include "sim/measure/path_value.hpp"
 
 namespace orrery::trace {
@@ -41,9 +41,8 @@ RoleStyle style_of(const TraceHeader& header, const FaceChanged& face) {
 }
 
 bool is_request(const OperationStep& step) {
-  std::uint64_t number = 0;
-  std::from_chars(step.id.data(), step.id.data() + step.id.size(), number);
-  return step.phase == OperationPhase::invoke && number < first_told_operation;
+  return step.phase == OperationPhase::invoke &&
+         sim::number_in<std::uint64_t>(step.id).value_or(0) < first_told_operation;
 }
 
 ClaimStatus status_of(const sim::RunResult& run, const sim::ClaimReport& claim) {

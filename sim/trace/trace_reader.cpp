@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/enum_names.hpp"
+#include "sim/language/words.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/json_trouble.hpp"
 #include "sim/trace/plain_line.hpp"
@@ -317,11 +318,7 @@ bool begins_as_trace(std::string_view text) {
 
 TraceFile read_trace(std::string_view text, const std::string& file) {
   TraceReader reader(file);
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    reader.add(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  for (const std::string_view line : sim::parts_of(text, '\n')) reader.add(line);
   return reader.take();
 }
 

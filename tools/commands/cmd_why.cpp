@@ -50,14 +50,8 @@ struct Looked {
 /// Nothing: the run does not fail, or can't be made small.
 std::optional<Looked> made_small(const scenario::Scenario& scenario, std::uint64_t seed, const sim::Strategy& strategy,
                                  const WhyOptions& options, Console& console) {
-  ShrinkRequest request;
-  request.scenario = &scenario;
-  request.seed = seed;
-  request.strategy = strategy;
+  ShrinkRequest request = request_for(scenario, seed, strategy);
   request.jobs = jobs_of(options.jobs);
-  request.other_seeds = true;
-  request.target = label_of(scenario.plan);
-  request.build = build_name();
   request.time_limit = positive_time("--shrink-time", options.shrink_time);
   request.interrupted = InterruptWatch::interrupted;
   const Shrunk shrunk = shrink(request);

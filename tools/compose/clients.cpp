@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <initializer_list>
 #include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
 #include "tools/compose/shell_words.hpp"
 #include "tools/input/needed_programs.hpp"
@@ -39,11 +39,7 @@ bool has(const std::vector<std::uint16_t>& ports, std::uint16_t port) {
 }
 
 /// 0: it is none.
-std::uint16_t number_in(std::string_view text) {
-  std::uint16_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? number : std::uint16_t{0};
-}
+std::uint16_t number_in(std::string_view text) { return sim::number_in<std::uint16_t>(text).value_or(0); }
 
 /// That of `--port 80`, `--port=80` or `0.0.0.0:80`; 0: there is none.
 std::uint16_t port_in(const Words& call) {

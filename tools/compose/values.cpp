@@ -1,11 +1,10 @@
 // An error is shown where the value stands, with what would be right there.
 #include "tools/compose/values.hpp"
 
-#include <charconv>
-
 #include <fmt/format.h>
 
 #include "sim/language/nearest.hpp"
+#include "sim/language/words.hpp"
 #include "sim/scenario/reader.hpp"
 
 namespace orrery::tools {
@@ -34,9 +33,8 @@ std::vector<const JsonValue*> each_of(const JsonValue* value) {
 }
 
 std::uint32_t number_of(const JsonValue& where, std::string_view text, std::uint32_t least, std::uint32_t most) {
-  std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error == std::errc() && end == text.data() + text.size() && number >= least && number <= most) return number;
+  const auto number = sim::number_in<std::uint32_t>(text);
+  if (number && *number >= least && *number <= most) return *number;
   throw BadScenario(
       where.error(fmt::format("\"{}\" is no number from {} to {}", scenario::quotable(text), least, most)));
 }

@@ -2,7 +2,6 @@
 #include "tools/console/arguments.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <thread>
 
@@ -12,6 +11,7 @@
 
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
+#include "sim/language/words.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/console/text.hpp"
 #include "tools/console/version.hpp"
@@ -91,12 +91,9 @@ constexpr std::uint64_t kLargestNumber = std::numeric_limits<std::int64_t>::max(
 
 /// The number given with an option. Throws BadInput.
 std::uint64_t whole_number_of(const std::string& option, const std::string& text) {
-  std::uint64_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
-  if (read.ec != std::errc() || read.ptr != end || number > kLargestNumber)
-    throw BadInput(fmt::format("{} {}: expected a whole number from 0 to {}", option, text, kLargestNumber));
-  return number;
+  const auto number = sim::number_in<std::uint64_t>(text);
+  if (number && *number <= kLargestNumber) return *number;
+  throw BadInput(fmt::format("{} {}: expected a whole number from 0 to {}", option, text, kLargestNumber));
 }
 
 /// Declares `-o,--output FILE`: what stands after the blank names the value in the help.

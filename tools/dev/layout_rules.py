@@ -51,7 +51,7 @@ MAY_INCLUDE = {
     "sim/shrink": {_PROCESS, _PLAN, _WORLD, _FAULTS},
     "sim/explore": {_PROCESS, _WORLD},
     _SCENARIO: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN},
-    "sim/trace": {_PROCESS, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
+    "sim/trace": {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
     "sim": {_WORLD, _FAULTS, _RUN},  # the front doors
     "tests": EVERYTHING,
 }

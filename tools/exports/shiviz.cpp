@@ -13,6 +13,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tools/diagrams/story.hpp"
 #include "tools/exports/formats.hpp"
 #include "tools/exports/step_words.hpp"
@@ -24,12 +25,6 @@ using namespace diagrams;
 
 constexpr std::string_view kParser = R"re((?<host>\S*) (?<time>\d+) (?<kind>\w+) (?<clock>{.*})\n(?<event>.*))re";
 constexpr std::string_view kDelimiter = R"re(^=== (?<trace>.*) ===$)re";
-
-std::string one_line(std::string text) {
-  for (char& c : text)
-    if (static_cast<unsigned char>(c) < 0x20) c = ' ';
-  return text;
-}
 
 class Log {
  public:
@@ -50,10 +45,11 @@ class Log {
   [[nodiscard]] std::string text() const {
     std::string label = header_.scenario;
     if (!header_.variant.empty()) label += " #" + header_.variant;
-    std::string out = fmt::format("{}\n{}\n=== {}, seed {} ===\n", kParser, kDelimiter, one_line(label), header_.seed);
+    std::string out =
+        fmt::format("{}\n{}\n=== {}, seed {} ===\n", kParser, kDelimiter, sim::one_line(label), header_.seed);
     for (const Line& line : lines_) {
       out += fmt::format("{} {} {} {}\n{}", header_.nodes[line.node].name, line.time, line.kind, line.clock,
-                         one_line(line.text));
+                         sim::one_line(line.text));
       out += '\n';
     }
     return out;

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
 #include "tools/console/text.hpp"
 #include "tools/histories/formats.hpp"
 #include "tools/histories/interpret.hpp"
@@ -22,13 +23,6 @@ namespace {
 using history::ValueId;
 using history::ValueKind;
 using history::Values;
-
-/// A value may be of any length.
-std::string briefly(std::string text, std::size_t most) {
-  if (text.size() <= most) return text;
-  while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xc0U) == 0x80U) --most;  // not within a letter
-  return text.replace(most, std::string::npos, "...");
-}
 
 class TransactionsReader {
  public:
@@ -109,7 +103,7 @@ class TransactionsReader {
     if (entry.micro_ops == absent)
       fail(entry, fmt::format("expected a transaction such as [[:append KEY VALUE] [:r KEY nil]] or [[:w KEY VALUE] "
                               "[:r KEY nil]], got {}",
-                              briefly(values_.print(given), 80)));
+                              sim::cut_to(values_.print(given), 80)));
     return true;
   }
 
@@ -163,7 +157,7 @@ class TransactionsReader {
     }
     if (op.value != Values::nil)
       fail(entry, fmt::format("expected a list or nil from the read of {}, to which others append, got {}",
-                              values_.print(op.key), briefly(values_.print(op.value), 80)));
+                              values_.print(op.key), sim::cut_to(values_.print(op.value), 80)));
     history.read(key, isolation::nothing);
     history.ops.back().first = op.first;
     history.ops.back().count = op.count;
@@ -265,8 +259,8 @@ std::string_view ReadTransactions::workload() const {
 isolation::Words ReadTransactions::words() const {
   return {history,
           {[](isolation::TransactionId id) { return fmt::format("T{}", id + 1); },
-           [this](isolation::Key key) { return briefly(values.print(keys[key]), 40); },
-           [this](isolation::Element element) { return briefly(values.print(element), 40); }}};
+           [this](isolation::Key key) { return sim::cut_to(values.print(keys[key]), 40); },
+           [this](isolation::Element element) { return sim::cut_to(values.print(element), 40); }}};
 }
 
 std::string ReadTransactions::place_of(isolation::TransactionId id) const {
@@ -274,7 +268,7 @@ std::string ReadTransactions::place_of(isolation::TransactionId id) const {
   const isolation::Transaction& transaction = history.transactions[id];
   const bool has_two = own.call != 0 && own.end != 0 && own.call != own.end;
   std::string text = has_two ? fmt::format("lines {} and {}", own.call, own.end) : fmt::format("line {}", own.ops);
-  if (transaction.process != isolation::none) text += ", process " + briefly(processes[transaction.process], 40);
+  if (transaction.process != isolation::none) text += ", process " + sim::cut_to(processes[transaction.process], 40);
   if (transaction.outcome != Outcome::ok) text += transaction.outcome == Outcome::fail ? ", aborted" : ", no answer";
   return text;
 }

@@ -71,17 +71,6 @@ void refuse_decimal_comma(std::string_view option, std::string_view before, std:
 
 std::string shown_name(const std::string& file) { return file == "-" ? "standard input" : file; }
 
-std::vector<std::string_view> words_of(std::string_view line) {
-  constexpr std::string_view between = " \t\r";
-  std::vector<std::string_view> words;
-  for (std::size_t begin = line.find_first_not_of(between); begin != std::string_view::npos;) {
-    const std::size_t end = std::min(line.find_first_of(between, begin), line.size());
-    words.push_back(line.substr(begin, end - begin));
-    begin = line.find_first_not_of(between, end);
-  }
-  return words;
-}
-
 /// What `nodetool ring` prints around its rows.
 bool is_heading(const std::vector<std::string_view>& words) {
   constexpr std::array<std::string_view, 4> headings{"Datacenter:", "Address", "Warning:", "Note:"};
@@ -151,7 +140,7 @@ std::map<std::string, std::vector<std::int64_t>> tokens_of(Console& console, con
   std::map<std::string, std::vector<std::int64_t>> tokens;
   std::size_t number = 0;
   for (const std::string_view line : sim::parts_of(text, '\n')) {
-    const std::vector<std::string_view> words = words_of(line);
+    const std::vector<std::string_view> words = sim::words_in(line, " \t\r");
     ++number;
     if (is_heading(words)) continue;
     const auto token = sim::number_in<std::int64_t>(words.back());

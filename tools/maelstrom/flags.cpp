@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <chrono>
 #include <cmath>
 #include <filesystem>
@@ -45,11 +44,9 @@ std::size_t place_among(const char* flag, const std::string& word, const Words& 
 }
 
 double number_in(const char* flag, std::string_view text, double least, double most) {
-  double number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size() || !(number >= least && number <= most))
-    throw BadInput(fmt::format("{}: expected a number from {} to {}, found \"{}\"", flag, least, most, text));
-  return number;
+  const auto number = sim::number_in<double>(text);
+  if (number && *number >= least && *number <= most) return *number;
+  throw BadInput(fmt::format("{}: expected a number from {} to {}, found \"{}\"", flag, least, most, text));
 }
 
 std::uint64_t count_in(const char* flag, std::uint64_t count, std::uint64_t least, std::uint64_t most) {

@@ -8,16 +8,6 @@
 #include "sim/language/words.hpp"
 
 namespace orrery::maelstrom {
-namespace {
-
-/// At a whole letter of UTF-8.
-std::string cut_to(std::string text, std::size_t most) {
-  if (text.size() <= most) return text;
-  while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xc0U) == 0x80U) --most;
-  return text.substr(0, most) + "...";
-}
-
-}  // namespace
 
 bool is_definite(std::int64_t code) {
   static constexpr std::array<std::int64_t, 9> definite{1, 10, 11, 12, 14, 20, 21, 22, 30};
@@ -60,7 +50,7 @@ std::string flaw_of(const std::optional<Value>& message) {
   return message->contains("body") && message->at("body").is_object() ? "" : "has no object \"body\"";
 }
 
-std::string in_short(std::string text) { return cut_to(std::move(text), 200); }
+std::string in_short(std::string text) { return sim::cut_to(std::move(text), 200); }
 
 const std::string* body_of(const Message& message) {
   if (const auto* peer = message.as<Peer>()) return &peer->body;
@@ -75,7 +65,7 @@ std::string label_of(const Message& message) {
   for (const auto& [name, value] : body.items())
     if (name != "type" && name != "msg_id" && name != "in_reply_to")
       label += fmt::format(" {} {}", name, value.is_string() ? value.get<std::string>() : value.dump());
-  return cut_to(std::move(label), 36);
+  return sim::cut_to(std::move(label), 36);
 }
 
 }  // namespace orrery::maelstrom

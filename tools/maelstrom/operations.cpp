@@ -3,7 +3,6 @@
 #include "tools/maelstrom/operations.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <initializer_list>
 #include <span>
 #include <utility>
@@ -26,11 +25,8 @@ constexpr Site value_site{"maelstrom.value"};
 constexpr std::int64_t most_assigned = 10'000;
 
 std::int64_t number_in(std::string_view word) {
-  std::int32_t number = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
-  if (error != std::errc() || end != word.data() + word.size())
-    throw OperationError(fmt::format("expected a whole number of at most nine digits, found \"{}\"", word));
-  return number;
+  if (const auto number = sim::number_in<std::int32_t>(word)) return *number;
+  throw OperationError(fmt::format("expected a whole number of at most nine digits, found \"{}\"", word));
 }
 
 template <class Command, std::size_t... places>

@@ -36,12 +36,6 @@ std::optional<std::string> thumbnail_of(const diagrams::Figure& figure) {
                      height * zoom, zoom, figure.width / 2, -skipped - height / 2, figure.dot.substr(end));
 }
 
-void write_whole(const std::string& path, std::string_view bytes) {
-  PendingFile file(path);
-  file.write(bytes);
-  file.commit();
-}
-
 }  // namespace
 
 fs::path PageFigures::figure_path(const std::string& name, std::string_view ending) const {

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tools/pages/html.hpp"
 
 namespace orrery::tools {
@@ -16,16 +17,6 @@ namespace {
 
 constexpr std::string_view kHeadingMark = "-- ";
 constexpr std::string_view kLegendMark = "(->";
-
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    lines.push_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return lines;
-}
 
 /// Who, what, and what came of it. The last two may be empty.
 std::array<std::string_view, 3> columns_of(std::string_view line) {
@@ -43,13 +34,7 @@ bool is_turn(std::string_view line) {
   return !line.empty() && line.front() != ' ' && !line.starts_with(kHeadingMark) && !columns_of(line)[1].empty();
 }
 
-std::string with_arrows(std::string_view text) {
-  std::string html = escape_html(text);
-  constexpr std::string_view arrow = "-&gt;";
-  for (std::size_t at = html.find(arrow); at != std::string::npos; at = html.find(arrow, at))
-    html.replace(at, arrow.size(), "\xE2\x86\x92");
-  return html;
-}
+std::string with_arrows(std::string_view text) { return sim::replaced(escape_html(text), "-&gt;", "\xE2\x86\x92"); }
 
 std::string turn_html(std::string_view line) {
   const auto [who, what, came] = columns_of(line);
@@ -60,7 +45,7 @@ std::string turn_html(std::string_view line) {
 }  // namespace
 
 std::string told_html(std::string_view text) {
-  const std::vector<std::string_view> lines = lines_of(text);
+  const std::vector<std::string_view> lines = sim::parts_of(text, '\n');
   const auto first = std::find_if(lines.begin(), lines.end(), [](std::string_view line) {
     return line.starts_with(kHeadingMark) || is_turn(line);
   });

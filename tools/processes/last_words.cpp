@@ -11,6 +11,8 @@
 #include <fmt/ranges.h>
 #include <sys/wait.h>
 
+#include "sim/language/words.hpp"
+
 namespace orrery::campaign {
 namespace {
 
@@ -56,12 +58,9 @@ std::string blanked(std::string_view line) {
 
 std::vector<std::string> lines_of(std::string_view words) {
   std::vector<std::string> lines;
-  while (!words.empty()) {
-    const std::size_t end = std::min(words.find('\n'), words.size());
-    std::string line = blanked(words.substr(0, end));
-    if (line.find_first_not_of("= ") != std::string::npos) lines.push_back(std::move(line));
-    words.remove_prefix(std::min(end + 1, words.size()));
-  }
+  for (const std::string_view part : sim::parts_of(words, '\n'))
+    if (std::string line = blanked(part); line.find_first_not_of("= ") != std::string::npos)
+      lines.push_back(std::move(line));
   return lines;
 }
 

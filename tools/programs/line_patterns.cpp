@@ -2,13 +2,13 @@
 #include "tools/programs/line_patterns.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "algorithms/process/options.hpp"
+#include "sim/language/words.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -39,11 +39,8 @@ std::string without_names(std::string_view text, std::vector<std::string>& names
 }
 
 std::optional<std::uint64_t> whole_number(std::string_view text) {
-  const bool is_hexadecimal = text.starts_with("0x");
-  if (is_hexadecimal) text.remove_prefix(2);
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, is_hexadecimal ? 16 : 10);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+  return text.starts_with("0x") ? sim::number_in<std::uint64_t>(text.substr(2), 16)
+                                : sim::number_in<std::uint64_t>(text);
 }
 
 }  // namespace

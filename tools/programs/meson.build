@@ -51,6 +51,6 @@ programs_sources = files(
   'transfer.cpp',
 )
 programs_lib = static_library('orrery_programs', programs_sources, include_directories: root_include,
-  override_options: hot, dependencies: [fmt_dep, history_dep, json_dep, kv_dep, locking_dep, process_dep])
+  override_options: hot, dependencies: [fmt_dep, history_dep, json_dep, kv_dep, locking_dep, process_dep, sim_language_dep])
 programs_dep = declare_dependency(include_directories: root_include, link_with: programs_lib, compile_args: '-DORRERY_PROGRAMS',
-  dependencies: [fmt_dep, history_dep, json_dep, kv_dep, locking_dep, process_dep])
+  dependencies: [fmt_dep, history_dep, json_dep, kv_dep, locking_dep, process_dep, sim_language_dep])

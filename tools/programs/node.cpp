@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
 #include "tools/programs/name_server.hpp"
 
 namespace orrery::programs {
@@ -24,19 +25,13 @@ constexpr TimerId next_turn = NodeMachine::disk_answers;
 constexpr std::uint32_t connections_a_millisecond = 64;      // at most: none has the number of one before the boot
 constexpr Duration to_wake = std::chrono::microseconds(20);  // from what a thread waits for until it runs
 
-std::string replaced(std::string text, std::string_view from, std::string_view to) {
-  for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
-    text.replace(at, from.size(), to);
-  return text;
-}
-
 /// `{node}`, `{ip}`, `{ip:n2}` of another node, and `{cwd}`, where Orrery was called.
 std::string filled_in(std::string command, const Config& config, NodeId self) {
-  command = replaced(std::move(command), "{node}", config.names[self.value]);
-  command = replaced(std::move(command), "{ip}", address_of(self));
-  command = replaced(std::move(command), "{cwd}", std::filesystem::current_path().string());
+  command = sim::replaced(std::move(command), "{node}", config.names[self.value]);
+  command = sim::replaced(std::move(command), "{ip}", address_of(self));
+  command = sim::replaced(std::move(command), "{cwd}", std::filesystem::current_path().string());
   for (std::uint32_t i = 0; i < config.names.size(); ++i)
-    command = replaced(std::move(command), fmt::format("{{ip:{}}}", config.names[i]), address_of({i}));
+    command = sim::replaced(std::move(command), fmt::format("{{ip:{}}}", config.names[i]), address_of({i}));
   return command;
 }
 

@@ -2,7 +2,6 @@
 #include "tools/programs/operations.hpp"
 
 #include <array>
-#include <charconv>
 #include <iterator>
 #include <optional>
 #include <span>
@@ -13,24 +12,20 @@
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
 #include "algorithms/locking/commands.hpp"
+#include "sim/language/words.hpp"
 
 namespace orrery::programs {
 namespace {
 
 using Arguments = std::span<const std::string_view>;
 
-std::optional<std::int64_t> number_in(std::string_view text) {
-  std::int64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
-}
-
 Message parse_enqueue(Arguments arguments) {
   if (arguments.size() != 2) throw OperationError("expected `enqueue QUEUE VALUE`");
   return Message::of(Enqueue{std::string(arguments[0]), std::string(arguments[1])});
 }
 Message parse_add(Arguments arguments) {
-  const std::optional<std::int64_t> number = arguments.size() == 2 ? number_in(arguments[1]) : std::nullopt;
+  const std::optional<std::int64_t> number =
+      arguments.size() == 2 ? sim::number_in<std::int64_t>(arguments[1]) : std::nullopt;
   if (!number) throw OperationError("expected `add COUNTER NUMBER`, such as `add visits 1`");
   return Message::of(AddTo{std::string(arguments[0]), *number});
 }
@@ -118,7 +113,7 @@ Words words_of(const Message& command, NodeId client) {
 }
 
 Message result_of(const Message& command, bool did, std::string value) {
-  const std::int64_t number = number_in(value).value_or(0);
+  const std::int64_t number = sim::number_in<std::int64_t>(value).value_or(0);
   if (command.as<kv::Get>() != nullptr || command.as<Dequeue>() != nullptr)
     return Message::of(did ? kv::Value{true, std::move(value)} : kv::Value{});
   if (command.as<kv::Delete>() != nullptr) return Message::of(kv::Deleted{did});

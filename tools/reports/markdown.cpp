@@ -5,22 +5,17 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "sim/language/words.hpp"
+
 namespace orrery::tools {
 namespace {
 
-bool is_word_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
-
-std::string one_line(std::string_view text) {
-  std::string line(text);
-  for (char& c : line)
-    if (static_cast<unsigned char>(c) < 0x20) c = ' ';
-  return line;
-}
+bool is_word_letter(char c) { return sim::is_letter(c) || sim::is_digit(c); }
 
 }  // namespace
 
 std::string markdown_text(std::string_view text) {
-  const std::string line = one_line(text);
+  const std::string line = sim::one_line(text);
   std::string out;
   for (std::size_t i = 0; i < line.size(); ++i) {
     const bool within_word = i > 0 && i + 1 < line.size() && is_word_letter(line[i - 1]) && is_word_letter(line[i + 1]);
@@ -32,7 +27,7 @@ std::string markdown_text(std::string_view text) {
 }
 
 std::string markdown_code(std::string_view text) {
-  const std::string line = one_line(text);
+  const std::string line = sim::one_line(text);
   std::size_t longest = 0;
   std::size_t run = 0;
   for (const char c : line) longest = std::max(longest, run = c == '`' ? run + 1 : 0);

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "tools/console/version.hpp"
 #include "tools/input/loading.hpp"
 #include "tools/shrink/shrink.hpp"
 
@@ -83,15 +82,9 @@ MutantScore score(const scenario::Scenario& scenario, const scenario::Scenario* 
 void shrink_find(const scenario::Scenario& scenario, const sim::Strategy& strategy, std::chrono::nanoseconds limit,
                  MutantScore& score) {
   const auto begin = std::chrono::steady_clock::now();
-  ShrinkRequest request;
-  request.scenario = &scenario;
-  request.seed = score.attempt.seed;
-  request.strategy = strategy;
+  ShrinkRequest request = request_for(scenario, score.attempt.seed, strategy);
   request.mutations = score.attempt.mutations;
-  request.other_seeds = true;
   request.found_at = score.attempt.seed;
-  request.target = label_of(scenario.plan);
-  request.build = build_name();
   request.time_limit = limit;
   Shrunk shrunk = shrink(request);
   if (shrunk.outcome == Shrunk::Outcome::shrunk) {

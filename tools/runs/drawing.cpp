@@ -2,7 +2,6 @@
 // the rows.
 #include "tools/runs/drawing.hpp"
 
-#include <charconv>
 #include <cstdint>
 #include <functional>
 #include <ostream>
@@ -14,6 +13,7 @@
 
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
+#include "sim/language/words.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/console/text.hpp"
@@ -59,9 +59,8 @@ diagrams::TraceTime time_of(const Place& place, const std::string& text) {
 }
 
 std::uint64_t number_of(const Place& place, const std::string& text, std::uint64_t least, std::uint64_t most) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error == std::errc() && end == text.data() + text.size() && number >= least && number <= most) return number;
+  const auto number = sim::number_in<std::uint64_t>(text);
+  if (number && *number >= least && *number <= most) return *number;
   throw BadInput(fmt::format("{}: expected a number from {} to {}, found \"{}\"", place, least, most, text));
 }
 

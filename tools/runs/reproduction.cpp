@@ -87,14 +87,8 @@ std::optional<std::string> picks_of_group(const scenario::Scenario& scenario, co
 std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, const sim::Strategy& strategy,
                                            campaign::Group& group, const campaign::WorkerLimits& workers,
                                            std::chrono::nanoseconds time_limit) {
-  ShrinkRequest request;
-  request.scenario = &scenario;
-  request.seed = group.seed;
-  request.target = label_of(scenario.plan);
-  request.build = build_name();
-  request.strategy = strategy;
+  ShrinkRequest request = request_for(scenario, group.seed, strategy);
   request.mutations = group.mutations;
-  request.other_seeds = true;
   request.found_at = group.seed;
   request.jobs = workers.workers;
   request.interrupted = InterruptWatch::interrupted;

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "tools/console/version.hpp"
+#include "tools/input/loading.hpp"
 #include "tools/shrink/failing_seed.hpp"
 #include "tools/shrink/one_run.hpp"
 #include "tools/shrink/process_pair.hpp"
@@ -101,6 +103,15 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
 }
 
 }  // namespace
+
+ShrinkRequest request_for(const scenario::Scenario& scenario, std::uint64_t seed, const sim::Strategy& strategy) {
+  return {.scenario = &scenario,
+          .seed = seed,
+          .strategy = strategy,
+          .other_seeds = true,
+          .target = label_of(scenario.plan),
+          .build = build_name()};
+}
 
 Shrunk shrink(const ShrinkRequest& request) {
   static_cast<void>(scenario::plan_of(*request.scenario, request.seed));  // whose values contradict each other

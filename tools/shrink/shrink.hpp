@@ -40,6 +40,10 @@ struct ShrinkRequest {
   std::function<void(std::string_view what)> progress{};
 };
 
+/// As commands ask: other seeds may take the place of this one, and the file says where it came from.
+[[nodiscard]] ShrinkRequest request_for(const scenario::Scenario& scenario, std::uint64_t seed,
+                                        const sim::Strategy& strategy);
+
 /// Shrunk::why where more time may help.
 inline constexpr const char* too_short = "the time was too short";
 /// Shrunk::crash of a run that does not end.

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/input/files.hpp"
 #include "tools/templates/embedded.hpp"
@@ -20,13 +21,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kEcho = "algorithms/echo/";
-
-/// `to` in the place of each `from`.
-std::string replaced(std::string text, std::string_view from, std::string_view to) {
-  for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
-    text.replace(at, from.size(), to);
-  return text;
-}
 
 /// `two_phase` as `TwoPhase`.
 std::string type_name(std::string_view system) {
@@ -42,19 +36,19 @@ std::string type_name(std::string_view system) {
 /// Echo's text, as that of another system.
 std::string renamed(std::string_view text, const std::string& system) {
   std::string own =
-      replaced(std::string(text), "the smallest complete system, to be copied", "a small system to begin with");
-  own = replaced(std::move(own), "echo", system);
-  return replaced(std::move(own), "Echo", type_name(system));
+      sim::replaced(std::string(text), "the smallest complete system, to be copied", "a small system to begin with");
+  own = sim::replaced(std::move(own), "echo", system);
+  return sim::replaced(std::move(own), "Echo", type_name(system));
 }
 
 /// A source outside the tree: it has its own namespace, and finds its own headers beside it.
 std::string outside(std::string text) {
   const bool first_header = text.find("#pragma once") != std::string::npos &&
                             text.find(fmt::format("#include \"{}", kEcho)) == std::string::npos;
-  text = replaced(std::move(text), fmt::format("#include \"{}", kEcho), "#include \"");
-  return replaced(replaced(std::move(text), "namespace orrery::echo {",
-                           first_header ? "namespace echo {\n\nusing namespace orrery;" : "namespace echo {"),
-                  "namespace orrery::echo", "namespace echo");
+  text = sim::replaced(std::move(text), fmt::format("#include \"{}", kEcho), "#include \"");
+  return sim::replaced(sim::replaced(std::move(text), "namespace orrery::echo {",
+                                     first_header ? "namespace echo {\n\nusing namespace orrery;" : "namespace echo {"),
+                       "namespace orrery::echo", "namespace echo");
 }
 
 /// The text of a file of the checkout, which `add` has changed.

@@ -59,11 +59,6 @@ enum class Claim : std::uint8_t {
   news_ends,
 };
 
-constexpr ClaimInfo always(std::string_view name, std::string_view about) { return {name, ClaimKind::always, about}; }
-constexpr ClaimInfo eventually(std::string_view name, std::string_view about) {
-  return {name, ClaimKind::eventually, about, std::chrono::seconds(4)};
-}
-
 constexpr std::array infos{
     always("detector.probes", "a node probes another every 200 ms, each time with a greater number"),
     always("detector.round_robin", "a node probes each of the others once in a round"),

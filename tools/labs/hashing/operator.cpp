@@ -2,7 +2,6 @@
 #include "tools/labs/hashing/operator.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <span>
 
@@ -10,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/kv/commands.hpp"
+#include "sim/language/words.hpp"
 #include "tools/maelstrom/client.hpp"
 
 namespace orrery::labs::hashing {
@@ -24,9 +24,8 @@ constexpr Site member_site{"ring.member"};
 constexpr std::uint32_t greatest_count = 10'000;
 
 std::uint32_t count_in(std::string_view word) {
-  std::uint32_t count = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), count);
-  if (error != std::errc() || end != word.data() + word.size() || count == 0 || count > greatest_count)
+  const std::uint32_t count = sim::number_in<std::uint32_t>(word).value_or(0);
+  if (count == 0 || count > greatest_count)
     throw OperationError(fmt::format("expected a number from 1 to {}, got `{}`", greatest_count, word));
   return count;
 }

@@ -46,11 +46,6 @@ enum class Claim : std::uint8_t {
   hands_over,
 };
 
-constexpr ClaimInfo always(std::string_view name, std::string_view about) { return {name, ClaimKind::always, about}; }
-constexpr ClaimInfo eventually(std::string_view name, std::string_view about, Duration within) {
-  return {name, ClaimKind::eventually, about, within};
-}
-
 constexpr std::array infos{
     eventually("ring.settles", "every node answers each request of the operator", std::chrono::seconds(1)),
     always("ring.owners_are_members", "each key has an owner, who is in the latest list"),

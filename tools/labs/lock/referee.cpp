@@ -38,8 +38,6 @@ enum class Claim : std::uint8_t {
   serves,
 };
 
-constexpr ClaimInfo always(std::string_view name, std::string_view about) { return {name, ClaimKind::always, about}; }
-
 constexpr std::array infos{
     always("lock.answers_requests", "an answer fits a request of its client"),
     always("lock.one_holder", "a lock is not granted while another holds it"),

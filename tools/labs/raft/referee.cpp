@@ -53,11 +53,6 @@ enum class Claim : std::uint8_t {
   compacts,
 };
 
-constexpr ClaimInfo always(std::string_view name, std::string_view about) { return {name, ClaimKind::always, about}; }
-constexpr ClaimInfo eventually(std::string_view name, std::string_view about) {
-  return {name, ClaimKind::eventually, about, std::chrono::seconds(4)};
-}
-
 constexpr std::array infos{
     always("raft.terms_grow", "a node's term is at least any that it has had or was told of"),
     always("raft.one_vote", "a node gives one vote a term, its own included"),

@@ -1,6 +1,7 @@
 // Referees judge the nodes of a lab by their deeds, and take nothing from their insides.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <span>
 #include <string>
@@ -13,6 +14,12 @@
 #include "tools/labs/world/protocol.hpp"
 
 namespace orrery::labs {
+
+constexpr ClaimInfo always(std::string_view name, std::string_view about) { return {name, ClaimKind::always, about}; }
+constexpr ClaimInfo eventually(std::string_view name, std::string_view about,
+                               Duration within = std::chrono::seconds(4)) {
+  return {name, ClaimKind::eventually, about, within};
+}
 
 /// One event, as a referee sees it.
 struct Scene {
