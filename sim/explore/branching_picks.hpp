@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/digest.hpp"
 #include "sim/world/choice_sources.hpp"
 
 namespace orrery::explore {
@@ -27,7 +28,15 @@ class BranchingPicks final : public sim::ChoiceSource {
   using Picks = std::vector<Pick>;
 
   /// These get their answers, and whatever else is asked gets 0 and joins them.
-  void answer(Picks picks) { picks_ = std::move(picks); }
+  void answer(Picks picks) {
+    picks_ = std::move(picks);
+    luck_ = 0;
+  }
+  /// One way alone: what is asked gets an answer made of `luck`.
+  void answer_by(std::uint64_t luck) {
+    picks_.clear();
+    luck_ = luck;
+  }
   [[nodiscard]] const Picks& answered() const { return picks_; }
   /// Goes on to the next way to answer. False: that was the last.
   bool advance() {
@@ -54,12 +63,14 @@ class BranchingPicks final : public sim::ChoiceSource {
       ways *= each.count;
     }
     if (ways > most_ways) return sim::Quiet().pick(site, address, count);
-    picks_.push_back({site.name, address.repetition, count, 0});
-    return 0;
+    const auto answer = static_cast<std::uint32_t>(luck_ == 0 ? 0 : mix(luck_, picks_.size()) % count);
+    picks_.push_back({site.name, address.repetition, count, answer});
+    return answer;
   }
 
  private:
   mutable Picks picks_;
+  std::uint64_t luck_ = 0;
 };
 
 }  // namespace orrery::explore

@@ -29,6 +29,12 @@ class Costs {
   [[nodiscard]] constexpr Costs with_one_more(Cost cost) const {
     return with(cost, static_cast<std::uint8_t>(of(cost) + 1));
   }
+  /// Whether no count is greater than the other's.
+  [[nodiscard]] constexpr bool is_within(Costs other) const {
+    for (unsigned i = 0; i < cost_count; ++i)
+      if (of(static_cast<Cost>(i)) > other.of(static_cast<Cost>(i))) return false;
+    return true;
+  }
   [[nodiscard]] constexpr std::uint64_t word() const { return word_; }
 
  private:

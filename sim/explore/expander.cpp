@@ -1,10 +1,17 @@
 // Two kinds of move are left out, since the state before them can do all that the state after them can: the loss of a
 // message on a link without order, which may as well be late for ever, and a delivery that changes and sends nothing.
+//
+// A third kind sleeps. Let state t be reached from s by move a, and let b be a move of s that is listed before a and
+// commutes with it. A state u that can do all that s·b can was found before t, so by breadth it is expanded before t,
+// and by induction over that order u·a, which can do all that t·b can, is known when t's turn comes. So b leads from t
+// to nothing new: with or without it a search finds the same states by the same paths. It is judged all the same.
 #include "sim/explore/expander.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "sim/explore/independence.hpp"
 #include "sim/world/pending_events.hpp"
 
 namespace orrery::explore {
@@ -14,34 +21,10 @@ using Kind = Move::Kind;
 
 static_assert(BranchingPicks::most_ways <= choice_of(1, 0));
 
-/// Of a situation: a message that arrives does the same whether a copy stays or not.
-std::uint64_t key_of(SituationId situation, const Move& move) {
-  const bool arrives = move.is_about_message();
-  const std::uint64_t what = std::uint64_t{move.what} << 32U | (arrives ? 0 : move.which);
-  const auto kind = static_cast<std::uint64_t>(arrives ? Kind::deliver : move.kind);
-  return mix(std::uint64_t{situation} << 32U | move.node.value << 4U | kind, what);
-}
+constexpr std::uint64_t most_kept = 16'384;
+constexpr std::uint64_t bytes_of_world = 16'384;  // by and large, beside what it shares
 
 bool only_loses_messages(const Move& move) { return move.kind == Kind::drop || move.kind == Kind::isolate; }
-
-std::optional<Cost> cost_of(Kind kind) {
-  switch (kind) {
-    case Kind::crash:
-      return Cost::crashes;
-    case Kind::restart:
-      return Cost::restarts;
-    case Kind::wipe:
-      return Cost::wipes;
-    case Kind::duplicate:
-      return Cost::duplicates;
-    case Kind::drop:
-      return Cost::drops;
-    case Kind::isolate:
-      return Cost::partitions;
-    default:
-      return std::nullopt;
-  }
-}
 
 /// Hears what a move sends.
 class Sends final : public sim::Observer {
@@ -60,34 +43,40 @@ class Sends final : public sim::Observer {
 
 }  // namespace
 
-Expander::Expander(sim::World root, Budget budget, const Likeness& likeness, std::uint64_t memory)
-    : budget_(std::move(budget)), likeness_(likeness), memory_(memory), root_(std::move(root)) {
-  root_.set_choices(picks_);
+Expander::Expander(sim::World root, Budget budget, const Likeness& likeness, std::uint64_t memory, Reduction reduction)
+    : budget_(std::move(budget)),
+      likeness_(likeness),
+      memory_(memory - memory / 4),
+      reduction_(reduction),
+      kept_(std::clamp<std::uint64_t>(memory / 4 / bytes_of_world, 1, most_kept)) {
+  root.set_choices(picks_);
+  root_ = std::make_shared<const sim::World>(std::move(root));
   begin_anew();
-  for (std::uint32_t i = 0; i < root_.node_count(); ++i)
-    highest_rank_ = std::max(highest_rank_, situations_->local(0, {i}).rank + budget_.terms);
+  const bool has_faults = std::ranges::any_of(std::array{Cost::crashes, Cost::restarts, Cost::wipes, Cost::partitions},
+                                              [&](Cost cost) { return budget_.most.of(cost) > 0; });
+  for (NodeId node{0}; node.value < root_->node_count(); ++node.value) {
+    highest_rank_ = std::max(highest_rank_, situations_->local(0, node).rank + budget_.terms);
+    const sim::NodeSetup& who = root_->setup().nodes[node.value];
+    if (has_faults && (who.server || !who.group.empty())) fallible_.push_back(node);
+  }
   root_digest_ = situations_->digest(0, levels_.front().state.letters);
 }
 
 void Expander::begin_anew() {
-  situations_.emplace(root_, budget_, likeness_);
+  situations_.emplace(*root_, budget_, likeness_);
   mover_.emplace(*situations_, budget_, likeness_, *picks_);
   known_ = {};
   ranks_after_timer_ = {};
-  outcomes_ = std::vector<Outcome>(1);  // the first is of moves that only lose messages
-  sent_ = std::vector<LetterId>();
   picks_made_.assign(1, {});
   levels_.assign(1, {});
   levels_.front().world = root_;
   depth_ = 0;
-  for (const sim::PendingEvent& event : root_.pending())
+  for (const sim::PendingEvent& event : root_->pending())
     if (event.kind == EventKind::deliver) post(levels_.front().state.letters, situations_->letter_of(event));
 }
 
 Expansion Expander::expand(const Paths& paths) {
-  const std::uint64_t bytes = situations_->bytes() + known_.bytes() + outcomes_.capacity() * sizeof(Outcome) +
-                              sent_.capacity() * sizeof(LetterId) + picks_made_.size() * 2 * sizeof(Level::state);
-  if (bytes > memory_) begin_anew();
+  if (situations_->bytes() + known_.bytes() + picks_made_.size() * 2 * sizeof(State) > memory_) begin_anew();
   Expansion expansion;
   events_ = 0;
   std::uint32_t path = 0;
@@ -107,71 +96,88 @@ Expansion Expander::expand(const Paths& paths) {
 }
 
 void Expander::go_on(Choice choice) {
-  const std::uint32_t depth = depth_;
-  if (levels_.size() == depth + 1) levels_.emplace_back();
-  list_moves(levels_[depth].state);
-  if (choice >> answer_bits >= moves_.size()) throw Unlike();
-  const Move move = moves_[choice >> answer_bits];
-  const std::uint32_t place = outcomes_of(move) + (choice & (choice_of(1, 0) - 1));
-  Level& level = levels_[depth + 1];
-  if (place >= outcomes_.size() || !apply(levels_[depth].state, move, outcomes_[place], level.state)) throw Unlike();
+  if (levels_.size() == depth_ + 1) levels_.emplace_back();
+  Level& before = levels_[depth_];
+  Level& level = levels_[depth_ + 1];
+  const std::uint32_t move = choice >> answer_bits;
+  const std::uint32_t way = choice - choice_of(move, 0);
+  if (move >= moves_of(before).size()) throw Unlike();
+  const std::span<const Outcome> outcomes = outcomes_of(move);
+  if (way >= outcomes.size() || !allows(before.state, before.moves[move], outcomes[way])) throw Unlike();
+  level.path = mix(before.path, choice);
   level.choice = choice;
-  level.move = move;
-  level.picks = outcomes_[place].picks;
+  level.move = before.moves[move];
+  level.outcome = outcomes[way];
   level.world.reset();
+  level.listed = false;
+  apply(before.state, level.move, level.outcome, level.state);
   ++depth_;
 }
 
 void Expander::expand_last(std::uint32_t path, Expansion& expansion) {
   const State& state = levels_[depth_].state;
-  list_moves(state);
-  for (const Move& move : moves_) known_.expect(key_of(state.situation, move));
-  for (std::uint32_t i = 0; i < moves_.size(); ++i) {
-    const Move& move = moves_[i];
-    if (move.kind == Kind::fire && is_too_much(state, move)) continue;
-    const std::uint32_t first = outcomes_of(move);
-    for (std::uint32_t place = first; place == first || !outcomes_[place - 1].last; ++place) {
-      const Outcome& outcome = outcomes_[place];
-      const bool idle = move.is_about_message() && !situations_->letter(move.what).ordered && !outcome.fails &&
-                        outcome.situation == state.situation && outcome.sent_count == 0;
-      if (idle || !apply(state, move, outcome, next_)) continue;
+  const std::span<const Move> all = moves_of(levels_[depth_]);
+  for (std::uint32_t i = 0; i < all.size(); ++i) {
+    const Move& move = all[i];
+    if (is_too_much(state, move)) continue;
+    const std::span<const Outcome> outcomes = outcomes_of(i);
+    for (std::uint32_t way = 0; way < outcomes.size(); ++way) {
+      const Outcome& outcome = outcomes[way];
+      if (outcome.idle || !allows(state, move, outcome)) continue;
+      if (is_asleep(move, outcome)) {
+        ++expansion.left_out;
+        continue;
+      }
+      apply(state, move, outcome, next_);
       expansion.successors.push_back({situations_->digest(next_.situation, next_.letters), next_.used, path,
-                                      choice_of(i, place - first), situations_->look(next_.situation),
-                                      outcome.fails ? 1U : 0U});
+                                      choice_of(i, way), outcome.look, outcome.fails ? 1U : 0U});
     }
   }
 }
 
-void Expander::list_moves(const State& state) {
-  moves_.clear();
-  list_message_moves(state);
-  const std::span<const Move> own = situations_->moves(state.situation);
-  moves_.insert(moves_.end(), own.begin(), own.end());
-  for (NodeId node{0}; node.value < root_.node_count(); ++node.value) {
-    const sim::NodeSetup& who = root_.setup().nodes[node.value];
-    if (!who.server && who.group.empty()) continue;
-    const bool up = situations_->local(state.situation, node).up;
-    if (allows(state, up ? Cost::crashes : Cost::restarts)) moves_.push_back({up ? Kind::crash : Kind::restart, node});
-    if (allows(state, Cost::wipes)) moves_.push_back({Kind::wipe, node});
-    const auto is_cut = [&](LetterId id) {
-      const Letter& letter = situations_->letter(id);
-      return letter.ordered && (letter.link.to == node) != (letter.link.from == node);
-    };
-    if (allows(state, Cost::partitions) && std::ranges::any_of(state.letters, is_cut))
-      moves_.push_back({Kind::isolate, node});
-  }
+bool Expander::is_asleep(const Move& move, const Outcome& outcome) const {
+  if (reduction_ == Reduction::none || depth_ == 0) return false;
+  const Level& last = levels_[depth_];
+  if (only_loses_messages(move) || only_loses_messages(last.move)) return false;
+  const Level& before = levels_[depth_ - 1];
+  const auto earlier = std::span(before.moves).first(last.choice >> answer_bits);
+  return move.node != last.move.node && std::ranges::find(earlier, move) != earlier.end() &&
+         commute(known_, *situations_, before.state.situation, {last.move.node, last.outcome}, {move.node, outcome});
 }
 
-void Expander::list_message_moves(const State& state) {
+std::span<const Move> Expander::moves_of(Level& level) const {
+  if (std::exchange(level.listed, true)) return level.moves;
+  level.moves.clear();
+  list_message_moves(level.state, level.moves);
+  for (const Move& move : situations_->moves(level.state.situation)) level.moves.push_back(move);
+  list_faults(level.state, level.moves);
+  return level.moves;
+}
+
+void Expander::list_message_moves(const State& state, std::vector<Move>& moves) const {
   std::uint32_t before = 0;  // letters of the same order
   for (std::size_t i = 0; i < state.letters.size(); ++i) {
     const LetterId id = state.letters[i];
     const Letter& letter = situations_->letter(id);
     before = i > 0 && situations_->letter(state.letters[i - 1]).order == letter.order ? before + 1 : 0;
-    if (letter.ordered && allows(state, Cost::drops)) moves_.push_back({Kind::drop, letter.link.to, id, before});
-    if (before > 0 || !situations_->local(state.situation, letter.link.to).up) continue;
-    moves_.push_back({Kind::deliver, letter.link.to, id});
-    if (!letter.ordered && allows(state, Cost::duplicates)) moves_.push_back({Kind::duplicate, letter.link.to, id});
+    if (letter.ordered && allows(state, Cost::drops)) moves.push_back({Kind::drop, letter.link.to, id, before});
+    if (before > 0 || !situations_->is_up(state.situation, letter.link.to)) continue;
+    moves.push_back({Kind::deliver, letter.link.to, id});
+    if (!letter.ordered && allows(state, Cost::duplicates)) moves.push_back({Kind::duplicate, letter.link.to, id});
+  }
+}
+
+void Expander::list_faults(const State& state, std::vector<Move>& moves) const {
+  for (const NodeId node : fallible_) {
+    const bool up = situations_->is_up(state.situation, node);
+    if (allows(state, up ? Cost::crashes : Cost::restarts)) moves.push_back({up ? Kind::crash : Kind::restart, node});
+    if (allows(state, Cost::wipes)) moves.push_back({Kind::wipe, node});
+    const auto is_cut = [&](LetterId id) {
+      const Letter& letter = situations_->letter(id);
+      return letter.ordered && (letter.link.to == node) != (letter.link.from == node);
+    };
+    if (allows(state, Cost::partitions) && std::ranges::any_of(state.letters, is_cut))
+      moves.push_back({Kind::isolate, node});
   }
 }
 
@@ -179,43 +185,62 @@ std::uint64_t Expander::timer_key(SituationId situation, const Move& fire) const
   return std::uint64_t{situations_->local_id(situation, fire.node)} << 32U | fire.what;
 }
 
-bool Expander::is_too_much(const State& state, const Move& fire) const {
-  if (!allows(state, Cost::timers) && root_.setup().system->rank_field.empty()) return true;
-  const std::uint32_t rise = ranks_after_timer_.find(timer_key(state.situation, fire));
+bool Expander::is_too_much(const State& state, const Move& move) const {
+  if (move.kind != Kind::fire) return false;
+  if (!allows(state, Cost::timers) && root_->setup().system->rank_field.empty()) return true;
+  const std::uint32_t rise = ranks_after_timer_.find(timer_key(state.situation, move));
   if (rise == NumberTable::absent) return false;
   return rise == 0 ? !allows(state, Cost::timers)
-                   : situations_->local(state.situation, fire.node).rank + rise > highest_rank_;
+                   : situations_->local(state.situation, move.node).rank + rise > highest_rank_;
 }
 
-std::uint32_t Expander::outcomes_of(const Move& move) {
-  if (only_loses_messages(move)) return 0;
-  const SituationId situation = levels_[depth_].state.situation;
-  const std::uint64_t key = key_of(situation, move);
-  if (const std::uint32_t known = known_.find(key); known != NumberTable::absent) return known;
-  const auto first = static_cast<std::uint32_t>(outcomes_.size());
+bool Expander::allows(const State& state, const Move& move, const Outcome& outcome) const {
+  const std::optional<Cost> cost = cost_of(move.kind, outcome.raises_rank);
+  return !outcome.too_high && (!cost || allows(state, *cost));
+}
+
+std::span<const Outcome> Expander::outcomes_of(std::uint32_t move) {
+  const Level& level = levels_[depth_];
+  const SituationId situation = level.state.situation;
+  if (only_loses_messages(level.moves[move])) {
+    tried_.assign(1, {.situation = situation, .look = situations_->look(situation)});
+    return tried_;
+  }
+  const std::span<const Outcome> known = known_.find(situation, KnownMoves::key_of(level.moves[move]));
+  if (!known.empty()) return known;
+  try_out(move);
+  return tried_;
+}
+
+void Expander::try_out(std::uint32_t move) {
+  const Level& level = levels_[depth_];
+  const SituationId situation = level.state.situation;
+  const Move& tried = level.moves[move];
   static_cast<void>(last_world());
   picks_->answer({});
+  tried_.clear();
   do {
-    outcomes_.push_back(try_out(move));
-    outcomes_.back().last = !picks_->advance();
-  } while (!outcomes_.back().last);
-  known_.add(key, first);
+    tried_.push_back(try_once(tried, choice_of(move, static_cast<std::uint32_t>(tried_.size()))));
+  } while (picks_->advance());
+  for (Outcome& each : tried_) each.ways = static_cast<std::uint8_t>(tried_.size());
+  constexpr std::size_t most_room = 8;
+  known_.add(situation, tried_, std::min(level.moves.size(), most_room));
   // Without times and picks what a timer does is up to its node alone.
-  const Outcome& outcome = outcomes_[first];
-  if (move.kind == Kind::fire && likeness_.timeless && outcome.last && !outcome.fails &&
-      ranks_after_timer_.find(timer_key(situation, move)) == NumberTable::absent) {
-    const std::uint64_t before = situations_->local(situation, move.node).rank;
-    const std::uint64_t after = std::max(before, situations_->local(outcome.situation, move.node).rank);
-    ranks_after_timer_.add(timer_key(situation, move), static_cast<std::uint32_t>(after - before));
+  const Outcome& outcome = tried_.front();
+  if (tried.kind == Kind::fire && likeness_.timeless && outcome.ways == 1 && !outcome.fails &&
+      ranks_after_timer_.find(timer_key(situation, tried)) == NumberTable::absent) {
+    const std::uint64_t before = situations_->local(situation, tried.node).rank;
+    const std::uint64_t after = std::max(before, situations_->local(outcome.situation, tried.node).rank);
+    ranks_after_timer_.add(timer_key(situation, tried), static_cast<std::uint32_t>(after - before));
   }
-  return first;
 }
 
-Expander::Outcome Expander::try_out(const Move& move) {
-  Outcome outcome;
-  outcome.situation = levels_[depth_].state.situation;
-  outcome.sent = static_cast<std::uint32_t>(sent_.size());
-  sim::World world = last_world();
+Outcome Expander::try_once(const Move& move, Choice choice) {
+  const Level& level = levels_[depth_];
+  const SituationId before = level.state.situation;
+  Outcome outcome{.move = KnownMoves::key_of(move), .situation = before};
+  sim::World world = *level.world;
+  sent_.clear();
   Sends sends(*situations_, sent_);
   world.watch(&sends);
   ++events_;
@@ -232,27 +257,38 @@ Expander::Outcome Expander::try_out(const Move& move) {
     outcome.picks = static_cast<std::uint32_t>(picks_made_.size());
     picks_made_.push_back(picks_->answered());
   }
-  if (!crashed)
-    outcome.situation = situations_->after(world, outcome.situation, move, picked, sent_.size() == outcome.sent);
-  const auto spent = [&](LetterId id) { return is_spent(outcome.situation, id); };
-  sent_.erase(std::remove_if(sent_.begin() + outcome.sent, sent_.end(), spent), sent_.end());
-  outcome.sent_count = static_cast<std::uint16_t>(sent_.size() - outcome.sent);
+  const std::uint64_t seen = situations_->count();
+  if (!crashed) outcome.situation = situations_->after(world, before, move, picked, sent_.empty());
+  std::erase_if(sent_, [&](LetterId id) {
+    return situations_->is_spent(situations_->local_id(outcome.situation, situations_->letter(id).link.to), id);
+  });
+  const Local& was = situations_->local(before, move.node);
+  const Local& is = situations_->local(outcome.situation, move.node);
+  outcome.local = situations_->local_id(outcome.situation, move.node);
+  outcome.look = situations_->look(outcome.situation);
+  outcome.sent = known_.number_of(sent_);
+  outcome.idle = move.is_about_message() && !situations_->letter(move.what).ordered && !outcome.fails &&
+                 outcome.situation == before && sent_.empty();
+  outcome.changes = &was != &is;
+  outcome.goes_down = was.up && (!is.up || move.kind == Kind::wipe);
+  outcome.raises_rank = is.rank > was.rank;
+  outcome.too_high = is.rank > highest_rank_;
+  if (outcome.situation >= seen && !outcome.fails && allows(level.state, move, outcome))
+    keep(world, outcome.situation, choice);
   return outcome;
 }
 
-bool Expander::apply(const State& before, const Move& move, const Outcome& outcome, State& after) const {
-  after.situation = only_loses_messages(move) ? before.situation : outcome.situation;
-  const Local& local = situations_->local(after.situation, move.node);
-  std::optional<Cost> cost = cost_of(move.kind);
-  if (move.kind == Kind::fire && local.rank <= situations_->local(before.situation, move.node).rank)
-    cost = Cost::timers;
-  if (local.rank > highest_rank_ || (cost && !allows(before, *cost))) return false;
-  after.used = cost ? before.used.with_one_more(*cost) : before.used;
+/// By breadth a level may have more new situations than there is room for: those whose turn comes first stay.
+void Expander::keep(sim::World& world, SituationId situation, Choice choice) {
+  Kept& kept = kept_[situation % kept_.size()];
+  if (kept.world && (kept.depth == depth_ || kept.depth == depth_ + 1)) return;
+  kept = {mix(levels_[depth_].path, choice), depth_ + 1, std::make_shared<const sim::World>(std::move(world))};
+}
 
-  const bool changed = &local != &situations_->local(before.situation, move.node);
-  // Connections to a node that goes down break.
-  const bool went_down = move.kind == Kind::wipe ? situations_->local(before.situation, move.node).up
-                                                 : !local.up && situations_->local(before.situation, move.node).up;
+void Expander::apply(const State& before, const Move& move, const Outcome& outcome, State& after) {
+  const std::optional<Cost> cost = cost_of(move.kind, outcome.raises_rank);
+  after.situation = outcome.situation;
+  after.used = cost ? before.used.with_one_more(*cost) : before.used;
   bool taken = move.kind != Kind::deliver;
   std::uint32_t ahead = 0;
   after.letters.clear();
@@ -263,32 +299,37 @@ bool Expander::apply(const State& before, const Move& move, const Outcome& outco
     if (move.kind == Kind::drop && letter.order == situations_->letter(move.what).order && ahead++ >= move.which)
       continue;
     if (letter.ordered && move.kind == Kind::isolate && is_for_it != (letter.link.from == move.node)) continue;
-    if (is_for_it && (letter.ordered ? went_down : changed && is_spent(after.situation, id))) continue;
+    if (is_for_it && (letter.ordered ? outcome.goes_down : outcome.changes && situations_->is_spent(outcome.local, id)))
+      continue;
     after.letters.push_back(id);
   }
-  for (const LetterId id : std::span(sent_).subspan(outcome.sent, outcome.sent_count)) post(after.letters, id);
-  return true;
-}
-
-bool Expander::is_spent(SituationId situation, LetterId id) const {
-  const Letter& letter = situations_->letter(id);
-  const Process* const receiver = situations_->local(situation, letter.link.to).process.get();
-  return receiver != nullptr && !letter.ordered && likeness_.facts->spent(*receiver, letter.message);
+  for (const LetterId id : known_.sent_by(outcome)) post(after.letters, id);
 }
 
 void Expander::post(std::vector<LetterId>& letters, LetterId letter) const {
-  const auto order_of = [this](LetterId id) { return situations_->letter(id).order; };
-  letters.insert(std::ranges::upper_bound(letters, order_of(letter), std::less<>(), order_of), letter);
+  const std::uint64_t order = situations_->letter(letter).order;
+  std::size_t place = letters.size();
+  letters.push_back(letter);
+  for (; place > 0 && situations_->letter(letters[place - 1]).order > order; --place)
+    letters[place] = letters[place - 1];
+  letters[place] = letter;
 }
 
 const sim::World& Expander::last_world() {
   std::uint32_t depth = depth_;
-  while (!levels_[depth].world) --depth;
+  for (; !levels_[depth].world; --depth) {
+    Level& level = levels_[depth];
+    Kept& kept = kept_[level.state.situation % kept_.size()];
+    if (kept.path != level.path || !kept.world) continue;
+    level.world = std::move(kept.world);
+    break;
+  }
   for (++depth; depth <= depth_; ++depth) {
     Level& level = levels_[depth];
-    level.world.emplace(*levels_[depth - 1].world);
-    picks_->answer(picks_made_[level.picks]);
-    mover_->take(*level.world, level.move);
+    auto world = std::make_shared<sim::World>(*levels_[depth - 1].world);
+    picks_->answer(picks_made_[level.outcome.picks]);
+    mover_->take(*world, level.move);
+    level.world = std::move(world);
     ++events_;
   }
   return *levels_[depth_].world;
@@ -298,10 +339,10 @@ std::vector<Act> Expander::acts_of(std::span<const Choice> path) {
   depth_ = 0;
   for (const Choice choice : path) go_on(choice);
   std::vector<Act> acts;
-  sim::World world = root_;
+  sim::World world = *root_;
   try {
     for (std::uint32_t depth = 1; depth <= depth_; ++depth) {
-      picks_->answer(picks_made_[levels_[depth].picks]);
+      picks_->answer(picks_made_[levels_[depth].outcome.picks]);
       mover_->take(world, levels_[depth].move, &acts);
     }
   } catch (const EnsureFailure&) {  // of the last move: whoever runs the acts sees it too

@@ -85,16 +85,20 @@ void Renamings::add(Lanes lanes, std::uint64_t what, NodeId who, NodeId whom) co
 
 LaneDigest::LaneDigest(const Likeness& likeness, const Renamings& renamings)
     : likeness_(likeness), renamings_(renamings) {
+  constexpr std::size_t usual_depth = 8;
+  open_.reserve(usual_depth);
+  lanes_.resize(usual_depth * renamings.count());
   open(Open::Kind::in_order, 0);
 }
 
 template <class OfLane>
 void LaneDigest::put_lanes(const OfLane& of_lane) {
   Open& whole = open_.back();
-  if (likeness_.timeless && lists(likeness_.facts->unread, whole.field)) return;
+  if (whole.unread) return;
   const std::uint32_t place = whole.parts++;
-  for (std::uint32_t lane = 0; lane < renamings_.count(); ++lane) {
-    std::uint64_t& sum = whole.lanes[lane];
+  const Lanes sums = std::span(lanes_).subspan((open_.size() - 1) * renamings_.count(), renamings_.count());
+  for (std::uint32_t lane = 0; lane < sums.size(); ++lane) {
+    std::uint64_t& sum = sums[lane];
     if (whole.kind == Open::Kind::by_rank)
       sum += mix(renamings_.name(lane, place), of_lane(lane));
     else if (whole.kind == Open::Kind::unordered)
@@ -109,12 +113,15 @@ void LaneDigest::put(std::uint64_t value) {
 }
 
 void LaneDigest::open(Open::Kind kind, std::uint64_t start) {
-  open_.push_back({kind, std::vector<std::uint64_t>(renamings_.count(), start)});
+  const std::size_t first = open_.size() * renamings_.count();
+  if (lanes_.size() == first) lanes_.resize(2 * first);
+  std::ranges::fill(std::span(lanes_).subspan(first, renamings_.count()), start);
+  open_.push_back({kind});
 }
 
 void LaneDigest::close() {
-  const std::vector<std::uint64_t> part = std::move(open_.back().lanes);
   open_.pop_back();
+  const ConstLanes part = std::span(lanes_).subspan(open_.size() * renamings_.count());
   put_lanes([&part](std::uint32_t lane) { return part[lane]; });
 }
 
@@ -123,7 +130,10 @@ void LaneDigest::begin_object(std::string_view type_name) {
   open(is_set ? Open::Kind::rank_set : Open::Kind::in_order, name_hash(type_name));
 }
 
-void LaneDigest::key(std::string_view name) { open_.back().field = name; }
+void LaneDigest::key(std::string_view name) {
+  open_.back().field = name;
+  open_.back().unread = likeness_.timeless && lists(likeness_.facts->unread, name);
+}
 
 void LaneDigest::begin_list(std::uint64_t count) {
   const std::string_view field = open_.back().field;

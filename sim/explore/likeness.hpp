@@ -52,7 +52,7 @@ class LaneDigest final : public Visitor {
  public:
   /// Both outlive it.
   LaneDigest(const Likeness& likeness, const Renamings& renamings);
-  [[nodiscard]] ConstLanes lanes() const { return open_.front().lanes; }
+  [[nodiscard]] ConstLanes lanes() const { return std::span(lanes_).first(renamings_.count()); }
 
   void begin_object(std::string_view type_name) override;
   void key(std::string_view name) override;
@@ -74,9 +74,9 @@ class LaneDigest final : public Visitor {
   struct Open {
     enum class Kind : std::uint8_t { in_order, by_rank, unordered, rank_set };
     Kind kind{};
-    std::vector<std::uint64_t> lanes;
     std::uint32_t parts = 0;
     std::string_view field{};  ///< of an object: whose value comes now
+    bool unread = false;       ///< that field
   };
   void put(std::uint64_t value);
   template <class OfLane>
@@ -87,6 +87,7 @@ class LaneDigest final : public Visitor {
   const Likeness& likeness_;
   const Renamings& renamings_;
   std::vector<Open> open_;
+  std::vector<std::uint64_t> lanes_;  // of each of them, and of one that is being closed
 };
 
 }  // namespace orrery::explore

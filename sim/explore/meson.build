@@ -5,6 +5,7 @@ sim_explore_sources = files(
   'mover.cpp',
   'search.cpp',
   'situations.cpp',
+  'walks.cpp',
 )
 sim_explore_lib = static_library('orrery_sim_explore', sim_explore_sources, include_directories: root_include,
   override_options: hot, dependencies: [process_dep, sim_world_dep])

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <tuple>
 
 #include "algorithms/process/types.hpp"
+#include "sim/explore/budget.hpp"
 #include "sim/world/choice_sources.hpp"
 
 namespace orrery::explore {
@@ -32,7 +34,31 @@ struct Move {
     return kind == Kind::deliver || kind == Kind::duplicate || kind == Kind::drop;
   }
   [[nodiscard]] auto order() const { return std::tuple(kind, node.value, what, which); }
+  bool operator==(const Move&) const = default;
 };
+
+/// A timer costs nothing where it raises the rank of its node: it begins a term.
+[[nodiscard]] inline std::optional<Cost> cost_of(Move::Kind kind, bool raises_rank) {
+  using Kind = Move::Kind;
+  switch (kind) {
+    case Kind::fire:
+      return raises_rank ? std::nullopt : std::optional(Cost::timers);
+    case Kind::crash:
+      return Cost::crashes;
+    case Kind::restart:
+      return Cost::restarts;
+    case Kind::wipe:
+      return Cost::wipes;
+    case Kind::duplicate:
+      return Cost::duplicates;
+    case Kind::drop:
+      return Cost::drops;
+    case Kind::isolate:
+      return Cost::partitions;
+    default:
+      return std::nullopt;
+  }
+}
 
 /// A move, or a part of one, as a step of a scenario has it.
 struct Act {

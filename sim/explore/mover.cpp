@@ -18,14 +18,16 @@ T expected(const std::optional<T>& found) {
   return *found;
 }
 
+/// No step names a link from a node to itself: such a message is counted among those from anybody.
 Act act_on(const World& world, Move::Kind kind, const PendingEvent& delivery) {
+  const NodeId from = delivery.from == delivery.node ? no_node : delivery.from;
   const std::vector<PendingEvent> alike = sim::pending_where(world, [&](const PendingEvent& event) {
-    return event.kind == EventKind::deliver && event.from == delivery.from && event.node == delivery.node &&
+    return event.kind == EventKind::deliver && (from == no_node || event.from == from) && event.node == delivery.node &&
            &event.message->type() == &delivery.message->type();
   });
   const auto place = std::ranges::find(alike, delivery.id, &PendingEvent::id) - alike.begin();
   return {{kind, delivery.node},
-          delivery.from,
+          from,
           delivery.message->type().name,
           static_cast<std::uint32_t>(place + 1),
           static_cast<std::uint32_t>(alike.size())};

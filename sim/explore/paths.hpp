@@ -29,7 +29,8 @@ struct Successor {
 
 struct Expansion {
   std::vector<Successor> successors;
-  std::uint64_t events = 0;  ///< moves that were made in a world, to be judged or on the way to one
+  std::uint64_t left_out = 0;  ///< moves that lead where another order has led
+  std::uint64_t events = 0;    ///< moves that were made in a world, to be judged or on the way to one
 };
 
 }  // namespace orrery::explore

@@ -1,18 +1,20 @@
-// A state counts as seen, too, if it was seen with more of its budget left.
+// A state counts as seen, too, if it was seen with more of its budget left. The key of a state is its digest with
+// the number of what it has used in its high bits, so all keys of one digest stand in one row of the table.
 #include "sim/explore/search.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
-
-#include "algorithms/process/digest.hpp"
 
 namespace orrery::explore {
 namespace {
 
 constexpr std::uint32_t look_words = 1U << 21U;
 constexpr std::uint32_t ranks_of_novelty = 17;
+constexpr unsigned costs_shift = 40;
 
-std::uint64_t key_of(std::uint64_t digest, Costs used) { return std::max<std::uint64_t>(mix(digest, used.word()), 1); }
+/// So that no key is 0.
+std::uint64_t digest_in_table(std::uint64_t digest) { return digest << (64 - costs_shift) == 0 ? digest + 1 : digest; }
 
 }  // namespace
 
@@ -23,36 +25,39 @@ Search::Search(Order order, std::uint32_t most_depth, std::uint64_t root_digest,
       origins_(&memory),
       waiting_(order == Order::novelty ? ranks_of_novelty : 1, &memory),
       looks_(order == Order::novelty ? look_words : 0) {
-  add(key_of(root_digest, {}), {}, 0, 0);
+  add(root_digest, {}, {}, 0, 0);
 }
 
-std::size_t Search::place_of(std::uint64_t key) const {
+void Search::insert(std::uint64_t key) {
   auto place = static_cast<std::size_t>(key & (seen_.size() - 1));
-  while (seen_[place] != 0 && seen_[place] != key) place = (place + 1) & (seen_.size() - 1);
-  return place;
+  while (seen_[place] != 0) place = (place + 1) & (seen_.size() - 1);
+  seen_[place] = key;
 }
 
 void Search::grow() {
   const auto old = std::exchange(seen_, std::pmr::vector<std::uint64_t>(seen_.size() * 2, seen_.get_allocator()));
   for (const std::uint64_t key : old)
-    if (key != 0) seen_[place_of(key)] = key;
+    if (key != 0) insert(key);
 }
 
 bool Search::is_covered(const Successor& successor) const {
-  const auto is_seen = [&](Costs used) { return seen_[place_of(key_of(successor.digest, used))] != 0; };
-  if (is_seen(successor.used)) return true;
-  for (std::size_t i = 0; i < cost_count; ++i) {
-    const auto cost = static_cast<Cost>(i);
-    for (std::uint8_t less = 0; less < successor.used.of(cost); ++less)
-      if (is_seen(successor.used.with(cost, less))) return true;
+  const std::uint64_t digest = digest_in_table(successor.digest);
+  const std::size_t last = seen_.size() - 1;
+  for (auto place = static_cast<std::size_t>(digest & last); seen_[place] != 0; place = (place + 1) & last) {
+    const std::uint64_t costs = std::rotr(seen_[place] ^ digest, costs_shift);
+    if (costs < costs_.size() && costs_[costs].is_within(successor.used)) return true;
   }
   return false;
 }
 
-void Search::add(std::uint64_t key, Origin origin, std::uint32_t depth, std::uint32_t queue) {
+void Search::add(std::uint64_t digest, Costs used, Origin origin, std::uint32_t depth, std::uint32_t queue) {
+  if (places_of_costs_.find(used.word()) == NumberTable::absent) {
+    places_of_costs_.add(used.word(), static_cast<std::uint32_t>(costs_.size()));
+    costs_.push_back(used);
+  }
   const auto state = static_cast<std::uint32_t>(counts_.states++);
   if (counts_.states > seen_.size() / 5 * 4) grow();
-  seen_[place_of(key)] = key;
+  insert(digest_in_table(digest) ^ std::uint64_t{places_of_costs_.find(used.word())} << costs_shift);
   if (state % block == 0) origins_.emplace_back().reserve(block);
   origins_.back().push_back(origin);
   if (levels_.size() <= depth) levels_.resize(depth + 1);
@@ -73,18 +78,18 @@ void Search::take(const Job& job, const Expansion& expansion) {
   constexpr std::size_t ahead = 16;
   const std::vector<Successor>& all = expansion.successors;
   counts_.expanded += job.states.size();
-  counts_.transitions += all.size();
+  counts_.transitions += all.size() + expansion.left_out;
+  counts_.left_out += expansion.left_out;
   counts_.events += expansion.events;
   for (std::size_t i = 0; i < all.size() && !failure_; ++i) {
-    if (i + ahead < all.size())
-      __builtin_prefetch(&seen_[key_of(all[i + ahead].digest, all[i + ahead].used) & (seen_.size() - 1)]);
+    if (i + ahead < all.size()) __builtin_prefetch(&seen_[all[i + ahead].digest & (seen_.size() - 1)]);
     const Successor& each = all[i];
     const std::uint32_t depth = job.depths[each.of] + 1;
     if (each.fails == 0 && is_covered(each)) continue;
     if (depth > most_depth_) {
       ++counts_.too_deep;
     } else if (each.fails == 0) {
-      add(key_of(each.digest, each.used), {job.states[each.of], each.choice}, depth, queue_for(each, job));
+      add(each.digest, each.used, {job.states[each.of], each.choice}, depth, queue_for(each, job));
     } else {
       failure_ = {each.choice};
       for (std::uint32_t state = job.states[each.of]; state != 0; state = origin(state).parent)
@@ -95,24 +100,24 @@ void Search::take(const Job& job, const Expansion& expansion) {
 }
 
 /// Some milliseconds of work, however many moves a state has.
-std::uint64_t Search::states_in_job() const {
+std::uint64_t Search::states_in_job(std::uint64_t room) const {
   if (order_ == Order::depth) return 8;
-  const std::uint64_t moves = 1 + counts_.transitions / (counts_.expanded + 1);
-  return 1 + (order_ == Order::breadth ? 16'384 : 2'048) / moves;
+  const std::uint64_t moves = 1 + counts_.transitions / std::max<std::uint64_t>(counts_.expanded, 1);
+  return 1 + std::min<std::uint64_t>(order_ == Order::breadth ? 16'384 : 2'048, room) / moves;
 }
 
-Job Search::take_waiting() {
+Job Search::take_waiting(std::uint64_t room) {
   const auto queue = std::ranges::find_if(waiting_, [](const auto& each) { return !each.empty(); });
   if (queue == waiting_.end()) return {};
-  const auto count = static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(queue->size(), states_in_job()));
+  const auto count = static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(queue->size(), states_in_job(room)));
   const auto first = order_ == Order::depth ? queue->end() - count : queue->begin();
   Job job{{first, first + count}, {}, {}, static_cast<std::uint32_t>(queue - waiting_.begin())};
   queue->erase(first, first + count);
   return job;
 }
 
-std::optional<Job> Search::next_job() {
-  Job job = take_waiting();
+std::optional<Job> Search::next_job(std::uint64_t room) {
+  Job job = take_waiting(room);
   if (job.states.empty()) return std::nullopt;
   std::vector<std::uint32_t> last{0};  // the states on the path before; a parent has a lower number than its child
   std::vector<std::uint32_t> rest;
@@ -150,6 +155,7 @@ void Search::save(const std::function<void(std::span<const std::byte>)>& write) 
   };
   write(std::as_bytes(std::span(&counts_, 1)));
   put(seen_);
+  put(costs_);
   for (const auto& origins : origins_) put(origins);
   for (const auto& queue : waiting_) put(std::vector<std::uint32_t>(queue.begin(), queue.end()));
   put(looks_);
@@ -165,6 +171,9 @@ void Search::load(const std::function<void(std::span<std::byte>)>& read) {
   };
   read(std::as_writable_bytes(std::span(&counts_, 1)));
   get(seen_);
+  get(costs_);
+  places_of_costs_ = {};
+  for (std::uint32_t i = 0; i < costs_.size(); ++i) places_of_costs_.add(costs_[i].word(), i);
   origins_.resize(static_cast<std::size_t>((counts_.states + block - 1) / block));
   for (auto& origins : origins_) get(origins);
   for (auto& queue : waiting_) {

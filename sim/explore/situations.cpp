@@ -2,7 +2,9 @@
 #include "sim/explore/situations.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
+#include <utility>
 
 namespace orrery::explore {
 namespace {
@@ -11,6 +13,19 @@ enum Topic : std::uint8_t { timer_topic, sync_topic, time_topic, trail_topic, hi
 
 void add_lanes(Lanes sum, ConstLanes part) {
   for (std::size_t lane = 0; lane < sum.size(); ++lane) sum[lane] += part[lane];
+}
+
+/// With so few lanes the sums stay in registers.
+template <std::size_t count>
+std::uint64_t least_sum(ConstLanes first, ConstLanes of_letters, std::span<const LetterId> letters) {
+  return [&]<std::size_t... lane>(std::index_sequence<lane...>) {
+    std::array<std::uint64_t, count> sums{first[lane]...};
+    for (const LetterId letter : letters) ((sums[lane] += of_letters[letter * count + lane]), ...);
+    std::uint64_t least = sums.front();
+    ((least = std::min(least, sums[lane])), ...);
+    return least;
+  }
+  (std::make_index_sequence<count>());
 }
 
 std::uint64_t number_of(Duration time) { return static_cast<std::uint64_t>(time.count()); }
@@ -32,7 +47,8 @@ class LaneMemory final : public Remembered {
   std::uint64_t of_nobody_ = 0;
 };
 
-/// The number in this field of a face; 0: it has none.
+}  // namespace
+
 std::uint64_t rank_in(const FaceBox& face, std::string_view field) {
   if (face.empty()) return 0;
   const Shape& shape = face.type().shape();
@@ -49,7 +65,10 @@ std::uint64_t rank_in(const FaceBox& face, std::string_view field) {
   return 0;
 }
 
-}  // namespace
+std::uint64_t timers_before(const sim::PendingEvent& timer, std::span<const sim::PendingEvent> timers) {
+  return static_cast<std::uint64_t>(std::ranges::count_if(
+      timers, [&](const sim::PendingEvent& other) { return other.node == timer.node && other.at < timer.at; }));
+}
 
 Situations::Situations(const sim::World& root, const Budget& budget, const Likeness& likeness)
     : budget_(budget),
@@ -64,6 +83,7 @@ Situations::Situations(const sim::World& root, const Budget& budget, const Liken
   for (std::uint32_t i = 0; i < nodes_; ++i) locals_now_.push_back(local_of(root, {i}));
   for (std::uint32_t from = 0; from < nodes_; ++from)
     for (std::uint32_t to = 0; to < nodes_; ++to) ordered_.push_back(root.network().link({from}, {to}).ordered);
+  has_ordered_ = std::find(ordered_.begin(), ordered_.end(), true) != ordered_.end();
   static_cast<void>(situation_of(root, 0));
 }
 
@@ -71,21 +91,34 @@ LetterId Situations::letter_of(const sim::PendingEvent& delivery) {
   const std::uint64_t link = std::uint64_t{delivery.from.value} * nodes_ + delivery.node.value;
   const std::uint64_t bytes = mix(delivery.message->hash(), link);
   if (const LetterId known = letters_by_bytes_.find(bytes); known != NumberTable::absent) return known;
-  LaneDigest digest(likeness_, renamings_);
-  digest.node(delivery.from);
-  digest.node(delivery.node);
-  visit(digest, *delivery.message);
-  const std::uint64_t first = digest.lanes().front();
+  const std::vector<std::uint64_t> lanes = likeness_.timeless ? lanes_of(delivery) : std::vector{bytes};
+  const std::uint64_t first = lanes.front();
   LetterId id = letters_by_lane_.find(first);
   if (id == NumberTable::absent) {
     id = static_cast<LetterId>(letters_.size());
     const bool ordered = ordered_[link];
     letters_.push_back({{delivery.from, delivery.node}, *delivery.message, ordered, ordered ? link : first});
-    letter_lanes_.insert(letter_lanes_.end(), digest.lanes().begin(), digest.lanes().end());
+    letter_lanes_.insert(letter_lanes_.end(), lanes.begin(), lanes.end());
     letters_by_lane_.add(first, id);
   }
   letters_by_bytes_.add(bytes, id);
   return id;
+}
+
+std::vector<std::uint64_t> Situations::lanes_of(const sim::PendingEvent& delivery) const {
+  LaneDigest digest(likeness_, renamings_);
+  digest.node(delivery.from);
+  digest.node(delivery.node);
+  visit(digest, *delivery.message);
+  return {digest.lanes().begin(), digest.lanes().end()};
+}
+
+bool Situations::ask_if_spent(std::uint32_t local, LetterId letter) {
+  const Process* const receiver = locals_[local].process.get();
+  const bool spent =
+      receiver != nullptr && !letters_[letter].ordered && likeness_.facts->spent(*receiver, letters_[letter].message);
+  spent_.add(std::uint64_t{local} << 32U | letter, spent ? 1 : 0);
+  return spent;
 }
 
 /// What the host keeps of a node beside its process, as numbers and as messages with whom they are for.
@@ -118,13 +151,13 @@ std::uint32_t Situations::local_of(const sim::World& world, NodeId id) {
   const std::uint64_t bytes = sink.hash();
   std::uint32_t local = locals_by_bytes_.find(bytes);
   if (local == NumberTable::absent) {
-    local = new_local(world, id);
+    local = new_local(world, id, likeness_.timeless ? lanes_of(world, id) : std::vector{bytes});
     locals_by_bytes_.add(bytes, local);
   }
   return local;
 }
 
-std::uint32_t Situations::new_local(const sim::World& world, NodeId id) {
+std::vector<std::uint64_t> Situations::lanes_of(const sim::World& world, NodeId id) const {
   const sim::Node& node = world.node(id);
   LaneDigest digest(likeness_, renamings_);
   digest.node(id);
@@ -144,8 +177,12 @@ std::uint32_t Situations::new_local(const sim::World& world, NodeId id) {
         add_lanes(lanes, held.lanes());
       });
   add_lanes(lanes, digest.lanes());
-  if (const std::uint32_t known = locals_by_lane_.find(lanes.front()); known != NumberTable::absent) return known;
+  return lanes;
+}
 
+std::uint32_t Situations::new_local(const sim::World& world, NodeId id, ConstLanes lanes) {
+  if (const std::uint32_t known = locals_by_lane_.find(lanes.front()); known != NumberTable::absent) return known;
+  const sim::Node& node = world.node(id);
   const bool up = node.status == sim::Status::up;
   locals_.push_back({likeness_.spent && up ? node.process->clone() : nullptr, up,
                      rank_in(node.face, world.setup().system->rank_field)});
@@ -209,16 +246,25 @@ SituationId Situations::situation_of(const sim::World& world, std::uint64_t prec
   return id;
 }
 
+/// Where times count a node meets its timers in the order in which they are due, however late.
 void Situations::note_pending(const sim::World& world) {
   moves_now_.clear();
-  world.for_each_pending([&](const sim::PendingEvent& event) {
-    if (event.kind != EventKind::timer && event.kind != EventKind::durable) return;
-    const bool fires = event.kind == EventKind::timer;
+  timers_now_.clear();
+  const auto note = [&](const sim::PendingEvent& event, Topic topic, std::uint64_t earlier) {
     const Duration due = likeness_.timeless ? Duration(0) : std::max(event.at, world.now());
-    renamings_.add(lanes_now_, mix(mix(fires ? timer_topic : sync_topic, event.argument), number_of(due)), event.node);
-    moves_now_.push_back(fires ? Move{Move::Kind::fire, event.node, static_cast<std::uint32_t>(event.argument)}
-                               : Move{Move::Kind::persist, event.node});
+    renamings_.add(lanes_now_, mix(mix(topic, event.argument), mix(number_of(due), earlier)), event.node);
+  };
+  world.for_each_pending([&](const sim::PendingEvent& event) {
+    if (event.kind == EventKind::timer) timers_now_.push_back(event);
+    if (event.kind != EventKind::durable) return;
+    note(event, sync_topic, 0);
+    moves_now_.push_back({Move::Kind::persist, event.node});
   });
+  for (const sim::PendingEvent& timer : timers_now_) {
+    const std::uint64_t earlier = likeness_.timeless ? 0 : timers_before(timer, timers_now_);
+    note(timer, timer_topic, earlier);
+    if (earlier == 0) moves_now_.push_back({Move::Kind::fire, timer.node, static_cast<std::uint32_t>(timer.argument)});
+  }
 }
 
 /// Whether a history is linearizable depends on what was answered, and on what had ended when an operation began.
@@ -258,6 +304,11 @@ std::uint32_t Situations::look_now() {
 }
 
 std::uint64_t Situations::digest(SituationId id, std::span<const LetterId> letters) {
+  constexpr std::uint32_t of_three_servers = 6;
+  if (!has_ordered_ && renamings_.count() == 1)
+    return least_sum<1>(lanes_in(situation_lanes_, id), letter_lanes_, letters);
+  if (!has_ordered_ && renamings_.count() == of_three_servers)
+    return least_sum<of_three_servers>(lanes_in(situation_lanes_, id), letter_lanes_, letters);
   std::ranges::copy(lanes_in(situation_lanes_, id), lanes_now_.begin());
   std::uint64_t place = 0;  // on an ordered link
   for (std::size_t i = 0; i < letters.size(); ++i) {
@@ -280,7 +331,7 @@ std::uint64_t Situations::bytes() const {
   return words * sizeof(std::uint64_t) + situations_.capacity() * sizeof(Situation) + moves_.capacity() * sizeof(Move) +
          letters_.size() * of_message + locals_.size() * (likeness_.spent ? of_process : sizeof(Local)) +
          letters_by_bytes_.bytes() + letters_by_lane_.bytes() + locals_by_bytes_.bytes() + locals_by_lane_.bytes() +
-         situations_by_lane_.bytes();
+         situations_by_lane_.bytes() + spent_.bytes();
 }
 
 }  // namespace orrery::explore

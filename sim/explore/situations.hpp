@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "sim/explore/budget.hpp"
@@ -34,6 +35,11 @@ struct Local {
   std::uint64_t rank = 0;  ///< its face's term or epoch
 };
 
+/// The number in this field of a face; 0: it has none.
+[[nodiscard]] std::uint64_t rank_in(const FaceBox& face, std::string_view field);
+/// How many of these timers are of the same node, and due earlier.
+[[nodiscard]] std::uint64_t timers_before(const sim::PendingEvent& timer, std::span<const sim::PendingEvent> timers);
+
 class Situations {
  public:
   /// `budget` outlives it. The situation of `root` has the number 0.
@@ -50,6 +56,13 @@ class Situations {
     return locals_of_[std::size_t{id} * nodes_ + node.value];
   }
   [[nodiscard]] const Local& local(SituationId id, NodeId node) const { return locals_[local_id(id, node)]; }
+  [[nodiscard]] bool is_up(SituationId id, NodeId node) const { return local(id, node).up; }
+  /// Whether the letter can do nothing any more to its receiver, who is in this state.
+  [[nodiscard]] bool is_spent(std::uint32_t local, LetterId letter) {
+    if (!likeness_.spent) return false;
+    const std::uint32_t known = spent_.find(std::uint64_t{local} << 32U | letter);
+    return known == NumberTable::absent ? ask_if_spent(local, letter) : known != 0;
+  }
   /// The syncs, timers and operations that may come, in an order that depends on nothing else.
   [[nodiscard]] std::span<const Move> moves(SituationId id) const {
     return std::span(moves_).subspan(situations_[id].moves, situations_[id].move_count);
@@ -72,8 +85,12 @@ class Situations {
     std::uint32_t move_count = 0;
     std::uint32_t look = 0;
   };
+  [[nodiscard]] bool ask_if_spent(std::uint32_t local, LetterId letter);
   [[nodiscard]] std::uint32_t local_of(const sim::World& world, NodeId id);
-  [[nodiscard]] std::uint32_t new_local(const sim::World& world, NodeId id);
+  [[nodiscard]] std::uint32_t new_local(const sim::World& world, NodeId id, ConstLanes lanes);
+  /// Where times count so do names, and a digest of all bytes is the only lane. These are for the other case.
+  [[nodiscard]] std::vector<std::uint64_t> lanes_of(const sim::PendingEvent& delivery) const;
+  [[nodiscard]] std::vector<std::uint64_t> lanes_of(const sim::World& world, NodeId id) const;
   template <class Number, class Whole>
   void tell_host_of(const sim::World& world, const sim::Node& node, const Number& number, const Whole& whole) const;
   /// Of the nodes in `locals_now_` with the trails in `trails_now_`.
@@ -90,7 +107,8 @@ class Situations {
   Likeness likeness_;
   Renamings renamings_;
   std::uint32_t nodes_;
-  std::vector<bool> ordered_;                // by link
+  std::vector<bool> ordered_;  // by link
+  bool has_ordered_ = false;
   std::vector<std::uint64_t> open_at_root_;  // places in the history
   std::uint64_t history_at_root_;
 
@@ -104,6 +122,7 @@ class Situations {
   std::vector<std::uint64_t> face_lanes_;
   NumberTable locals_by_bytes_;
   NumberTable locals_by_lane_;
+  NumberTable spent_;  // by state of a node and letter
   std::vector<Situation> situations_;
   std::vector<std::uint64_t> situation_lanes_;
   std::vector<std::uint32_t> locals_of_;  // by situation, then by node
@@ -116,6 +135,7 @@ class Situations {
   std::vector<std::uint32_t> locals_now_;
   std::vector<std::uint64_t> trails_now_;
   std::vector<Move> moves_now_;
+  std::vector<sim::PendingEvent> timers_now_;
   std::vector<std::uint32_t> asked_now_;  // by client
 };
 

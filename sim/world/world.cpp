@@ -392,6 +392,9 @@ void World::settle_claims() {
 
 std::vector<ClaimReport> World::claims() const {
   std::vector<ClaimReport> reports;
+  std::size_t count = 1;
+  for (const Cow<JudgeBox>& box : judges_) count += box->verdicts->marks().size();
+  reports.reserve(count);
   for (std::size_t j = 0; j < judges_.size(); ++j) {
     const JudgeBox& box = *judges_[j];
     const auto infos = box.judge->claims();

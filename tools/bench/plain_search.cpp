@@ -105,7 +105,11 @@ class PlainSearch {
   void try_event(const PlainState& state, const sim::PendingEvent& event) {
     const World& world = state.world;
     const auto take = [&](PlainState& next) { next.world.step(event.id); };
-    if (event.kind == EventKind::timer) try_move(state, event.node, Cost::timers, take);
+    const auto is_due_before = [&](const sim::PendingEvent& other) {
+      return other.kind == EventKind::timer && other.node == event.node && other.at < event.at;
+    };
+    if (event.kind == EventKind::timer && (addressed_ || !sim::first_pending(world, is_due_before)))
+      try_move(state, event.node, Cost::timers, take);
     if (event.kind == EventKind::durable && sim::pending_sync(world, event.node) == event.id)
       try_move(state, event.node, std::nullopt, take);
     if (event.kind != EventKind::deliver) return;

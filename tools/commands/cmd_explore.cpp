@@ -14,9 +14,8 @@
 #include "tools/console/interrupt.hpp"
 #include "tools/console/text.hpp"
 #include "tools/explore/answer.hpp"
-#include "tools/explore/rare_moments.hpp"
+#include "tools/explore/rare_search.hpp"
 #include "tools/input/files.hpp"
-#include "tools/input/formatting.hpp"
 #include "tools/input/loading.hpp"
 #include "tools/input/moment.hpp"
 #include "tools/runs/drawing.hpp"
@@ -58,6 +57,7 @@ struct ExploreOptions {
   std::string keep;
   std::string output;
   bool exact = false;
+  bool no_reduction = false;
   bool json = false;
 };
 
@@ -88,10 +88,10 @@ StartWords start_words(const ExploreOptions& options) {
 }
 
 SearchLimits search_limits(const ExploreOptions& options) {
-  constexpr std::uint64_t states_at_rare_moment = 20'000;
+  constexpr std::uint64_t states_at_rare_moment = 5'000;
   const bool rare = options.at == "rare";
   SearchLimits limits;
-  limits.order = options.order.value_or(rare ? explore::Order::novelty : explore::Order::breadth);
+  limits.order = options.order.value_or(explore::Order::breadth);
   limits.depth = static_cast<std::uint32_t>(at_most("--depth", options.depth.value_or(limits.depth), limits.depth));
   limits.states = options.states.value_or(rare ? states_at_rare_moment : limits.states);
   limits.time = positive_time("--time", options.time);
@@ -103,7 +103,10 @@ SearchLimits search_limits(const ExploreOptions& options) {
   limits.jobs = options.jobs ? jobs_of(options.jobs) : 1;
   if (rare && !options.keep.empty())
     throw BadInput("--keep: \"--at rare\" makes many searches; --seed says where they go on");
+  if (limits.order == explore::Order::walks && (!options.keep.empty() || limits.jobs > 1))
+    throw BadInput("--order walks: expected neither --keep nor --jobs: walks keep no states, and take one process");
   limits.keep = options.keep;
+  limits.reduces = !options.no_reduction;
   limits.interrupted = InterruptWatch::interrupted;
   return limits;
 }
@@ -168,47 +171,33 @@ std::uint64_t nanoseconds_since(std::chrono::steady_clock::time_point begin) {
   return static_cast<std::uint64_t>(std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count());
 }
 
-/// With what is picked for that seed.
-scenario::Scenario with_seed(const scenario::Scenario& given, std::uint64_t seed) {
-  scenario::LoadOptions options;
-  options.set.emplace_back("seed", std::to_string(seed));
-  return scenario::load_scenarios(given.file, formatted(given.document.root), std::span(&given.system, 1), {}, options)
-      .at(0);
-}
-
-/// Seed after seed, a small search from each rare moment of its run, until one finds something or the time is over.
+/// Seed after seed, small searches from each rare moment of its run, until one finds something or the time is over.
 int explore_rare_moments(Console& console, const ExploreOptions& options, const scenario::Scenario& given,
-                         StartWords words, const SearchLimits& limits) {
+                         const StartWords& words, const SearchLimits& limits) {
   const auto begin = std::chrono::steady_clock::now();
-  const auto goes_on = [&] { return !limits.interrupted() && std::chrono::steady_clock::now() - begin < limits.time; };
   const std::string target = label_of(given.plan);
   const std::uint64_t first = given.plan.seed;
   std::uint64_t seed = first;
   std::uint64_t searches = 0;
   SearchCounts all;
-  for (; goes_on(); ++seed) {
-    const scenario::Scenario scenario = with_seed(given, seed);
-    const RareMoments rare = rare_moments_of(scenario.plan);
-    all.events += rare.run.events;
-    for (const RareMoment& moment : rare.moments) {
-      if (!goes_on()) break;
-      words.at = moment.at;
-      const SearchStart start = start_of(scenario, words);
-      Exploration exploration = explore_from(start, limits);
-      ++searches;
-      all.states += exploration.counts.states;
-      all.events += exploration.counts.events + start.world.events();
-      if (exploration.end != Exploration::End::found) continue;
+  for (SearchLimits left = limits; !limits.interrupted() && left.time.count() > 0; ++seed) {
+    RareSearch rare = search_rare_moments(given, seed, words, left, options.order);
+    searches += rare.moments;
+    all.states += rare.states;
+    all.events += rare.events;
+    if (rare.found) {
+      RareFinding& found = *rare.found;
       if (!options.json)
-        console.out << fmt::format("from seed {} at {}, where {} was reached:\n", seed, print_duration(moment.at),
-                                   moment.claim);
-      exploration.counts.states = all.states;
-      exploration.counts.events = all.events;
+        console.out << fmt::format("from seed {} at {}, where {} was reached:\n", seed,
+                                   print_duration(found.start.world.now()), found.claim);
+      found.exploration.counts.states = all.states;
+      found.exploration.counts.events = all.events;
       return hand_over(console, options, given.plan,
-                       {target, start, limits, exploration, {}, {}, {}, nanoseconds_since(begin)});
+                       {target, found.start, found.limits, found.exploration, {}, {}, {}, nanoseconds_since(begin)});
     }
-    if (rare.run.outcome != sim::RunOutcome::pass && console.verbosity >= 0)
+    if (rare.run_fails && console.verbosity >= 0)
       console.err << fmt::format("seed {} fails by itself, which `shrink --seed {}` shows\n", seed, seed);
+    left.time = limits.time - std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - begin);
   }
   if (options.json)
     console.out << Json{{"schema", "orrery.explore/1"},
@@ -265,16 +254,21 @@ Action add_explore(Program& program) {
                  R"(from this time of the run, the "end" of its steps, or each "rare" moment of seed after seed)");
   command.choice<std::optional<explore::Order>>(
       "--order", options->order,
-      {{"breadth", explore::Order::breadth}, {"depth", explore::Order::depth}, {"novelty", explore::Order::novelty}},
-      "which states first: those of short runs (breadth), the last (depth), or those with new faces (novelty)");
+      {{"breadth", explore::Order::breadth},
+       {"depth", explore::Order::depth},
+       {"novelty", explore::Order::novelty},
+       {"walks", explore::Order::walks}},
+      "which states first: those of short runs (breadth), the last (depth), those with new faces (novelty); or single "
+      "runs by random priorities (walks)");
   command.option("--depth N", options->depth, "no run of more events");
-  command.option("--states N", options->states, "stop at so many states (none; 20000 for each rare moment)");
+  command.option("--states N", options->states, "stop at so many states (none; 5000 for each rare moment)");
   command.option("--time DURATION", options->time, "stop after so long (60s)");
   command.option("--memory SIZE", options->memory, "beyond it states go to a file in TMPDIR (4GiB)");
   command.option("--jobs N", options->jobs, "processes that expand states (1)");
   command.option("--keep FILE", options->keep, "keep the search there if it stops, and go on from there");
   command.flag("--exact", options->exact,
                "take nothing on the system's word: times, names and each node's steps count");
+  command.flag("--no-reduction", options->no_reduction, "follow both orders of independent moves: the same states");
   command.option("-o,--output FILE", options->output,
                  "write a run that fails there, and its picture beside it (FILE-CLAIM.json)");
   command.flag("--json", options->json, "report for machines");

@@ -46,6 +46,7 @@ std::string bound_text(const SearchAnswer& answer) {
     case Ending::depth:
       return fmt::format("some runs are longer than --depth {}", limits.depth);
     case Ending::states:
+      if (limits.order == explore::Order::walks) return fmt::format("the walks have passed --states {}", limits.states);
       return fmt::format("there are more states than {}", limits.states <= answer.exploration.counts.states
                                                               ? "--states " + std::to_string(limits.states)
                                                               : "can be counted");
@@ -109,6 +110,9 @@ void write_answer(Console& console, const SearchAnswer& answer) {
       answer.found ? counted(counts.states, "state") : progress_text(counts, answer.limits.order),
       rough_time(answer.wall_ns),
       counts.resumed == 0 ? "" : fmt::format(", behind {} states that were kept", grouped(counts.resumed)));
+  if (counts.left_out > 0)
+    console.out << fmt::format("left out:   {} of {}, which lead where another order of the same moves has led\n",
+                               grouped(counts.left_out), counted(counts.transitions, "move"));
   if (answer.found) {
     console.out << fmt::format("wrote {} and {}\n{} run {}\n", answer.file, answer.picture, program_name(),
                                shell_word(answer.file));
@@ -157,6 +161,7 @@ Json json_of(const SearchAnswer& answer) {
                      {"picture", answer.picture}};
   json["timing"] = {{"wall_ns", answer.wall_ns},
                     {"events", counts.events},
+                    {"left_out", counts.left_out},
                     {"bytes", counts.bytes},
                     {"bytes_on_disk", counts.on_disk}};
   return json;

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "sim/explore/expander.hpp"
+#include "sim/explore/walks.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/console/version.hpp"
 #include "tools/explore/kept_search.hpp"
@@ -48,7 +49,7 @@ class Crew {
     limits.workers = processes;
     pool_.emplace(limits, [&expander](std::string_view paths) {
       const Expansion expansion = expander.expand(list_of_bytes<std::uint32_t>(paths));
-      return bytes_of_list(std::vector{expansion.events}) + bytes_of_list(expansion.successors);
+      return bytes_of_list(std::vector{expansion.left_out, expansion.events}) + bytes_of_list(expansion.successors);
     });
   }
 
@@ -73,8 +74,9 @@ class Crew {
     }
     const std::string answer = std::move(answers_.extract(oldest_++).mapped());
     const std::string_view bytes = answer;
-    return {list_of_bytes<explore::Successor>(bytes.substr(sizeof(std::uint64_t))),
-            list_of_bytes<std::uint64_t>(bytes.substr(0, sizeof(std::uint64_t))).front()};
+    constexpr std::size_t head = 2 * sizeof(std::uint64_t);
+    const std::vector<std::uint64_t> counts = list_of_bytes<std::uint64_t>(bytes.substr(0, head));
+    return {list_of_bytes<explore::Successor>(bytes.substr(head)), counts.front(), counts.back()};
   }
 
   explore::Expander& expander_;
@@ -94,26 +96,53 @@ std::uint64_t question_of(const SearchStart& start, const SearchLimits& limits, 
 }
 
 SearchCounts counts_of(const explore::Search& search, const SpillingMemory& memory, std::uint64_t resumed) {
-  return {search.states(),
-          search.waiting(),
-          search.transitions(),
-          search.events(),
-          {search.levels().begin(), search.levels().end()},
-          search.bytes(),
-          memory.on_disk(),
-          resumed};
+  return {search.states(),   search.waiting(), search.transitions(),
+          search.left_out(), search.events(),  {search.levels().begin(), search.levels().end()},
+          search.bytes(),    memory.on_disk(), resumed};
 }
 
-std::optional<End> limit_reached(const explore::Search& search, const SearchLimits& limits,
-                                 SearchClock::time_point begin) {
+std::optional<End> limit_reached(std::uint64_t states, const SearchLimits& limits, SearchClock::time_point begin) {
   if (limits.interrupted != nullptr && limits.interrupted()) return End::interrupted;
-  if (search.states() >= limits.states || search.is_full()) return End::states;
+  if (states >= limits.states) return End::states;
   if (limits.time.count() > 0 && SearchClock::now() - begin >= limits.time) return End::time;
   return std::nullopt;
 }
 
+/// Whether a second is over since `told`, which is now then.
+bool is_time_to_tell(const SearchLimits& limits, SearchClock::time_point& told) {
+  if (!limits.progress || SearchClock::now() - told < std::chrono::seconds(1)) return false;
+  told = SearchClock::now();
+  return true;
+}
+
+Exploration walks_from(const SearchStart& start, const SearchLimits& limits) {
+  constexpr std::uint32_t usual_moves = 200;
+  const std::uint32_t moves = limits.depth == SearchLimits().depth ? usual_moves : limits.depth;
+  explore::Walker walker(start.world, start.budget, start.likeness);
+  const SearchClock::time_point begin = SearchClock::now();
+  SearchClock::time_point told = begin;
+  SearchCounts counts;
+  for (std::uint64_t number = limits.first_walk;; ++number) {
+    const explore::Walk walk = walker.walk(number, moves);
+    counts.states += walk.moves + 1;
+    counts.transitions += walk.moves;
+    counts.events += walk.events;
+    counts.levels.resize(std::max<std::size_t>(counts.levels.size(), walk.depth + 1));
+    for (std::size_t depth = 0; depth <= walk.depth; ++depth) ++counts.levels[depth];
+    if (walk.fails) {
+      Exploration found{End::found, counts};
+      static_cast<void>(walker.walk(number, moves, &found.acts));
+      return found;
+    }
+    if (const std::optional<End> limit = limit_reached(counts.states, limits, begin)) return {*limit, counts};
+    if (is_time_to_tell(limits, told)) limits.progress(counts);
+  }
+}
+
 Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
-  explore::Expander expander(start.world, start.budget, start.likeness, limits.memory / 2 / limits.jobs);
+  const bool reduces = limits.reduces && limits.order == explore::Order::breadth;
+  explore::Expander expander(start.world, start.budget, start.likeness, limits.memory / 2 / limits.jobs,
+                             reduces ? explore::Reduction::sleep_sets : explore::Reduction::none);
   std::error_code unknown;
   SpillingMemory memory(limits.memory / 2, std::filesystem::temp_directory_path(unknown));
   explore::Search search(limits.order, limits.depth, expander.root_digest(), memory);
@@ -126,18 +155,15 @@ Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
   SearchClock::time_point told = begin;
   std::optional<End> limit;
   while (!search.failure()) {
-    if (!limit) limit = limit_reached(search, limits, begin);
+    if (!limit) limit = search.is_full() ? End::states : limit_reached(search.states(), limits, begin);
     while (!limit && crew.out() < search.most_jobs_out(limits.jobs)) {
-      std::optional<Job> job = search.next_job();
+      std::optional<Job> job = search.next_job(limits.states - search.states());
       if (!job) break;
       crew.hand_out(std::move(*job));
     }
     if (crew.out() == 0) break;
     crew.bring_oldest_to(search);
-    if (limits.progress && SearchClock::now() - told >= std::chrono::seconds(1)) {
-      told = SearchClock::now();
-      limits.progress(counts_of(search, memory, resumed));
-    }
+    if (is_time_to_tell(limits, told)) limits.progress(counts_of(search, memory, resumed));
   }
   const SearchCounts counts = counts_of(search, memory, resumed);
   if (search.failure()) return {End::found, counts, expander.acts_of(*search.failure())};
@@ -150,7 +176,7 @@ Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
 
 Exploration explore_from(const SearchStart& start, const SearchLimits& limits) {
   try {
-    return search_from(start, limits);
+    return limits.order == explore::Order::walks ? walks_from(start, limits) : search_from(start, limits);
   } catch (const explore::Unlike& unlike) {
     throw Defect(
         fmt::format("{}: {}; a process keeps something outside its `state`, or the system says of itself what "

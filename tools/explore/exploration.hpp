@@ -20,6 +20,7 @@ struct SearchCounts {
   std::uint64_t states = 0;
   std::uint64_t waiting = 0;
   std::uint64_t transitions = 0;
+  std::uint64_t left_out = 0;         ///< of those, as other orders of the same moves; with several processes fewer
   std::uint64_t events = 0;           ///< that the real code has taken; with several processes some more than once
   std::vector<std::uint64_t> levels;  ///< states by depth
   std::uint64_t bytes = 0;            ///< of the states
@@ -34,6 +35,8 @@ struct SearchLimits {
   std::chrono::milliseconds time{0};                                 ///< 0: none
   std::uint64_t memory = std::uint64_t{4} << 30U;  ///< bytes: half for the states, half for what moves were seen to do
   unsigned jobs = 1;
+  bool reduces = true;           ///< by breadth, independent moves are followed in one order
+  std::uint64_t first_walk = 0;  ///< the number of the first; a state counts each time that a walk comes to it
   std::string keep{};  ///< the file that it goes on from, and is kept in if it does not come to an end; empty: none
   bool (*interrupted)() = nullptr;
   std::function<void(const SearchCounts& counts)> progress{};  ///< hears of it each second

@@ -26,7 +26,7 @@ ordered_json verb_for(const sim::Plan& plan, const explore::Act& act) {
   const std::string& node = plan.nodes.at(move.node.value).name;
   const auto message = [&] {
     return fmt::format("{}{} {}->{}", act.type, act.matching > 1 ? fmt::format("#{}", act.ordinal) : "",
-                       plan.nodes.at(act.from.value).name, node);
+                       act.from == no_node ? "all" : plan.nodes.at(act.from.value).name, node);
   };
   switch (move.kind) {
     case Kind::deliver:
@@ -76,14 +76,24 @@ ordered_json frozen_at(ordered_json file, const sim::Plan& plan, std::size_t ste
   return file;
 }
 
+sim::World forkable_world(const sim::Plan& plan) {
+  sim::World world = sim::make_world(plan, plan.seed);
+  for (std::uint32_t i = 0; i < world.node_count(); ++i)
+    if (world.process({i}).clone() == nullptr)
+      throw NoSuchMoment(fmt::format("the state of {} can't be copied, so its orders can't be tried", world.name({i})));
+  return world;
+}
+
+void dismiss_idle_director(const sim::Plan& plan, sim::World& world) {
+  const auto can_fall = [](const sim::WrittenClaim& claim) { return claim.claim_kind() == ClaimKind::always; };
+  if (std::ranges::none_of(plan.written_claims, can_fall)) world.dismiss_director();
+}
+
 sim::World frozen_world(const sim::Plan& plan, std::size_t steps) {
   auto shorter = std::make_shared<sim::Plan>(plan);
   shorter->steps.resize(steps);
   shorter->keep_history = true;
-  sim::World world = sim::make_world(*shorter, plan.seed);
-  for (std::uint32_t i = 0; i < world.node_count(); ++i)
-    if (world.process({i}).clone() == nullptr)
-      throw NoSuchMoment(fmt::format("the state of {} can't be copied, so its orders can't be tried", world.name({i})));
+  sim::World world = forkable_world(*shorter);
   sim::StepFollower follower(shorter);
   try {
     while (follower.advance(world, plan.duration)) {
@@ -97,7 +107,7 @@ sim::World frozen_world(const sim::Plan& plan, std::size_t steps) {
   if (follower.done() < steps)
     throw NoSuchMoment(fmt::format("the run ends at {}, before that moment{}{}", print_duration(world.now()),
                                    follower.stuck().empty() ? "" : ": ", follower.stuck()));
-  if (std::ranges::all_of(plan.written_claims, &sim::WrittenClaim::has_bound)) world.dismiss_director();
+  dismiss_idle_director(plan, world);
   return world;
 }
 

@@ -29,8 +29,11 @@ class NoSuchMoment : public std::runtime_error {
 /// Has the file expect the harm that `plan` does, and nothing else.
 void keep_expected_harm(const sim::Plan& plan, nlohmann::ordered_json& file);
 
-/// The world after so many steps, the last of which is a freeze; without its director, if no claim needs that. Throws
-/// NoSuchMoment, also if the world can't be copied.
+/// The world of the plan's seed, before its first event. Throws NoSuchMoment if it can't be copied.
+[[nodiscard]] sim::World forkable_world(const sim::Plan& plan);
+/// A frozen world goes on without its director, if no claim that can fall in a search needs that.
+void dismiss_idle_director(const sim::Plan& plan, sim::World& world);
+/// The world after so many steps, the last of which is a freeze, without an idle director. Throws NoSuchMoment.
 [[nodiscard]] sim::World frozen_world(const sim::Plan& plan, std::size_t steps);
 
 /// `given`: a scenario's `explore`; its `ops` are `asks` by now.

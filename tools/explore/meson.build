@@ -5,6 +5,7 @@ explore_sources = files(
   'frozen.cpp',
   'kept_search.cpp',
   'rare_moments.cpp',
+  'rare_search.cpp',
   'spilling_memory.cpp',
   'start.cpp',
 )

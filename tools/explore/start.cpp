@@ -25,6 +25,8 @@ namespace {
 
 /// More operations than these have too many orders to be taken without being asked for.
 constexpr std::size_t most_scripted = 6;
+/// From here on: what is written by its slot differs from all that has been.
+constexpr std::uint64_t unused_slots = 1'000'000;
 
 struct ClientAsk {
   std::string client;
@@ -50,7 +52,6 @@ std::vector<ClientAsk> generated(const sim::Plan& plan, std::uint64_t count) {
   for (std::uint64_t i = 0; i < count; ++i) {
     const sim::StreamSetup& stream = plan.streams[i % plan.streams.size()];
     HashPicker picker(mix(plan.seed, i));
-    constexpr std::uint64_t unused_slots = 1'000'000;  // what is written by its slot differs from all that has been
     const auto words =
         operation_words(*plan.system, stream.spec->generate(picker, stream.shape, stream.client, unused_slots + i));
     if (!words)
@@ -169,12 +170,37 @@ sim::World world_at_start(const sim::Plan& plan, std::size_t steps, const std::s
 
 }  // namespace
 
-SearchStart start_of(const scenario::Scenario& scenario, const StartWords& words) {
-  const std::string label = label_of(scenario.plan);
+void refuse_programs(const scenario::Scenario& scenario) {
   if (scenario.system->runs_programs)
     throw BadInput(fmt::format(
         "{}: programs can't be copied, so their orders can't be tried one by one; `fuzz --strategy pct` tries many",
-        label));
+        label_of(scenario.plan)));
+}
+
+void draw_operations(SearchStart& start, std::uint64_t count, std::uint64_t luck) {
+  start.budget.asks.clear();
+  start.operations.clear();
+  std::vector<std::vector<const sim::StreamSetup*>> workloads;
+  for (const sim::StreamSetup& stream : start.plan.streams) {
+    if (workloads.empty() || workloads.back().back()->first != stream.first) workloads.emplace_back();
+    workloads.back().push_back(&stream);
+  }
+  for (std::uint64_t i = 0; i < count && !workloads.empty(); ++i) {
+    luck = mix(luck, i);
+    const std::vector<const sim::StreamSetup*>& streams = workloads[luck % workloads.size()];
+    const sim::StreamSetup& stream = *streams[luck / workloads.size() % streams.size()];
+    HashPicker picker(luck);
+    Message command = stream.spec->generate(picker, stream.shape, stream.client, unused_slots + i);
+    const auto words = operation_words(*start.plan.system, command);
+    if (!words) continue;
+    start.budget.asks.push_back({stream.client, std::move(command)});
+    start.operations.push_back(fmt::format("{}", fmt::join(*words, " ")));
+  }
+}
+
+SearchStart start_of(const scenario::Scenario& scenario, const StartWords& words) {
+  refuse_programs(scenario);
+  const std::string label = label_of(scenario.plan);
   const Json original = Json::parse(formatted(scenario::resolved(scenario)));
   Json given = original.value("explore", Json::object());
   given.update(words.budget);

@@ -35,5 +35,10 @@ struct SearchStart {  // NOLINT(bugprone-exception-escape): likewise
 
 /// Throws BadInput: there is no such moment or operation, or worlds of this system can't be copied.
 [[nodiscard]] SearchStart start_of(const scenario::Scenario& scenario, const StartWords& words);
+/// Throws BadInput if its system runs programs.
+void refuse_programs(const scenario::Scenario& scenario);
+
+/// Its clients may be asked for these instead: so many operations of its workloads, each as likely as another.
+void draw_operations(SearchStart& start, std::uint64_t count, std::uint64_t luck);
 
 }  // namespace orrery::tools

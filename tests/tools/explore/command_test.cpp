@@ -153,6 +153,38 @@ TEST_CASE("processes, a file for the states and a search that goes on change not
   CHECK(cut.err.find("damaged or cut off") != std::string::npos);
 }
 
+TEST_CASE("the answer says how many moves were left out, and without the reduction there are the same states") {
+  const nlohmann::json with = explored(right_raft, {}).report;
+  const nlohmann::json without = explored(right_raft, {"--no-reduction"}).report;
+  CHECK(with["levels"] == without["levels"]);
+  CHECK(with["transitions"] == without["transitions"]);
+  CHECK(with["timing"]["left_out"] > with["transitions"].get<int>() / 4);
+  CHECK(without["timing"]["left_out"] == 0);
+  CHECK(orrery({"explore", right_raft, "--crashes", "0"}).out.find(" of 1,749 moves, which") != std::string::npos);
+}
+
+TEST_CASE("walks find a mistake within the budget, and prove nothing") {
+  const Folder folder;
+  const std::string counts_twice = R"({"name": "twice", "duration": "1s", "system": {"kind": "raft", "nodes": 5},
+      "mutants": ["raft.duplicate_vote_count"]})";
+  Words words{"--order", "walks", "--states", "3000", "-o", folder.at("found.json")};
+  const Explored without_copy = explored("-", words, counts_twice);
+  CHECK(without_copy.status == 4);
+  CHECK(without_copy.report["end"] == "states");
+  words.insert(words.end(), {"--duplicates", "1"});
+  CHECK(explored("-", words, counts_twice).report["found"]["claim"] == "raft.elected_by_quorum");
+  CHECK(orrery({"run", folder.at("found.json")}).status == 0);
+  CHECK(explored("-", {"--order", "walks", "--states", "1000", "--duplicates", "1", "--terms", "0"}, counts_twice)
+            .status == 4);
+}
+
+TEST_CASE("a node meets its timers in the order in which they are due") {
+  // Were its period over before the time for its ping, a member would suspect another without having asked for help.
+  const std::string members = R"({"name": "members", "duration": "5s", "system": {"kind": "swim", "nodes": 3}})";
+  for (const char* order : {"breadth", "walks"})
+    CHECK(explored("-", {"--at", "3s", "--timers", "3", "--states", "1000", "--order", order}, members).status != 1);
+}
+
 TEST_CASE("from a moment of a run, and from the end of steps") {
   const Folder folder;
   const std::string crash = "scenarios/raft/leader-crash.json";
@@ -195,6 +227,7 @@ TEST_CASE("what can't be explored is refused with what was expected") {
                                                   {{"--at", "end"}, "has no steps"},
                                                   {{"--at", "5s"}, "the run ends at 1s"},
                                                   {{"--ops", "1"}, "no workload"},
+                                                  {{"--order", "walks", "--keep", "kept"}, "walks keep no states"},
                                                   {{"--memory", "much"}, "expected a size"},
                                                   {{"--keep", "README.md"}, "no search that was kept"}}) {
     const std::string err = refusal(words);

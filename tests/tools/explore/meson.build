@@ -1,5 +1,6 @@
 runners += {'explore': [files(
   'command_test.cpp',
   'plain_test.cpp',
+  'reduction_test.cpp',
   'steps_test.cpp',
 ), [tools_dep]]}

@@ -52,7 +52,9 @@ std::uint32_t look_of(const sim::World& world, const explore::Likeness& likeness
 
 Seen searched(const SearchStart& start, const explore::Likeness& likeness, explore::Order order = {},
               std::uint64_t memory = 1U << 30U) {
-  explore::Expander expander(start.world, start.budget, likeness, memory);
+  explore::Expander expander(
+      start.world, start.budget, likeness, memory,
+      order == explore::Order::breadth ? explore::Reduction::sleep_sets : explore::Reduction::none);
   explore::Search search(order, std::numeric_limits<std::uint32_t>::max(), expander.root_digest(),
                          *std::pmr::new_delete_resource());
   Seen seen;

@@ -1,0 +1,87 @@
+// KnownMoves: what moves were seen to do. A move reads and writes a situation and adds letters, whatever else is in
+// flight; so it is run once for each situation, and what it did there is looked up from then on.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "algorithms/process/digest.hpp"
+#include "sim/explore/move.hpp"
+#include "sim/explore/number_table.hpp"
+#include "sim/explore/situations.hpp"
+
+namespace orrery::explore {
+
+/// What a move does in a situation, with one way to answer its picks.
+struct Outcome {
+  std::uint64_t move = 0;     ///< KnownMoves::key_of()
+  SituationId situation = 0;  ///< afterwards,
+  std::uint32_t local = 0;    ///< the state of the move's node in it,
+  std::uint32_t look = 0;     ///< and its look
+  std::uint32_t sent = 0;     ///< KnownMoves::number_of(): equal where the same letters are sent
+  std::uint32_t picks = 0;    ///< a number of the expander's; 0: none were made
+  std::uint8_t ways = 1;      ///< how many outcomes the move has there
+  bool fails : 1 = false;
+  bool idle : 1 = false;         ///< a delivery on a link without order that changes and sends nothing
+  bool changes : 1 = false;      ///< its node
+  bool goes_down : 1 = false;    ///< its node does, which breaks the connections to it
+  bool raises_rank : 1 = false;  ///< of its node,
+  bool too_high : 1 = false;     ///< beyond the budget
+};
+
+class KnownMoves {
+ public:
+  /// A message that arrives does the same whether a copy stays or not.
+  [[nodiscard]] static std::uint64_t key_of(const Move& move) {
+    if (move.is_about_message()) return move.what;
+    const std::uint64_t whom = std::uint64_t{move.node.value} << 4U | static_cast<std::uint64_t>(move.kind);
+    return mix(whom, std::uint64_t{move.what} << 32U | move.which);
+  }
+
+  /// Empty: it has not been seen there. Valid until something is added.
+  [[nodiscard]] std::span<const Outcome> find(SituationId situation, std::uint64_t move) const {
+    if (situation >= by_situation_.size()) return {};
+    for (const Outcome& each : by_situation_[situation])
+      if (each.move == move) return {&each, each.ways};
+    return {};
+  }
+  /// All outcomes of one move. `room`: for how many moves, if it is the first of its situation.
+  void add(SituationId situation, std::span<const Outcome> outcomes, std::size_t room) {
+    if (situation >= by_situation_.size()) by_situation_.resize(std::size_t{situation} + 1);
+    std::vector<Outcome>& own = by_situation_[situation];
+    outcomes_ -= own.capacity();
+    if (own.empty()) own.reserve(room);
+    own.insert(own.end(), outcomes.begin(), outcomes.end());
+    outcomes_ += own.capacity();
+  }
+
+  /// 0: none.
+  [[nodiscard]] std::uint32_t number_of(std::span<const LetterId> sent) {
+    if (sent.empty()) return 0;
+    std::uint64_t hash = 0;
+    for (const LetterId letter : sent) hash = mix(hash, letter);
+    if (const std::uint32_t known = numbers_.find(hash); known != NumberTable::absent) return known;
+    const auto number = static_cast<std::uint32_t>(sent_.size());
+    numbers_.add(hash, number);
+    sent_.push_back(static_cast<std::uint32_t>(sent.size()));
+    sent_.insert(sent_.end(), sent.begin(), sent.end());
+    return number;
+  }
+  [[nodiscard]] std::span<const LetterId> sent_by(const Outcome& outcome) const {
+    return std::span(sent_).subspan(outcome.sent + 1, sent_[outcome.sent]);
+  }
+
+  [[nodiscard]] std::uint64_t bytes() const {
+    return by_situation_.capacity() * sizeof(std::vector<Outcome>) + outcomes_ * sizeof(Outcome) +
+           sent_.capacity() * sizeof(LetterId) + numbers_.bytes();
+  }
+
+ private:
+  std::vector<std::vector<Outcome>> by_situation_;
+  std::uint64_t outcomes_ = 0;          // that there is room for
+  std::vector<std::uint32_t> sent_{0};  // lists of letters, each behind its length
+  NumberTable numbers_;
+};
+
+}  // namespace orrery::explore
