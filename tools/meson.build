@@ -84,6 +84,7 @@ commands_sources = files(
   'commands/cmd_shrink.cpp',
   'commands/cmd_validate.cpp',
   'commands/cmd_why.cpp',
+  'commands/fuzz_explore.cpp',
   'commands/fuzz_files.cpp',
   'commands/fuzz_known.cpp',
   'commands/fuzz_options.cpp',

@@ -81,7 +81,9 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
     const Json json = Json::parse(job);
     const auto scenario = json.at(0).get<std::uint64_t>();
     const sim::Attempt attempt{json.at(1).get<std::uint64_t>(), read_mutations(json.at(2))};
-    return line_of(run_seed(scenarios_[scenario], scenario, limits_.strategy, attempt, limits_.seed));
+    SeedRecord record = run_seed(scenarios_[scenario], scenario, limits_.strategy, attempt, limits_.seed);
+    if (limits_.look_further) limits_.look_further(scenarios_[scenario], record);
+    return line_of(record);
   });
   const std::uint64_t first = done_;
   std::uint64_t next = done_;                 // the run to be submitted next

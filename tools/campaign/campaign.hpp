@@ -30,6 +30,8 @@ struct CampaignLimits {
   std::optional<std::chrono::milliseconds> time{};  ///< no seed begins later than this
   std::optional<std::uint64_t> failures{};          ///< it ends with the seed that makes them so many
   std::function<bool(const Failure&)> is_known{};   ///< of which failures `failures` does not speak; empty: of all
+  /// What the process of a seed does behind its run, and adds to its record; empty: nothing.
+  std::function<void(const scenario::Scenario&, SeedRecord&)> look_further{};
 };
 
 /// How far a campaign is.

@@ -3,6 +3,13 @@
 
 namespace orrery::campaign {
 
+void add_explored(std::optional<Explored>& sum, const std::optional<Explored>& part) {
+  if (!part) return;
+  if (!sum) sum.emplace();
+  sum->moments += part->moments;
+  sum->states += part->states;
+}
+
 void add_rare(const SeedRecord& record, Json& json) {
   if (!record.deeds.empty()) json["did"] = record.deeds;
   if (record.failure) json["failure"] = json_of(*record.failure);
@@ -10,6 +17,8 @@ void add_rare(const SeedRecord& record, Json& json) {
   if (record.choices) json["pct"] = Json::array({record.choices->chains, record.choices->steps});
   if (!record.mutations.empty()) json["mutations"] = json_of(record.mutations);
   if (!record.features.empty()) json["features"] = record.features;
+  if (record.explored) json["explored"] = Json::array({record.explored->moments, record.explored->states});
+  if (!record.found.empty()) json["found"] = record.found;
 }
 
 void read_rare(const Json& json, SeedRecord& record) {
@@ -20,6 +29,9 @@ void read_rare(const Json& json, SeedRecord& record) {
     record.choices = {json.at("pct").at(0).get<std::uint64_t>(), json.at("pct").at(1).get<std::uint64_t>()};
   if (json.contains("mutations")) record.mutations = read_mutations(json.at("mutations"));
   if (json.contains("features")) record.features = json.at("features").get<std::vector<std::uint64_t>>();
+  if (json.contains("explored"))
+    record.explored = {json.at("explored").at(0).get<std::uint64_t>(), json.at("explored").at(1).get<std::uint64_t>()};
+  if (json.contains("found")) record.found = json.at("found").get<std::string>();
 }
 
 std::string_view json_reason(const Json::exception& error) {

@@ -50,6 +50,13 @@ struct Choices {
   std::uint64_t steps = 0;   ///< k
 };
 
+/// How far the searches from rare moments went.
+struct Explored {
+  std::uint64_t moments = 0;
+  std::uint64_t states = 0;
+};
+void add_explored(std::optional<Explored>& sum, const std::optional<Explored>& part);
+
 struct SeedRecord {
   struct Claim {
     std::string name;
@@ -81,6 +88,9 @@ struct SeedRecord {
   std::optional<Choices> choices;  ///< pct
   std::vector<std::uint64_t>
       features;  ///< guided: what it came to, see sim/search/coverage.hpp; in a journal what was new
+  std::optional<Explored> explored{};
+  /// The scenario that a search from a rare moment found: outcome, digest and failure are of its run. Empty: none.
+  std::string found{};
 };
 
 [[nodiscard]] Json json_of(const std::vector<sim::Mutation>& mutations);

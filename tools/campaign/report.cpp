@@ -94,6 +94,7 @@ void take_most(std::optional<Choices>& most, const std::optional<Choices>& choic
 
 void join(ScenarioTally& into, const ScenarioTally& other) {
   take_most(into.choices, other.choices);
+  add_explored(into.explored, other.explored);
   into.seeds += other.seeds;
   for (std::size_t i = 0; i < into.outcomes.size(); ++i) into.outcomes[i] += other.outcomes[i];
   into.failed += other.failed;
@@ -184,6 +185,7 @@ void Report::add(const SeedRecord& record) {
   ++tally.seeds;
   ++tally.outcomes.at(static_cast<std::size_t>(record.outcome));
   take_most(tally.choices, record.choices);
+  add_explored(tally.explored, record.explored);
   tally.events += record.events;
   tally.simulated_ns += record.simulated_ns;
   tally.digest.low += mix(record.seed, record.digest.low);
@@ -209,6 +211,7 @@ void Report::add(const SeedRecord& record) {
   group.failure = *record.failure;
   group.digest = record.digest;
   group.mutations = record.mutations;
+  group.found = record.found;
   group.seeds = 1;
   group.trails[group.id] = {record.failure->trail, 1};
   const FailedSeed failed{record.scenario, record.seed, group.id, record.failure->events};
@@ -273,7 +276,8 @@ std::uint64_t Report::events() const {
 }
 
 bool can_be_repeated(const Group& group) {
-  return group.failure.events > 0 && group.outcome != sim::RunOutcome::hang && group.failure.claim != nondeterminism;
+  return group.failure.events > 0 && group.outcome != sim::RunOutcome::hang && group.failure.claim != nondeterminism &&
+         group.found.empty();
 }
 
 std::uint64_t seeds_run_beside(const Report& report, const Group& group) {

@@ -73,7 +73,8 @@ struct ScenarioTally {
   std::map<std::string, ClaimTally> claims;
   std::map<std::string, FaultTally> faults;
   std::map<std::string, std::uint64_t> deeds{};  ///< each of deeds_of(), and in how many seeds it was done
-  std::optional<Choices> choices{};  ///< pct: the most of each that a run had
+  std::optional<Choices> choices{};              ///< pct: the most of each that a run had
+  std::optional<Explored> explored{};            ///< nothing: no seed was to be searched from its rare moments
 
   /// FILE#variant [sweep].
   [[nodiscard]] std::string label() const;
@@ -89,13 +90,13 @@ struct FailedSeed {
 
 /// What was made of a group's telling seed.
 struct Reproduction {
-  std::string file;       ///< the scenario that shows it, in the folder of the report; empty: none
-  std::string diagram;    ///< likewise
-  std::string picks;      ///< likewise: the schedule of faults that the file is to be run with; empty: none is needed
-  bool shrunk = false;    ///< it was made small; else it is the whole scenario, pinned to the seed
-  std::string shrinking;  ///< what shrinking says of it; empty: it was not tried
-  std::string page{};     ///< as file: explains the failure; empty: none
-  std::string decided{};  ///< which event decided it, in a sentence; likewise
+  std::string file;        ///< the scenario that shows it, in the folder of the report; empty: none
+  std::string diagram;     ///< likewise
+  std::string picks;       ///< likewise: the schedule of faults that the file is to be run with; empty: none is needed
+  bool shrunk = false;     ///< it was made small; else it is the whole scenario, pinned to the seed
+  std::string shrinking;   ///< what shrinking says of it; empty: it was not tried
+  std::string page{};      ///< as file: explains the failure; empty: none
+  std::string decided{};   ///< which event decided it, in a sentence; likewise
   bool cut_short = false;  ///< somebody ended the campaign before all this was done
 };
 
@@ -118,6 +119,7 @@ struct Group {
   std::uint64_t seeds = 0;
   bool known = false;
   Reproduction reproduction;
+  std::string found{};  ///< of that seed, as SeedRecord::found
 };
 
 struct Report {
@@ -159,7 +161,7 @@ struct Report {
 [[nodiscard]] std::string group_of(const Failure& failure);
 
 /// Whether the run of its telling seed can be made again in any process: it neither ended the one it was in nor went on
-/// for too long, and it is the same in each.
+/// for too long, it is the same in each, and it is the seed's own run that fails, not one that a search found.
 [[nodiscard]] bool can_be_repeated(const Group& group);
 
 /// The seeds run of the scenarios in which the group's failure showed.

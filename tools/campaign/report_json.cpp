@@ -105,6 +105,8 @@ Json json_of(const ScenarioTally& scenario, std::uint32_t depth) {
                      {"seed", telling ? Json(telling->seed) : Json()},
                      {"events", telling ? Json(telling->events) : Json()}};
   }
+  if (scenario.explored)
+    json["explored"] = {{"moments", scenario.explored->moments}, {"states", scenario.explored->states}};
   if (scenario.choices)
     json["pct"] = {{"chains", scenario.choices->chains},
                    {"steps", scenario.choices->steps},
@@ -150,6 +152,8 @@ ScenarioTally read_scenario(const Json& json) {
   scenario.events = get<Number>(json, "events");
   scenario.simulated_ns = get<std::int64_t>(json, "simulated_ns");
   scenario.digest = read_digest(get<Text>(json, "digest"));
+  if (json.contains("explored"))
+    scenario.explored = {get<Number>(json.at("explored"), "moments"), get<Number>(json.at("explored"), "states")};
   if (json.contains("pct"))
     scenario.choices = {get<Number>(json.at("pct"), "chains"), get<Number>(json.at("pct"), "steps")};
   return scenario;
@@ -180,6 +184,7 @@ Json json_of(const Report& report, const Group& group) {
   json["shrinking"] = group.reproduction.shrinking;
   json["page"] = group.reproduction.page;
   json["decided"] = group.reproduction.decided;
+  if (!group.found.empty()) json["found"] = group.found;
   if (group.reproduction.cut_short) json["cut_short"] = true;
   return json;
 }
@@ -199,6 +204,7 @@ Group read_group(const Json& json) {
   else
     group.trails[group.id] = {group.failure.trail, group.seeds};
   if (json.contains("mutations")) group.mutations = read_mutations(json.at("mutations"));
+  group.found = get_or<Text>(json, "found", "");
   group.reproduction = {get<Text>(json, "file"),           get<Text>(json, "diagram"),
                         get_or<Text>(json, "picks", ""),   get<bool>(json, "shrunk"),
                         get<Text>(json, "shrinking"),      get_or<Text>(json, "page", ""),

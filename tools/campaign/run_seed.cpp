@@ -78,6 +78,14 @@ sim::Plan campaign_plan(const scenario::Scenario& scenario, std::uint64_t seed) 
   return plan;
 }
 
+scenario::Scenario failing_scenario(const scenario::Scenario& scenario, const std::string& found) {
+  if (found.empty()) return scenario;
+  scenario::Scenario own = scenario::load_scenarios(scenario.file, found, std::span(&scenario.system, 1)).at(0);
+  own.plan.variant = scenario.plan.variant;
+  own.plan.sweep = scenario.plan.sweep;
+  return own;
+}
+
 SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::RunResult& result, bool of_campaign) {
   SeedRecord record;
   record.scenario = position;

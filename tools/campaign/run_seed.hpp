@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
@@ -19,6 +20,9 @@ struct SeedLimits {
 /// The plan of a seed as a campaign runs it: one seed of several, so that what has to happen in some run of several is
 /// not asked of each. Throws scenario::BadScenario when the values picked contradict each other.
 [[nodiscard]] sim::Plan campaign_plan(const scenario::Scenario& scenario, std::uint64_t seed);
+
+/// The scenario whose run fails: the campaign's own, or the one that a search `found`, if that is not empty.
+[[nodiscard]] scenario::Scenario failing_scenario(const scenario::Scenario& scenario, const std::string& found);
 
 /// What a run did, without a trail if it failed. `of_campaign`: a violation that the scenario expects,
 /// and what it expects of `sometimes` claims, is not asked of this run alone.

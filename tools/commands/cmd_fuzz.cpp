@@ -24,6 +24,7 @@
 #include "tools/campaign/report_json.hpp"
 #include "tools/campaign/same_cause.hpp"
 #include "tools/commands/command.hpp"
+#include "tools/commands/fuzz_explore.hpp"
 #include "tools/commands/fuzz_files.hpp"
 #include "tools/commands/fuzz_known.hpp"
 #include "tools/commands/fuzz_options.hpp"
@@ -221,6 +222,7 @@ Prepared prepare(const FuzzOptions& given, Console& console) {
     prepared.limits.is_known = [&known = *prepared.known](const campaign::Failure& each) { return known.has(each); };
   prepared.scenarios = load_all(options.selection, console);
   check_strategy(prepared.limits.strategy, prepared.scenarios);
+  if (options.explore) look_from_rare_moments(*options.explore, prepared.scenarios, prepared.limits);
   prepared.head = {build_name(),
                    options.selection.targets,
                    override_words(options.selection.overrides),
@@ -387,7 +389,8 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
   if (options.json)
     console.out << campaign::text_of(report);
   else if (console.verbosity >= 0 || campaign::has_findings(report))
-    console.out << plain_summary(campaign::as_far_as_it_went(report), options.out, console.verbosity > 0);
+    console.out << plain_summary(campaign::as_far_as_it_went(report), options.out, console.verbosity > 0)
+                << explored_text(report);
   if (!options.json) write_end(prepared, report, console);
   if (report.interrupted) {
     console.err << fmt::format(

@@ -71,7 +71,7 @@ std::optional<campaign::Answer> outside(const campaign::WorkerLimits& limits, mi
 
 std::string scenario_of(const std::vector<scenario::Scenario>& scenarios, campaign::Group group) {
   if (group.failure.claim == campaign::nondeterminism) group.outcome = sim::RunOutcome::pass;
-  return pinned_scenario(scenarios[group.scenario], group);
+  return pinned_scenario(campaign::failing_scenario(scenarios[group.scenario], group.found), group);
 }
 
 void FailureFiles::write(campaign::Report& report, const campaign::Report* before, const std::function<void()>& written,
@@ -81,8 +81,10 @@ void FailureFiles::write(campaign::Report& report, const campaign::Report* befor
   for (auto& [id, group] : report.groups) {
     if (const campaign::Group* was = made_before(before, group, folder))
       group.reproduction = was->reproduction;
-    else
+    else if (group.found.empty())
       write_group(group, web.has_value(), console);
+    else
+      write_found(group, web.has_value(), console);
     written();
   }
   if (InterruptWatch::interrupted()) campaign::remove_unfinished_files(folder);  // of processes that were ended
@@ -115,6 +117,16 @@ void FailureFiles::write_group(campaign::Group& group, bool has_web_page, Consol
   const bool is_quick = !scenarios[group.scenario].system->runs_programs;  // else `orrery why` takes minutes
   if (shrunk && campaign::can_be_repeated(group) && is_quick) explain(text, has_web_page, group, console);
   group.reproduction.cut_short = InterruptWatch::interrupted();
+}
+
+/// What a search found is the failure of an ordinary run, of the scenario that it wrote.
+void FailureFiles::write_found(campaign::Group& group, bool has_web_page, Console& console) const {
+  const std::vector<scenario::Scenario> found{campaign::failing_scenario(scenarios[group.scenario], group.found)};
+  campaign::Group ordinary = group;
+  ordinary.scenario = 0;
+  ordinary.found.clear();
+  FailureFiles{found, limits, folder, shrink_time}.write_group(ordinary, has_web_page, console);
+  group.reproduction = ordinary.reproduction;
 }
 
 std::optional<std::string> FailureFiles::made_small(campaign::Group& group) const {

@@ -39,6 +39,7 @@ struct FailureFiles {
 
  private:
   void write_group(campaign::Group& group, bool has_web_page, Console& console) const;
+  void write_found(campaign::Group& group, bool has_web_page, Console& console) const;
   [[nodiscard]] std::optional<std::string> made_small(campaign::Group& group) const;
   void draw(const std::string& text, campaign::Group& group, Console& console) const;
   void explain(const std::string& text, bool has_web_page, campaign::Group& group, Console& console) const;

@@ -39,6 +39,7 @@ void for_limits(Options& options, const Each& each) {
   each("--seed-time", options.seed_time);
   each("--seed-events", options.seed_events);
   each("--seed-memory", options.seed_memory);
+  each("--explore", options.explore);
 }
 template <class Options, class Each>
 void for_settings(Options& options, const Each& each) {
@@ -79,6 +80,8 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into) {
   command.option("--seeds SEEDS", into.seeds, "A..B, A,B,C or how many (1000)");
   command.option("--base N", into.base, "the first seed, where only their number or a time is given (1)");
   add_campaign_strategy(command, into.strategy);
+  command.option("--explore STATES", into.explore,
+                 "where a seed first reaches a sometimes claim, search so many states of other orders, such as 5000");
   command.option("--time TIME", into.time, "as many seeds as there is time for, such as 10m");
   command.option("--jobs N", into.jobs, "processes (one for each processor)");
   command.option("--shard I/N", into.shard,

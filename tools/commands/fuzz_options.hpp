@@ -32,6 +32,7 @@ struct FuzzOptions {
   std::string seed_time;
   std::optional<std::uint64_t> seed_events;
   std::optional<std::uint64_t> seed_memory;
+  std::optional<std::uint64_t> explore;
   std::string shrink_time;
   std::optional<bool> no_shrink;
   std::optional<bool> require_sometimes;

@@ -39,7 +39,7 @@ struct TellingRun {
   sim::RunLimits limits;
 
   TellingRun(const scenario::Scenario& scenario, const campaign::CampaignLimits& given, const Group& group)
-      : plan(campaign::campaign_plan(scenario, group.seed)),
+      : plan(campaign::campaign_plan(campaign::failing_scenario(scenario, group.found), group.seed)),
         strategy(given.strategy),
         attempt{group.seed, group.mutations} {
     limits.events = given.seed.events;

@@ -1,4 +1,5 @@
 runners += {'explore': [files(
+  'campaign_test.cpp',
   'command_test.cpp',
   'plain_test.cpp',
   'reduction_test.cpp',
