@@ -21,7 +21,7 @@ using Kind = Move::Kind;
 
 static_assert(BranchingPicks::most_ways <= choice_of(1, 0));
 
-constexpr std::uint64_t most_kept = 16'384;
+constexpr std::uint64_t most_kept = 512;  // one that has left the processor's caches is no quicker than its path
 constexpr std::uint64_t bytes_of_world = 16'384;  // by and large, beside what it shares
 
 bool only_loses_messages(const Move& move) { return move.kind == Kind::drop || move.kind == Kind::isolate; }

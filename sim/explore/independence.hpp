@@ -30,7 +30,7 @@ struct Made {
   };
   if (cuts_off(first, second) || cuts_off(second, first)) return false;
   const auto does_as = [](const Outcome& one, const Outcome& other) {
-    return one.local == other.local && one.sent == other.sent && !one.fails && !one.idle;
+    return one.sent == other.sent && !one.fails && !one.idle;
   };
   for (const Outcome& early : known.find(before, second.outcome.move)) {
     if (!does_as(early, second.outcome)) continue;

@@ -118,7 +118,8 @@ void write_answer(Console& console, const SearchAnswer& answer) {
                                shell_word(answer.file));
     return;
   }
-  console.out << fmt::format("as one:     {}\n", likeness_text(answer.start.likeness));
+  if (answer.limits.order != explore::Order::walks)
+    console.out << fmt::format("as one:     {}\n", likeness_text(answer.start.likeness));
   console.out << fmt::format("judged:     {}, after every event\n",
                              counted(claims_of(answer.start, true).size(), "claim"));
   if (const std::vector<std::string> unjudged = claims_of(answer.start, false); !unjudged.empty())

@@ -16,6 +16,7 @@
 #include "sim/explore/search.hpp"
 #include "tests/support/sanitized.hpp"
 #include "tools/bench/plain_search.hpp"
+#include "tools/explore/frozen.hpp"
 #include "tools/explore/start.hpp"
 
 namespace orrery::tools {
@@ -156,6 +157,23 @@ TEST_CASE("the states are the same in any order, and when what was looked up is 
   CHECK(searched(start, start.likeness, explore::Order::breadth, 0).states == by_breadth.states);
   CHECK(searched(start, start.likeness, explore::Order::depth).looks == by_breadth.looks);
   CHECK(searched(start, start.likeness, explore::Order::novelty).looks == by_breadth.looks);
+}
+
+TEST_CASE("a message of a node to itself is a step that a scenario can have") {
+  const SearchStart start = start_for(raft_of(2), "");
+  sim::World world = start.world;
+  for (int i = 0; i < 2; ++i) world.step(world.first_pending()->id);  // it stands, and its vote is on disk
+  const sim::PendingEvent request = *world.first_pending();
+  REQUIRE(request.kind == EventKind::deliver);
+  const Message message = *request.message;
+  world.drop_in_flight(request.id);
+  world.inject(request.from, request.from, message, world.now());
+  const std::vector<explore::Choice> first_move{explore::choice_of(0, 0)};
+  const auto acts = explore::Expander(world, start.budget, start.likeness, 0).acts_of(first_move);
+  Json file = start.document;
+  file["steps"].push_back(step_for(start.plan, acts.at(0)));
+  CHECK(file["steps"].back()["deliver"] == fmt::format("RequestVote all->{}", world.name(request.from)));
+  CHECK_NOTHROW(static_cast<void>(scenario::load("own.json", file.dump(), catalog())));
 }
 
 TEST_CASE("what a judge remembers keeps states apart") {

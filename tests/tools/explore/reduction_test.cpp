@@ -2,6 +2,7 @@
 #include <limits>
 #include <memory_resource>
 #include <optional>
+#include <span>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -11,6 +12,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "sim/explore/expander.hpp"
+#include "sim/explore/independence.hpp"
 #include "sim/explore/search.hpp"
 #include "tests/support/sanitized.hpp"
 #include "tools/explore/start.hpp"
@@ -24,10 +26,14 @@ struct Compared {
   std::uint64_t left_out = 0;
 };
 
+SearchStart start_with(const std::string& members) {
+  const std::string text = fmt::format(R"({{"name": "small", "duration": "1s", {}}})", members);
+  return start_of(scenario::load_scenarios("small.json", text, catalog()).front(), {});
+}
+
 /// Both are given the same jobs for as long as they have found the same states by the same paths.
 Compared compared(const std::string& members, std::uint64_t most_states) {
-  const std::string text = fmt::format(R"({{"name": "small", "duration": "1s", {}}})", members);
-  const SearchStart start = start_of(scenario::load_scenarios("small.json", text, catalog()).front(), {});
+  const SearchStart start = start_with(members);
   constexpr std::uint64_t memory = 1U << 28U;
   constexpr std::uint32_t any_depth = std::numeric_limits<std::uint32_t>::max();
   explore::Expander one_order(start.world, start.budget, start.likeness, memory, explore::Reduction::sleep_sets);
@@ -81,7 +87,7 @@ TEST_CASE("with one order of independent moves a search finds the same states by
 }
 
 TEST_CASE("with one order of independent moves a claim about several nodes falls in the same run") {
-  for (const char* mutant : {"ack_before_durable", "no_uptodate_check", "stale_vote_count"}) {
+  for (const std::string mutant : {"ack_before_durable", "no_uptodate_check", "stale_vote_count"}) {
     INFO(mutant);
     const Compared result = compared(fmt::format(R"("system": {{"kind": "raft", "nodes": 3}}, "mutants": ["raft.{}"],
         "explore": {{"terms": 2, "instant_disks": {}}})",
@@ -91,6 +97,40 @@ TEST_CASE("with one order of independent moves a claim about several nodes falls
     CHECK(result.fails);
     CHECK(result.left_out > 0);
   }
+}
+
+TEST_CASE("two moves are independent only if both orders were seen, and a search takes both") {
+  using explore::Outcome;
+  const SearchStart start = start_with(R"("system": {"kind": "raft", "nodes": 2})");
+  const explore::Situations situations(start.world, start.budget, start.likeness);
+  // From situation 0, move 1 leads to 1 and move 2 to 2; both together lead to 3.
+  const Outcome first{.move = 1, .situation = 1};
+  const Outcome second{.move = 2, .situation = 3};
+  const Outcome early{.move = 2, .situation = 2};
+  const Outcome late{.move = 1, .situation = 3};
+  const auto commute = [&](const Outcome& last, const Outcome& other_first, const Outcome& other_last) {
+    explore::KnownMoves known;
+    known.add(0, std::span(&other_first, 1), 1);
+    known.add(2, std::span(&other_last, 1), 1);
+    return explore::commute(known, situations, 0, {{0}, first}, {{1}, last});
+  };
+  const auto failing = [](Outcome outcome) {
+    outcome.fails = true;
+    return outcome;
+  };
+  const auto idle = [](Outcome outcome) {
+    outcome.idle = true;
+    return outcome;
+  };
+  CHECK(commute(second, early, late));
+  // A claim that reads the other node falls in one order alone.
+  CHECK_FALSE(commute(failing(second), early, late));
+  CHECK_FALSE(commute(second, failing(early), late));
+  CHECK_FALSE(commute(second, early, failing(late)));
+  CHECK_FALSE(commute(second, idle(early), late));
+  CHECK_FALSE(commute(second, early, idle(late)));
+  CHECK_FALSE(commute(second, early, {.move = 1, .situation = 4}));
+  CHECK_FALSE(commute(second, early, {.move = 5, .situation = 3}));
 }
 
 }  // namespace
