@@ -281,7 +281,11 @@ void LockJudge::judge_fact(const Step& step, const Message& fact, Verdicts& verd
   if (const auto* freed = fact.as<Freed>()) return judge_freed(step, *freed, verdicts);
   if (const auto* expired = fact.as<Expired>()) {
     reach(verdicts, Claim::lease_expired, true);
-    return replaced(step.node) ? void() : end_grant(step.node, expired->lock);
+    if (!replaced(step.node)) return end_grant(step.node, expired->lock);
+    // The promise may live on at its successor; but what this one frees from now on is another lease.
+    for (Grant& grant : ghost.grants)
+      if (grant.by == step.node && grant.lock == expired->lock) grant.by = no_node;
+    return;
   }
   if (const auto* wanted = fact.as<Wanted>()) {
     ghost.waiting.emplace_back(step.node, wanted->lock);

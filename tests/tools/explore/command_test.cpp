@@ -185,6 +185,15 @@ TEST_CASE("a node meets its timers in the order in which they are due") {
     CHECK(explored("-", {"--at", "3s", "--timers", "3", "--states", "1000", "--order", order}, members).status != 1);
 }
 
+TEST_CASE("a replaced primary whose fast clock has ended a lease may give that lock, and free it" *
+          doctest::skip(sanitized)) {
+  const Folder folder;
+  const Ran ran = orrery({"explore", "scenarios/locking/lease-failover-chaos.json", "--seed", "14", "--at",
+                          "12.332006988s", "--depth", "2", "-o", folder.at("found.json")});
+  INFO(ran.out, ran.err);
+  CHECK(ran.out.find("no run of up to 2 events breaks a claim") != std::string::npos);
+}
+
 TEST_CASE("from a moment of a run, and from the end of steps") {
   const Folder folder;
   const std::string crash = "scenarios/raft/leader-crash.json";
