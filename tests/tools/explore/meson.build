@@ -1,5 +1,7 @@
 runners += {'explore': [files(
+  'campaign_test.cpp',
   'command_test.cpp',
   'plain_test.cpp',
+  'reduction_test.cpp',
   'steps_test.cpp',
 ), [tools_dep]]}
