@@ -8,6 +8,7 @@
 #include "sim/faults/plan_director.hpp"
 #include "sim/measure/workload_measures.hpp"
 #include "sim/run/expectations.hpp"
+#include "sim/run/result_of.hpp"
 #include "sim/run/run_driver.hpp"
 
 namespace orrery::sim {
@@ -79,7 +80,11 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
     if (made) result.failure += fmt::format(" at {}, event {}", print_duration(made->now()), made->events());
   }
   if (!made) return result;  // a crash at the very first boot: there is no world to report on
-  World& world = *made;
+  return result_of(plan, *made, std::move(result));
+}
+
+RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
+  RunResult result = std::move(ending);
   const Faults& faults = faults_of(world);
   if (world.violation() != nullptr) {
     result.violation = *world.violation();

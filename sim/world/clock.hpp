@@ -38,6 +38,12 @@ class NodeClock {
     true_base_ = now;
     offset_ -= by;
   }
+  /// The clocks read so at `now`, as a real node's did.
+  void set(Monotonic monotonic, Wall wall, Duration now) {
+    local_base_ = boot_ + monotonic.time_since_epoch();
+    true_base_ = now;
+    offset_ = wall.time_since_epoch() - local_base_;
+  }
   /// Monotonic time counts from here: the node boots.
   void boot(Duration now) { boot_ = reading(now); }
 

@@ -113,6 +113,23 @@ void Disk::wipe() {
   used_ = 0;
 }
 
+std::optional<Lsn> Disk::follow(Lsn upto, bool checkpoint) {
+  awaited_ = 0;
+  if (pending_) pending_->earlier_answers = checkpoint ? 0 : 1;
+  return complete(upto, true);
+}
+
+void Disk::hold(const Durable& content) {
+  const bool was_damaged = damaged_;
+  wipe();
+  damaged_ = was_damaged;
+  checkpoint_ = content.checkpoint;
+  base_ = content.base;
+  for (const JournalRecord& record : content.records) records_.push_back(record.content);
+  appended_ = durable_ = told_ = requested_ = base_ + records_.size();
+  measure();
+}
+
 Durable Disk::read_back() {
   // Nothing tells that a record is missing if none follows: the journal just ends before it.
   while (!records_.empty() && records_.back().as<MissingRecord>() != nullptr) cut_last();

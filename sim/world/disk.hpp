@@ -66,6 +66,13 @@ class Disk {
   void misdirect(Lsn from, Lsn over);
   void wipe();
 
+  // --- as the twin of a real one
+  /// All up to `upto` is durable, and with `checkpoint` the one that was begun last, whatever answers were expected.
+  /// Returns what that stands for.
+  std::optional<Lsn> follow(Lsn upto, bool checkpoint);
+  /// It holds this and nothing else. REQUIRES: no record is corrupt or missing.
+  void hold(const Durable& content);
+
   // --- what a boot finds
   /// The disk's content for on_start; a torn last record is shown once and then gone.
   [[nodiscard]] Durable read_back();

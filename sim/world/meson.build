@@ -4,6 +4,8 @@ sim_world_sources = files(
   'disk.cpp',
   'event_text.cpp',
   'network.cpp',
+  'real_event.cpp',
+  'twins.cpp',
   'world.cpp',
   'world_effects.cpp',
   'world_faults.cpp',

@@ -369,6 +369,9 @@ void World::judge_eventually() {
 bool World::timer_is_late(NodeId node) const {
   // After a freeze, which brings choices of its own, no message takes time: a timer that is due now has been overtaken.
   const Duration due = choices_ == setup_->choices ? now_ - Duration(1) : now_;
+  // The queue does not keep the timers of a twin until they fire.
+  const auto is_late = [due](const TimerSlot& slot) { return slot.armed && slot.due <= due; };
+  if (up(node)) return std::ranges::any_of(nodes_[node.value]->timers, is_late);
   bool late = false;
   for_each_pending([&](const PendingEvent& event) {
     late |= event.kind == EventKind::timer && event.node == node && event.at <= due;

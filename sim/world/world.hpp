@@ -263,6 +263,8 @@ class World final : public WorldView {
   [[nodiscard]] Observer* observer() const { return observer_.pointer; }
 
  private:
+  friend class Twins;  // turns the crank as real nodes say
+
   struct JudgeBox {
     Cloned<Judge> judge;
     std::optional<Verdicts> verdicts;

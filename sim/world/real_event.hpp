@@ -1,0 +1,51 @@
+// An event as a real node had it: all that its handler was given, luck and clocks too, and what came of it. A world
+// that gives its twin of that node the same must see the same come of it (twins.hpp).
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "algorithms/process/claim.hpp"
+
+namespace orrery::sim {
+
+/// A message with its way.
+struct Envelope {
+  NodeId from{};
+  NodeId to{};
+  Message message;
+  ORRERY_DESCRIBE(Envelope, from, to, message);
+};
+
+struct RealPick {
+  std::uint64_t site = 0;
+  std::uint32_t answer = 0;
+  ORRERY_DESCRIBE(RealPick, site, answer);
+};
+
+struct RealEvent {
+  EventKind kind{};  ///< start, deliver, timer or durable
+  NodeId node{};
+  NodeId from = no_node;           ///< deliver
+  Message message{};               ///< deliver. Of a start: the checkpoint, if there is one
+  std::uint32_t timer = 0;         ///< timer
+  Lsn upto{};                      ///< durable. Of a start: what the checkpoint stands for
+  bool checkpointed = false;       ///< durable: so is the checkpoint that was begun last
+  std::vector<Message> records{};  ///< start: those behind the checkpoint
+  Duration at{};                   ///< on the steady clock of the machine
+  Monotonic now{};
+  Wall wall{};
+  std::vector<RealPick> picks{};
+  std::vector<Envelope> sent{};  ///< what left the node: also what had waited for the disk
+  std::uint64_t digest = 0;      ///< of its effects and the face after it
+  ORRERY_DESCRIBE(RealEvent, kind, node, from, message, timer, upto, checkpointed, records, at, now, wall, picks, sent,
+                  digest);
+};
+
+/// What the disk gave back at a start.
+[[nodiscard]] Durable durable_of(const RealEvent& start);
+
+[[nodiscard]] std::uint64_t digest_of(std::span<const Effect> effects, const FaceBox& face);
+
+}  // namespace orrery::sim

@@ -1,0 +1,243 @@
+// The world's queue still gets the timers and the answers of disks that twins ask for. They are dropped when they are
+// due: the real node says when they came.
+#include "sim/world/twins.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/world/world_handle.hpp"
+
+namespace orrery::sim {
+
+/// Answers a twin as its real node was answered, and everybody else as the world would.
+class Twins::RealLuck final : public ChoiceSource {
+ public:
+  explicit RealLuck(std::shared_ptr<const ChoiceSource> otherwise) : otherwise_(std::move(otherwise)) {}
+
+  void foretell(const RealEvent& event) { picks_.assign(event.picks.begin(), event.picks.end()); }
+  [[nodiscard]] std::uint32_t pick(const Site& site, const PickAddress& address, std::uint32_t count) const override {
+    if (site.name == "disk.survivors") return 0;  // what else the real disk has kept is known at the next boot
+    if (picks_.empty() || picks_.front().site != site.id) return otherwise_->pick(site, address, count);
+    const std::uint32_t answer = picks_.front().answer;
+    picks_.pop_front();
+    return std::min(answer, count - 1);
+  }
+
+ private:
+  std::shared_ptr<const ChoiceSource> otherwise_;
+  mutable std::deque<RealPick> picks_;
+};
+
+Twins::Twins(WorldSetup setup, std::unique_ptr<Director> director, const std::vector<RealEvent>& starts,
+             Reality& reality, std::vector<Observer*> observers)
+    : reality_(reality),
+      observers_(std::move(observers)),
+      real_nodes_(static_cast<std::uint32_t>(starts.size())),
+      first_starts_(starts.begin(), starts.end()),
+      luck_(std::make_shared<RealLuck>(setup.choices)) {
+  setup.choices = luck_;
+  setup.parts.founding = nullptr;
+  for (const RealEvent& start : starts) {
+    NodeSetup& node = setup.nodes.at(start.node.value);
+    node.initial = start.records;
+    node.wall_offset = start.wall.time_since_epoch();
+    node.disk_blocks = false;
+  }
+  world_.emplace(std::make_shared<const WorldSetup>(std::move(setup)), std::move(director),
+                 static_cast<Observer*>(this));
+  compare(*world_);
+}
+
+Duration Twins::next_due() const { return world_->queue_.empty() ? Duration::max() : world_->queue_.top_at(); }
+
+bool Twins::is_fault_next() const { return !world_->queue_.empty() && world_->queue_.top().kind == EventKind::fault; }
+
+World Twins::after_fault() const {
+  World after = *world_;
+  after.step(after.queue_.top_id());
+  return after;
+}
+
+void Twins::take_next() {
+  World& world = *world_;
+  if (world.queue_.top().kind == EventKind::timer) {
+    const EventId id = world.queue_.top_id();
+    const Duration at = world.queue_.top_at();
+    if (!world.drop_stale() || world.queue_.top_id() != id || world.queue_.top_at() != at) return;
+  }
+  pass_time(world.queue_.top_at());
+  Event event = world.queue_.pop();
+  if (event.kind == EventKind::fault || event.kind == EventKind::arrival || !is_real(event.node))
+    world.take(std::move(event));
+  else if (event.kind == EventKind::deliver)
+    receive(std::move(event));
+  else if (event.kind == EventKind::timer)
+    world.nodes_[event.node.value].write().timers[event.argument >> 32U].queued_at = Duration::max();
+  compare(world);
+}
+
+/// What comes for a paused node waits in its real socket, not in the world.
+void Twins::receive(Event delivery) {
+  World& world = *world_;
+  const Link link{delivery.from, delivery.node};
+  const bool paused = world.node(link.to).status == Status::paused;
+  if (!(paused ? world.arrives(delivery, world.network().link(link.from, link.to).cut) : world.may_take(delivery)))
+    return;
+  reality_.pass_on({link.from, link.to, delivery.message});
+  underway_[link].push_back(std::move(delivery));
+}
+
+bool Twins::awaits(const RealEvent& delivery) const {
+  const auto way = underway_.find({delivery.from, delivery.node});
+  return way != underway_.end() &&
+         std::ranges::any_of(way->second, [&](const Event& each) { return each.message == delivery.message; });
+}
+
+void Twins::lose_underway(NodeId node) {
+  for (auto& [link, deliveries] : underway_)
+    if (link.to == node)
+      for (const Event& each : std::exchange(deliveries, {}))
+        world_->lose(link, each.message, {each.argument}, Loss::crashed, true);
+}
+
+void Twins::restart(NodeId node, Lose lose) {
+  world_->crash(node, lose);
+  world_->restart(node);
+  compare(*world_);
+}
+
+void Twins::follow(const RealEvent& real) {
+  World& world = *world_;
+  Node& node = world.nodes_[real.node.value].write();
+  node.clock.set(real.now, real.wall, world.now());
+  begin(real);
+  if (real.kind == EventKind::deliver) {
+    follow_delivery(real);
+  } else if (real.kind == EventKind::timer) {
+    follow_timer(real);
+  } else {
+    const std::optional<Lsn> checkpoint = node.disk.follow(real.upto, real.checkpointed);
+    const Event event{EventKind::durable, real.node, no_node, node.boot, real.upto.value};
+    world.handle(event, {.durable = real.upto}, [&](Process& process, Context& context) {
+      process.on_durable(context, real.upto);
+      if (checkpoint) process.on_checkpoint(context, *checkpoint);
+    });
+  }
+  compare(world);
+}
+
+void Twins::follow_delivery(const RealEvent& real) {
+  World& world = *world_;
+  if (!awaits(real)) differs(world, real, "nobody has sent it this message");
+  const Link link{real.from, real.node};
+  std::deque<Event>& way = underway_[link];
+  for (; way.front().message != real.message; way.pop_front())
+    world.lose(link, way.front().message, {way.front().argument}, Loss::loss, true);
+  const Event event = std::move(way.front());
+  way.pop_front();
+  ++world.counters_.delivered;
+  world.handle(event, {},
+               [&](Process& process, Context& context) { process.on_message(context, event.from, event.message); });
+}
+
+void Twins::follow_timer(const RealEvent& real) {
+  World& world = *world_;
+  Node& node = world.nodes_[real.node.value].write();
+  const TimerId timer{real.timer};
+  const auto slot = std::ranges::find(node.timers, timer, &TimerSlot::timer);
+  if (slot == node.timers.end() || !slot->armed || slot->local > node.clock.reading(world.now()))
+    differs(world, real, "that timer is not due");
+  slot->armed = false;
+  const Event event{EventKind::timer, real.node, no_node, node.boot, timer.value};
+  world.handle(event, {.timer = timer}, [&](Process& process, Context& context) { process.on_timer(context, timer); });
+}
+
+void Twins::begin(const RealEvent& real) {
+  present_ = real;
+  sent_.clear();
+  luck_->foretell(real);
+}
+
+void Twins::compare(const World& world) {
+  if (!present_) return;
+  const RealEvent real = *std::exchange(present_, std::nullopt);
+  const Node& node = world.node(real.node);
+  if (digest_of(world.scratch_->effects, node.face) != real.digest)
+    differs(world, real, "its twin, with the same clocks and luck, does something else");
+  // On a full disk the twin halts where it appends, the real node when that is written.
+  if (node.status != Status::halted && sent_ != real.sent)
+    differs(world, real, fmt::format("{} messages leave it, and {} others its twin", real.sent.size(), sent_.size()));
+  ++followed_;
+}
+
+/// The twin's disk has kept what it was told is durable, and no more.
+void Twins::check_kept(const RealEvent& start) const {
+  const Disk& disk = world_->node(start.node).disk;
+  const Lsn end = start.upto + start.records.size();
+  for (Lsn lsn = std::max(disk.base(), start.upto) + 1; lsn <= disk.appended(); ++lsn)
+    if (lsn > end || disk.records()[lsn - disk.base() - 1] != start.records[lsn - start.upto - 1])
+      differs(*world_, start, fmt::format("its journal has not kept record {}, which was synced", lsn.value));
+  if (start.upto < disk.base()) differs(*world_, start, "its journal has not kept a checkpoint that was synced");
+}
+
+void Twins::differs(const World& world, const RealEvent& real, std::string_view how) {
+  std::string what(name_of(real.kind));
+  if (real.kind == EventKind::deliver)
+    what += fmt::format(" {} from {}", real.message.type().name, world.name(real.from));
+  throw TwinDiffers(
+      fmt::format("the real {} at {} ({}): {}", world.name(real.node), print_duration(world.now()), what, how));
+}
+
+/// A boot is told before the disk is read: that is when the twin gets the real one's.
+void Twins::on_status(const World& world, NodeId node, Status status, std::string_view why) {
+  if (status == Status::up) compare(world);
+  for (Observer* observer : observers_) observer->on_status(world, node, status, why);
+  if (!is_real(node) || status != Status::up || why != "boot") return;
+  if (!first_starts_.empty()) {
+    begin(first_starts_.front());
+    return first_starts_.pop_front();
+  }
+  const RealEvent start = reality_.boot(node);
+  check_kept(start);
+  Node& twin = world_->nodes_[node.value].write();
+  twin.disk.hold(durable_of(start));
+  twin.clock.set(start.now, start.wall, world.now());
+  begin(start);
+}
+
+void Twins::on_send(const World& world, SendId send, Link link, const Message& message, SendId copy_of) {
+  if (present_ && link.from == present_->node && send == copy_of) sent_.push_back({link.from, link.to, message});
+  for (Observer* observer : observers_) observer->on_send(world, send, link, message, copy_of);
+}
+void Twins::on_invoke(const World& world, NodeId node, const Operation& operation) {
+  compare(world);
+  for (Observer* observer : observers_) observer->on_invoke(world, node, operation);
+}
+void Twins::on_event(const World& world, const Event& event) {
+  for (Observer* observer : observers_) observer->on_event(world, event);
+}
+void Twins::on_lost(const World& world, SendId send, Link link, const Message& message, Loss why, bool at_receiver) {
+  for (Observer* observer : observers_) observer->on_lost(world, send, link, message, why, at_receiver);
+}
+void Twins::on_face(const World& world, NodeId node) {
+  for (Observer* observer : observers_) observer->on_face(world, node);
+}
+void Twins::on_fact(const World& world, NodeId node, const Message& fact) {
+  for (Observer* observer : observers_) observer->on_fact(world, node, fact);
+}
+void Twins::on_finish(const World& world, NodeId node, const Finish& finish) {
+  for (Observer* observer : observers_) observer->on_finish(world, node, finish);
+}
+void Twins::on_violation(const World& world, const Violation& violation) {
+  for (Observer* observer : observers_) observer->on_violation(world, violation);
+}
+void Twins::on_fault(const World& world, const FaultNote& note) {
+  for (Observer* observer : observers_) observer->on_fault(world, note);
+}
+void Twins::on_note(const World& world, std::string_view text) {
+  for (Observer* observer : observers_) observer->on_note(world, text);
+}
+
+}  // namespace orrery::sim

@@ -1,0 +1,108 @@
+// Twins: a world in which every node but the clients stands for one that runs for real. A twin takes no event by
+// itself: it takes those that its real node had, with their clocks and luck, and has to do the same. So claims,
+// conditions, statistics and observers see a real run as they see any other; network, clients and faults stay the
+// world's.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <stdexcept>
+#include <string_view>
+#include <vector>
+
+#include "sim/world/real_event.hpp"
+#include "sim/world/world.hpp"
+
+namespace orrery::sim {
+
+/// A twin did not do what its real node did: the host, the world or the code under test is wrong.
+class TwinDiffers : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+};
+
+class Twins final : private Observer {
+ public:
+  /// The real nodes, as far as the world moves them.
+  class Reality {
+   public:
+    virtual ~Reality() = default;
+    /// The twin is about to boot once more: so does the real node, and this is its start.
+    virtual RealEvent boot(NodeId node) = 0;
+    /// A message has come through the network to a node that runs, or is paused.
+    virtual void pass_on(const Envelope& envelope) = 0;
+  };
+
+  /// `starts`: the first event of each real node, by its id. `observers` watch the world.
+  Twins(WorldSetup setup, std::unique_ptr<Director> director, const std::vector<RealEvent>& starts, Reality& reality,
+        std::vector<Observer*> observers);
+  Twins(const Twins&) = delete;
+  Twins& operator=(const Twins&) = delete;
+  ~Twins() override = default;
+
+  [[nodiscard]] World& world() { return *world_; }
+  /// How many events twins have taken, each with the digest of the real one.
+  [[nodiscard]] std::uint64_t followed() const { return followed_; }
+
+  /// When the world has something to do by itself; max(): never.
+  [[nodiscard]] Duration next_due() const;
+  [[nodiscard]] bool is_fault_next() const;
+  /// The world as it would be then, if its nodes were simulated. REQUIRES: is_fault_next().
+  [[nodiscard]] World after_fault() const;
+  /// It is due then instead. REQUIRES: is_fault_next(), until >= next_due().
+  void put_off_fault(Duration until) { world_->queue_.postpone_top(until); }
+  /// Does it. REQUIRES: next_due() < max().
+  void take_next();
+  /// Lets the time pass, whatever is due.
+  void pass_time(Duration until) { world_->now_ = std::max(world_->now_, until); }
+
+  /// Whether the message of a delivery is on its way to its twin.
+  [[nodiscard]] bool awaits(const RealEvent& delivery) const;
+  /// Has the twin take an event that is no start. Of a delivery it REQUIRES: awaits(); what the sender had sent before
+  /// is lost. Throws TwinDiffers, as does whatever boots a twin.
+  void follow(const RealEvent& event);
+  /// What is on its way to the real node will not arrive.
+  void lose_underway(NodeId node);
+  /// Boots the twin of a node that has begun anew by itself.
+  void restart(NodeId node, Lose lose);
+
+ private:
+  class RealLuck;
+
+  [[nodiscard]] bool is_real(NodeId node) const { return node.value < real_nodes_; }
+  void receive(Event delivery);
+  void follow_delivery(const RealEvent& real);
+  void follow_timer(const RealEvent& real);
+  void begin(const RealEvent& real);
+  /// Of the event that was begun last, if nobody has yet.
+  void compare(const World& world);
+  void check_kept(const RealEvent& start) const;
+  [[noreturn]] static void differs(const World& world, const RealEvent& real, std::string_view how);
+
+  void on_event(const World& world, const Event& event) override;
+  void on_send(const World& world, SendId send, Link link, const Message& message, SendId copy_of) override;
+  void on_lost(const World& world, SendId send, Link link, const Message& message, Loss why, bool at_receiver) override;
+  void on_face(const World& world, NodeId node) override;
+  void on_fact(const World& world, NodeId node, const Message& fact) override;
+  void on_status(const World& world, NodeId node, Status status, std::string_view why) override;
+  void on_invoke(const World& world, NodeId node, const Operation& operation) override;
+  void on_finish(const World& world, NodeId node, const Finish& finish) override;
+  void on_violation(const World& world, const Violation& violation) override;
+  void on_fault(const World& world, const FaultNote& note) override;
+  void on_note(const World& world, std::string_view text) override;
+
+  Reality& reality_;
+  std::vector<Observer*> observers_;
+  std::uint32_t real_nodes_;
+  std::deque<RealEvent> first_starts_;
+  std::shared_ptr<RealLuck> luck_;
+  std::optional<RealEvent> present_;  // taken, and not compared yet
+  std::vector<Envelope> sent_;        // by the twin, in that event
+  std::map<Link, std::deque<Event>> underway_;
+  std::uint64_t followed_ = 0;
+  std::optional<World> world_;
+};
+
+}  // namespace orrery::sim
