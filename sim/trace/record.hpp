@@ -77,6 +77,7 @@ struct TraceHeader {
   std::optional<TraceHandover> handover;
   std::optional<TraceRing> ring;
   std::optional<TraceGauges> gauges;
+  bool real = false;  // its nodes were processes, and its time that of their machine
 };
 
 // A value that only some views look into: the text of its JSON, parsed when it is asked for.

@@ -17,6 +17,7 @@ struct TraceOrigin {
   std::uint64_t seed = 0;
   std::vector<std::string> overrides;  ///< `path=value`, as given on the command line
   Showing showing{};                   ///< of the plan's system
+  bool real = false;                   ///< it is not simulated
 };
 
 [[nodiscard]] TraceHeader header_of(const sim::Plan& plan, const TraceOrigin& origin);

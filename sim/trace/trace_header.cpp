@@ -37,6 +37,7 @@ Json json_of(const TraceHeader& header) {
             {"file", header.file},           {"variant", header.variant},     {"seed", header.seed},
             {"mutants", header.mutants},     {"overrides", header.overrides}, {"duration_ns", header.duration},
             {"nodes", Json::array()},        {"roles", Json::array()}};
+  if (header.real) json["real"] = true;
   for (const TraceNode& node : header.nodes) {
     Json& added = json["nodes"].emplace_back(Json{{"name", node.name}, {"kind", node.kind}});
     if (!node.zone.empty()) added["zone"] = node.zone;
@@ -70,6 +71,7 @@ TraceHeader reading::read_header(const Object& line) {
   header.file = line.text_or_empty("file");
   header.variant = line.text_or_empty("variant");
   header.seed = line.count("seed");
+  header.real = line.has("real") && line.flag("real");
   header.mutants = texts(line, "mutants");
   header.overrides = texts(line, "overrides");
   header.duration = line.integer("duration_ns");

@@ -26,6 +26,7 @@ constexpr double kPartTitle = 13;
 
 // What tells the run from the other one.
 std::string name_of_part(const TraceHeader& header, const TraceHeader& other) {
+  if (header.real != other.real) return header.real ? "for real" : "simulated";
   if (header.variant != other.variant && !header.variant.empty()) {
     std::string variant = header.variant;
     std::replace(variant.begin(), variant.end(), '-', ' ');

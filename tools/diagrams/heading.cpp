@@ -57,8 +57,8 @@ bool has_word(const std::string& text, const std::string& word) {
 }
 
 std::string title_of(const TraceHeader& header) {
-  if (header.variant.empty()) return header.scenario;
-  std::string variant = header.variant;
+  if (header.variant.empty()) return header.real ? header.scenario + kSeparator + "for real" : header.scenario;
+  std::string variant = header.variant + (header.real ? ", for real" : "");
   std::replace(variant.begin(), variant.end(), '-', ' ');
   return header.scenario + kSeparator + variant;
 }
@@ -85,7 +85,10 @@ double Heading::height() const { return kCaptionY - 2 + kCaptionLine * static_ca
 
 Heading make_heading(const TraceHeader& header, const std::string& scale, const std::vector<std::string>& sentences,
                      double page_width) {
-  Heading heading{title_of(header), {}, run_caption(header) + kSeparator + nodes_text(header) + kSeparator + scale};
+  constexpr std::string_view simulated = "simulated";
+  const std::string time =
+      header.real && scale.starts_with(simulated) ? "real" + scale.substr(simulated.size()) : scale;
+  Heading heading{title_of(header), {}, run_caption(header) + kSeparator + nodes_text(header) + kSeparator + time};
   const auto add = [&](const std::string& text) {
     for (std::string& line : wrap_text(text, page_width - 2 * kPageMargin, kCaptionSize))
       heading.lines.push_back(std::move(line));
