@@ -77,14 +77,14 @@ void Client::take_news(Context& context) {
     switch (news.kind) {
       case Kind::opened:
         is_open_ = true;
-        is_greeted_ = greeting_for(config_->options.client).empty();
-        if (!is_greeted_) tcp_->write(*connection_, greeting_for(config_->options.client), context.now());
+        is_greeted_ = greeting_for(config_->options).empty();
+        if (!is_greeted_) tcp_->write(*connection_, greeting_for(config_->options), context.now());
         if (operation_) ask(context);
         break;
       case Kind::bytes:
         came_ += news.bytes;
         if (!is_greeted_) {
-          const std::optional<bool> takes = take_greeting(came_);
+          const std::optional<bool> takes = take_greeting(config_->options, came_);
           if (takes == false) leave(context);
           is_greeted_ = takes == true;
           if (is_greeted_ && operation_) ask(context);

@@ -27,6 +27,7 @@ struct Options {
   std::string run;
   Protocol client = Protocol::redis;
   std::uint32_t port = 0;  ///< 0: the protocol's own
+  std::string password;    ///< of Redis; empty: it asks for none
   Duration timeout = std::chrono::seconds(1);
   Texts requests;                           ///< of HTTP, by the names of operations
   std::string answer;                       ///< the member of an HTTP answer that is its value; empty: all of it

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "tools/programs/operations.hpp"
 #include "tools/programs/spoken.hpp"
 
@@ -84,16 +86,21 @@ std::uint16_t port_of(const Options& options) {
 }
 
 /// A replica of Redis answers reads with what it has heard so far.
-std::string greeting_for(Protocol protocol) {
-  return protocol == Protocol::redis_primary ? "*1\r\n$4\r\nROLE\r\n" : "";
+std::string greeting_for(const Options& options) {
+  std::string greeting;
+  if (!options.password.empty())
+    greeting = fmt::format("*2\r\n$4\r\nAUTH\r\n${}\r\n{}\r\n", options.password.size(), options.password);
+  return options.client == Protocol::redis_primary ? greeting + "*1\r\n$4\r\nROLE\r\n" : greeting;
 }
 
-std::optional<bool> take_greeting(std::string& came) {
-  const std::size_t size = came.empty() ? 0 : size_of_redis_reply(came);
-  if (size == 0) return std::nullopt;
-  const std::string reply = came.substr(0, size);
-  came.erase(0, size);
-  return reply.find("slave") == std::string::npos;
+std::optional<bool> take_greeting(const Options& options, std::string& came) {
+  const bool has_two = options.client == Protocol::redis_primary && !options.password.empty();
+  const std::size_t first = size_of_redis_reply(came);
+  const std::size_t second = has_two && first > 0 ? size_of_redis_reply(std::string_view(came).substr(first)) : 0;
+  if (first == 0 || (has_two && second == 0)) return std::nullopt;
+  const std::string replies = came.substr(0, first + second);
+  came.erase(0, replies.size());
+  return replies.find("slave") == std::string::npos && (options.password.empty() || !replies.starts_with('-'));
 }
 
 std::string request_for(const Options& options, const Message& command, NodeId client) {

@@ -20,9 +20,9 @@ struct ServiceAnswer {
 /// Where built-in clients ask.
 [[nodiscard]] std::uint16_t port_of(const Options& options);
 /// What a client asks first, to know whether the server takes requests; empty: each does.
-[[nodiscard]] std::string greeting_for(Protocol protocol);
+[[nodiscard]] std::string greeting_for(const Options& options);
 /// Whether it does, by its answer, which is taken out of what came; nothing: that is not whole yet.
-[[nodiscard]] std::optional<bool> take_greeting(std::string& came);
+[[nodiscard]] std::optional<bool> take_greeting(const Options& options, std::string& came);
 /// Empty: the service has no such command.
 [[nodiscard]] std::string request_for(const Options& options, const Message& command, NodeId client);
 /// Takes a whole answer out of what came, which is all that comes if the server has `ended` the connection. Nothing: it

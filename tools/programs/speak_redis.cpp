@@ -61,7 +61,7 @@ std::optional<Heard> hear_redis(const Options&, const Words&, std::string& came,
   const std::string said = line.substr(1);
   switch (line.front()) {
     case '-':
-      return Heard{Outcome::fail};
+      return Heard{said.starts_with("UNKNOWN") ? Outcome::unknown : Outcome::fail};
     case '$':
       if (said == "-1") return Heard{};
       return Heard{Outcome::ok, true, rest.substr(0, rest.size() - line_end.size())};

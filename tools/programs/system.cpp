@@ -31,6 +31,7 @@ std::vector<OptionSpec> option_specs() {
       option("answer", &Options::answer,
              "the member of its answers that is the value, as a JSON pointer such as /node/value; else it is the body"),
       option("port", &Options::port, "where they find the servers; 0: the protocol's own", 0, 65'535),
+      option("password", &Options::password, "what clients of Redis say with AUTH"),
       option("timeout", &Options::timeout, "how long they wait for an answer"),
       option("leader", &Options::leader,
              "a pattern: who writes such a line leads from then on; its first group is a number that ranks leaders"),

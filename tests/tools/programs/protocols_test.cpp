@@ -50,19 +50,30 @@ TEST_CASE("Redis") {
 }
 
 TEST_CASE("Redis, and its primary alone") {
-  CHECK(greeting_for(Protocol::redis).empty());
-  CHECK(greeting_for(Protocol::redis_primary) == "*1\r\n$4\r\nROLE\r\n");
+  Options primary = speaking(Protocol::redis_primary);
+  CHECK(greeting_for(speaking(Protocol::redis)).empty());
+  CHECK(greeting_for(primary) == "*1\r\n$4\r\nROLE\r\n");
   const std::string replica = "*5\r\n$5\r\nslave\r\n$8\r\n10.0.0.1\r\n:6379\r\n$9\r\nconnected\r\n:971\r\n";
   std::string came;
   for (const char letter : replica) {
-    CHECK_FALSE(take_greeting(came));
+    CHECK_FALSE(take_greeting(primary, came));
     came += letter;
   }
-  CHECK(take_greeting(came) == false);
+  CHECK(take_greeting(primary, came) == false);
   CHECK(came.empty());
   came = "*3\r\n$6\r\nmaster\r\n:971\r\n*1\r\n*3\r\n$8\r\n10.0.0.2\r\n$4\r\n6379\r\n$3\r\n971\r\n+OK\r\n";
-  CHECK(take_greeting(came) == true);
+  CHECK(take_greeting(primary, came) == true);
   CHECK(came == "+OK\r\n");
+
+  primary.password = "word";
+  CHECK(greeting_for(primary) == "*2\r\n$4\r\nAUTH\r\n$4\r\nword\r\n*1\r\n$4\r\nROLE\r\n");
+  CHECK_FALSE(take_greeting(primary, came));
+  came += replica;
+  CHECK(take_greeting(primary, came) == false);
+  came = "-WRONGPASS\r\n-NOAUTH\r\n";
+  CHECK(take_greeting(primary, came) == false);
+  came = "-UNKNOWN no leader has answered\r\n";
+  CHECK(take_answer(primary, put, came)->outcome == Outcome::unknown);
 }
 
 TEST_CASE("etcd") {
