@@ -7,6 +7,7 @@
 #include "algorithms/echo/echo.hpp"
 #include "algorithms/failover/system.hpp"
 #include "algorithms/guest/system.hpp"
+#include "algorithms/keyspace/system.hpp"
 #include "algorithms/locking/lease/system_lease.hpp"
 #include "algorithms/locking/service/system_lock.hpp"
 #include "algorithms/membership/system_heartbeats.hpp"
@@ -22,6 +23,7 @@ std::span<const System* const> catalog() {
   static const std::array systems{&cluster::system(),
                                   &echo::system(),
                                   &failover::system(),
+                                  &keyspace::system(),
                                   &locking::lease_system(),
                                   &locking::redlock_system(),
                                   &locking::lock_system(),
