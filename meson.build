@@ -95,6 +95,7 @@ json_dep = dependency('nlohmann_json', include_type: 'system')
 # MD5 and SHA-1 (Nettle) and CRC-32 (zlib), as deployed rings use them.
 nettle_dep = dependency('nettle', include_type: 'system')
 zlib_dep = dependency('zlib', include_type: 'system')
+threads_dep = dependency('threads')
 cli11_dep = dependency('CLI11', include_type: 'system')
 # A header and nothing else; Debian describes it to CMake only, which need not be there.
 # The file is asked for first: that a compiler has not found a header Meson remembers for ever.

@@ -1,0 +1,48 @@
+// Messages as bytes, for sockets and files: the codec of algorithms/process, and the types that may stand in it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "algorithms/process/system.hpp"
+
+namespace orrery::host {
+
+[[nodiscard]] std::uint32_t checksum(std::string_view bytes, std::uint32_t seed = 0);
+
+/// Appends the message's type and content. It touches no count of references: another thread may do that to a message
+/// that is kept alive meanwhile.
+void append_message(std::string& bytes, const Message& message);
+
+/// Appends a frame: the length, the checksum, the message.
+void append_frame(std::string& bytes, const Message& message);
+
+class Codec {
+ public:
+  /// Of these types alone.
+  explicit Codec(std::vector<const Type*> types) : types_(std::move(types)) {}
+  /// Of all that a system sends and writes, and what hosts say to each other. `process` is one of its nodes'.
+  Codec(const System& system, const Process& process);
+  Codec(const Codec&) = delete;
+  Codec& operator=(const Codec&) = delete;
+  ~Codec() = default;
+
+  /// Takes a message off the front of `bytes`. Throws DecodeError.
+  [[nodiscard]] Message take_message(std::string_view& bytes) const;
+  /// The same of a frame; nothing: it is not whole yet. Throws DecodeError, also if it is longer than `most`.
+  [[nodiscard]] std::optional<Message> take_frame(std::string_view& bytes, std::uint32_t most) const;
+
+ private:
+  class Source;
+
+  std::vector<const Type*> types_;
+  Type snapshot_{};  // Raft's, decoded into a copy of `empty_snapshot_`
+  Message empty_snapshot_;
+};
+
+}  // namespace orrery::host
