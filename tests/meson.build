@@ -32,6 +32,7 @@ subdir('tools/exports')
 subdir('tools/histories')
 subdir('tools/labs')
 subdir('tools/programs')
+subdir('tools/serve')
 subdir('tools/web')
 
 test_time = get_option('b_sanitize') == 'none' ? 600 : 1200
@@ -79,6 +80,10 @@ endif
 
 # The scripts for clusters, on Slurm's own daemons where they are installed.
 test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], suite: 'cluster', timeout: 600,
+  workdir: meson.project_source_root())
+
+# Real servers on loopback, and the same in virtual time.
+test('servers', python, args: [files('tools/serve/servers_test.py'), orrery], suite: 'unit', timeout: test_time,
   workdir: meson.project_source_root())
 
 golden_options = []

@@ -15,6 +15,7 @@ subdir('histories')
 subdir('programs')
 subdir('maelstrom')
 subdir('host')
+subdir('serve')
 subdir('bench')
 subdir('campaign')
 subdir('compose')
@@ -56,6 +57,7 @@ tools_parts_dep = declare_dependency(include_directories: root_include, link_wit
   dependencies: [bench_dep, campaign_dep, compose_dep, diagrams_dep, exports_dep, ground_dep, hashing_dep, histories_dep])
 
 subdir('explore')
+subdir('live')
 subdir('web/core')
 subdir('labs')
 
@@ -74,6 +76,7 @@ commands_sources = files(
   'commands/cmd_hash.cpp',
   'commands/cmd_lab.cpp',
   'commands/cmd_list.cpp',
+  'commands/cmd_live.cpp',
   'commands/cmd_maelstrom.cpp',
   'commands/cmd_merge.cpp',
   'commands/cmd_mutants.cpp',
@@ -81,6 +84,7 @@ commands_sources = files(
   'commands/cmd_play.cpp',
   'commands/cmd_run.cpp',
   'commands/cmd_schema.cpp',
+  'commands/cmd_serve.cpp',
   'commands/cmd_show.cpp',
   'commands/cmd_shrink.cpp',
   'commands/cmd_validate.cpp',
@@ -123,8 +127,8 @@ commands_sources = files(
   'why/why_page.cpp',
 )
 commands_lib = static_library('orrery_commands', commands_sources, include_directories: root_include, override_options: cool,
-  dependencies: [explore_dep, labs_dep, maelstrom_dep, programs_dep, tools_parts_dep])
-tools_dep = declare_dependency(link_with: commands_lib, dependencies: [explore_dep, labs_dep, maelstrom_dep, programs_dep, tools_parts_dep])
+  dependencies: [explore_dep, labs_dep, live_dep, maelstrom_dep, programs_dep, serve_dep, tools_parts_dep])
+tools_dep = declare_dependency(link_with: commands_lib, dependencies: [explore_dep, labs_dep, live_dep, maelstrom_dep, programs_dep, serve_dep, tools_parts_dep])
 # Of the copies of an inline function the linker keeps the first: it shall be one that is optimised.
 orrery = executable('orrery', 'commands/main.cpp', install: for_others and not within,
   link_whole: [process_lib, sim_world_lib, sim_faults_lib, sim_measure_lib, sim_run_lib, raft_lib, kv_lib, trace_lib, history_lib,

@@ -62,6 +62,8 @@ int run_parsed(std::vector<std::string> words, Console& console) {
                                         {"play", add_play(program)},
                                         {"shrink", add_shrink(program)},
                                         {"explore", add_explore(program)},
+                                        {"live", add_live(program)},
+                                        {"serve", add_serve(program)},
                                         {"show", add_show(program)},
                                         {"list", add_list(program)},
                                         {"describe", add_describe(program)},

@@ -23,6 +23,8 @@ using Action = std::function<int(Console& console)>;
 [[nodiscard]] Action add_show(Program& program);
 [[nodiscard]] Action add_shrink(Program& program);
 [[nodiscard]] Action add_explore(Program& program);
+[[nodiscard]] Action add_serve(Program& program);
+[[nodiscard]] Action add_live(Program& program);
 [[nodiscard]] Action add_why(Program& program);
 [[nodiscard]] Action add_validate(Program& program);
 [[nodiscard]] Action add_draw(Program& program);

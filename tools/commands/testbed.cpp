@@ -15,6 +15,7 @@
 #include "tools/console/interrupt.hpp"
 #include "tools/console/version.hpp"
 #include "tools/include/orrery/main.hpp"
+#include "tools/include/orrery/serve.hpp"
 #include "tools/labs/systems.hpp"
 #include "tools/maelstrom/system.hpp"
 #include "tools/programs/system.hpp"
@@ -34,10 +35,19 @@ void keep_freed_memory() {
 #endif
 }
 
+/// So a scenario finds this program among those that are installed, wherever it stands.
+void add_own_folder_to_path() {
+  std::error_code unknown;
+  const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", unknown);
+  const char* const path = std::getenv("PATH");
+  if (!unknown && path != nullptr) setenv("PATH", (path + (":" + own.parent_path().string())).c_str(), 1);
+}
+
 }  // namespace
 
 int main(int argc, char** argv, std::vector<const System*> systems, const ProgramInfo& program) {
   keep_freed_memory();
+  add_own_folder_to_path();
   tools::end_as_first_process();
   std::ios::sync_with_stdio(false);
   tools::Console console{std::cin, std::cout, std::cerr, std::move(systems)};
@@ -48,6 +58,13 @@ int main(int argc, char** argv, std::vector<const System*> systems, const Progra
   console.terminal = isatty(STDOUT_FILENO) != 0 && (no_color == nullptr || *no_color == '\0');
   console.progress = isatty(STDERR_FILENO) != 0;
   return tools::run_program(std::vector<std::string>(argv + std::min(argc, 1), argv + argc), console);
+}
+
+int serve(int argc, char** argv, const System& system) {
+  std::string command = "serve";
+  std::vector<char*> words(argv, argv + argc);
+  if (argc < 2 || argv[1] != command) words.insert(words.begin() + std::min(argc, 1), command.data());
+  return orrery::main(static_cast<int>(words.size()), words.data(), {&system});
 }
 
 std::vector<const System*> with_shipped(std::vector<const System*> own) {

@@ -10,17 +10,18 @@ endif
 # Whole: what no command needs is there for those who embed it.
 orrery_lib = library('orrery',
   link_whole: [balancing_lib, bench_lib, campaign_lib, catalog_lib, cluster_lib, commands_lib, commit_lib, compose_lib, diagrams_lib,
-    echo_lib, explore_lib, exports_lib, failover_lib, ground_lib, guest_lib, hashing_lib, histories_lib, history_lib, isolation_lib, kv_lib, locking_lease_lib,
-    locking_lib, locking_service_lib, membership_lib, monitoring_lib, placement_lib, process_lib, raft_lib, scenario_lib, sim_faults_lib,
+    echo_lib, explore_lib, exports_lib, failover_lib, ground_lib, guest_lib, hashing_lib, histories_lib, history_lib, host_lib, isolation_lib,
+    keyspace_lib, kv_lib, live_lib, locking_lease_lib,
+    locking_lib, locking_service_lib, membership_lib, monitoring_lib, placement_lib, process_lib, raft_lib, scenario_lib, serve_lib, sim_faults_lib,
     sim_explore_lib, sim_language_lib, sim_measure_lib, sim_plan_lib, sim_run_lib, sim_search_lib, sim_shrink_lib, sim_world_lib, store_lib,
     tools_lib, trace_lib, transactions_lib] + (has_programs ? [maelstrom_lib, programs_lib] + labs_libs : []),
   link_args: ['-Wl,-Bsymbolic-functions'],  # its own calls don't ask where a function is
-  dependencies: [fmt_dep, nettle_dep, xxhash_lib_dep, yaml_dep, zlib_dep],
+  dependencies: [fmt_dep, nettle_dep, threads_dep, xxhash_lib_dep, yaml_dep, zlib_dep],
   version: meson.project_version(), soversion: meson.project_version(), install: true)
 
 # Headers keep the paths that they have here, below one folder.
 header_folder = get_option('includedir') / 'orrery'
-install_headers('../include/orrery/main.hpp', subdir: 'orrery')
+install_headers('../include/orrery/main.hpp', '../include/orrery/serve.hpp', subdir: 'orrery')
 public_headers = run_command(python, files('../dev/public_headers.py'), meson.project_source_root(), check: true)
 foreach header : public_headers.stdout().strip().split('\n')
   install_headers('../..' / header, install_dir: header_folder / fs.parent(header))
@@ -56,9 +57,12 @@ if fs.is_file(web_page)
   install_data(web_page, install_dir: get_option('datadir') / 'orrery')
 endif
 
+configure_file(input: '../serve/orrery.service', output: 'orrery.service', install_dir: 'lib/systemd/system',
+  configuration: {'BINDIR': get_option('prefix') / get_option('bindir')})
+
 # From --help: orrery.1, a page for each command, completions.
 manual_commands = ['bench', 'catalogue', 'check', 'describe', 'diff', 'draw', 'explore', 'figures', 'fmt', 'fuzz', 'hash', 'lab', 'list',
-  'maelstrom', 'merge', 'mutants', 'new', 'play', 'run', 'schema', 'show', 'shrink', 'validate', 'why']
+  'live', 'maelstrom', 'merge', 'mutants', 'new', 'play', 'run', 'schema', 'serve', 'show', 'shrink', 'validate', 'why']
 manual_pages = ['orrery.1']
 foreach command : manual_commands
   manual_pages += 'orrery-' + command + '.1'
