@@ -21,7 +21,7 @@ struct Named {
   std::string name;
   void (*run)(std::vector<Figure>&);
 };
-const std::array<Named, 18> benchmarks{{{"loop", bench_loop},
+const std::array<Named, 19> benchmarks{{{"loop", bench_loop},
                                         {"raft", bench_raft},
                                         {"features", bench_features},
                                         {"simulated", bench_simulated},
@@ -38,7 +38,8 @@ const std::array<Named, 18> benchmarks{{{"loop", bench_loop},
                                         {"explore", bench_explore},
                                         {"balancing", bench_balancing},
                                         {"membership", bench_membership},
-                                        {"programs", bench_programs}}};
+                                        {"programs", bench_programs},
+                                        {"serve", bench_serve}}};
 
 #ifdef __OPTIMIZE__
 constexpr bool optimised = true;
