@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Looks at new code only: the second half of tools/lint.
 
-Usage: lint.py FOLDER     (from the root; FOLDER is configured)
+Usage: lint.py FOLDER [MINUTES]     (from the root; FOLDER is configured)
 
-New is what came after BASE; a file that was only moved or copied is not. Every new file is checked; then the static
-analyzer, which is slow, takes the newest first and stops when its time is over, which is said: the next run of CI looks
-at what is newest then.
+New is what came after BASE; a file that was only moved or copied is not. Every new file is checked, by clang-tidy those
+that were changed last first, and for MINUTES at most. Then the static analyzer, which is slow, does so for a time of
+its own. What is left is said: the next run of CI looks at what is newest then.
 """
 
 import concurrent.futures
@@ -115,25 +115,24 @@ def tidy(unit: Unit, checks: str) -> dict[str, list[str]]:
     return findings
 
 
-def tidy_all(paths: list[str], folder: str) -> dict[str, list[str]]:
+def tidy_all(paths: list[str], folder: str, seconds: float) -> dict[str, list[str]]:
+    """Returns the findings of each file that was looked at."""
     units = units_of(folder, paths)
-    findings: dict[str, list[str]] = {path: [] for path in paths}
-    analyzed = 0
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count() or 1) as pool:
-        for found in pool.map(lambda unit: tidy(unit, "-clang-analyzer-*"), units):
-            for path, lines in found.items():
-                findings[path] += lines
-        end = time.monotonic() + ANALYZER_SECONDS
+    findings: dict[str, list[str]] = {}
 
-        def analyze(unit: Unit) -> dict[str, list[str]]:
-            return tidy(unit, "-*,clang-analyzer-*") if time.monotonic() < end else {}
+    def look(name: str, checks: str, end: float) -> None:
+        seen = 0
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count() or 1) as pool:
+            for found in pool.map(lambda unit: tidy(unit, checks) if time.monotonic() < end else {}, units):
+                seen += len(found)
+                for path, lines in found.items():
+                    known = findings.setdefault(path, [])
+                    known += [line for line in lines if line not in known]
+        if seen < len(paths):
+            print(f"out of time: {name} left {len(paths) - seen} of {len(paths)} new files")
 
-        for found in pool.map(analyze, units):
-            analyzed += len(found)
-            for path, lines in found.items():
-                findings[path] += [line for line in lines if line not in findings[path]]
-    if analyzed < len(paths):
-        print(f"out of time: the static analyzer left {len(paths) - analyzed} of {len(paths)} new files")
+    look("clang-tidy", "-clang-analyzer-*", time.monotonic() + seconds)
+    look("the static analyzer", "-*,clang-analyzer-*", time.monotonic() + ANALYZER_SECONDS)
     return findings
 
 
@@ -149,7 +148,7 @@ def main() -> int:
     # What is built in other projects finds Orrery's headers where those have them.
     others = ("tools/templates/project/", "tests/outside/", "tests/data/")
     sources = [path for path in added if path.endswith(CPP) and not path.startswith(others)]
-    findings = tidy_all(sources, sys.argv[1])
+    findings = tidy_all(sources, sys.argv[1], 60 * float(sys.argv[2] if sys.argv[2:] else "inf"))
     python = [path for path in added if is_script(path, "python")]
     for path in python:
         said = output_of("flake8", path, check=False) + output_of(
