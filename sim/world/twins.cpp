@@ -102,6 +102,11 @@ void Twins::lose_underway(NodeId node) {
         world_->lose(link, each.message, {each.argument}, Loss::crashed, true);
 }
 
+void Twins::halt(NodeId node, std::string_view reason) {
+  world_->halt(node, world_->nodes_[node.value].write(), reason);
+  lose_underway(node);
+}
+
 void Twins::restart(NodeId node, Lose lose) {
   world_->crash(node, lose);
   world_->restart(node);

@@ -65,6 +65,8 @@ class Twins final : private Observer {
   void follow(const RealEvent& event);
   /// What is on its way to the real node will not arrive.
   void lose_underway(NodeId node);
+  /// The real node has ended, and the twin does. REQUIRES: `reason` has static storage.
+  void halt(NodeId node, std::string_view reason);
   /// Boots the twin of a node that has begun anew by itself.
   void restart(NodeId node, Lose lose);
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "algorithms/process/fields.hpp"
@@ -15,11 +16,11 @@ struct Conditions {
   bool full = false;              ///< no write succeeds
   std::uint32_t slowness = 1000;  ///< how much longer declared work takes, in thousandths
   std::int64_t drift_ppm = 0;
-  Duration monotonic_jump{};  ///< once, when it is told
-  Duration wall_jump{};       ///< likewise
-  Wall wall_at_boot{};        ///< for a node that has not booted yet
+  Duration monotonic_jump{};       ///< once, when it is told
+  Duration wall_jump{};            ///< likewise
+  std::optional<Wall> boots_at{};  ///< a node that waits to boot does so now, with this on its wall clock
   ORRERY_DESCRIBE_AS("HostConditions", Conditions, syncs, stalled, full, slowness, drift_ppm, monotonic_jump, wall_jump,
-                     wall_at_boot);
+                     boots_at);
 };
 
 }  // namespace orrery::host

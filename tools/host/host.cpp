@@ -275,7 +275,8 @@ void Host::note(NodeId peer, std::string_view what) {
 
 void Host::suffer(const Conditions& conditions) {
   const Duration now = steady_now();
-  if (!has_booted()) clock_.set({}, conditions.wall_at_boot, now);
+  if (!has_booted() && !conditions.boots_at) return;  // they were meant for the process before this one
+  if (!has_booted()) clock_.set({}, *conditions.boots_at, now);
   clock_.set_drift(conditions.drift_ppm, now);
   clock_.jump_monotonic(conditions.monotonic_jump, now);
   clock_.jump_wall(conditions.wall_jump);

@@ -29,7 +29,7 @@ inline constexpr std::uint32_t clients_per_host = 16;
 }
 
 /// A node of `orrery live`: it speaks to the last member of its cluster alone, which passes its messages on, and tells
-/// that one each event. It boots when that has told it its Conditions, and has no clients.
+/// that one each event. It boots when its Conditions say so, and has no clients.
 struct Watched {
   std::vector<Message> first_records;  ///< if it has no journal yet
 };

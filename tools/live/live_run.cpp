@@ -23,6 +23,7 @@ using sim::Status;
 
 constexpr Duration longest_wait = std::chrono::milliseconds(100);
 constexpr Duration between_looks = std::chrono::milliseconds(2);
+constexpr Duration longest_end = std::chrono::seconds(2);
 constexpr Duration longest_boot = std::chrono::seconds(60);
 
 /// A process has ended that its twin has not.
@@ -86,6 +87,7 @@ class Stage final : private sim::Twins::Reality, private host::Peers::Owner {
     bool is_ahead = false;      // it is started, and its twin is not
     bool is_connected = false;  // the proxy has reached this process, and not only the one before
     bool may_boot = false;
+    bool was_full = false;  // at some time of this process
     bool stopped = false;
     bool paused = false;  // for longer than a fault takes to strike
   };
@@ -133,8 +135,7 @@ void Stage::begin(const std::vector<sim::Observer*>& observers) {
                               : std::make_shared<sim::Seeded>(plan_.seed);
   for (const NodeId node : real_) {
     const sim::NodeSetup& own = plan_.nodes[node.value];
-    launch(node,
-           {.syncs = sync_times(own.sync, 1000), .drift_ppm = own.drift_ppm, .wall_at_boot = Wall(own.wall_offset)},
+    launch(node, {.syncs = sync_times(own.sync, 1000), .drift_ppm = own.drift_ppm},
            own.initial.empty() && parts_.founding ? parts_.founding(node) : own.initial);
   }
   // They boot at one moment, as their twins do.
@@ -171,16 +172,16 @@ bool Stage::is_ready(NodeId node) {
   if (has_ended || host::steady_now() > kept.deadline)
     throw Death(fmt::format("the real {} does not start: {}", plan_.nodes[node.value].name,
                             has_ended ? nodes_.last_words(node) : "it says nothing"));
-  return kept.is_connected;
+  return kept.is_connected && peers_.hears(node);
 }
 
 void Stage::let_boot(NodeId node) {
   Kept& kept = kept_[node.value];
   if (std::exchange(kept.may_boot, true)) return;
   host::Conditions conditions = kept.told;
-  if (twins_) conditions.wall_at_boot = twins_->world().node(node).clock.wall(now());
+  conditions.boots_at =
+      twins_ ? twins_->world().node(node).clock.wall(now()) : Wall(plan_.nodes[node.value].wall_offset);
   peers_.send(node, Message::of(std::move(conditions)));
-  kept.told.wall_at_boot = {};
 }
 
 bool Stage::has_started(NodeId node) {
@@ -218,7 +219,7 @@ void Stage::hear(NodeId peer, const Message& message) {
 void Stage::note(NodeId peer, std::string_view) {
   Kept& kept = kept_[peer.value];
   kept.is_connected = peers_.standing(peer).connected;
-  if (kept.is_connected && kept.may_boot) peers_.send(peer, Message::of(kept.told));
+  if (kept.is_connected && kept.may_boot && !kept.is_ahead) peers_.send(peer, Message::of(kept.told));
 }
 
 void Stage::wait(Duration most) {
@@ -317,6 +318,7 @@ void Stage::do_as_to_twin(NodeId node, const sim::NodeClock& before, std::uint32
   }
   if (conditions != kept.told) peers_.send(node, Message::of(conditions));
   kept.told = conditions_of(twin);
+  kept.was_full = kept.was_full || twin.disk.full;
   if (twin.status == Status::paused) {
     if (!std::exchange(kept.paused, true)) ++run_.pauses;
     if (!std::exchange(kept.stopped, true)) nodes_.stop(node);
@@ -327,10 +329,16 @@ void Stage::do_as_to_twin(NodeId node, const sim::NodeClock& before, std::uint32
   }
 }
 
+/// On a full disk a twin halts when it appends, and a real node also when it writes what it had appended before.
 void Stage::look_for_deaths() {
   for (const NodeId node : real_) {
     if (twins_->world().stopped() || !twins_->world().up(node) || peers_.hears(node)) continue;
-    nodes_.stop(node);  // or has ended
+    if (kept_[node.value].was_full) {
+      twins_->halt(node, "the disk is full");
+      continue;
+    }
+    const Duration deadline = host::steady_now() + longest_end;
+    while (!nodes_.has_ended(node) && host::steady_now() < deadline) wait(between_looks);
     throw Death(fmt::format("the real {} has ended by itself: {}", plan_.nodes[node.value].name,
                             nodes_.has_ended(node) ? nodes_.last_words(node) : "its connection is broken"));
   }
