@@ -172,7 +172,7 @@ void Host::tell(const sim::RealEvent& event) {
     peers_.send(watcher(), told);
   else
     front_->on_event(told);
-}
+}  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it can't count the references to a message
 
 Duration Host::next_timer() const {
   const Duration now = steady_now();
