@@ -20,22 +20,14 @@
 namespace orrery {
 
 std::span<const System* const> catalog() {
-  static const std::array systems{&cluster::system(),
-                                  &echo::system(),
-                                  &failover::system(),
-                                  &keyspace::system(),
-                                  &locking::lease_system(),
-                                  &locking::redlock_system(),
-                                  &locking::lock_system(),
-                                  &locking::session_system(),
-                                  &placement::system(),
-                                  &raft::system(),
-                                  &store::system(),
-                                  &transactions::system(),
-                                  &membership::swim_system(),
-                                  &membership::heartbeats_system(),
-                                  &guest::canonical_system(),
-                                  &guest::memcached_system(),
+  static const std::array systems{&cluster::system(),         &echo::system(),
+                                  &failover::system(),        &keyspace::system(),
+                                  &locking::lease_system(),   &locking::redlock_system(),
+                                  &locking::lock_system(),    &locking::session_system(),
+                                  &placement::system(),       &raft::system(),
+                                  &store::system(),           &transactions::system(),
+                                  &membership::swim_system(), &membership::heartbeats_system(),
+                                  &guest::canonical_system(), &guest::memcached_system(),
                                   &guest::opendht_system()};
   return systems;
 }

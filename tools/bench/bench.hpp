@@ -44,8 +44,8 @@ void bench_transactions(std::vector<Figure>& figures);  ///< histories of them, 
 void bench_explore(std::vector<Figure>& figures);       ///< every order of a small Raft, beside the plain search
 void bench_locks(std::vector<Figure>& figures);
 void bench_programs(std::vector<Figure>& figures);  ///< servers as they are, where Linux lets their calls be caught
-void bench_serve(std::vector<Figure>& figures);   ///< three real servers, beside three etcd and the bare machine
-void bench_ketama(std::vector<Figure>& figures);  ///< of these, ketama beside libmemcached, where it is installed
+void bench_serve(std::vector<Figure>& figures);     ///< three real servers, beside three etcd and the bare machine
+void bench_ketama(std::vector<Figure>& figures);    ///< of these, ketama beside libmemcached, where it is installed
 
 /// Figures of an earlier report, by their names, and the name of its build.
 struct EarlierReport {

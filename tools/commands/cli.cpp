@@ -54,29 +54,15 @@ int run_parsed(std::vector<std::string> words, Console& console) {
                            {{"auto", Colors::automatic}, {"always", Colors::always}, {"never", Colors::never}},
                            "auto: on a terminal, unless NO_COLOR is set (auto)");
   program.answer("--version", version_text(), "what this program is");
-  std::map<std::string, Action> actions{{"run", add_run(program)},
-                                        {"fuzz", add_fuzz(program)},
-                                        {"merge", add_merge(program)},
-                                        {"mutants", add_mutants(program)},
-                                        {"why", add_why(program)},
-                                        {"play", add_play(program)},
-                                        {"shrink", add_shrink(program)},
-                                        {"explore", add_explore(program)},
-                                        {"live", add_live(program)},
-                                        {"serve", add_serve(program)},
-                                        {"show", add_show(program)},
-                                        {"list", add_list(program)},
-                                        {"describe", add_describe(program)},
-                                        {"validate", add_validate(program)},
-                                        {"fmt", add_fmt(program)},
-                                        {"new", add_new(program)},
-                                        {"schema", add_schema(program)},
-                                        {"draw", add_draw(program)},
-                                        {"diff", add_diff(program)},
-                                        {"check", add_check(program)},
-                                        {"catalogue", add_catalogue(program)},
-                                        {"hash", add_hash(program)},
-                                        {"figures", add_figures(program)}};
+  std::map<std::string, Action> actions{
+      {"run", add_run(program)},           {"fuzz", add_fuzz(program)},         {"merge", add_merge(program)},
+      {"mutants", add_mutants(program)},   {"why", add_why(program)},           {"play", add_play(program)},
+      {"shrink", add_shrink(program)},     {"explore", add_explore(program)},   {"live", add_live(program)},
+      {"serve", add_serve(program)},       {"show", add_show(program)},         {"list", add_list(program)},
+      {"describe", add_describe(program)}, {"validate", add_validate(program)}, {"fmt", add_fmt(program)},
+      {"new", add_new(program)},           {"schema", add_schema(program)},     {"draw", add_draw(program)},
+      {"diff", add_diff(program)},         {"check", add_check(program)},       {"catalogue", add_catalogue(program)},
+      {"hash", add_hash(program)},         {"figures", add_figures(program)}};
   if (program_name() == "orrery") {  // of the systems that it ships
     actions.emplace("bench", add_bench(program));
     actions.emplace("maelstrom", add_maelstrom(program));
