@@ -57,6 +57,9 @@ struct Plan : WorldSetup {
   bool one_of_many =
       false;           ///< one run alone of a scenario that asks for more: figures over all runs say nothing of it
   bool quiet = false;  ///< `"luck": "quiet"`
+  /// Questions are written for the scenario's own seed, where each must have exactly one true option. Set this when
+  /// `seed` is replaced: the questions are then still evaluated and reported, but they cannot fail the run.
+  bool questions_optional = false;
   Duration duration{};
   Duration calm{};  ///< faults end this long before the end
   std::optional<Condition> stop;

@@ -75,6 +75,7 @@ sim::Plan campaign_plan(const scenario::Scenario& scenario, std::uint64_t seed) 
   sim::Plan plan = scenario::plan_of(scenario, seed);
   plan.seed = seed;
   plan.runs = 2;
+  plan.questions_optional = true;
   return plan;
 }
 

@@ -18,7 +18,8 @@ struct SeedLimits {
 };
 
 /// The plan of a seed as a campaign runs it: one seed of several, so that what has to happen in some run of several is
-/// not asked of each. Throws scenario::BadScenario when the values picked contradict each other.
+/// not asked of each. Questions for students cannot fail it.
+/// Throws scenario::BadScenario when the values picked contradict each other.
 [[nodiscard]] sim::Plan campaign_plan(const scenario::Scenario& scenario, std::uint64_t seed);
 
 /// The scenario whose run fails: the campaign's own, or the one that a search `found`, if that is not empty.
