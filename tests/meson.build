@@ -85,6 +85,8 @@ test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], 
 test('questions', python, args: [files('tools/campaign/questions_test.py'), orrery], suite: 'unit', timeout: 600,
   workdir: meson.project_source_root())
 
+test('swarms script', python, args: [files('tools/campaign/swarms_test.py'), orrery], suite: 'unit', timeout: 600)
+
 # Real servers on loopback, and the same in virtual time.
 test('servers', python, args: [files('tools/serve/servers_test.py'), orrery], suite: 'unit', timeout: test_time,
   workdir: meson.project_source_root())
