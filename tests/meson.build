@@ -87,6 +87,9 @@ test('questions', python, args: [files('tools/campaign/questions_test.py'), orre
 
 test('swarms script', python, args: [files('tools/campaign/swarms_test.py'), orrery], suite: 'unit', timeout: 600)
 
+test('second Slurm campaign', python, args: [files('tools/cluster/second_campaign_test.py'), orrery], suite: 'cluster',
+  timeout: 600)
+
 # Real servers on loopback, and the same in virtual time.
 test('servers', python, args: [files('tools/serve/servers_test.py'), orrery], suite: 'unit', timeout: test_time,
   workdir: meson.project_source_root())
