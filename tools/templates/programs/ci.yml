@@ -13,7 +13,12 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: @RELEASE@
-      options: --security-opt seccomp=unconfined --cap-add SYS_PTRACE
+      # The first line lets Orrery intercept system calls, and the second lets it give each node its own mounts.
+      # Nodes keep their files in /dev/shm, which Docker limits to 64 MB by default.
+      options: >-
+        --security-opt seccomp=unconfined --cap-add SYS_PTRACE
+        --security-opt apparmor=unconfined --cap-add SYS_ADMIN
+        --shm-size 4g
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v4
