@@ -1,5 +1,6 @@
 # One campaign as a Kubernetes Indexed Job. `completions`, `parallelism` and the N of `--shard auto/N` are one number.
-# The image holds the program as /usr/bin/orrery and the scenarios in /scenarios; the claim is a volume that all pods write.
+# The image (Dockerfile in this directory; each release includes it) has the program in /usr/bin/orrery and the scenarios in
+# /scenarios. The claim is a volume that all pods write to.
 # Afterwards, where the volume is mounted: orrery merge /out/shard-*/report.json
 # A pod that has to go gets SIGTERM, and the campaign writes its report in some 5 of the 30 seconds that
 # terminationGracePeriodSeconds gives it; the pod that takes its place goes on with it.
