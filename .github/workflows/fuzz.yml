@@ -1,4 +1,5 @@
-# Campaigns: the same seeds at each push, so that a failure is the push's; fresh ones each night, so that luck is tried.
+# Fuzzes every swarm that tools/dev/swarms lists, in four shards. Each push uses the same seeds, so a new failure was
+# caused by that push. Each night uses 20,000 new seeds.
 name: fuzz
 
 on:
@@ -8,17 +9,21 @@ on:
   workflow_dispatch:
     inputs:
       seeds:
-        description: "seeds, such as 1..5000"
+        description: "a range of seeds, such as 1..5000"
         default: "1..5000"
 
 permissions:
   contents: read
 
+defaults:
+  run:
+    shell: bash
+
 jobs:
   fuzz:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 120
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
@@ -27,66 +32,67 @@ jobs:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
+      - name: Trust the checkout
+        run: git config --global --add safe.directory "$PWD"
+      - name: Install the hosted library
+        run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build
-        run: |
-          git config --global --add safe.directory "$PWD"
-          tools/run scenarios/echo/remembers.json
+        run: tools/run scenarios/echo/remembers.json
       - name: Choose the seeds
         env:
           EVENT: ${{ github.event_name }}
-          ASKED: ${{ inputs.seeds }}
+          REQUESTED: ${{ inputs.seeds }}
           NUMBER: ${{ github.run_number }}
         run: |
           case "$EVENT" in
             schedule) echo "SEEDS=$((NUMBER * 100000 + 1))..$((NUMBER * 100000 + 20000))" ;;
-            workflow_dispatch) echo "SEEDS=$ASKED" ;;
+            workflow_dispatch) echo "SEEDS=$REQUESTED" ;;
             *) echo "SEEDS=1..2000" ;;
           esac >> "$GITHUB_ENV"
       - name: Fuzz every swarm
-        run: |
-          known=; [ ! -d scenarios/known ] || known="--known scenarios/known"
-          build/tools/orrery fuzz scenarios/*/*chaos*.json --seeds "$SEEDS" --shard ${{ matrix.shard }}/4 \
-            --jobs "$(nproc)" --require-sometimes --out out $known
+        run: tools/dev/swarms --seeds "$SEEDS" --shard ${{ matrix.shard }}/4
       - name: Keep what was found
         if: always()
         uses: actions/upload-artifact@v4
         with:
           name: shard-${{ matrix.shard }}
           path: |
-            out/*.json
-            out/*.svg
-            out/junit.xml
+            build-swarms
+            !build-swarms/**/journal.jsonl
           if-no-files-found: error
 
   report:
     needs: fuzz
-    if: always()
+    if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     container: debian:12
+    timeout-minutes: 60
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
+      - name: Trust the checkout
+        run: git config --global --add safe.directory "$PWD"
+      - name: Install the hosted library
+        run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build
-        run: |
-          git config --global --add safe.directory "$PWD"
-          tools/run scenarios/echo/remembers.json
+        run: tools/run scenarios/echo/remembers.json
       - uses: actions/download-artifact@v4
         with:
-          path: shards
+          path: build-swarms
           pattern: shard-*
+          merge-multiple: true
       - name: Merge the shards
         run: |
-          set +e
-          build/tools/orrery merge shards/*/report.json --json --summary summary.md > report.json
-          status=$?
-          cat summary.md >> "$GITHUB_STEP_SUMMARY"
+          status=0
+          tools/dev/swarms --merge | tee results.txt || status=$?
+          sed 's/^/    /' results.txt >> "$GITHUB_STEP_SUMMARY"
           exit "$status"
-      - name: Keep the report
+      - name: Keep the reports
         if: always()
         uses: actions/upload-artifact@v4
         with:
           name: report
           path: |
-            report.json
-            summary.md
+            build-swarms/*/report.json
+            build-swarms/*/summary.md

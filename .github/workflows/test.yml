@@ -1,4 +1,4 @@
-# The two commands of the README, on each release that it names.
+# Builds Orrery and runs the short CI run on each release that the README names. stages.yml runs the slower checks.
 name: test
 
 on:
@@ -8,10 +8,21 @@ on:
 permissions:
   contents: read
 
+defaults:
+  run:
+    shell: bash
+
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: ${{ matrix.release }}
+    container:
+      image: ${{ matrix.release }}
+      # Tests run real servers: Orrery intercepts their system calls (first line), gives each node its own mounts
+      # (second line) and keeps their files in /dev/shm. --init reaps orphaned processes.
+      options: >-
+        --security-opt seccomp=unconfined --cap-add SYS_PTRACE
+        --security-opt apparmor=unconfined --cap-add SYS_ADMIN
+        --shm-size 4g --init
     timeout-minutes: 120
     strategy:
       fail-fast: false
@@ -22,9 +33,23 @@ jobs:
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0  # what is new is told from the history
+          fetch-depth: 0  # the history determines which files are linted and sanitized
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
+      - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Choose the base commit
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+          DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
+        run: |
+          # `before` is all zeros for a new branch or tag, and is not in the clone after a force push.
+          if ! git cat-file -e "$BASE^{commit}" 2>/dev/null; then
+            BASE=$(git merge-base HEAD~ "origin/$DEFAULT_BRANCH" || git rev-list --max-parents=0 -n 1 HEAD)
+          fi
+          echo "CI_BASE=$BASE" >> "$GITHUB_ENV"
       - name: Build and run
         run: tools/run
       - name: Test

@@ -26,18 +26,21 @@ jobs:
     outputs:
       address: ${{ steps.pages.outputs.base_url }}
     steps:
+      - name: Install git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
+      - name: Trust the checkout
+        run: git config --global --add safe.directory "$PWD"
       - name: Ask where it is published
         id: pages
         if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
         continue-on-error: true  # without Pages it is built and tested all the same
         uses: actions/configure-pages@v5
-      - name: Build the page
-        run: tools/web/build
+      - name: Build and test the page
+        run: .ci/run web
         env:
+          ALL: 1  # compare the digests of all scenarios
           ORRERY_PUBLISHED: ${{ steps.pages.outputs.base_url && format('{0}/', steps.pages.outputs.base_url) }}
-      - name: Click through it, and compare the digests
-        run: ALL=1 tools/web/test
       - name: Make the site for students
         if: steps.pages.outputs.base_url
         run: |
