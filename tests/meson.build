@@ -90,6 +90,14 @@ test('swarms script', python, args: [files('tools/campaign/swarms_test.py'), orr
 test('second Slurm campaign', python, args: [files('tools/cluster/second_campaign_test.py'), orrery], suite: 'cluster',
   timeout: 600)
 
+# PyYAML is a package of Debian's python3 (python3-yaml), which need not be the first on PATH.
+yaml_python = import('python').find_installation('python3', modules: ['yaml'], required: false)
+if not yaml_python.found()
+  yaml_python = import('python').find_installation('/usr/bin/python3', modules: ['yaml'], required: false)
+endif
+test('workflows', yaml_python.found() ? yaml_python : python, args: [files('tools/workflows/workflows_test.py'), orrery],
+  suite: 'unit', timeout: 600)
+
 # Real servers on loopback, and the same in virtual time.
 test('servers', python, args: [files('tools/serve/servers_test.py'), orrery], suite: 'unit', timeout: test_time,
   workdir: meson.project_source_root())
