@@ -36,7 +36,8 @@ subdir('tools/serve')
 subdir('tools/web')
 
 test_time = get_option('b_sanitize') == 'none' ? 600 : 1200
-doctest_main_lib = static_library('orrery_doctest_main', 'main.cpp')
+doctest_main_lib = static_library('orrery_doctest_main', 'main.cpp', 'support/needs.cpp', 'support/results.cpp',
+  include_directories: root_include)
 doctest_main_dep = declare_dependency(link_with: doctest_main_lib)
 foreach name, parts : runners
   # Without a handler around each CHECK there is a tenth less to compile; what is thrown in one still fails its test case.
@@ -46,6 +47,15 @@ foreach name, parts : runners
   # From the root: tests read scenarios/ and tests/data/ by relative path.
   test(name, runner, suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
 endforeach
+if not has_programs
+  test('programs and labs', python, args: [files('support/report_skip.py'), 'programs and labs', 'x86-64 Linux'],
+    suite: 'unit')
+endif
+
+# A doctest program whose cases crash, hang and skip on purpose, as input for the runner.
+runner_fixture = executable('runner_fixture', 'layout/runner_fixture.cpp', include_directories: root_include,
+  dependencies: doctest_main_dep)
+test('doctest runner', python, args: [files('layout/doctest_runner_test.py'), runner_fixture], suite: 'unit', timeout: 300)
 
 # tests/outside/build compiles it against the installed package.
 files('outside/raft_host.cpp')
@@ -64,6 +74,7 @@ test('layout', python, args: files('../tools/dev/layout_check.py'), suite: 'tree
 test('layout check', python, args: files('layout/layout_check_test.py'), suite: 'tree', timeout: 120)
 test('golden scripts check', python, args: files('layout/golden_scripts_test.py'), suite: 'tree', timeout: 120)
 test('random mistakes', python, args: files('layout/mutate_test.py'), suite: 'tree', timeout: 120)
+test('early returns', python, args: files('layout/early_return_test.py'), suite: 'tree', timeout: 120)
 test('test counting', python, args: files('layout/run_tests_test.py'), suite: 'tree', timeout: 120)
 
 # The validator of the schema is a package of Debian's python3 (python3-jsonschema), which need not be the first on PATH.
@@ -71,12 +82,8 @@ schema_python = import('python').find_installation('python3', modules: ['jsonsch
 if not schema_python.found()
   schema_python = import('python').find_installation('/usr/bin/python3', modules: ['jsonschema'], required: false)
 endif
-if schema_python.found()
-  test('schema', schema_python, args: [files('sim/scenario/schema_test.py'), orrery, language_schema], suite: 'unit',
-    timeout: 600, workdir: meson.project_source_root())
-else
-  warning('jsonschema is not found: the schema is not tried')
-endif
+test('schema', schema_python.found() ? schema_python : python, suite: 'unit', timeout: 600,
+  args: [files('sim/scenario/schema_test.py'), orrery, language_schema], workdir: meson.project_source_root())
 
 # The scripts for clusters, on Slurm's own daemons where they are installed.
 test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], suite: 'cluster', timeout: 600,

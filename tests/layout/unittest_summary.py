@@ -1,12 +1,45 @@
-"""Lets Python's unittest end with the line "N passed, M failed" that tools/dev/run_tests.py counts."""
+"""Runs a script's unittest cases and prints their skips and counts in the form that tools/dev/run_tests.py reads."""
 
 import sys
 import unittest
+from collections.abc import Callable, Mapping
 
 
-def run_and_summarise() -> int:
-    """Runs the tests of the calling script; returns its exit status: 0 if some ran and all passed, else 1."""
-    result = unittest.main(module="__main__", exit=False, argv=[sys.argv[0], "-q"]).result
-    failed = len({test.id() for test, _ in result.failures + result.errors})
-    print(f"{result.testsRun - failed} passed, {failed} failed")
-    return 0 if result.testsRun > 0 and failed == 0 else 1
+def case_of(test: unittest.TestCase) -> str:
+    """Returns the name of a test; for a subtest, that of the test that contains it."""
+    if isinstance(test, unittest.FunctionTestCase):
+        return test.shortDescription() or test.id()
+    return str(getattr(test, "test_case", test).id()).removeprefix("__main__.")
+
+
+class Result(unittest.TextTestResult):
+    """Counts passes directly: testsRun includes neither a skipped setUpClass() nor, in some versions, other skips."""
+
+    passed = 0
+
+    def addSuccess(self, test: unittest.TestCase) -> None:
+        super().addSuccess(test)
+        self.passed += 1
+
+
+def suite_of(checks: Mapping[str, Callable[[], object]]) -> unittest.TestSuite:
+    """Turns named functions that use `assert` into test cases."""
+    return unittest.TestSuite(unittest.FunctionTestCase(check, description=name) for name, check in checks.items())
+
+
+def run_and_summarise(suite: unittest.TestSuite | None = None) -> int:
+    """Runs `suite`, by default the cases of the calling script. Returns 1 if one failed or there was none, else 0."""
+    if suite is None:
+        suite = unittest.defaultTestLoader.loadTestsFromModule(sys.modules["__main__"])
+    result = unittest.TextTestRunner(verbosity=0, resultclass=Result).run(suite)
+    assert isinstance(result, Result)
+    failed = {case_of(test) for test, _ in result.failures + result.errors + result.expectedFailures}
+    failed |= {case_of(test) for test in result.unexpectedSuccesses}
+    skipped: dict[str, list[str]] = {}
+    for test, missing in result.skipped:
+        if case_of(test) not in failed:
+            skipped.setdefault(case_of(test), []).append(" ".join(missing.split()) or "something unnamed")
+    for name, needs in skipped.items():
+        print(f"skipped: {name}: needs {'; '.join(dict.fromkeys(needs))}")
+    print(f"{result.passed} passed, {len(failed)} failed, {len(skipped)} skipped")
+    return 0 if not failed and (result.passed or skipped) else 1
