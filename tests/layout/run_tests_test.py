@@ -1,84 +1,171 @@
 #!/usr/bin/env python3
-"""tools/dev/run_tests.py must never call a failure a success: each way in which a test program can go wrong is counted."""
+"""tools/dev/run_tests.py must never count a failure or a skip as a pass. See also doctest_runner_test.py."""
 
+import contextlib
+import io
+import os
 import pathlib
+import select
 import sys
+import tempfile
 import unittest
+from unittest import mock
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/dev"))
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tools/dev"))
 import run_tests  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from testing import durations, expected_skips, process, scripts, shards  # noqa: E402
+from testing.results import Result, Skip  # noqa: E402
+from unittest_summary import run_and_summarise, suite_of  # noqa: E402
 
 
-def doctest_summary(passed, failed):
-    return f"[doctest] test cases: {passed + failed:3} | {passed:3} passed | {failed:2} failed | 0 skipped\n"
+def counts(output, status=0, timed_out=False):
+    result = scripts.result_of("a.py", process.Exit(status, output, 0.0, timed_out))
+    return result.passed, result.failed, len(result.skips)
+
+
+def meson_test(name, suite="unit", prints="1 passed, 0 failed"):
+    return {"name": name, "suite": [f"orrery:{suite}"], "timeout": 120, "workdir": "/",
+            "cmd": ["sh", "-c", f"printf '{prints}\\n'", f"/elsewhere/tests/{name}/a_test.py"]}
+
+
+def shell(script, limit_seconds):
+    return process.Command(["sh", "-c", script], "/", {}, limit_seconds)
 
 
 class Counting(unittest.TestCase):
-    def test_doctest_cases_are_summed(self):
-        self.assertEqual(run_tests.count(doctest_summary(12, 0), 0), (12, 0, ""))
-        self.assertEqual(run_tests.count(doctest_summary(12, 3), 1), (12, 3, ""))
+    def test_scripts_print_their_counts_in_one_line(self):
+        self.assertEqual(counts("7 passed, 0 failed\n"), (7, 0, 0))
+        self.assertEqual(counts("7 passed, 2 failed\n", 1), (7, 2, 0))
+        self.assertEqual(counts("skipped: a: needs b\n0 passed, 0 failed, 1 skipped\n"), (0, 0, 1))
 
-    def test_colours_do_not_hide_the_summary(self):
-        coloured = "\x1b[0;36m[doctest] \x1b[0mtest cases: \x1b[0;37m2\x1b[0m | \x1b[0;32m2 passed\x1b[0m | 0 failed |"
-        self.assertEqual(run_tests.count(coloured, 0), (2, 0, ""))
+    def test_a_skip_must_be_both_named_and_counted(self):
+        self.assertEqual(counts("1 passed, 0 failed, 1 skipped\n"), (1, 1, 0))
+        self.assertEqual(counts("skipped: a: needs b\n1 passed, 0 failed\n"), (1, 1, 1))
 
-    def test_a_crash_is_a_failure_with_or_without_a_summary(self):
-        self.assertEqual(run_tests.count("", -11)[:2], (0, 1))
-        self.assertEqual(run_tests.count(doctest_summary(4, 0), -6)[:2], (4, 1))
+    def test_a_bad_end_is_a_failure_even_after_a_summary(self):
+        self.assertEqual(counts("", -11), (0, 1, 0))
+        for status in (-6, 23):
+            self.assertEqual(counts("4 passed, 0 failed\n", status), (4, 1, 0))
+        self.assertEqual(counts("4 passed, 0 failed\n", timed_out=True), (4, 1, 0))
 
-    def test_a_sanitizer_that_speaks_after_the_summary_is_a_failure(self):
-        passed, failed, why = run_tests.count(doctest_summary(4, 0), 23)
-        self.assertEqual((passed, failed), (4, 1))
-        self.assertIn("23", why)
+    def test_a_script_that_checks_nothing_or_prints_no_summary_is_a_failure(self):
+        for output in ("0 passed, 0 failed\n", "hello"):
+            self.assertEqual(counts(output), (0, 1, 0))
 
-    def test_a_program_that_checks_nothing_is_a_failure(self):
-        self.assertEqual(run_tests.count(doctest_summary(0, 0), 0)[:2], (0, 1))
-        self.assertEqual(run_tests.count("0 passed, 0 failed\n", 0)[:2], (0, 1))
+    def test_a_program_that_is_not_there_is_a_failure(self):
+        self.assertEqual(scripts.run(process.Command(["/no/such/program"], "/", {}, 1), "gone").failed, 1)
 
-    def test_a_program_that_leaves_without_a_summary_is_a_failure_whatever_its_status(self):
-        self.assertEqual(run_tests.count("hello", 0)[:2], (0, 1))
-        self.assertEqual(run_tests.count("hello", 1)[:2], (0, 1))
+    def test_unittest_skips_are_counted_as_skips(self):
+        class Sample(unittest.TestCase):
+            def test_passes(self):
+                pass
 
-    def test_scripts_say_their_counts_in_one_line(self):
-        self.assertEqual(run_tests.count("7 passed, 0 failed\n", 0), (7, 0, ""))
-        self.assertEqual(run_tests.count("7 passed, 2 failed\n", 1)[:2], (7, 2))
+            def test_skips_one_subtest(self):
+                with self.subTest(row=1):
+                    self.skipTest("a row")
 
-    def test_a_program_that_hangs_is_stopped_and_counted(self):
-        test = {"name": "hang", "cmd": [sys.executable, "-c", "import time; time.sleep(60)"], "workdir": "/",
-                "timeout": 1}
-        result = run_tests.run(".", test)
-        self.assertEqual((result.passed, result.failed), (0, 1))
+            def test_fails_two_subtests(self):
+                for row in (1, 2):
+                    with self.subTest(row=row):
+                        self.fail()
 
-    def test_a_program_that_is_not_there_is_counted(self):
-        result = run_tests.run(".", {"name": "gone", "cmd": ["/no/such/program"], "workdir": "/", "timeout": 1})
-        self.assertEqual((result.passed, result.failed), (0, 1))
+        suite = unittest.defaultTestLoader.loadTestsFromTestCase(Sample)
+        suite.addTest(suite_of({"plain": lambda: self.skipTest("etcd")}))
+        with contextlib.redirect_stdout(io.StringIO()) as output, contextlib.redirect_stderr(io.StringIO()):
+            status = run_and_summarise(suite)
+        self.assertEqual(counts(output.getvalue(), status), (1, 1, 2))
+        self.assertIn("skipped: plain: needs etcd\n", output.getvalue())
+
+
+class TimeLimits(unittest.TestCase):
+    def test_a_hang_is_a_failure(self):
+        result = scripts.run(shell("echo 1 passed, 0 failed; sleep 600", 0.2), "hang")
+        self.assertEqual(result.failed, 1)
+        self.assertIn("ran out of time", result.failures[0])
+
+    def test_no_process_of_the_group_survives(self):
+        with tempfile.TemporaryDirectory() as directory:
+            os.mkfifo(f"{directory}/fifo")
+            reader = os.open(f"{directory}/fifo", os.O_RDONLY | os.O_NONBLOCK)
+            self.addCleanup(os.close, reader)
+            self.assertEqual(process.run(shell(f"exec 3>'{directory}/fifo'; sleep 600 &", 0)).status, 0)
+            self.assertEqual(select.select([reader], [], [], 100)[0], [reader])  # end of file: the writer is gone
+
+    def test_load_and_progress_extend_the_limit(self):
+        with mock.patch.object(process, "slowdown", return_value=1e6):
+            self.assertFalse(process.run(shell("sleep 0.3", 0.01)).timed_out)
+        self.assertFalse(process.run(shell("sleep 0.3", 0.01), progress=iter(range(10**6)).__next__).timed_out)
 
 
 class Planning(unittest.TestCase):
-    def test_a_folder_that_was_not_built_or_has_no_tests_is_a_failure(self):
-        self.assertEqual(run_tests.plan([], ["gone"])[1], ["gone: was not built"])
-        self.assertEqual(run_tests.plan(["empty"], [])[1], ["empty: has no tests"])
+    def plan(self, *arguments):
+        tests = [meson_test("layout", "tree"), meson_test("sim"), meson_test("digests", "golden")]
+        with mock.patch.object(shards, "tests_of", lambda build: tests if build in "ab" else []):
+            chosen, errors = shards.plan(*arguments)
+        return [f"{build} {test['name']}" for build, test in chosen], errors
+
+    def test_a_directory_that_was_not_built_or_has_no_tests_is_a_failure(self):
+        self.assertEqual(self.plan([], ["gone"])[1], ["gone: was not built"])
+        self.assertEqual(self.plan(["empty"], [])[1], ["empty: has no tests"])
 
     def test_the_tree_is_checked_once(self):
-        known = {"a": [{"name": "layout", "suite": ["orrery:tree"]}, {"name": "sim", "suite": ["orrery:unit"]}]}
-        known["b"] = known["a"]
-        original, run_tests.tests_of = run_tests.tests_of, known.__getitem__
-        self.addCleanup(setattr, run_tests, "tests_of", original)
-        chosen = [(folder, test["name"]) for folder, test in run_tests.plan(["a"], ["b"])[0]]
-        self.assertEqual(chosen, [("a", "layout"), ("a", "sim")])
-        chosen = [(folder, test["name"]) for folder, test in run_tests.plan([], ["b"])[0]]
-        self.assertEqual(chosen, [("b", "layout")])
+        self.assertEqual(self.plan(["a"], ["b"])[0], ["a layout", "a sim", "a digests"])
+        self.assertEqual(self.plan([], ["b"])[0], ["b layout"])
 
-    def test_where_only_the_program_was_built_only_what_it_does_is_compared(self):
-        known = {"a": [{"name": "layout", "suite": ["orrery:tree"]}, {"name": "sim", "suite": ["orrery:unit"]},
-                       {"name": "digests", "suite": ["orrery:golden"]}], "empty": []}
-        original, run_tests.tests_of = run_tests.tests_of, known.__getitem__
-        self.addCleanup(setattr, run_tests, "tests_of", original)
-        chosen, missing = run_tests.plan([], [], ["a", "empty"])
-        self.assertEqual([(folder, test["name"]) for folder, test in chosen], [("a", "digests")])
-        self.assertEqual(missing, ["empty: has no tests"])
+    def test_only_golden_tests_run_where_only_the_program_was_built(self):
+        self.assertEqual(self.plan([], [], ["a", "empty"]), (["a digests"], ["empty: has no tests"]))
+
+    def test_the_slowest_shards_start_first(self):
+        with tempfile.TemporaryDirectory() as build:
+            durations.save(build, {"quick.py": 0.1})
+            durations.save(build, {"slow.cpp": 500})
+            listed = [shards.Shard(build, "x", source, Result) for source in ("quick.py", "new.cpp", "slow.cpp")]
+            self.assertEqual([each.source for each in durations.slowest_first(listed)],
+                             ["slow.cpp", "new.cpp", "quick.py"])
+
+
+class CommandLine(unittest.TestCase):
+    def run_main(self, *arguments, missing="the program etcd", ci=""):
+        """Returns the exit status and the lines printed for one test that passes and one that skips."""
+        tests = [meson_test("sim"),
+                 meson_test("serve", prints=f"skipped: x: needs {missing}\\n0 passed, 0 failed, 1 skipped")]
+        with tempfile.TemporaryDirectory() as build, mock.patch.object(shards, "tests_of", return_value=tests), \
+                mock.patch.dict(os.environ, CI=ci), contextlib.redirect_stdout(io.StringIO()) as output:
+            status = run_tests.main([build, *arguments])
+        return status, output.getvalue().replace(build, "build").splitlines()
+
+    def test_skips_are_listed_before_the_last_line(self):
+        status, lines = self.run_main("--times")
+        self.assertEqual((status, lines[-2:]), (0, [
+            "skipped: build: tests/serve/a_test.py: x: needs the program etcd", "1 passed, 0 failed, 1 skipped"]))
+
+    def test_ci_accepts_only_listed_skips(self):
+        listed = "a build without sanitizers"
+        for missing, expected in [("the program etcd", (1, "1 passed, 1 failed, 0 skipped")),
+                                  (f"{listed}; the program etcd", (1, "1 passed, 1 failed, 0 skipped")),
+                                  (listed, (0, "1 passed, 0 failed, 1 skipped"))]:
+            status, lines = self.run_main(missing=missing, ci="true")
+            self.assertEqual((status, lines[-1]), expected)
+
+    def test_only_selects_by_name_or_path_prefix(self):
+        self.assertEqual(self.run_main("--only=sim")[1][-1], "1 passed, 0 failed, 0 skipped")
+        self.assertEqual(self.run_main("--only=tests/serve/")[1][-1], "0 passed, 0 failed, 1 skipped")
+        self.assertEqual(self.run_main("--only=tests/serve/", "--only=sim")[1][-1], "1 passed, 0 failed, 1 skipped")
+        self.assertEqual(self.run_main("--only=typo")[0], 1)
+
+
+class SkipList(unittest.TestCase):
+    def test_an_entry_needs_a_reason(self):
+        with tempfile.NamedTemporaryFile("w") as file:
+            print("* | etcd |", file=file, flush=True)
+            self.assertRaisesRegex(ValueError, ":1: expected", expected_skips.load, pathlib.Path(file.name))
+
+    def test_an_entry_applies_only_to_its_tests(self):
+        entries = [expected_skips.Entry("a.cpp: *", "etcd", "a reason")]
+        self.assertTrue(expected_skips.is_expected(Skip("a.cpp: x", "etcd"), entries))
+        self.assertFalse(expected_skips.is_expected(Skip("b.cpp: x", "etcd"), entries))
 
 
 if __name__ == "__main__":

@@ -1,144 +1,128 @@
 #!/usr/bin/env python3
-"""Runs the tests that Meson knows of in several build folders and counts them: the second half of tools/test.
+"""Runs the tests of one or more Meson build directories in parallel: the second half of tools/test.
 
-Usage: run_tests.py [--broken=FOLDER]... [--program=FOLDER]... FOLDER...
-
-A test says how many checks it made in one of two ways: doctest's summary, or a line "N passed, M failed". A program
-that says neither (it left early, whatever its status), dies, fails without saying of what, takes too long or checks
-nothing is a failure. Tests of the suite "tree" look at the sources alone and run once. A FOLDER given
-as --broken was not built: one failure, and its tests of the tree still run. In one given as --program nothing but the
-program was: the tests of the suite "golden" run, which compare what it does. The last line of the output is
-"N passed, M failed"; the exit status is 1 if M > 0 or N == 0.
+The output ends with every skip and what it needs, every failure, and the line "N passed, M failed, K skipped". The
+exit status is 1 if a test failed or there was none. With CI=true, a skip that tests/expected_skips.txt does not list
+is a failure. JOBS=N sets the number of parallel processes. Tests of the suite "tree" read only the sources and run
+once.
 """
 
+import argparse
 import concurrent.futures
-import json
 import os
-import re
-import subprocess
+import signal
 import sys
 import time
-from dataclasses import dataclass
+from collections.abc import Sequence
+from typing import NamedTuple
 
-DOCTEST_SUMMARY = re.compile(r"^\[doctest\] test cases: *(\d+) *\| *(\d+) passed *\| *(\d+) failed", re.MULTILINE)
-PLAIN_SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed$", re.MULTILINE)
-COLOUR = re.compile(r"\x1b\[[0-9;]*m")
+from testing import durations, expected_skips, process, shards
+from testing.results import Result
+
+EXPECTED_SKIPS = "tests/expected_skips.txt"
+SLOWEST_SHOWN = 30
 
 
-@dataclass
-class Result:
-    """What one test program did: `passed` and `failed` count its checks; `why` says what is wrong beside them."""
-
-    label: str
-    passed: int
-    failed: int
-    why: str
-    output: str
+class Finished(NamedTuple):
+    shard: shards.Shard
+    result: Result
     seconds: float
 
 
-def count(output, status):
-    """Returns (passed, failed, why) of a program that printed `output` and ended with `status` (negative: a signal)."""
-    output = COLOUR.sub("", output)
-    plain = PLAIN_SUMMARY.findall(output)
-    summary = DOCTEST_SUMMARY.findall(output)
-    if summary:
-        passed, failed = int(summary[-1][1]), int(summary[-1][2])
-    elif plain:
-        passed, failed = int(plain[-1][0]), int(plain[-1][1])
-    else:
-        return 0, 1, f"ended with status {status} and no summary"
-    if status < 0:
-        return passed, failed + 1, f"died of signal {-status}"
-    if status != 0 and failed == 0:
-        return passed, 1, f"ended with status {status} though no check failed"
-    if passed + failed == 0:
-        return 0, 1, "checked nothing"
-    return passed, failed, ""
+def parse(arguments: Sequence[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("ready", nargs="*", metavar="BUILD", help="a build directory whose tests are built")
+    parser.add_argument("--broken", action="append", default=[], metavar="BUILD",
+                        help='one that failed to build: counts as a failure, and its suite "tree" still runs')
+    parser.add_argument("--program", action="append", default=[], metavar="BUILD",
+                        help='one in which only the program is built: runs its suite "golden"')
+    parser.add_argument("--only", action="append", default=[], metavar="PATTERN",
+                        help="run only this Meson test, or the test sources with this path prefix; repeatable, and "
+                             "wildcards are allowed")
+    parser.add_argument("--times", action="store_true", help=f"list the {SLOWEST_SHOWN} shards that use the most CPU")
+    return parser.parse_intermixed_args(arguments)
 
 
-def run(folder, test):
-    """Runs one test of Meson's introspection from its own working directory."""
-    environment = {**os.environ, **test.get("env", {})}
+def run_shard(shard: shards.Shard) -> Finished:
     started = time.monotonic()
-    try:
-        done = subprocess.run(test["cmd"], cwd=test.get("workdir") or folder, env=environment, stdin=subprocess.DEVNULL,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=test["timeout"] or None,
-                              check=False)
-        output = done.stdout.decode(errors="replace")
-        passed, failed, why = count(output, done.returncode)
-    except subprocess.TimeoutExpired as expired:
-        output = (expired.stdout or b"").decode(errors="replace")
-        passed, failed, why = 0, 1, f"was stopped after {test['timeout']} s"
-    except OSError as error:
-        output, passed, failed, why = "", 0, 1, str(error)
-    return Result(f"{folder}: {test['name']}", passed, failed, why, output, time.monotonic() - started)
+    result = shard.run()
+    return Finished(shard, result, time.monotonic() - started)
 
 
-def tests_of(folder):
-    """Returns the tests that Meson knows of in `folder`, none if it was never configured."""
-    done = subprocess.run(["meson", "introspect", "--tests", folder], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
-                          check=False)
-    try:
-        return json.loads(done.stdout)
-    except ValueError:
-        return []
+def print_shard(done: Finished) -> None:
+    verdict = "FAILED" if done.result.failed else "ok" if done.result.passed else "skip"
+    print(f"{verdict:6} {done.shard.label} ({done.result.summary()}, {done.seconds:.1f} s)", flush=True)
+    if done.result.failed:
+        print(done.result.output.rstrip(), flush=True)
 
 
-def is_of(name, test):
-    return any(suite.split(":")[-1] == name for suite in test["suite"])
-
-
-def plan(ready, broken, programs=()):
-    """Returns the list of (folder, test) to run and the list of what is missing from it."""
-    chosen, missing, tree_seen = [], [f"{folder}: was not built" for folder in broken], set()
-    for folder in ready + broken:
-        tests = tests_of(folder)
-        for test in tests:
-            if is_of("tree", test):
-                if test["name"] not in tree_seen:
-                    tree_seen.add(test["name"])
-                    chosen.append((folder, test))
-            elif folder in ready:
-                chosen.append((folder, test))
-        if folder in ready and all(is_of("tree", test) for test in tests):
-            missing.append(f"{folder}: has no tests")
-    for folder in programs:
-        golden = [(folder, test) for test in tests_of(folder) if is_of("golden", test)]
-        chosen += golden
-        if not golden:
-            missing.append(f"{folder}: has no tests")
-    return chosen, missing
-
-
-def report(result):
-    verdict = "FAILED" if result.failed else "ok"
-    print(f"{verdict:6} {result.label} ({result.passed} passed, {result.failed} failed, {result.seconds:.1f} s)",
-          flush=True)
-    if result.failed:
-        print(result.output.rstrip())
-        if result.why:
-            print(f"{result.label}: {result.why}")
-
-
-def main(arguments):
-    broken = [a.removeprefix("--broken=") for a in arguments if a.startswith("--broken=")]
-    programs = [a.removeprefix("--program=") for a in arguments if a.startswith("--program=")]
-    ready = [a for a in arguments if not a.startswith("--")]
-    chosen, missing = plan(ready, broken, programs)
-    for line in missing:
-        print(f"FAILED {line}")
-    passed, failed = 0, len(missing)
+def run_all(selected: Sequence[shards.Shard]) -> list[Finished]:
+    finished = []
     with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1)) as pool:
-        running = [pool.submit(run, folder, test) for folder, test in chosen]
-        for future in concurrent.futures.as_completed(running):
-            result = future.result()
-            report(result)
-            passed += result.passed
-            failed += result.failed
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed > 0 or passed == 0 else 0
+        try:
+            running = [pool.submit(run_shard, shard) for shard in durations.slowest_first(selected)]
+            for future in concurrent.futures.as_completed(running):
+                finished.append(future.result())
+                print_shard(finished[-1])
+        except BaseException:
+            process.cancelled.set()
+            pool.shutdown(cancel_futures=True)
+            raise
+    for build in {shard.build for shard in selected}:
+        durations.save(build, {done.shard.source: done.seconds for done in finished if done.shard.build == build})
+    return sorted(finished, key=lambda done: done.shard.label)
+
+
+def print_times(finished: Sequence[Finished]) -> None:
+    print(f"{'CPU s':>8} {'wall s':>8}")
+    for done in sorted(finished, key=lambda each: -each.result.cpu_seconds)[:SLOWEST_SHOWN]:
+        print(f"{done.result.cpu_seconds:8.1f} {done.seconds:8.1f}  {done.shard.label}")
+    print(f"{sum(done.result.cpu_seconds for done in finished):8.1f} {'':8}  all {len(finished)} shards")
+
+
+def report(finished: Sequence[Finished], errors: Sequence[str], allowed: Sequence[expected_skips.Entry] | None) -> int:
+    """Prints skips, failures and the last line, and returns the exit status. `allowed` is None if any skip is."""
+    total = Result(failed=len(errors), failures=list(errors))
+    for shard, result, _ in finished:
+        total.passed += result.passed
+        total.failed += result.failed
+        total.failures += [f"{shard.build}: {failure}" for failure in result.failures]
+        for skip in result.skips:
+            line = f"{shard.build}: {skip.test}: needs {skip.missing}"
+            if allowed is None or expected_skips.is_expected(skip, allowed):
+                total.skips.append(skip)
+                print(f"skipped: {line}")
+            else:
+                total.fail(f"{line} (with CI=true, a skip must be listed in {EXPECTED_SKIPS})")
+    for failure in total.failures:
+        print(f"FAILED {failure}")
+    print(total.summary())
+    return 1 if total.failed else 0
+
+
+def main(arguments: Sequence[str]) -> int:
+    options = parse(arguments)
+    tests, errors = shards.plan(options.ready, options.broken, options.program)
+    allowed = None
+    if os.environ.get("CI") == "true":
+        try:
+            allowed = expected_skips.load(shards.ROOT / EXPECTED_SKIPS)
+        except (OSError, ValueError) as error:
+            errors.append(str(error))
+    selected = shards.select([shard for build, test in tests for shard in shards.shards_of(build, test)], options.only)
+    for pattern in options.only:
+        if not any(shard.matches(pattern) for shard in selected):
+            print(f"note: --only={pattern} matches no test")
+    if not selected:
+        errors.append("no test was selected")
+    finished = run_all(selected)
+    if options.times:
+        print_times(finished)
+    return report(finished, errors, allowed)
 
 
 if __name__ == "__main__":
+    for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(ending) != signal.SIG_IGN:
+            signal.signal(ending, lambda number, _: sys.exit(128 + number))  # unwinds, which kills the running tests
     sys.exit(main(sys.argv[1:]))

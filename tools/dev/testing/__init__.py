@@ -1,0 +1,1 @@
+"""The parts of the test runner, tools/dev/run_tests.py."""

@@ -1,0 +1,104 @@
+"""Selects tests from Meson's build directories and divides them into shards: one per script or C++ source file."""
+
+import fnmatch
+import functools
+import json
+import os
+import pathlib
+import subprocess
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from testing import doctest_programs, process, scripts
+from testing.results import Result
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+
+MesonTest = dict[str, Any]  # an element of `meson introspect --tests`
+
+
+@dataclass(frozen=True)
+class Shard:
+    build: str  # the build directory
+    name: str  # of the Meson test
+    source: str  # relative to the root of the tree
+    run: Callable[[], Result]
+
+    @property
+    def label(self) -> str:
+        return f"{self.build}: {self.source}"
+
+    def matches(self, pattern: str) -> bool:
+        return fnmatch.fnmatchcase(self.name, pattern) or fnmatch.fnmatchcase(self.source, pattern + "*")
+
+
+def tests_of(build: str) -> list[MesonTest]:
+    """Returns nothing for a directory that was never configured."""
+    done = subprocess.run(["meson", "introspect", "--tests", build], capture_output=True, check=False)
+    try:
+        return list(json.loads(done.stdout))
+    except ValueError:
+        return []
+
+
+def is_in_suite(name: str, test: MesonTest) -> bool:
+    return any(suite.split(":")[-1] == name for suite in test["suite"])
+
+
+def plan(ready: Sequence[str], broken: Sequence[str],
+         programs: Sequence[str] = ()) -> tuple[list[tuple[str, MesonTest]], list[str]]:
+    """Returns the tests to run, each with its build directory, and an error for each directory that has none."""
+    chosen: list[tuple[str, MesonTest]] = []
+    errors = [f"{build}: was not built" for build in broken]
+    tree_seen: set[str] = set()
+    for build in [*ready, *broken]:
+        tests = tests_of(build)
+        for test in tests:
+            if is_in_suite("tree", test):
+                if test["name"] not in tree_seen:
+                    tree_seen.add(test["name"])
+                    chosen.append((build, test))
+            elif build in ready:
+                chosen.append((build, test))
+        if build in ready and all(is_in_suite("tree", test) for test in tests):
+            errors.append(f"{build}: has no tests")
+    for build in programs:
+        golden = [(build, test) for test in tests_of(build) if is_in_suite("golden", test)]
+        chosen += golden
+        if not golden:
+            errors.append(f"{build}: has no tests")
+    return chosen, errors
+
+
+def source_path(build: str, file: str) -> str:
+    """Returns the path from the root of the tree of a file as the compiler or Meson names it."""
+    path = pathlib.Path(os.path.realpath(os.path.join(build, file)))
+    if path.is_relative_to(ROOT) and path.exists():
+        return path.relative_to(ROOT).as_posix()
+    _, found, rest = path.as_posix().rpartition("/tests/")  # another checkout, or a remapped __FILE__
+    return f"tests/{rest}" if found else file
+
+
+def shards_of(build: str, test: MesonTest) -> list[Shard]:
+    """A program that can't list its cases becomes one shard that fails."""
+    name, arguments = test["name"], test["cmd"]
+    command = process.Command(arguments, test.get("workdir") or build, test.get("env", {}), test["timeout"] or 0)
+    if not doctest_programs.is_doctest_program(arguments[0]):
+        source = next((source_path(build, each) for each in arguments if each.endswith(".py")), name)
+        return [Shard(build, name, source, functools.partial(scripts.run, command, source))]
+    try:
+        files = doctest_programs.cases_by_file(command)
+    except doctest_programs.ListingError as error:
+        failure = Result(failed=1, failures=[f"{name}: can't list its cases"], output=str(error))
+        return [Shard(build, name, "", lambda: failure)]
+    shards = []
+    for file, cases in files.items():
+        source = source_path(build, file)
+        shards.append(Shard(build, name, source, functools.partial(doctest_programs.run, command, source, file, cases)))
+    return shards
+
+
+def select(shards: Sequence[Shard], patterns: Sequence[str]) -> list[Shard]:
+    """Returns all shards if there is no pattern. Those whose sources are unknown are always selected."""
+    return [shard for shard in shards if not patterns or not shard.source or any(map(shard.matches, patterns))]
