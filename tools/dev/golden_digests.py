@@ -3,13 +3,14 @@
 
 Usage: golden_digests.py ORRERY [--update | --first | --quick]     (from the root of the tree)
 
-Runs `ORRERY run scenarios --json --runs 20` and compares with tests/golden/digests.txt: one line for each file, variant,
+Runs `ORRERY run --json --runs 20` on scenarios/ and compares with tests/golden/digests.txt: one line for each file, variant,
 sweep point and seed. Where these are several runs, a line of its own tells the digest of the first run alone. First runs
 are made once more for it, from copies whose keys are sorted, as `jq -S` leaves them; to compare, with the allocator's
 memory filled (MALLOC_PERTURB_). --first looks at first runs and nothing else, for builds that are slow: under sanitizers,
 whose allocator fills memory anyway. --quick does so with one variant of each file, the one with the fewest events, if
 these are not too many; TEST_ALL=1 in the environment makes it --first. --update rewrites the file from the runs; the
-commit says why the behaviour changed. Prints each difference, then "N passed, M failed".
+commit says why the behaviour changed. Prints each difference, each skip, and
+"N passed, M failed, K skipped".
 """
 
 import json
@@ -23,6 +24,7 @@ GOLDEN = pathlib.Path("tests/golden/digests.txt")
 HEADING = "# digest, events, outcome and name (file#variant, sweep point, seed) of every shipped scenario.\n" \
           "# Rewritten by tools/golden_digests.py --update; a changed line is a change of behaviour.\n"
 OTHERS = ("scenarios/guests/", "scenarios/programs/")  # what they do is up to the version that is installed
+NOT_SCENARIOS = ("courses.json", "scenario.schema.json")
 FIRST = ", first run"  # ends the name of a line about the first of several runs
 FIRST_OPTIONS = ("--set", "runs=1")
 MANY_OPTIONS = ("--runs", "20")  # what more runs would say is for the scenario to judge
@@ -47,8 +49,17 @@ def sorted_copies(folder):
         copy.write_text(json.dumps(json.loads(path.read_text(encoding="utf-8")), sort_keys=True), encoding="utf-8")
 
 
-def results_of(orrery, options=(), filled=False, targets=("scenarios",), folder="."):
+def own_targets() -> list[str]:
+    """Returns what is in scenarios/ except OTHERS, which take minutes where their servers are installed."""
+    root = pathlib.Path("scenarios")
+    directories = {f"scenarios/{path.parts[1]}/" for path in root.glob("*/**/*.json")} - set(OTHERS)
+    files = {path.as_posix() for path in root.glob("*.json") if path.name not in NOT_SCENARIOS}
+    return sorted(target.rstrip("/") for target in directories | files)
+
+
+def results_of(orrery, options=(), filled=False, targets=(), folder="."):
     """Returns {name: result} of one run over `targets`. Exit status 1 is a result too: some run was not as expected."""
+    targets = targets or own_targets()
     environment = dict(os.environ)
     if filled:
         environment["MALLOC_PERTURB_"] = "165"
@@ -58,8 +69,7 @@ def results_of(orrery, options=(), filled=False, targets=("scenarios",), folder=
     if done.returncode not in (0, 1):
         raise BadRun(f"{told} ended with status {done.returncode}")
     try:
-        return {name_of(result): result for result in json.loads(done.stdout)["results"]
-                if not result["file"].startswith(OTHERS)}
+        return {name_of(result): result for result in json.loads(done.stdout)["results"]}
     except (ValueError, KeyError, TypeError) as error:
         raise BadRun(f"{told} did not print what was expected: {error!r}") from error
 
@@ -146,7 +156,7 @@ def compare_first(orrery, quick):
     golden = golden_lines()
     wanted = {name: line for name, line in golden.items() if name + FIRST not in golden}
     if not quick:
-        return differences(wanted, first_lines(orrery, golden, ["scenarios"]))
+        return differences(wanted, first_lines(orrery, golden, own_targets()))
     targets = shortest_variants(wanted)
     return differences({name: line for name, line in wanted.items() if target_of(name) in targets},
                        first_lines(orrery, golden, targets))
@@ -173,7 +183,13 @@ def main(arguments):
         return 1
     for text in told:
         print(text)
-    print(f"{agree} passed, {len(told)} failed")
+    skips = [f"{directory}: needs pinned versions of third-party software" for directory in OTHERS]
+    if modes in (["--first"], ["--quick"]):
+        left_out = "long variants and later runs" if quick else "later runs"
+        skips.append(f"{left_out}: needs an optimized build without sanitizers")
+    for skip in skips:
+        print(f"skipped: {skip}")
+    print(f"{agree} passed, {len(told)} failed, {len(skips)} skipped")
     return 1 if told or not agree else 0
 
 
