@@ -23,11 +23,30 @@ using Json = nlohmann::json;
 
 bool has(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
 
-/// Somebody presses Ctrl-C in `after`.
+using SignalHandler = void (*)(int);
+
+SignalHandler sigint_handler() {
+  struct sigaction action {};
+  sigaction(SIGINT, nullptr, &action);
+  return action.sa_handler;
+}
+
+SignalHandler handler_outside_commands = nullptr;
+
+void press_if_handled(int /*signal*/) {
+  if (sigint_handler() == handler_outside_commands) return;  // the timer fires again
+  const itimerval none{};
+  setitimer(ITIMER_REAL, &none, nullptr);
+  std::raise(SIGINT);
+}
+
+/// Somebody presses Ctrl-C in `after`, or as soon after that as the command has installed its handler.
 class Presses {
  public:
-  explicit Presses(std::chrono::milliseconds after) : before_(std::signal(SIGALRM, [](int) { std::raise(SIGINT); })) {
+  explicit Presses(std::chrono::milliseconds after) : before_(std::signal(SIGALRM, press_if_handled)) {
+    handler_outside_commands = sigint_handler();
     itimerval timer{};
+    timer.it_interval = {0, 10'000};
     timer.it_value = {after.count() / 1000, after.count() % 1000 * 1000};
     setitimer(ITIMER_REAL, &timer, nullptr);
   }

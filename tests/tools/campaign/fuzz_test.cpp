@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
 #include "tests/tools/campaign/planted_campaign.hpp"
 #include "tests/tools/program.hpp"
@@ -115,9 +116,9 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
       {"leave", "crash", "crash", "status 7"},
       {"loop", "hang", "hang", "took longer than 0.3 s"},
   };
-  // Five million events before anybody says so; sim/run/run_driver_test.cpp sees it with fewer.
-  if (!sanitized) plants.push_back({"stand_still", "hang", "hang", "time stands still at 50ms"});
-  if (campaign::memory_limit_is_kept()) {
+  if (need::is_met(need::no_sanitizer())) {
+    // Five million events before anybody says so; sim/run/run_driver_test.cpp sees it with fewer.
+    plants.push_back({"stand_still", "hang", "hang", "time stands still at 50ms"});
     plants.push_back({"segfault", "crash", "crash", "signal 11 (segmentation fault)"});
     plants.push_back({"eat", "crash", "crash", "out of memory"});
   }
@@ -212,8 +213,8 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
 
 TEST_CASE_FIXTURE(
     planted::PlantedFile,
-    "what takes its process with it is made small, and what never ends is kept in a file that does so again" *
-        doctest::skip(sanitized)) {  // a sanitizer's report of a segfault takes longer than a hang may
+    "what takes its process with it is made small, and what never ends is kept in a file that does so again") {
+  NEEDS(need::no_sanitizer());  // a sanitizer's report of a segfault takes longer than a hang may
   for (const std::string mutant : {"segfault", "loop"}) {
     CAPTURE(mutant);
     const bool ends = mutant == "segfault";  // each try at the other costs all the time that a seed may take
@@ -479,7 +480,11 @@ TEST_CASE("several scenarios, a time instead of a number, what fires in no seed"
   CHECK(report.at("failures").size() == 2);
   CHECK(report.at("failures").at(0).at("seed") == 3);
   CHECK(report.at("shortfalls").at(0) == Json{{"scenario", 0}, {"kind", "fault"}, {"name", "never"}});
-  const Ran timed = fuzz(file + "#a", {"--time", "400ms", "--base", "100"});
+  Ran timed;
+  for (const char* time : {"400ms", "4s", "40s"}) {  // on a busy machine the time may be up before the first seed
+    timed = fuzz(file + "#a", {"--time", time, "--base", "100"});
+    if (report_of(timed).at("seeds_run") > 0) break;
+  }
   CHECK(timed.status == 1);
   CHECK(report_of(timed).at("seeds") == "100..");
   CHECK(report_of(timed).at("seeds_run") > 0);

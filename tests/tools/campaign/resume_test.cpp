@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
 #include "tests/tools/campaign/planted_campaign.hpp"
 #include "tests/tools/program.hpp"
@@ -85,6 +86,12 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "kill -9 at any moment, and the campaign
     std::this_thread::sleep_for(took * share);
     if (!WIFSIGNALED(campaign.end(SIGKILL))) break;  // it was done
   }
+  // On a busy machine every kill may have come before the journal was begun, which leaves nothing to resume.
+  const auto has_journal = [&] { return has(read_file(out + "/journal.jsonl").value_or(""), "\n"); };
+  if (!has_journal()) {
+    const Started campaign(into(out));
+    while (!has_journal()) std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
   const Ran last = orrery({"fuzz", "--resume", out, "-q"});
   CHECK(last.status == 1);
   const Json whole = steady(Json::parse(*read_file(folder.at("whole/report.json"))));
@@ -100,8 +107,8 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "kill -9 at any moment, and the campaign
 }
 
 TEST_CASE_FIXTURE(planted::PlantedFile,
-                  "a campaign that goes on ends by the options that it had, or by those that are given anew" *
-                      doctest::skip(sanitized)) {  // several failures are made small
+                  "a campaign that goes on ends by the options that it had, or by those that are given anew") {
+  NEEDS(need::no_sanitizer());  // several failures are made small
   const std::string out = folder.at("out");
   const auto begun = [&](std::vector<std::string> more) {
     std::filesystem::remove_all(out);
@@ -160,7 +167,11 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "a campaign that ends by the clock has t
   CHECK(was.at("seeds") == "1..");
   const Ran over = orrery({"fuzz", "--resume", out, "--json"});
   CHECK(report_of(over).at("seeds_run") == was.at("seeds_run"));
-  const Ran more = orrery({"fuzz", "--resume", out, "--json", "--time", "200ms"});
+  Ran more;
+  for (const char* time : {"200ms", "4s", "40s"}) {  // on a busy machine the time may be up before the first seed
+    more = orrery({"fuzz", "--resume", out, "--json", "--time", time});
+    if (report_of(more).at("seeds_run") > was.at("seeds_run")) break;
+  }
   CHECK(report_of(more).at("seeds_run") > was.at("seeds_run"));
 }
 

@@ -14,6 +14,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/support/needs.hpp"
+
 namespace orrery::campaign::worker_pool_test {
 namespace {
 
@@ -114,7 +116,7 @@ TEST_CASE("a death is the answer to its own job; the others are answered as if n
     }
     // Under a sanitizer the signal may end in its report and a status.
     CHECK(answers[1].died());
-    if (memory_limit_is_kept()) CHECK(answers[1].death == "signal 11 (segmentation fault)");
+    if (need::is_met(need::no_sanitizer())) CHECK(answers[1].death == "signal 11 (segmentation fault)");
     CHECK(answers[3].death == "status 7");
     CHECK(answers[5].death == "took longer than 0.4 s");
     CHECK(answers[7].death == "threw: no reason");
@@ -124,18 +126,18 @@ TEST_CASE("a death is the answer to its own job; the others are answered as if n
 
 TEST_CASE("what counts is the time on the processor: who waits for it is not late, unless it does nothing at all") {
   WorkerLimits all = limits(2);
-  all.time = 150ms;
+  all.time = 350ms;  // less than the nap; a sleeping job is stopped after ten times as long
   all.second_chance = false;
   WorkerPool pool(all, obey);
   pool.submit("nap");
   pool.submit("sleep");
   auto answers = all_answers(pool);
   CHECK(answers[0].text == "rested");
-  CHECK(answers[1].death == "took longer than 0.15 s");
+  CHECK(answers[1].death == "took longer than 0.35 s");
 }
 
 TEST_CASE("one who eats all memory is out of memory, and the next has all of it") {
-  if (!memory_limit_is_kept()) return;
+  NEEDS(need::no_sanitizer());
   WorkerLimits all = limits(1);
   all.memory = std::uint64_t{512} << 20;
   WorkerPool pool(all, obey);
@@ -164,8 +166,9 @@ void kill_and_see(int process) {
 }
 
 TEST_CASE("kill -9 of a worker, at work or not: its job is done by another") {
-  WorkerPool pool(limits(1), [](std::string_view job) {
-    if (job == "slow") usleep(200'000);
+  bool blocks = true;  // a worker keeps the value that this had when it was forked
+  WorkerPool pool(limits(1), [&blocks](std::string_view job) {
+    while (job == "slow" && blocks) pause();
     return std::to_string(getpid());
   });
   pool.submit("quick");
@@ -178,6 +181,7 @@ TEST_CASE("kill -9 of a worker, at work or not: its job is done by another") {
   CHECK(pool.busy() == 1);
   const int second = pool.processes().front();
   CHECK(second != std::stoi(first->text));
+  blocks = false;
   kill_and_see(second);
   const auto answer = pool.next();
   REQUIRE(answer);

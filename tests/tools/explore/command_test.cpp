@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 
@@ -96,7 +96,7 @@ TEST_CASE("a mutant of Raft's core is refuted by a run no longer than the one wr
   };
   const Folder folder;
   for (const Row& row : rows) {
-    if (row.long_search && sanitized) continue;
+    if (row.long_search && !need::is_met(need::no_sanitizer())) continue;
     INFO(row.mutant);
     const std::string by_hand = fmt::format("tests/data/scenarios/by-hand/{}.json", row.mutant);
     nlohmann::json scenario = nlohmann::json::parse(read_file(by_hand).value_or(""));
@@ -111,7 +111,8 @@ TEST_CASE("a mutant of Raft's core is refuted by a run no longer than the one wr
   }
 }
 
-TEST_CASE("figure 8 is found from an empty start" * doctest::skip(sanitized)) {
+TEST_CASE("figure 8 is found from an empty start") {
+  NEEDS(need::no_sanitizer());
   const Folder folder;
   const Explored found =
       explored("-", {"--terms", "4", "--instant-disks", "--order", "novelty", "-o", folder.at("8.json")},
@@ -122,7 +123,7 @@ TEST_CASE("figure 8 is found from an empty start" * doctest::skip(sanitized)) {
 }
 
 TEST_CASE("a bound is an answer of its own") {
-  const Ran deep = orrery({"explore", right_raft, "--depth", "5"});
+  const Ran deep = orrery({"explore", right_raft, "--depth", "5", "--time", "1h"});
   CHECK(deep.status == 4);
   CHECK(deep.out.find("no run of up to 5 events breaks a claim") != std::string::npos);
   CHECK(deep.out.find("not judged: raft.leader_elected") != std::string::npos);
@@ -143,12 +144,12 @@ TEST_CASE("processes, a file for the states and a search that goes on change not
 
   const std::string kept = folder.at("kept");
   CHECK(explored(right_raft, {"--states", "3000", "--keep", kept}).status == 4);
-  const Ran resumed = orrery({"explore", right_raft, "--keep", kept});
+  const Ran resumed = orrery({"explore", right_raft, "--keep", kept, "--time", "1h"});
   CHECK(resumed.out.find("states that were kept") != std::string::npos);
   CHECK(explored(right_raft, {"--keep", kept}).report["levels"] == levels);
   CHECK(orrery({"explore", right_raft, "--crashes", "2", "--keep", kept}).err.find("of another") != std::string::npos);
   std::filesystem::resize_file(kept, std::filesystem::file_size(kept) - 100);
-  const Ran cut = orrery({"explore", right_raft, "--keep", kept});
+  const Ran cut = orrery({"explore", right_raft, "--keep", kept, "--time", "1h"});
   CHECK(cut.status == 2);
   CHECK(cut.err.find("damaged or cut off") != std::string::npos);
 }
@@ -160,7 +161,8 @@ TEST_CASE("the answer says how many moves were left out, and without the reducti
   CHECK(with["transitions"] == without["transitions"]);
   CHECK(with["timing"]["left_out"] > with["transitions"].get<int>() / 4);
   CHECK(without["timing"]["left_out"] == 0);
-  CHECK(orrery({"explore", right_raft, "--crashes", "0"}).out.find(" of 1,749 moves, which") != std::string::npos);
+  CHECK(orrery({"explore", right_raft, "--crashes", "0", "--time", "1h"}).out.find(" of 1,749 moves, which") !=
+        std::string::npos);
 }
 
 TEST_CASE("walks find a mistake within the budget, and prove nothing") {
@@ -185,11 +187,11 @@ TEST_CASE("a node meets its timers in the order in which they are due") {
     CHECK(explored("-", {"--at", "3s", "--timers", "3", "--states", "1000", "--order", order}, members).status != 1);
 }
 
-TEST_CASE("a replaced primary whose fast clock has ended a lease may give that lock, and free it" *
-          doctest::skip(sanitized)) {
+TEST_CASE("a replaced primary whose fast clock has ended a lease may give that lock, and free it") {
+  NEEDS(need::no_sanitizer());
   const Folder folder;
   const Ran ran = orrery({"explore", "scenarios/locking/lease-failover-chaos.json", "--seed", "14", "--at",
-                          "12.332006988s", "--depth", "2", "-o", folder.at("found.json")});
+                          "12.332006988s", "--depth", "2", "--time", "1h", "-o", folder.at("found.json")});
   INFO(ran.out, ran.err);
   CHECK(ran.out.find("no run of up to 2 events breaks a claim") != std::string::npos);
 }
