@@ -2,10 +2,9 @@
 """tools/dev/mutate: the same seed draws the same places, a stopped run goes on, and what nobody notices is listed.
 
 Nothing is compiled here. Finding places needs libclang (100 MB), which only those who use the command install: without
-it that is left out.
+it that is skipped.
 """
 
-import importlib.util
 import json
 import pathlib
 import sys
@@ -17,7 +16,9 @@ from unittest import mock
 sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/dev/mutation"))
+sys.path.insert(0, str(ROOT / "tests/support"))
 import main  # noqa: E402
+import needs  # noqa: E402
 from judging import SAME_DIGESTS, SURVIVED, Verdict  # noqa: E402
 from parsing import has_algorithm, places_of  # noqa: E402
 from places import Place, drawn, fitting, id_of, lines_with, numbered  # noqa: E402
@@ -147,9 +148,9 @@ class Judging(unittest.TestCase):
             self.assertGreater(len(row["why"]), 10, change)
 
 
-@unittest.skipUnless(importlib.util.find_spec("clang"), "python3-clang is not installed")
 class Finding(unittest.TestCase):
     def test_places_are_what_an_algorithm_does(self) -> None:
+        needs.module("clang")
         with tempfile.TemporaryDirectory() as folder:
             root = pathlib.Path(folder).resolve()
             (root / "algorithms/a").mkdir(parents=True)

@@ -21,6 +21,7 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "sim/search/strategy.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
 
 namespace orrery::swarm {
@@ -59,7 +60,7 @@ inline void comes_through(const std::string& path, std::string_view but = "-") {
       if (claim.holds) reached.insert(name);
     }
   }
-  if (sanitized) return;
+  NEEDS(need::no_sanitizer());
   for (const auto& each : kinds) {
     const std::string& name = each.first;
     if (name.starts_with(but)) continue;

@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::check_test {
@@ -125,8 +125,8 @@ TEST_CASE("bad_log input is told with file, line and column, and the status is 2
   CHECK(other.err.find(good_log + ":1:1: the model queue knows no") != std::string::npos);
 }
 
-TEST_CASE("an undecided history is no success: status 4, unless another one is worse" *
-          doctest::skip(sanitized)) {  // a minute of searching
+TEST_CASE("an undecided history is no success: status 4, unless another one is worse") {
+  NEEDS(need::no_sanitizer());  // a minute of searching
   const Folder folder;
   // So many calls without an answer that no order of them can be looked for.
   std::string text = "{\"orrery\": \"history/1\", \"model\": \"queue\"}\n";
@@ -230,7 +230,7 @@ TEST_CASE("what the file leaves open and the verdict hangs on is asked for, and 
 }
 
 TEST_CASE("where the memory is too small for a history, it is said how much it takes") {
-  if (sanitized) return;  // a sanitizer's own memory is beyond every limit
+  NEEDS(need::no_sanitizer());  // a sanitizer's own memory is beyond every limit
   const Folder folder;
   std::string text;
   for (int i = 0; text.size() < 40'000'000; ++i)

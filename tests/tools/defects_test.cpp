@@ -7,7 +7,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::defects_test {
@@ -40,7 +40,8 @@ TEST_CASE("runs that once showed a defect end as they should") {
 TEST_CASE("public reports of real clusters end as they say") {
   CHECK(runs("reports").size() >= 8);
   for (const fs::path& file : runs("reports")) {
-    if (sanitized && file.stem() == "nats-8519") continue;  // 440,000 events with 900 clients
+    // 440,000 events with 900 clients
+    if (file.stem() == "nats-8519" && !need::is_met(need::no_sanitizer())) continue;
     const Ran ran = orrery({"run", file.string()});
     CHECK_MESSAGE(ran.status == 0, ran.out);
   }

@@ -13,6 +13,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/diagrams/page_check.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/diagrams/views/all_views.hpp"
@@ -71,8 +72,8 @@ TEST_CASE("a shipped scenario with another seed gives a picture without a fault"
   }
 }
 
-// build/tests/tools_tests -ns -tc="200 runs*" : some minutes.
-TEST_CASE("200 runs of all shipped scenarios give pictures without a fault" * doctest::skip()) {
+TEST_CASE("200 runs of all shipped scenarios give pictures without a fault") {
+  NEEDS(need::variable("ORRERY_SLOW_TESTS"));  // takes several minutes
   std::vector<std::string> files;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("scenarios"))
     if (entry.path().extension() == ".json" && entry.path().filename() != "scenario.schema.json" &&

@@ -9,7 +9,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/load.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tools/diagrams/view.hpp"
 #include "tools/diagrams/views/all_views.hpp"
 #include "tools/input/files.hpp"
@@ -49,7 +49,7 @@ TEST_CASE("each label stands in the stretch of time that it speaks of, on the pa
   std::size_t with_breaks = 0;
   for (const char* folder : {"scenarios/raft", "scenarios/locking"}) {
     const std::vector<std::string> files = files_in(folder);
-    for (std::size_t i = 0; i < files.size(); i += sanitized ? 8 : 1) {
+    for (std::size_t i = 0; i < files.size(); i += need::is_met(need::no_sanitizer()) ? 1U : 8U) {
       CAPTURE(files[i]);
       const diagrams::Figure figure = picture_of(files[i]);
       with_breaks += figure.breaks.empty() ? 0U : 1U;

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <sys/resource.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
 #include "tests/tools/fatal.hpp"
 #include "tests/tools/program.hpp"
@@ -64,12 +65,15 @@ TEST_CASE("a claim that is being judged is named") {
   CHECK(has(ran.out, "event 4 at 30ms: n1, timer tick, judging fatal.is_well"));
 }
 
-TEST_CASE_FIXTURE(ScenarioFile, "an endless loop ends with its time, and no memory is a crash") {
+TEST_CASE_FIXTURE(ScenarioFile, "an endless loop ends with its time") {
   const Ran loop = fatal({"run", file, "--json", "--mutant", "fatal.loop", "--run-time", "300ms"});
   CHECK(loop.status == 1);
   CHECK(only_result(loop).at("outcome") == "hang");
   CHECK(has(only_result(loop).at("failures").at(0), "took longer than 0.3 s in " + std::string(place)));
-  if (sanitized) return;  // its address space can't be limited
+}
+
+TEST_CASE_FIXTURE(ScenarioFile, "running out of memory is a crash") {
+  NEEDS(need::no_sanitizer());  // its address space can't be limited
   rlimit before{};
   getrlimit(RLIMIT_AS, &before);
   const rlimit little{std::uint64_t{2} << 30U, before.rlim_max};

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/measure/series.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::metrics_test {
@@ -50,8 +50,8 @@ TEST_CASE("the header of a trace names the metrics with the thresholds of this r
   CHECK(lines.at(3) == Json{{"field", "queue"}, {"thresholds", {20, 50, 200}}});
 }
 
-TEST_CASE("the picture of metrics has a row for each node and metric, its thresholds and its states" *
-          doctest::skip(sanitized)) {
+TEST_CASE("the picture of metrics has a row for each node and metric, its thresholds and its states") {
+  NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string file = folder.at("m.dot");
   REQUIRE(orrery({"draw", watched, "--view", "metrics", "-o", file}).status == 0);

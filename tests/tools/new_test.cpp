@@ -8,6 +8,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "algorithms/guest/system.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/input/files.hpp"
@@ -29,7 +30,8 @@ TEST_CASE("a new scenario of any system passes, in the layout of fmt, and its fa
     const std::string text = read_file(file).value();
     CHECK(formatted("new", text) == text);
     CHECK(has(text, "\"//\""));
-    if (!guest::missing_package(system->name).empty()) continue;  // it can't run here
+    const std::string_view package = guest::missing_package(system->name);
+    if (!package.empty() && !need::is_met(need::library(package, guest::hosted_version(system->name)))) continue;
     const Ran ran = orrery({"run", file, "--json"});
     CHECK_MESSAGE(ran.status == 0, ran.err);
     const auto results = nlohmann::json::parse(ran.out).at("results");

@@ -8,7 +8,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 
@@ -275,7 +275,7 @@ TEST_CASE("the pictures in the README are what their commands draw today") {
         std::pair{"scenarios/cluster/balancers-compared.json#two-are-slow", "balancers-compared.svg"}}) {
     const std::string file = scenario;
     CAPTURE(file);
-    if (sanitized && has(file, "compared")) continue;  // many runs
+    if (has(file, "compared") && !need::is_met(need::no_sanitizer())) continue;  // many runs
     const std::string today = folder.at(picture);
     REQUIRE(orrery({"run", file, "--diagram", today}).status == 0);
     const std::vector<std::string> words = words_of_picture(today);

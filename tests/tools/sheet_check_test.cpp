@@ -9,7 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/trace/json_value.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 #include "tools/input/loading.hpp"
@@ -178,7 +178,8 @@ TEST_CASE("the example of EXERCISES.md has no finding, and ends as expected") {
   CHECK(orrery({"run", "-"}, example).status == 0);
 }
 
-TEST_CASE("no shipped exercise has a finding, and no course tells an answer" * doctest::skip(sanitized)) {
+TEST_CASE("no shipped exercise has a finding, and no course tells an answer") {
+  NEEDS(need::no_sanitizer());
   std::istringstream in;
   std::ostringstream out;
   Console console{in, out, out, with_shipped({})};

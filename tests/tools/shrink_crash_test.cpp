@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "sim/scenario/load.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/plates.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
@@ -102,7 +102,8 @@ TEST_CASE("a library that aborts is shrunk to the steps that it takes") {
   CHECK(file["about"].get<std::string>().find("Assertion `number >= last' failed.") != std::string::npos);
 }
 
-TEST_CASE("so is a claim that reads through a null pointer" * doctest::skip(sanitized)) {
+TEST_CASE("so is a claim that reads through a null pointer") {
+  NEEDS(need::no_sanitizer());
   const Shrunk shrunk = shrink_plates(R"("ways": 2, "patience": 1)", 2);
   REQUIRE_MESSAGE(shrunk.outcome == Shrunk::Outcome::shrunk, shrunk.why);
   CAPTURE(shrunk.text);
@@ -121,7 +122,7 @@ TEST_CASE("candidates that abort are candidates that fail otherwise") {
 }
 
 TEST_CASE("a campaign over a library that dies in three ways ends with each of them made small") {
-  if (!campaign::memory_limit_is_kept()) return;  // a sanitizer's report takes longer than all the rest
+  NEEDS(need::no_sanitizer());  // a sanitizer's report takes longer than all the rest
   const Folder folder;
   const std::string file = folder.write("plates.json", text_of(R"("ways": 3, "patience": 3)"));
   const std::string out = folder.at("out");

@@ -21,7 +21,7 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "sim/shrink/step_replayer.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tools/input/loading.hpp"
 #include "tools/processes/worker_pool.hpp"
 
@@ -223,15 +223,17 @@ System brittle_echo() {
 TEST_CASE("what chaos found is shrunk to what a person would write, and nothing in it can be left out") {
   for (const char* mutant : {"leader_grants", "vote_not_durable", "commit_old_term", "match_index_regress"}) {
     check_shrunk(mutant);
-    if (sanitized) break;
+    NEEDS(need::no_sanitizer());  // for all but the first
   }
 }
 
-TEST_CASE("what should have come true in time is shrunk too" * doctest::skip(sanitized)) {
+TEST_CASE("what should have come true in time is shrunk too") {
+  NEEDS(need::no_sanitizer());
   check_shrunk("commit_loop_breaks");
 }
 
-TEST_CASE("nodes that the system adds itself stay, between servers and clients" * doctest::skip(sanitized)) {
+TEST_CASE("nodes that the system adds itself stay, between servers and clients") {
+  NEEDS(need::no_sanitizer());
   Json file = Json::parse(content_of("scenarios/locking/redlock-chaos.json"));
   file["system"]["delayed_restart"] = false;
   file["system"]["persistence"] = "none";
@@ -247,8 +249,8 @@ TEST_CASE("nodes that the system adds itself stay, between servers and clients" 
   CHECK(result.as_expected);
 }
 
-TEST_CASE("a run that rests on a pause needs none as steps: a client whose timer is late does not act" *
-          doctest::skip(sanitized)) {
+TEST_CASE("a run that rests on a pause needs none as steps: a client whose timer is late does not act") {
+  NEEDS(need::no_sanitizer());
   const scenario::Scenario scenario = variant_of("scenarios/locking/gc-pause.json", "unfenced");
   ShrinkRequest request;
   request.scenario = &scenario;
@@ -264,13 +266,14 @@ TEST_CASE("a run that rests on a pause needs none as steps: a client whose timer
 }
 
 TEST_CASE("every mutant of Raft's core, where no sanitizer slows it down") {
-  if (!campaign::memory_limit_is_kept()) return;
+  NEEDS(need::no_sanitizer());
   const Json chaos = Json::parse(content_of("tests/data/scenarios/shrinking/chaos.json"));
   for (const auto& variant : chaos["variants"].items())
     if (variant.key() != "right") check_shrunk(variant.key());
 }
 
-TEST_CASE("a list that fails without the mistake, too, is not what is asked for" * doctest::skip(sanitized)) {
+TEST_CASE("a list that fails without the mistake, too, is not what is asked for") {
+  NEEDS(need::no_sanitizer());
   const Json file = Json::parse(shrink_chaos("commit_loop_breaks", 2).text);
   CHECK(breaks_of_its_mutant(file, "raft.progress"));
 }
@@ -389,7 +392,7 @@ TEST_CASE("where there is no time it says so, and is not long about it") {
 }
 
 TEST_CASE("of a long run a shorter one is taken, and however many processes shorten it makes no difference") {
-  if (!campaign::memory_limit_is_kept()) return;  // under sanitizers other seeds take half a minute
+  NEEDS(need::no_sanitizer());  // under sanitizers other seeds take half a minute
   Json file = Json::parse(content_of("scenarios/raft/chaos.json"));
   file["mutants"] = {"raft.ack_too_much"};
   const scenario::Scenario scenario = scenario::load_scenarios("chaos.json", file.dump(), catalog(), {}).front();
@@ -407,7 +410,7 @@ TEST_CASE("of a long run a shorter one is taken, and however many processes shor
 }
 
 TEST_CASE("what stays long at the seed that a strategy found is shrunk at another, in the order of time") {
-  if (!campaign::memory_limit_is_kept()) return;  // under sanitizers it takes a minute
+  NEEDS(need::no_sanitizer());  // under sanitizers it takes a minute
   Json file = Json::parse(content_of("scenarios/raft/chaos-full.json"));
   file["mutants"] = {"raft.reply_term_inverted"};
   const scenario::Scenario scenario =

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/catalog.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 #include "tools/shrink/wanted.hpp"
@@ -65,8 +65,8 @@ TEST_CASE("what takes rare luck gets time for it, and then fails under most seed
   CHECK(Json::parse(others.out).at("results").at(0).at("shown").at("seeds") >= 75);
 }
 
-TEST_CASE("what a workload asked for by luck is written out, and then every seed fails" *
-          doctest::skip(sanitized)) {  // the search has a share of the time, which sanitizers use up
+TEST_CASE("what a workload asked for by luck is written out, and then every seed fails") {
+  NEEDS(need::no_sanitizer());  // the search has a share of the time, which sanitizers use up
   const Folder folder;
   const std::string small = folder.at("small.json");
   const std::string lucky = folder.write("lucky.json", R"({

@@ -8,6 +8,7 @@
 #include "algorithms/cluster/balancing/mutants.hpp"
 #include "algorithms/cluster/system.hpp"
 #include "sim/scenario/load.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 using namespace orrery;
@@ -48,10 +49,12 @@ TEST_CASE("a cluster with a store in chaos: linearizable, one writer, nothing lo
     }
   }
   CHECK(judged > 0);
-  if (!sanitized) CHECK(failovers > 5);
+  NEEDS(need::no_sanitizer());  // the few seeds of a sanitized build are not enough
+  CHECK(failovers > 5);
 }
 
-TEST_CASE("a swarm of the whole finds who mistakes one copy of a command for all of them" * doctest::skip(sanitized)) {
+TEST_CASE("a swarm of the whole finds who mistakes one copy of a command for all of them") {
+  NEEDS(need::no_sanitizer());
   std::vector<MutantSpec> of_commands;
   for (const MutantSpec& mutant : balancing::mutant_specs())
     if (mutant.breaks == "linearizable") of_commands.push_back(mutant);

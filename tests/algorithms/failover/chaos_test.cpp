@@ -7,6 +7,7 @@
 
 #include "algorithms/failover/mutants.hpp"
 #include "algorithms/failover/rules.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
 
@@ -34,6 +35,7 @@ TEST_CASE("a monitor may stand against a primary without having heard that it wa
   swarm::comes_through_late(pinned_swarm, {205'565});
 }
 
-TEST_CASE("chaos finds every mutant of failover" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of failover") {
+  NEEDS(need::no_sanitizer());
   swarm::finds(failover_swarm, rules::of_harm(failover::mutant_specs(), failover::rule_infos()), 150);
 }

@@ -10,12 +10,14 @@
 
 #include "algorithms/failover/mutants.hpp"
 #include "tests/algorithms/failover/stories.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
 
 using namespace orrery;
 
-TEST_CASE("every rule has a mutant that breaks it" * doctest::skip(sanitized)) {
+TEST_CASE("every rule has a mutant that breaks it") {
+  NEEDS(need::no_sanitizer());
   rules::all_fall(rules::of_swarm("scenarios/cluster/failover-chaos.json"), failover::mutant_specs(),
                   failover::rule_infos(),
                   {{"failover.lease_ignored", "failover.serves_with_authority"},
@@ -49,7 +51,8 @@ TEST_CASE("the store of a cluster is judged by the same rules, and has all of it
   CHECK(rules::falls(rules::of_swarm("scenarios/cluster/chaos.json"), last.name, last.breaks));
 }
 
-TEST_CASE("who serves badly in fair weather is found, by a mistake or by a setting" * doctest::skip(sanitized)) {
+TEST_CASE("who serves badly in fair weather is found, by a mistake or by a setting") {
+  NEEDS(need::no_sanitizer());
   const auto falls = [](const std::string& variant, const std::string& path, const std::string& value,
                         const std::string& claim) {
     const std::string file = "scenarios/cluster/failover-service.json";

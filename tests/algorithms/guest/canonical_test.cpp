@@ -2,6 +2,7 @@
 // that its versions break, found by swarms that do not know of them.
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "algorithms/guest/memory.hpp"
 #include "algorithms/guest/system.hpp"
 #include "sim/world/world.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::guest::canonical_test {
@@ -18,23 +20,9 @@ namespace {
 
 const std::string swarm_file = "scenarios/guests/canonical-raft.json";
 
-bool is_here() {
-  const bool here = missing_package("canonical-raft").empty();
-  if (!here) MESSAGE("libraft-dev was not found: the guest is not tried");
-  return here;
-}
-
-/// What is known of one version says nothing about others.
-bool is_version_0_15() {
-  const bool is = hosted_version("canonical-raft").starts_with("0.15.");
-  if (!is) MESSAGE("libraft 0.15 was not found: its mistakes are not looked for");
-  return is;
-}
-
-bool is_version_0_22() {
-  const bool is = hosted_version("canonical-raft").starts_with("0.22.");
-  if (!is) MESSAGE("libraft 0.22 was not found: its mistakes are not looked for");
-  return is;
+/// What is known of one release series says nothing about others.
+need::Need libraft(std::string_view series = {}) {
+  return need::library("libraft-dev", hosted_version("canonical-raft"), series);
 }
 
 sim::Plan without_faults() {
@@ -47,7 +35,7 @@ sim::Plan without_faults() {
 }  // namespace
 
 TEST_CASE("without faults every claim of Raft holds, and clients are served") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const sim::RunResult result = sim::run(without_faults(), 1);
   CHECK(result.outcome == sim::RunOutcome::pass);
   CHECK(result.statistics.at("kv.ops.ok") > 200);
@@ -55,7 +43,7 @@ TEST_CASE("without faults every claim of Raft holds, and clients are served") {
 }
 
 TEST_CASE("operators add, remove and promote servers, and snapshots take the place of the log") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const std::string text = R"({"name": "Operators", "duration": "30s", "calm": "5s",
 "system": {"kind": "canonical-raft", "nodes": 4, "members": ["n1", "n2", "n3"], "snapshot_every": 20, "keep_entries": 5,
            "election_timeout": "1s..2s", "heartbeat": "100ms", "client_timeout": "5s"},
@@ -74,13 +62,13 @@ TEST_CASE("operators add, remove and promote servers, and snapshots take the pla
 }
 
 TEST_CASE("the seed that the swarm is shipped with shows nothing, as it says") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const sim::Plan plan = swarm::load(swarm_file).plan;
   CHECK(sim::run(plan, plan.seed).as_expected);
 }
 
 TEST_CASE("a run of the library is the same run again") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const scenario::Scenario swarm = swarm::load(swarm_file);
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     const sim::Plan plan = scenario::plan_of(swarm, seed);
@@ -92,7 +80,7 @@ TEST_CASE("a run of the library is the same run again") {
 }
 
 TEST_CASE("a run of the library does not depend on memory that nobody set") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const scenario::Scenario swarm = swarm::load(swarm_file);
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     const sim::Plan plan = scenario::plan_of(swarm, seed);
@@ -105,7 +93,7 @@ TEST_CASE("a run of the library does not depend on memory that nobody set") {
 }
 
 TEST_CASE("a leader that commits entries of earlier terms by counting is found within ten seeds") {
-  if (!is_version_0_15()) return;
+  NEEDS(libraft("0.15"));
   const scenario::Scenario swarm = swarm::load(swarm_file);
   std::set<std::string> fell;
   for (std::uint64_t seed = 1; seed <= 10; ++seed)
@@ -115,7 +103,7 @@ TEST_CASE("a leader that commits entries of earlier terms by counting is found w
 }
 
 TEST_CASE("rule by rule: the seeds that are shipped show what version 0.15 does") {
-  if (!is_version_0_15()) return;
+  NEEDS(libraft("0.15"));
   const std::vector<std::pair<std::string, std::string>> broken{
       {"old-terms", "raft.never_commit_previous_terms"},   {"leftovers", "raft.committed_is_durable"},
       {"different-commands", "raft.state_machine_safety"}, {"lost-writes", "linearizable"},
@@ -133,7 +121,8 @@ TEST_CASE("rule by rule: the seeds that are shipped show what version 0.15 does"
 }
 
 TEST_CASE("servers that apply different commands are found within a thousand seeds") {
-  if (!is_version_0_15() || sanitized) return;
+  NEEDS(libraft("0.15"));
+  NEEDS(need::no_sanitizer());
   const scenario::Scenario swarm = swarm::load("scenarios/guests/canonical-raft-rules.json", {}, "different-commands");
   std::uint64_t seed = 1;
   while (seed < 1'000 && !sim::run(scenario::plan_of(swarm, seed), seed).violation) ++seed;
@@ -141,7 +130,7 @@ TEST_CASE("servers that apply different commands are found within a thousand see
 }
 
 TEST_CASE("an answer that is ready after its server has stood for election names nobody") {
-  if (!is_version_0_15()) return;
+  NEEDS(libraft("0.15"));
   scenario::LoadOptions stalls;
   stalls.set = {{"check", R"(["raft.election_safety"])"}};
   stalls.faults = {R"json({"id": "stalls", "every": "exp(3s)", "disk_stall": "1 of servers", "for": "500ms..4s"})json"};
@@ -157,7 +146,8 @@ TEST_CASE("an answer that is ready after its server has stood for election names
 
 TEST_CASE(
     "a change of members inside a batch is noted under another entry, and a server goes back to members of long ago") {
-  if (!is_version_0_22() || sanitized) return;
+  NEEDS(libraft("0.22"));
+  NEEDS(need::no_sanitizer());
   const scenario::Scenario swarm = swarm::load("scenarios/guests/canonical-raft-members.json", {}, "old-members");
   std::uint64_t seed = 1;
   while (seed < 1'000 && !sim::run(scenario::plan_of(swarm, seed), seed).violation) ++seed;
@@ -165,7 +155,7 @@ TEST_CASE(
 }
 
 TEST_CASE("the only voter leads in a term that had a leader") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const sim::Plan plan = swarm::load("scenarios/guests/canonical-raft-members.json", {}, "only-voter").plan;
   const sim::RunResult result = sim::run(plan, plan.seed);
   REQUIRE(result.violation);
@@ -174,7 +164,7 @@ TEST_CASE("the only voter leads in a term that had a leader") {
 
 TEST_CASE("who maintains the library is told which of its functions was at work") {
   CHECK(words_for_maintainers("raft", "n1, timer election").empty());
-  if (!is_here()) return;
+  NEEDS(libraft());
   const std::string words = words_for_maintainers("canonical-raft", "n3, AppendEntriesReply from n2");
   CHECK(words.find("libraft " + std::string(hosted_version("canonical-raft"))) != std::string::npos);
   CHECK(words.find("It happened in n3, in the receive callback") != std::string::npos);
@@ -182,7 +172,7 @@ TEST_CASE("who maintains the library is told which of its functions was at work"
 }
 
 TEST_CASE("a follower whose disk is slow commits no more than is on it") {
-  if (!is_here()) return;
+  NEEDS(libraft());
   const std::string text = R"({"name": "Slow disk", "duration": "8s", "calm": "1s",
 "system": {"kind": "canonical-raft", "nodes": 3, "election_timeout": "1s..2s", "heartbeat": "100ms"},
 "per_node": {"n3": {"disk": {"sync": "700ms"}}},

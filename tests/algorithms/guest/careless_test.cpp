@@ -14,7 +14,7 @@
 
 #include "algorithms/echo/echo.hpp"
 #include "algorithms/guest/memory.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::guest::careless_test {
@@ -98,7 +98,7 @@ TEST_CASE("a campaign names the seed and what the library did, whatever ends it"
       {"release_twice", "crash", "ENSURE(is_released_once) failed in check"},
       {"hang", "hang", "took longer than 0.3 s"},
   };
-  if (!sanitized) findings.push_back({"abort", "crash", "signal 6"});
+  if (need::is_met(need::no_sanitizer())) findings.push_back({"abort", "crash", "signal 6"});
   const tools::Folder folder;
   for (const Finding& expected : findings) {
     CAPTURE(expected.mistake);

@@ -8,48 +8,48 @@ The golden digests leave guests out: what a library does is up to the version th
 
 import json
 import os
+import pathlib
 import subprocess
 import sys
+import unittest
 
-# Of canonical-raft one claim alone: rules that fall early would end the runs.
-SCENARIOS: dict[str, list[str]] = {
-    "scenarios/guests/canonical-raft.json": ["--set", 'check=["raft.state_machine_safety"]'],
-    "scenarios/guests/opendht-holders-leave.json#leave-maintained": [],
-}
+sys.dont_write_bytecode = True
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / name) for name in ("layout", "support")]
+import needs  # noqa: E402
+from unittest_summary import run_and_summarise  # noqa: E402
+
 SEEDS = range(1, 6)
 
 
-def digests(orrery: str, scenario: str, filling: str) -> dict[int, tuple[str, int]]:
-    """Returns {seed: digest and events}, or nothing where the library is not installed."""
-    found: dict[int, tuple[str, int]] = {}
+def digests(scenario: str, options: list[str], package: str, filling: str) -> list[tuple[str, int]]:
+    """Returns the digest and the number of events of each run."""
+    found: list[tuple[str, int]] = []
     for seed in SEEDS:
-        done = subprocess.run([orrery, "run", scenario, "--seed", str(seed), *SCENARIOS[scenario], "--json"],
-                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
-                              env={**os.environ, "MALLOC_PERTURB_": filling}, check=False)
-        if done.returncode not in (0, 1):
-            return {}
-        found.update({seed: (each["digest"], each["events"]) for each in json.loads(done.stdout)["results"]})
+        done = subprocess.run([sys.argv[1], "run", scenario, "--seed", str(seed), *options, "--json"],
+                              capture_output=True, text=True, env={**os.environ, "MALLOC_PERTURB_": filling},
+                              check=False)
+        # A build without the library refuses the scenario and names the package. Any other error is a failure.
+        needs.that(done.returncode != 2 or package not in done.stderr, f"a build with {package}")
+        assert done.returncode in (0, 1), done
+        found += [(each["digest"], each["events"]) for each in json.loads(done.stdout)["results"]]
     return found
 
 
-def main(orrery: str) -> int:
-    passed = failed = 0
-    for scenario in SCENARIOS:
-        first = digests(orrery, scenario, "0")
-        if not first:
-            print(f"{scenario}: its library is not installed")
-            passed += 1
-            continue
+class Digests(unittest.TestCase):
+    def check(self, scenario: str, options: list[str], package: str) -> None:
+        first = digests(scenario, options, package, "0")
+        self.assertGreaterEqual(len(first), len(SEEDS))
         for filling in ("90", "165"):
-            for seed, digest in digests(orrery, scenario, filling).items():
-                if digest == first.get(seed):
-                    passed += 1
-                    continue
-                failed += 1
-                print(f"{scenario}: seed {seed} has another digest with MALLOC_PERTURB_={filling}")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+            self.assertEqual(digests(scenario, options, package, filling), first, f"MALLOC_PERTURB_={filling}")
+
+    def test_canonical_raft(self) -> None:
+        # Only one invariant: others are violated early, which would end the runs.
+        self.check("scenarios/guests/canonical-raft.json", ["--set", 'check=["raft.state_machine_safety"]'],
+                   "libraft-dev")
+
+    def test_opendht(self) -> None:
+        self.check("scenarios/guests/opendht-holders-leave.json#leave-maintained", [], "libopendht-dev")
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]))
+    sys.exit(run_and_summarise())

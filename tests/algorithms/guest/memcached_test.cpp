@@ -11,11 +11,13 @@
 #include "algorithms/guest/system.hpp"
 #include "algorithms/hashing/ketama.hpp"
 #include "sim/world/world.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::guest::memcached_test {
 
 TEST_CASE("the library and our own ketama choose the same cache for each key") {
+  NEEDS(need::library("libmemcached-dev", hosted_version("memcached")));
   std::vector<Listed> caches;
   std::vector<hashing::Member> members;
   for (const char* name : {"n1", "n2", "n3", "n4", "n5"}) {
@@ -23,7 +25,7 @@ TEST_CASE("the library and our own ketama choose the same cache for each key") {
     members.push_back({name, "", 1});
   }
   const auto homes = memcached_homes(caches, Distribution::ketama);
-  if (homes == nullptr) return;
+  REQUIRE((homes != nullptr));
   const hashing::Ketama own(members);
   int same = 0;
   for (int i = 0; i < 1'000; ++i) {
@@ -34,8 +36,9 @@ TEST_CASE("the library and our own ketama choose the same cache for each key") {
 }
 
 TEST_CASE("the library leaves out a cache that is to be left alone, but not with modulo") {
+  NEEDS(need::library("libmemcached-dev", hosted_version("memcached")));
   std::vector<Listed> caches{{"n1"}, {"n2"}, {"n3"}};
-  if (memcached_homes(caches, Distribution::ketama) == nullptr) return;
+  REQUIRE((memcached_homes(caches, Distribution::ketama) != nullptr));
   const auto keys_of_second = [&](Distribution distribution) {
     const auto homes = memcached_homes(caches, distribution);
     int keys = 0;
@@ -52,10 +55,7 @@ TEST_CASE("the library leaves out a cache that is to be left alone, but not with
 }
 
 TEST_CASE("a cache leaves: its keys are lost and no others; it comes back, and so do values of the past") {
-  if (!missing_package("memcached").empty()) {
-    MESSAGE("libmemcached-dev was not found: the guest is not tried");
-    return;
-  }
+  NEEDS(need::library("libmemcached-dev", hosted_version("memcached")));
   for (const char* variant :
        {"gone", "gone-modulo", "unlisted-modulo", "back-with-old-values", "back-and-empty", "back-and-never-asked"}) {
     CAPTURE(variant);

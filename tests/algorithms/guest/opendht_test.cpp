@@ -6,6 +6,7 @@
 #include <random>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include <doctest/doctest.h>
@@ -14,6 +15,7 @@
 #include "algorithms/guest/system.hpp"
 #include "sim/run/run.hpp"
 #include "sim/world/world.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::guest::opendht_test {
@@ -21,10 +23,8 @@ namespace {
 
 const std::string leaving = "scenarios/guests/opendht-holders-leave.json";
 
-bool is_here() {
-  const bool here = missing_package("opendht").empty();
-  if (!here) MESSAGE("libopendht-dev was not found: the guest is not tried");
-  return here;
+need::Need libopendht(std::string_view series = {}) {
+  return need::library("libopendht-dev", hosted_version("opendht"), series);
 }
 
 sim::RunResult run(const std::string& text, std::uint64_t seed = 1) {
@@ -41,7 +41,7 @@ sim::RunResult run(const std::string& text, std::uint64_t seed = 1) {
 }  // namespace
 
 TEST_CASE("two peers find each other in simulated time, and what one puts the other gets") {
-  if (!is_here()) return;
+  NEEDS(libopendht());
   run(R"({"name": "Two", "duration": "20s", "system": {"kind": "opendht", "nodes": 2},
 "faults": [{"id": "put", "at": "8s", "op": "put k1 hello", "client": "writer", "to": "n1"},
            {"id": "get", "at": "10s", "op": "get k1", "client": "reader", "to": "n2"}],
@@ -50,7 +50,7 @@ TEST_CASE("two peers find each other in simulated time, and what one puts the ot
 }
 
 TEST_CASE("a value expires after ten minutes, as value.h says, and lives on if its peer renews it") {
-  if (!is_here()) return;
+  NEEDS(libopendht());
   const std::string text = R"({"name": "Expiry", "duration": "13m", "system": {"kind": "opendht", "nodes": 4},
 "faults": [{"id": "put", "at": "8s", "op": "put k1 hello", "client": "writer", "to": "n1"},
            {"id": "before", "at": "9m", "op": "get k1", "client": "reader", "to": "n4"},
@@ -63,13 +63,16 @@ TEST_CASE("a value expires after ten minutes, as value.h says, and lives on if i
 }
 
 TEST_CASE("those who hold a value go: what their crash loses and their leaving hands on; newcomers hide it") {
-  if (!is_here()) return;
+  NEEDS(libopendht());
   for (const char* variant : {"crash", "crash-maintained", "crash-permanent", "leave", "leave-maintained"}) {
     CAPTURE(variant);
     const sim::Plan plan = swarm::load(leaving, {}, variant).plan;
     CHECK(sim::run(plan, plan.seed).as_expected);
   }
-  if (!hosted_version("opendht").starts_with("2.4.")) return;
+}
+
+TEST_CASE("version 2.4 ends the scenario with newcomers as it says") {
+  NEEDS(libopendht("2.4"));
   for (const char* variant : {"left-alone", "maintained", "maintained-by-nobody"}) {
     CAPTURE(variant);
     const sim::Plan plan = swarm::load("scenarios/guests/opendht-newcomers.json", {}, variant).plan;
@@ -78,7 +81,7 @@ TEST_CASE("those who hold a value go: what their crash loses and their leaving h
 }
 
 TEST_CASE("a peer that lies, a host that answers early, a clock that is wrong: each makes its claim fall") {
-  if (!is_here()) return;
+  NEEDS(libopendht());
   const std::string load = R"({"name": "Load", "duration": "20s", "system": {"kind": "opendht", "nodes": 12},
 "workload": [{"kind": "kv", "clients": 4, "rate": "5/s", "from": "8s"}], "check": ["opendht"])";
   CHECK(!run(load + "}").violation);
@@ -98,7 +101,7 @@ TEST_CASE("a peer that lies, a host that answers early, a clock that is wrong: e
 
 // A peer drops what seems too far from it, and answers as if it had stored it. Here it knows many peers that are gone.
 TEST_CASE("version 2.4 acknowledges a value that nobody has but the peer that put it") {
-  if (!is_here() || !hosted_version("opendht").starts_with("2.4.")) return;
+  NEEDS(libopendht("2.4"));
   const sim::RunResult result = run(R"({"name": "Dropped", "duration": "6m", "calm": "150s",
 "system": {"kind": "opendht", "nodes": 40}, "zones": {"left": ["n1", "n38", "n39", "n40"]},
 "workload": [{"id": "readers", "kind": "kv", "clients": 3, "rate": "1/s", "keys": 1, "mix": {"get": 1}, "from": "40s"}],
@@ -113,7 +116,7 @@ TEST_CASE("version 2.4 acknowledges a value that nobody has but the peer that pu
 }
 
 TEST_CASE("version 2.4 with maintain_storage says that a put failed, and stores it") {
-  if (!is_here() || !hosted_version("opendht").starts_with("2.4.")) return;
+  NEEDS(libopendht("2.4"));
   const std::string once = R"({"name": "Failed", "duration": "40s",
 "system": {"kind": "opendht", "nodes": 20, "expiration": "1h", "client_timeout": "20s", "client_retry": "20s", )";
   const std::string put = R"json(},
@@ -124,7 +127,7 @@ TEST_CASE("version 2.4 with maintain_storage says that a put failed, and stores 
 }
 
 TEST_CASE("a run of the library is the same run again, whatever is in memory that nobody set") {
-  if (!is_here()) return;
+  NEEDS(libopendht());
   const sim::Plan plan = swarm::load(leaving, {}, "leave-maintained").plan;
   const sim::RunResult first = sim::run(plan, plan.seed);
   const int filling = std::exchange(Memory::filling, 0x11);
@@ -136,7 +139,7 @@ TEST_CASE("a run of the library is the same run again, whatever is in memory tha
 }
 
 TEST_CASE("a world of the library that was forked goes on as the one that it was forked from") {
-  if (!is_here()) return;
+  NEEDS(libopendht());
   const sim::Plan plan = swarm::load(leaving, {}, "leave-maintained").plan;
   sim::World original = sim::make_world(plan, plan.seed);
   original.run_until(std::chrono::seconds(90));
@@ -152,7 +155,10 @@ TEST_CASE("when no guest has its turn, clocks and dice are the machine's") {
   const auto before = std::chrono::steady_clock::now();
   while (std::chrono::steady_clock::now() == before) continue;
   CHECK(std::chrono::steady_clock::now() > before);
-  CHECK(std::abs(std::chrono::system_clock::to_time_t(std::chrono::system_clock::now()) - std::time(nullptr)) <= 1);
+  const std::time_t earlier = std::time(nullptr);
+  const std::time_t now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
+  CHECK(earlier <= now);
+  CHECK(now <= std::time(nullptr) + 1);  // time() may lag by one tick
   std::random_device dice;
   std::set<std::random_device::result_type> thrown;
   for (int i = 0; i < 8; ++i) thrown.insert(dice());

@@ -14,6 +14,7 @@
 #include "algorithms/isolation/check.hpp"
 #include "algorithms/isolation/words.hpp"
 #include "tests/algorithms/isolation/dice.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
 
 namespace orrery::isolation {
@@ -127,7 +128,7 @@ TEST_CASE("the verdict of each model is that of a search over all orders") {
         for (std::size_t i = 0; i < cycle.size(); ++i) REQUIRE(cycle[i].to == cycle[(i + 1) % cycle.size()].from);
     }
   }
-  if (sanitized) return;
+  NEEDS(need::no_sanitizer());
   if (asked != nullptr)
     for (const auto& [name, count] : seen) MESSAGE(name, ": ", count);
   CHECK(seen.size() == 15);  // all but cyclic-versions, which takes an assumption

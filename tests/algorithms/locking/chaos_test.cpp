@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include "algorithms/locking/rules.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
 
@@ -46,7 +47,8 @@ TEST_CASE("a waiter whose session has lapsed begins another, though the service 
 TEST_CASE("a client that runs late is not accused of waiting in vain") {
   swarm::comes_through_late(swarm_of("session-lock"), {200'015});
 }
-TEST_CASE("on wall clocks that jump, a campaign soon finds Redlock broken" * doctest::skip(sanitized)) {
+TEST_CASE("on wall clocks that jump, a campaign soon finds Redlock broken") {
+  NEEDS(need::no_sanitizer());
   const scenario::Scenario loaded = swarm::load(swarm_of("redlock-wall-clocks"), {}, "wall");
   std::uint64_t broken = 0;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
@@ -58,18 +60,21 @@ TEST_CASE("on wall clocks that jump, a campaign soon finds Redlock broken" * doc
   CHECK(broken >= 20);
 }
 
-TEST_CASE("chaos finds every mutant of lease locks, and every claim that can fall falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of lease locks, and every claim that can fall falls") {
+  NEEDS(need::no_sanitizer());
   CHECK(finds_mutants("lease-lock") == std::set<std::string>{"lock.belief_exclusion", "lock.never_resurrected",
                                                              "lock.not_given_up_early", "lock.progress",
                                                              "lock.release_frees_own", "lock.resource_never_goes_back",
                                                              "lock.server_exclusion", "lock.tokens_grow"});
 }
-TEST_CASE("chaos finds every mutant of Redlock, and every claim that can fall falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of Redlock, and every claim that can fall falls") {
+  NEEDS(need::no_sanitizer());
   CHECK(finds_mutants("redlock") == std::set<std::string>{"lock.belief_exclusion", "lock.never_resurrected",
                                                           "lock.not_given_up_early", "lock.progress",
                                                           "lock.release_frees_own", "lock.unlocks_all"});
 }
-TEST_CASE("chaos finds every mutant of the lock service" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of the lock service") {
+  NEEDS(need::no_sanitizer());
   CHECK(finds_mutants("raft-lock") ==
         std::set<std::string>{"lock.belief_exclusion", "lock.fifo", "lock.lock_delay", "lock.no_herd",
                               "lock.no_lost_wakeup", "lock.only_the_living", "lock.permits", "lock.reentrancy",
@@ -77,7 +82,8 @@ TEST_CASE("chaos finds every mutant of the lock service" * doctest::skip(sanitiz
                               "lock.session_ends", "lock.session_kept", "lock.taken_in_turn", "lock.told_again",
                               "lock.tokens_grow", "lock.waits_alive"});
 }
-TEST_CASE("chaos finds every mutant of recipes" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of recipes") {
+  NEEDS(need::no_sanitizer());
   CHECK(finds_mutants("session-lock") ==
         std::set<std::string>{"lock.barrier", "lock.belief_exclusion", "lock.lock_delay", "lock.no_herd",
                               "lock.no_orphan", "lock.only_the_living", "lock.released",

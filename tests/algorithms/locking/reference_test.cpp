@@ -10,6 +10,7 @@
 
 #include "algorithms/locking/rules.hpp"
 #include "tests/algorithms/locking/stories.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 using namespace orrery;
@@ -42,7 +43,8 @@ struct Mistake {
 
 }  // namespace
 
-TEST_CASE("each rule of the references is the first to fall for a mistake" * doctest::skip(sanitized)) {
+TEST_CASE("each rule of the references is the first to fall for a mistake") {
+  NEEDS(need::no_sanitizer());
   const Changes stalled{{"faults+", R"([{"at": "1s", "disk_stall": "servers", "for": "600ms"}])"},
                         {"system.ttl", "400ms"},
                         {"system.grace", "2s"}};
@@ -113,8 +115,8 @@ TEST_CASE("evidence says what was owed, what was done instead, and upon what") {
     CHECK_MESSAGE(evidence.find(words) != std::string::npos, evidence);
 }
 
-TEST_CASE("a service that is safe and does not answer again is no good where messages are lost" *
-          doctest::skip(sanitized)) {
+TEST_CASE("a service that is safe and does not answer again is no good where messages are lost") {
+  NEEDS(need::no_sanitizer());
   const scenario::LoadOptions options{{}, {}, {"lock.ignores_repeats"}, {}, "lossy"};
   const Changes claims{{"no_session_ends", "fact SessionExpired"},
                        {"no_hold_lost", "fact HoldLost"},

@@ -8,6 +8,7 @@
 #include "algorithms/membership/heartbeat_options.hpp"
 #include "algorithms/membership/reference_judge.hpp"
 #include "algorithms/membership/swim_mutants.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
 
@@ -27,13 +28,15 @@ TEST_CASE("chaos of heartbeats breaks nothing, judges everything and reaches wha
   swarm::comes_through(heartbeats_swarm);
 }
 
-TEST_CASE("chaos finds every mutant of SWIM, and every claim that can fall falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of SWIM, and every claim that can fall falls") {
+  NEEDS(need::no_sanitizer());
   CHECK(swarm::finds(swim_swarm, rules::of_harm(membership::swim_mutant_specs(), membership::swim_rule_infos()), 120) ==
         std::set<std::string>{"swim.accuracy", "swim.asks_helpers", "swim.completeness", "swim.dissemination",
                               "swim.incarnation_by_owner", "swim.incarnation_grows", "swim.news_only_newer",
                               "swim.refutes", "swim.round_robin", "swim.suspicion_first"});
 }
-TEST_CASE("chaos finds every mutant of heartbeats, and every claim that can fall falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of heartbeats, and every claim that can fall falls") {
+  NEEDS(need::no_sanitizer());
   CHECK(swarm::finds(heartbeats_swarm,
                      rules::of_harm(membership::heartbeat_mutant_specs(), membership::heartbeat_rule_infos())) ==
         std::set<std::string>{"heartbeats.accuracy", "heartbeats.completeness", "heartbeats.outage_not_learned"});

@@ -8,13 +8,15 @@
 #include "algorithms/membership/reference_judge.hpp"
 #include "algorithms/membership/swim_mutants.hpp"
 #include "tests/algorithms/membership/stories.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 
 using namespace orrery;
 using namespace orrery::membership;
 using namespace orrery::membership::test;
 
-TEST_CASE("every rule of SWIM's reference falls to a mutant" * doctest::skip(sanitized)) {
+TEST_CASE("every rule of SWIM's reference falls to a mutant") {
+  NEEDS(need::no_sanitizer());
   rules::all_fall(rules::of_swarm("scenarios/cluster/swim-chaos.json"), swim_mutant_specs(), swim_rule_infos(),
                   {{"swim.round_restarts", "swim.probes_in_turn"},
                    {"swim.helpers_not_asked", "swim.probes_indirectly"},
@@ -23,7 +25,8 @@ TEST_CASE("every rule of SWIM's reference falls to a mutant" * doctest::skip(san
                    {"swim.leaves_unsaid", "swim.follows_orders"}});
 }
 
-TEST_CASE("every rule of the reference of heartbeats falls to a mutant" * doctest::skip(sanitized)) {
+TEST_CASE("every rule of the reference of heartbeats falls to a mutant") {
+  NEEDS(need::no_sanitizer());
   rules::all_fall(rules::of_swarm("scenarios/cluster/heartbeats-chaos.json"), heartbeat_mutant_specs(),
                   heartbeat_rule_infos(), {{"heartbeats.learns_outages", "heartbeats.suspects_when_due"}});
 }

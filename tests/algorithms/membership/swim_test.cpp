@@ -3,7 +3,7 @@
 
 #include "sim/run/expected_statistics.hpp"
 #include "tests/algorithms/membership/stories.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 
 using namespace orrery;
 using namespace orrery::membership::test;
@@ -85,7 +85,8 @@ TEST_CASE("all members may start again at once") {
   CHECK(result.as_expected);
 }
 
-TEST_CASE("a thousand members, a crash and all claims" * doctest::skip(sanitized)) {
+TEST_CASE("a thousand members, a crash and all claims") {
+  NEEDS(need::no_sanitizer());
   const auto result = sim::run(
       member_story(R"("nodes": 1000)", R"("faults": [{"at": "5s", "crash": "n3"}, {"at": "6s", "crash": "n700"}])"), 1);
   CHECK(end_of_members(result) == "pass");

@@ -12,6 +12,7 @@
 
 #include "algorithms/raft/mutants.hpp"
 #include "algorithms/raft/rules.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::raft::reference_test {
@@ -72,7 +73,7 @@ TEST_CASE("every rule of the reference is broken by a mutant, in a few seeds") {
       const sim::RunResult result = sim::run(scenario::plan_of(swarm, seed), seed);
       if (result.violation) fell = result.violation->claim;
     }
-    if (!sanitized) CHECK(fell == mistake.second);
+    if (need::is_met(need::no_sanitizer())) CHECK(fell == mistake.second);
     broken.insert(mistake.second);
   }
   CHECK(broken.size() == rule_infos().size());
@@ -87,7 +88,7 @@ TEST_CASE("a correct Raft keeps to the reference, and every rule is judged") {
     CHECK(result.outcome == sim::RunOutcome::pass);
     for (const sim::ClaimReport& claim : result.claims) checks[std::string(claim.info.name)] += claim.checks;
   }
-  if (sanitized) return;
+  NEEDS(need::no_sanitizer());
   for (const ClaimInfo& rule : rule_infos()) {
     CAPTURE(rule.name);
     CHECK(checks[std::string(rule.name)] > 0);

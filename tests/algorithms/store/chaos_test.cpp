@@ -9,6 +9,7 @@
 #include "algorithms/store/mutants.hpp"
 #include "algorithms/store/reference_judge.hpp"
 #include "tests/algorithms/store/stories.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
 
@@ -25,7 +26,8 @@ TEST_CASE("chaos within the budget loses nothing, judges everything and reaches 
   swarm::comes_through(store_swarm);
 }
 
-TEST_CASE("chaos finds every mutant, and every claim that can fall falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant, and every claim that can fall falls") {
+  NEEDS(need::no_sanitizer());
   std::set<std::string> fallen;
   for (const MutantSpec& mutant : rules::of_harm(mutant_specs(), rule_infos())) {
     CAPTURE(mutant.name);

@@ -8,6 +8,7 @@
 #include "algorithms/store/mutants.hpp"
 #include "algorithms/store/reference_judge.hpp"
 #include "tests/algorithms/store/stories.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 
 using namespace orrery;
@@ -32,7 +33,8 @@ sim::Plan small_chaos(const std::string& mutant, std::uint64_t) {
 
 }  // namespace
 
-TEST_CASE("every rule of the store's reference falls to a mutant" * doctest::skip(sanitized)) {
+TEST_CASE("every rule of the store's reference falls to a mutant") {
+  NEEDS(need::no_sanitizer());
   CHECK(sim::run(small_chaos("", 1), 1).as_expected);
   rules::all_fall(small_chaos, mutant_specs(), rule_infos(),
                   {{"store.wiped_keeps_identity", "store.starts_from_its_disk"},

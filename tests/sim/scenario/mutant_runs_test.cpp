@@ -10,6 +10,7 @@
 #include "algorithms/raft/system.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
 
 namespace orrery::scenario::mutant_runs_test {
@@ -129,14 +130,15 @@ TEST_CASE("in a small chaos each mutant soon breaks the claim that it is known t
     CAPTURE(row.mutant);
     const std::string known = breaks(row.mutant);
     const std::string fell = first_of(chaos('"' + row.mutant + '"', row.unjudged, row.elections), most_seeds, known);
-    if (!sanitized) CHECK(fell == known);
+    if (need::is_met(need::no_sanitizer())) CHECK(fell == known);
   }
 }
 
 TEST_CASE("with slow disks an entry that was cut and appended anew is soon taken for durable") {
   const std::string known = breaks("raft.async_ack_aba");
   const std::string fell = first_of(slow_disks("\"raft.async_ack_aba\""), sanitized ? 2 : 150, known);
-  if (!sanitized) CHECK(fell == known);
+  NEEDS(need::no_sanitizer());  // the few seeds of a sanitized build are not enough
+  CHECK(fell == known);
 }
 
 TEST_CASE("the same chaos does a correct Raft no harm") {

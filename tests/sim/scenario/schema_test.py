@@ -6,6 +6,9 @@ Usage: schema_test.py ORRERY LANGUAGE_SCHEMA     (from the root; the second prin
 files of tests/data/scenarios/language speak of)
 """
 
+from __future__ import annotations
+
+import contextlib
 import json
 import pathlib
 import subprocess
@@ -13,11 +16,13 @@ import sys
 import unittest
 from typing import Any
 
-import jsonschema
-
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "layout"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / name) for name in ("layout", "support")]
+import needs  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
+
+with contextlib.suppress(ModuleNotFoundError):  # setUp() reports it
+    import jsonschema
 
 ORRERY, LANGUAGE_SCHEMA = sys.argv[1:3]
 
@@ -138,6 +143,7 @@ def scenarios_below(folder: str) -> list[pathlib.Path]:
 
 class Schema(unittest.TestCase):
     def setUp(self) -> None:
+        needs.module("jsonschema")
         self.schema = validator(ORRERY, "schema")
 
     def test_every_shipped_scenario_is_valid(self) -> None:
@@ -167,5 +173,4 @@ class Schema(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    sys.argv[1:] = []
-    run_and_summarise()
+    sys.exit(run_and_summarise())

@@ -8,7 +8,7 @@
 #include <doctest/doctest.h>
 
 #include "algorithms/catalog.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/campaign/record.hpp"
 
@@ -31,14 +31,16 @@ std::vector<int> groups_with(const std::vector<std::string>& mutants) {
 }  // namespace
 
 // Hundreds of seeds take a sanitizer minutes.
-TEST_CASE("a mistake that breaks several claims is one group" * doctest::skip(sanitized)) {
+TEST_CASE("a mistake that breaks several claims is one group") {
+  NEEDS(need::no_sanitizer());
   // Three claims fall to it. A single seed tells too little to be joined to others.
   const std::vector<int> groups = groups_with({"raft.truncate_on_stale_ae"});
   CHECK(std::ranges::count_if(groups, [](int seeds) { return seeds > 1; }) == 1);
   CHECK(groups.size() <= 2);
 }
 
-TEST_CASE("two mistakes stay two groups" * doctest::skip(sanitized)) {
+TEST_CASE("two mistakes stay two groups") {
+  NEEDS(need::no_sanitizer());
   CHECK(groups_with({"raft.commit_past_verified", "raft.duplicate_vote_count"}).size() == 2);
 }
 

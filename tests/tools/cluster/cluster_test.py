@@ -2,8 +2,6 @@
 and through a real one-node Slurm made for the test, where Slurm is installed.
 
 Usage: cluster_test.py ORRERY    (from the root of the tree)
-
-The last line is "N passed, M failed". What can't be tried here is said with its reason and counts as nothing.
 """
 
 import json
@@ -18,10 +16,16 @@ import sys
 import tempfile
 import time
 
+sys.dont_write_bytecode = True
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / name) for name in ("layout", "support")]
+import needs  # noqa: E402
+from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+
 ARGUMENTS = ["scenarios/echo/remembers.json#durable-first", "--mutant", "echo.answer_before_durable", "--seeds", "1..10"]
 SCRIPTS = pathlib.Path("tools/cluster")
 PROGRAMS = ["munged", "slurmctld", "slurmd", "sbatch"]
 FIRST_PROCESS = ["unshare", "--pid", "--fork", "--mount-proc"]
+DEADLINE_SECONDS = 300
 PATH = os.environ.get("PATH", "") + ":/usr/sbin:/usr/local/sbin"
 
 
@@ -102,6 +106,9 @@ def check_ended(orrery, folder):
 
 def check_container(orrery, folder):
     """The first process of a container is heard, too."""
+    needs.program("unshare")
+    needs.that(subprocess.run([*FIRST_PROCESS, "true"], stderr=subprocess.DEVNULL, check=False).returncode == 0,
+               "PID and mount namespaces")
     out = folder / "container"
     campaign = [orrery, "fuzz", *ARGUMENTS[:-1], "1..1000000", "--jobs", "1", "--out", out]
     quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.PIPE, "text": True}
@@ -112,14 +119,6 @@ def check_container(orrery, folder):
         said = around.communicate()[1]
     assert around.returncode == 130, f"ended by SIGTERM, it ended with {around.returncode}: {said}"
     assert f"go on with --resume {out}" in said, said
-
-
-def why_no_container():
-    """Why a process can't be the first here; empty: it can."""
-    if shutil.which("unshare") is None:
-        return "unshare not installed (Debian: util-linux)"
-    tried = subprocess.run([*FIRST_PROCESS, "true"], stderr=subprocess.PIPE, text=True, check=False)
-    return tried.stderr.strip() if tried.returncode else ""
 
 
 def check_manifest():
@@ -190,27 +189,23 @@ class OneNodeSlurm:
     def run(self, *command, environment=None):
         return subprocess.run(command, env={**(environment or {**os.environ, "PATH": PATH}),
                                             "SLURM_CONF": str(self.configuration)},
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=400, check=False)
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
 def wait_until(holds, what):
-    for _ in range(300):
+    deadline = time.monotonic() + DEADLINE_SECONDS
+    while time.monotonic() < deadline:
         if holds():
             return
-        time.sleep(0.1)
+        time.sleep(0.02)
     raise AssertionError(f"{what} did not come up")
-
-
-def why_no_slurm():
-    """Why Slurm can't be tried here; empty: it can."""
-    missing = [name for name in PROGRAMS if shutil.which(name, path=PATH) is None]
-    if missing:
-        return f"{', '.join(missing)} not installed (Debian: slurm-wlm, munge)"
-    return "" if os.geteuid() == 0 else "slurmd needs root"
 
 
 def check_slurm(orrery, folder, whole):
     """A real array of four tasks, with gaps."""
+    for name in PROGRAMS:
+        needs.program(name, PATH)
+    needs.root()  # for slurmd
     out = folder / "slurm"
     state = folder / "daemons"
     state.mkdir(mode=0o755)
@@ -225,32 +220,15 @@ def check_slurm(orrery, folder, whole):
 
 def main(arguments):
     orrery = str(pathlib.Path(arguments[0]).resolve())
-    passed = failed = 0
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         folder.chmod(0o755)
         whole = whole_campaign(orrery, folder)
         checks = [("by hand", lambda: check_by_hand(orrery, folder, whole)), ("kubernetes manifest", check_manifest),
-                  ("ended by its time limit", lambda: check_ended(orrery, folder))]
-        reason = why_no_container()
-        if reason:
-            print(f"skipped: the first process of a container: {reason}")
-        else:
-            checks.append(("first process", lambda: check_container(orrery, folder)))
-        reason = why_no_slurm()
-        if reason:
-            print(f"skipped: Slurm: {reason}")
-        else:
-            checks.append(("slurm", lambda: check_slurm(orrery, folder, whole)))
-        for label, check in checks:
-            try:
-                check()
-                passed += 1
-            except (AssertionError, OSError, subprocess.SubprocessError) as error:
-                failed += 1
-                print(f"FAILED {label}: {error}")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+                  ("ended by its time limit", lambda: check_ended(orrery, folder)),
+                  ("first process", lambda: check_container(orrery, folder)),
+                  ("slurm", lambda: check_slurm(orrery, folder, whole))]
+        return run_and_summarise(suite_of(dict(checks)))
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/compose/nodes.hpp"
 #include "tools/console/failure.hpp"
@@ -15,6 +16,8 @@ namespace orrery::tools::compose_test {
 namespace {
 
 constexpr const char* shop_folder = "tests/data/compose/shop";
+
+need::Need libyaml() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
 Compose shop() {
   return read_compose("compose.yaml", read_file(std::string(shop_folder) + "/compose.yaml").value(), shop_folder);
@@ -39,7 +42,7 @@ bool is_told(const std::vector<LeftOut>& all, std::string_view line) {
 }
 
 TEST_CASE("a service becomes a command with its folder, its environment and its names") {
-  if (yaml_reader() == nullptr) return;
+  NEEDS(libyaml());
   const ProgramNodes programs = nodes_of(shop(), std::filesystem::current_path());
   REQUIRE(programs.nodes.size() == 4);
   CHECK(command_of(programs, "web") ==
@@ -97,7 +100,7 @@ TEST_CASE("volumes are in the node's own folder, and what is mounted is where it
 }
 
 TEST_CASE("what is wrong is said where it stands, with what was meant") {
-  if (yaml_reader() == nullptr) return;
+  NEEDS(libyaml());
   const Folder folder;
   for (const auto& [text, error] :
        {std::pair{"services:\n  web:\n    imge: redis",
@@ -125,7 +128,7 @@ TEST_CASE("what is wrong is said where it stands, with what was meant") {
 }
 
 TEST_CASE("aliases of aliases don't eat the memory") {
-  if (yaml_reader() == nullptr) return;
+  NEEDS(libyaml());
   std::string text = "x-0: &a0 [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]\n";
   for (int i = 1; i < 12; ++i) {
     const std::string before = fmt::format("*a{}", i - 1);

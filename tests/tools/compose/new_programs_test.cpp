@@ -6,14 +6,11 @@
 #include <nlohmann/json.hpp>
 #include <unistd.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/input/files.hpp"
 #include "tools/input/formatting.hpp"
 #include "tools/input/needed_programs.hpp"
-
-#ifdef ORRERY_PROGRAMS
-#include "tests/tools/programs/can_run.hpp"
-#endif
 
 namespace orrery::tools::new_programs_test {
 namespace {
@@ -24,11 +21,9 @@ bool has(const std::string& text, std::string_view part) { return text.find(part
 
 #ifdef ORRERY_PROGRAMS
 
-using programs_test::can_run;
-
 Json scenario_of(const std::string& project) { return Json::parse(read_file(project + "/scenario.json").value()); }
 
-TEST_CASE("a store in Python is a project that passes, and loses in a crash what it kept in memory") {
+TEST_CASE("a store in Python becomes a project with a scenario, a README and a CI job") {
   const Folder folder;
   const std::string project = folder.at("mine");
   const Ran made =
@@ -39,7 +34,15 @@ TEST_CASE("a store in Python is a project that passes, and loses in a crash what
   CHECK(scenario_of(project)["system"]["nodes"]["n1"] == "python3 '{cwd}/tests/data/programs/store.py' --port 6379");
   CHECK(has(read_file(project + "/README.md").value(), "`linearizable`: what `n1` answers"));
   CHECK(has(read_file(project + "/ci.yml").value(), "--security-opt seccomp=unconfined --cap-add SYS_PTRACE"));
-  if (!can_run()) return;
+}
+
+TEST_CASE("a project with a store in Python passes, and loses in a crash what it kept in memory") {
+  NEEDS(need::seccomp());
+  const Folder folder;
+  const std::string project = folder.at("mine");
+  const Ran made =
+      orrery({"new", "mine", "-o", project, "--programs", "n1=python3 tests/data/programs/store.py --port 6379"});
+  REQUIRE_MESSAGE(made.status == 0, made.err);
   const Ran ran = orrery({"run", project, "--json"});
   CHECK_MESSAGE(ran.status == 0, ran.err);
   const Json result = Json::parse(ran.out).at("results").at(0);

@@ -11,6 +11,7 @@
 #include <doctest/doctest.h>
 #include <unistd.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/diagrams/traces.hpp"
 #include "tools/diagrams/canvas.hpp"
 
@@ -32,17 +33,6 @@ struct Folder {
   }
 };
 
-bool has_neato() {
-  const char* path = std::getenv("PATH");
-  std::string rest = path == nullptr ? "" : path;
-  for (std::size_t at = 0; at <= rest.size();) {
-    const std::size_t end = std::min(rest.find(':', at), rest.size());
-    if (fs::exists(fs::path(rest.substr(at, end - at)) / "neato")) return true;
-    at = end + 1;
-  }
-  return false;
-}
-
 TEST_CASE("a .dot file is the text itself") {
   const Folder folder;
   render("digraph g {}\n", folder.file("a.dot"));
@@ -57,7 +47,8 @@ TEST_CASE("an unknown ending and a folder that is not there are errors") {
   CHECK(folder.files() == 0);
 }
 
-TEST_CASE("a real figure is drawn without a complaint" * doctest::skip(!has_neato())) {
+TEST_CASE("a real figure is drawn without a complaint") {
+  NEEDS(need::program("neato"));
   const Folder folder;
   const std::string dot = tests::dot_of("space-time", tests::trace("election.jsonl"));
   render(dot, folder.file("a.svg"));
@@ -69,7 +60,8 @@ TEST_CASE("a real figure is drawn without a complaint" * doctest::skip(!has_neat
   CHECK(folder.files() == 3);
 }
 
-TEST_CASE("several figures are numbered files, and an SVG says what is to be seen" * doctest::skip(!has_neato())) {
+TEST_CASE("several figures are numbered files, and an SVG says what is to be seen") {
+  NEEDS(need::program("neato"));
   const Folder folder;
   Figure figure = tests::pages("space-time", tests::trace("election.jsonl")).front();
   CHECK(figure.alt.find("n1 stops") != std::string::npos);
@@ -80,13 +72,15 @@ TEST_CASE("several figures are numbered files, and an SVG says what is to be see
   CHECK(render_all({figure}, folder.file("one.dot")) == std::vector<std::string>{folder.file("one.dot")});
 }
 
-TEST_CASE("what Graphviz says is an error, and leaves nothing behind" * doctest::skip(!has_neato())) {
+TEST_CASE("what Graphviz says is an error, and leaves nothing behind") {
+  NEEDS(need::program("neato"));
   const Folder folder;
   CHECK_THROWS_AS(render("digraph g { a [label=<<B></B>>]; }", folder.file("a.svg")), RenderError);
   CHECK(folder.files() == 0);
 }
 
-TEST_CASE("what Graphviz's libraries say while it draws is no error" * doctest::skip(!has_neato())) {
+TEST_CASE("what Graphviz's libraries say while it draws is no error") {
+  NEEDS(need::program("neato"));
   const Folder folder;
   setenv("FONTCONFIG_FILE", fs::absolute("tests/data/products/fonts-without-cache.conf").c_str(), 1);
   CHECK_NOTHROW(render(tests::dot_of("space-time", tests::trace("election.jsonl")), folder.file("a.svg")));
@@ -94,7 +88,8 @@ TEST_CASE("what Graphviz's libraries say while it draws is no error" * doctest::
   CHECK(tests::text_of(folder.file("a.svg")).find("</svg>") != std::string::npos);
 }
 
-TEST_CASE("a line of any length is drawn, and so is any text" * doctest::skip(!has_neato())) {
+TEST_CASE("a line of any length is drawn, and so is any text") {
+  NEEDS(need::program("neato"));
   const Folder folder;
   std::vector<Point> points;
   for (int i = 0; i < 2000; ++i) points.push_back({i / 10.0, i % 2 == 0 ? 0.0 : 50.0});

@@ -14,7 +14,7 @@
 #include "algorithms/raft/system.hpp"
 #include "sim/explore/expander.hpp"
 #include "sim/explore/search.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tools/bench/plain_search.hpp"
 #include "tools/explore/frozen.hpp"
 #include "tools/explore/start.hpp"
@@ -134,7 +134,7 @@ TEST_CASE("each mutant of Raft has the verdict of the plain search, and a run as
   std::set<std::string> refuted;
   std::size_t tried = 0;
   for (const MutantSpec& mutant : raft::system().mutants) {
-    if (sanitized && ++tried % 4 != 1) continue;
+    if (++tried % 4 != 1 && !need::is_met(need::no_sanitizer())) continue;
     for (const std::string& budget : budgets) {
       INFO(mutant.name, " ", budget);
       const SearchStart start = start_for(raft_of(2), budget, fmt::format(R"(, "mutants": ["{}"])", mutant.name));
@@ -143,7 +143,7 @@ TEST_CASE("each mutant of Raft has the verdict of the plain search, and a run as
       if (own.fails_after) refuted.insert(mutant.name);
     }
   }
-  CHECK(refuted.size() >= (sanitized ? 2 : 15));
+  CHECK(refuted.size() >= (need::no_sanitizer().is_present ? 15 : 2));
 }
 
 TEST_CASE("three servers have ten times fewer states than in the plain search") {

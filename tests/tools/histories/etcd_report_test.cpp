@@ -12,6 +12,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/histories/etcd_cluster.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/console/failure.hpp"
@@ -197,7 +198,7 @@ TEST_CASE("the report that etcd ships is linearizable, and no longer once an ans
   namespace etcd = history::etcd;
   // The public data of etcd-io/etcd, where it was put beside the project.
   const std::filesystem::path folder = "../shared/histories/etcd-robustness";
-  if (!std::filesystem::is_directory(folder)) return;
+  NEEDS(need::file(folder.string()));
   JudgedEtcd judged = judge_etcd(files_of_etcd_report(folder),
                                  [](const std::string& file) { return read_file(file).value_or(""); }, {});
   REQUIRE(judged.judgement.verdict == history::Verdict::yes);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/history/explain.hpp"
+#include "tests/support/needs.hpp"
 #include "tools/console/failure.hpp"
 #include "tools/histories/reader.hpp"
 #include "tools/histories/second_opinion.hpp"
@@ -77,7 +78,7 @@ TEST_CASE("what Knossos ships is judged as Knossos judges it, with its first val
   namespace fs = std::filesystem;
   // The public data of jepsen-io/knossos, where it was put beside the project.
   const fs::path folder = "../shared/histories/knossos/cas-register";
-  if (!fs::is_directory(folder)) return;
+  NEEDS(need::file(folder.string()));
   for (const bool good : {true, false})
     for (const auto& entry : fs::directory_iterator(folder / (good ? "good" : "bad"))) {
       CAPTURE(entry.path());

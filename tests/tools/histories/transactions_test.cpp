@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 
 #include "sim/trace/json_value.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::transactions_test {
@@ -124,7 +125,7 @@ TEST_CASE("the anomaly is drawn, and what the file calls things stays text") {
 
 TEST_CASE("Elle's own histories have the verdicts of its tests, where they are at hand") {
   const std::filesystem::path folder = "../shared/histories/elle";
-  if (!std::filesystem::exists(folder)) return;
+  NEEDS(need::file(folder.string()));
   const auto judged = [&](const char* name) {
     return result_of(orrery({"check", (folder / name).string(), "--json"}));
   };

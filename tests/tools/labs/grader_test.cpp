@@ -11,16 +11,14 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
-#include "tests/tools/programs/can_run.hpp"
 #include "tools/input/files.hpp"
-#include "tools/processes/instrumentation.hpp"
 
 namespace orrery::tools::grader_test {
 namespace {
 
 using Json = nlohmann::json;
-using programs_test::can_run;
 using Words = std::vector<std::string>;
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
@@ -49,7 +47,7 @@ struct Class {
 };
 
 TEST_CASE("grader: a failure comes with its seed, a hint, a small run that fails again, and a picture") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   const std::string mistake = "lab/mistakes/no-vote-for-itself";
   const Ran ran = course.grade(mistake, {"--shrink-time", "5s"});
@@ -70,7 +68,7 @@ TEST_CASE("grader: a failure comes with its seed, a hint, a small run that fails
 }
 
 TEST_CASE("grader: the grade depends neither on the jobs nor on the folder, and the digest on the tests alone") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   std::filesystem::copy(course.folder.at("lab/mistakes/old-votes"), course.folder.at("a b's"));
   const auto grade = [&](const std::string& submission, const char* jobs) {
@@ -91,7 +89,7 @@ TEST_CASE("grader: the grade depends neither on the jobs nor on the folder, and 
 }
 
 TEST_CASE("grader: in every form what a submission prints stays text") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   course.folder.write("ann/node.py", R"(import os; os.write(2, b'\x1b[2J</failure>\xff\r::error::x\n'); os._exit(3))");
   const auto in_form = [&](const char* form) {
@@ -118,7 +116,7 @@ TEST_CASE("grader: in every form what a submission prints stays text") {
 }
 
 TEST_CASE("grader: one broken submission does not keep a class from its grades") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   course.folder.write("bob/program.json", "{\"rnu\": 1");
   course.folder.write("cy/program.json", R"({"build": "echo no such type; false", "run": "x"})");
@@ -133,7 +131,7 @@ TEST_CASE("grader: one broken submission does not keep a class from its grades")
 }
 
 TEST_CASE("grader: a node that breaks the protocol is told how") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   const auto evidence = [&](const char* deed) {
     const Json failure =
@@ -150,7 +148,7 @@ TEST_CASE("grader: a node that breaks the protocol is told how") {
 }
 
 TEST_CASE("grader: a node that sleeps in a handler gets nothing else meanwhile") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   const std::string right = read_file(course.folder.at("lab/solutions/python/node.py")).value_or("");
   const std::string handler = "        getattr(self, ";
@@ -161,7 +159,7 @@ TEST_CASE("grader: a node that sleeps in a handler gets nothing else meanwhile")
 }
 
 TEST_CASE("grader: a node has limits") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Class course;
   CHECK(has(course.failure_of("bytearray(2 << 30)").at("evidence"), "MemoryError"));
   CHECK(has(course.failure_of("import sys\nfor _ in range(20): sys.stderr.write('x' * 1000000)\ninput(); input()")
@@ -172,14 +170,20 @@ TEST_CASE("grader: a node has limits") {
             "can't start new thread"));
   CHECK(has(course.failure_of("from frame import Node\nn = Node()\ndef f(_=0): n.after(0, f)\nn.run(f)").at("evidence"),
             "messages in a second"));
-  if (campaign::has_sanitizer()) return;  // ten seconds, for nothing that a sanitizer sees
+}
+
+TEST_CASE("grader: a node that computes forever is stopped") {
+  NEEDS(need::seccomp());
+  NEEDS(need::no_sanitizer());  // ten seconds, for nothing that a sanitizer sees
+  const Class course;
   course.folder.write("ann/node.py",
                       "import json\nif json.loads(input())['dest'] == 'n1':\n  while True: pass\ninput()");
   CHECK(has(course.grade_of_ann().at("stages").at(0).at("failure").at("evidence"), "has computed for 10 s"));
 }
 
 TEST_CASE("grader: neither a build nor a node reaches the solutions, other folders or the network") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
   // /tmp is covered whatever is in it: the folders lie beside this program.
   const std::filesystem::path here = std::filesystem::canonical("/proc/self/exe").parent_path();
   const Folder lab(here);
@@ -207,10 +211,6 @@ sys.exit(' '.join(['can:', can(lambda: open('own', 'w')), can(lambda: open('{0}/
   const Words grade{"lab", "grade", ann.str(), "--tests", lab.str(), "--stage", "1", "--no-shrink"};
   ann.write("program.json", R"({"build": "python3 try.py", "run": "true"})");
   const Ran built = orrery(grade);
-  if (has(built.err, "can't be confined here")) {
-    MESSAGE(built.err);
-    return;
-  }
   CHECK_MESSAGE(has(built.out, "can: yes no no no"), built.out, built.err);
   ann.write("program.json", R"({"run": "python3 try.py"})");
   const Ran run = orrery(grade);

@@ -13,10 +13,9 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/check_system.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
-#include "tests/tools/programs/can_run.hpp"
 #include "tools/input/files.hpp"
-#include "tools/input/needed_programs.hpp"
 #include "tools/labs/grader/handout.hpp"
 #include "tools/labs/grader/manifest.hpp"
 #include "tools/labs/systems.hpp"
@@ -26,7 +25,6 @@ namespace orrery::tools::labs_test {
 namespace {
 
 using Json = nlohmann::json;
-using programs_test::can_run;
 using Words = std::vector<std::string>;
 
 Json mistakes_of(const std::string& lab) {
@@ -47,11 +45,6 @@ struct Course {
   }
   Folder folder;
 };
-
-bool is_installed(const std::string& submission) {
-  return std::ranges::all_of(labs::recipe_in(submission).needs,
-                             [](const auto& need) { return !installed_program(need.first).empty(); });
-}
 
 TEST_CASE("labs: each is declared as any system, and has a mistake and a hint for its claims") {
   REQUIRE(labs::lab_names().size() == labs::systems().size());
@@ -90,7 +83,7 @@ TEST_CASE("labs: a frame has fewer than 100 lines, and students get no solution"
 }
 
 TEST_CASE("labs: the solution in Python gets all points, the given node none") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   for (const std::string& lab : labs::lab_names()) {
     const Course course(lab);
     const Json both = course.grades({"solutions/python", "."}, {"--seeds", campaign::has_sanitizer() ? "1" : "6"});
@@ -102,7 +95,7 @@ TEST_CASE("labs: the solution in Python gets all points, the given node none") {
 }
 
 TEST_CASE("labs: each typical mistake falls in its stage, to its claim") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   for (const std::string& lab : labs::lab_names()) {
     const Course course(lab);
     std::map<std::string, Words> folders;  // by stage
@@ -110,7 +103,7 @@ TEST_CASE("labs: each typical mistake falls in its stage, to its claim") {
     for (const Json& mistake : mistakes_of(lab)) {
       const std::string folder = "mistakes/" + mistake.at("name").get<std::string>();
       Words& of_stage = folders[mistake.at("stage")];
-      if (of_stage.empty() || !campaign::has_sanitizer()) of_stage.push_back(folder);
+      if (of_stage.empty() || need::is_met(need::no_sanitizer())) of_stage.push_back(folder);
       claims[course.folder.at(folder)] = mistake.at("claim");
     }
     for (const auto& [stage, submissions] : folders)
@@ -120,18 +113,30 @@ TEST_CASE("labs: each typical mistake falls in its stage, to its claim") {
   }
 }
 
-TEST_CASE("labs: the solutions in other languages pass, where those are installed") {
-  if (!can_run() || campaign::has_sanitizer()) return;
+/// Grades the solution in `language` of each lab that has one.
+void check_solutions_in(const std::string& language) {
+  NEEDS(need::seccomp());
+  NEEDS(need::no_sanitizer());
+  const std::string solution = "solutions/" + language;
+  int graded = 0;
   for (const std::string& lab : labs::lab_names()) {
     const Course course(lab);
-    for (const std::string& language : labs::language_names()) {
-      const std::string solution = "solutions/" + language;
-      if (language == "python" || !course.folder.has(solution) || !is_installed(course.folder.at(solution))) continue;
-      const Json grade = course.grades({solution}, {"--seeds", "2"}).at(0);
-      CHECK_MESSAGE(grade.at("points") == 100, grade.dump());
-    }
+    if (!course.folder.has(solution)) continue;
+    const auto recipe = labs::recipe_in(course.folder.at(solution));
+    for (const auto& each : recipe.needs)
+      NEEDS(each.first.starts_with('/') ? need::file(each.first) : need::program(each.first));
+    const Json grade = course.grades({solution}, {"--seeds", "2"}).at(0);
+    CHECK_MESSAGE(grade.at("points") == 100, grade.dump());
+    ++graded;
   }
+  CHECK(graded > 0);
 }
+
+TEST_CASE("labs: the solutions in C++ pass") { check_solutions_in("c++"); }
+TEST_CASE("labs: the solutions in Go pass") { check_solutions_in("go"); }
+TEST_CASE("labs: the solutions in Java pass") { check_solutions_in("java"); }
+TEST_CASE("labs: the solutions in JavaScript pass") { check_solutions_in("javascript"); }
+TEST_CASE("labs: the solutions in Rust pass") { check_solutions_in("rust"); }
 
 }  // namespace
 }  // namespace orrery::tools::labs_test

@@ -7,7 +7,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/tools/programs/can_run.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/programs/printed.hpp"
 
 namespace orrery::tools::programs_test {
@@ -27,7 +27,7 @@ Lines finding(const char* what) { return {fmt::format("n1: finds {}", what)}; }
 constexpr const char* finds_all = "n1: finds 1536 of 1536, 1536 of 1536";
 
 TEST_CASE("syncs take as long as the disk needs, for all files or for some") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(on_disk("") == Lines{finds_all});
   CHECK(under(R"("disk_slow": "n1", "sync": "500ms", "path": "b")") == Lines{"n1: 2 sync b takes 0.5", finds_all});
   CHECK(under(R"("disk_stall": "n1")") == Lines{"n1: 2 sync a takes 2.0", finds_all});
@@ -35,13 +35,13 @@ TEST_CASE("syncs take as long as the disk needs, for all files or for some") {
 }
 
 TEST_CASE("a disk that lies has nothing of what it was told to sync") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(on_disk(R"({"at": "1s", "disk_lie": "n1", "path": "a"})") == finding("512 of 512, 1536 of 1536"));
   CHECK(under(R"("disk_lie": "n1")") == Lines{finds_all});
 }
 
 TEST_CASE("a disk is full by a fault, or by its size") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(under(R"("disk_full": "n1", "path": "a")") ==
         Lines{"n1: 2 write a ENOSPC", "n1: finds 1024 of 1024, 1536 of 1536"});
   CHECK(on_disk("", R"(, "disk": {"size": "3000B"})") ==
@@ -49,7 +49,7 @@ TEST_CASE("a disk is full by a fault, or by its size") {
 }
 
 TEST_CASE("writes, syncs and reads fail") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(under(R"("disk_error": "n1", "path": "a")") ==
         Lines{"n1: 2 write a EIO", "n1: finds 1024 of 1024, 1536 of 1536"});
   CHECK(under(R"("disk_error": "n1", "calls": "sync", "path": "a")") ==
@@ -58,7 +58,7 @@ TEST_CASE("writes, syncs and reads fail") {
 }
 
 TEST_CASE("sectors rot, are lost and go astray; disks are wiped") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(on_disk(R"({"at": "6s", "disk_rot": "n1", "records": 2, "path": "b"})") ==
         finding("1536 of 1536, 1534 of 1536"));
   CHECK(on_disk(R"({"at": "6s", "disk_lose": "n1", "path": "a"})") == finding("1024 of 1536, 1536 of 1536"));
@@ -68,7 +68,8 @@ TEST_CASE("sectors rot, are lost and go astray; disks are wiped") {
 }
 
 TEST_CASE("what is written to /var is lost as what is written at home") {
-  if (!can_run() || !has_mounts()) return;
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
   const std::string node =
       R"({"n1": "cat /var/tmp/a b 2>/dev/null; echo a > /var/tmp/a; sync; echo x > /var/tmp/a; echo b > b; exec sleep 99"})";
   CHECK(printed_by(node, R"({"luck": "quiet", "faults": [{"at": "1s", "crash": "n1", "for": "1s"}]})") ==
@@ -97,7 +98,7 @@ int campaign(const std::string& store, const char* seeds, std::vector<std::strin
 }
 
 TEST_CASE("mistakes with files are found, and stores without them outlive the same failures") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   for (const char* store : {"log", "synchronous", "replaced", "segments", "slots", "pointed"}) {
     CAPTURE(store);
     CHECK(campaign(store, "6") == 0);

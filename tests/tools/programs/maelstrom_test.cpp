@@ -11,8 +11,8 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/check_system.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
-#include "tests/tools/programs/can_run.hpp"
 #include "tools/input/files.hpp"
 #include "tools/maelstrom/options.hpp"
 #include "tools/maelstrom/system.hpp"
@@ -20,7 +20,6 @@
 namespace orrery::tools::maelstrom_test {
 namespace {
 
-using programs_test::can_run;
 using Words = std::vector<std::string>;
 
 /// Two nodes, for two seconds.
@@ -44,7 +43,7 @@ TEST_CASE("maelstrom: the system is declared as any other") {
 }
 
 TEST_CASE("maelstrom: a right node passes every workload") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   for (const std::string_view workload : maelstrom::workload_names) {
     const Folder folder;
     const Ran ran = test(folder, std::string(workload), "", {"--json"});
@@ -56,7 +55,7 @@ TEST_CASE("maelstrom: a right node passes every workload") {
 }
 
 TEST_CASE("maelstrom: each typical mistake falls to its claim") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   struct Mistake {
     std::string workload;
     std::string name;
@@ -87,7 +86,7 @@ TEST_CASE("maelstrom: each typical mistake falls to its claim") {
 }
 
 TEST_CASE("maelstrom: a storm of messages ends the test, undecided") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Ran ran = test(Folder(), "broadcast", "tells-again");
   CHECK(ran.status == 4);
   CHECK_MESSAGE(says(ran, "maelstrom.no_storm: more than 20000 messages between nodes"), ran.out, ran.err);
@@ -95,7 +94,7 @@ TEST_CASE("maelstrom: a storm of messages ends the test, undecided") {
 }
 
 TEST_CASE("maelstrom: a picture has the services that are used, and no others") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Folder folder;
   REQUIRE(test(folder, "g-counter", "overwrites").status == 1);
   REQUIRE(orrery({"draw", folder.at("out/scenario.json"), "-o", folder.at("x.svg")}).status == 0);
@@ -106,14 +105,14 @@ TEST_CASE("maelstrom: a picture has the services that are used, and no others") 
 }
 
 TEST_CASE("maelstrom: a register that reads 0 before its first write passes, and is counted") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Ran ran = test(Folder(), "txn-rw-register", "reads-zero");
   CHECK(ran.status == 0);
   CHECK_MESSAGE(says(ran, ":garbage-read-count "), ran.out);
 }
 
 TEST_CASE("maelstrom: the same seed gives the same summary, under Maelstrom's names, and its scenario the same run") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Folder folder;
   const Ran first = test(folder, "broadcast", "", {"--nemesis", "partition"});
   REQUIRE_MESSAGE(first.status == 0, first.out, first.err);
@@ -126,7 +125,7 @@ TEST_CASE("maelstrom: the same seed gives the same summary, under Maelstrom's na
 }
 
 TEST_CASE("maelstrom: a node that says nothing is told what it lacks") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Folder folder;
   const Ran ran = orrery(
       {"maelstrom", "test", "-w", "broadcast", "--bin", "/bin/sleep", "1000", "--no-shrink", "--out", folder.str()});
@@ -135,7 +134,7 @@ TEST_CASE("maelstrom: a node that says nothing is told what it lacks") {
 }
 
 TEST_CASE("maelstrom: the shipped scenario ends as it says") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(orrery({"run", "tools/maelstrom/example"}).status == 0);
 }
 

@@ -56,10 +56,4 @@ inline Lines printed_by(const std::string& nodes, const std::string& more = "{}"
   return lines;
 }
 
-/// Whether programs get mounts of their own here; without, their folder has another name in each run.
-inline bool has_mounts() {
-  static const bool has = printed_by(R"({"n1": "pwd; exec sleep 99"})") == Lines{"n1: /dev/shm"};
-  return has;
-}
-
 }  // namespace orrery::tools::programs_test

@@ -1,6 +1,5 @@
 // A server in Python, as its author would run it, is a node: its clock is the world's, its crash loses what it had in
 // memory, and the same seed gives the same run.
-#include <array>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
@@ -12,9 +11,10 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+#include <unistd.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
-#include "tests/tools/programs/can_run.hpp"
 #include "tests/tools/programs/printed.hpp"
 #include "tools/input/needed_programs.hpp"
 
@@ -31,7 +31,7 @@ Json results_of(const std::string& target) {
 }
 
 TEST_CASE("a store in Python answers its clients, through a cut, and forgets in a crash") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Json results = results_of(store);
   REQUIRE(results.size() == 3);
   for (const Json& result : results) {
@@ -43,7 +43,7 @@ TEST_CASE("a store in Python answers its clients, through a cut, and forgets in 
 }
 
 TEST_CASE("the same seed gives the same run, and another seed another") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const auto digest = [](const char* seed) {
     const Ran ran = orrery({"run", std::string(store) + "#calm", "--seed", seed, "--json"});
     return Json::parse(ran.out).at("results").at(0).at("digest");
@@ -54,7 +54,7 @@ TEST_CASE("the same seed gives the same run, and another seed another") {
 }
 
 TEST_CASE("a program that ends at once is a finding, with its last words") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Folder folder;
   const std::string file = folder.write("ends.json", R"({"orrery": 1, "name": "ends", "duration": "1s",
     "system": {"kind": "programs", "nodes": {"n1": "echo no such port; exit 3"}}, "check": ["programs"]})");
@@ -64,25 +64,25 @@ TEST_CASE("a program that ends at once is a finding, with its last words") {
 }
 
 TEST_CASE("who waits for a lock of the kernel goes on when its holder lets go") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(R"({"n1": "flock x sh -c 'sleep 2; echo first' & sleep 1; flock x echo second; exec sleep 99"})") ==
         Lines{"n1: first", "n1: second"});
 }
 
 TEST_CASE("timers ring, are read and counted by the world's clock") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(R"({"n1": "/usr/bin/python3 {cwd}/tests/data/programs/surroundings.py timers"})") ==
         Lines{"n1: 0.5 alarm", "n1: 1.5 alarm", "n1: 3.5 ready 1", "n1: 3.5 times 1", "n1: 7.0 times 3"});
 }
 
 TEST_CASE("a signal ends a child that does nothing about it, and its parent is told") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(R"({"n1": "/usr/bin/python3 {cwd}/tests/data/programs/surroundings.py children"})") ==
         Lines{"n1: 1.0 ended by 15", "n1: 1.0 aborted by 6"});
 }
 
 TEST_CASE("nodes speak UDP, and IPv6 beside IPv4") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(R"({"n1": "/usr/bin/python3 {cwd}/tests/data/programs/surroundings.py echo",
                        "n2": "/usr/bin/python3 {cwd}/tests/data/programs/surroundings.py ask n1"})") ==
         Lines{"n1: 1.0 from ::ffff:10.0.0.2", "n2: 1.0 BY ADDRESS", "n1: 1.0 from ::ffff:10.0.0.2", "n2: 1.0 CONNECTED",
@@ -95,51 +95,51 @@ std::string doing(std::string_view what) {
 std::string alone(std::string_view what) { return Json{{"n1", doing(what)}}.dump(); }
 
 TEST_CASE("select(), sockets with a time limit and sigwait() wait for the world") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(alone("waiting")) == Lines{"n1: 1.0 selected 1", "n1: 2.0 selected 0", "n1: 2.0 nothing came",
                                               "n1: 3.0 nothing came", "n1: 4.0 signal None", "n1: 5.0 signal 14"});
 }
 
 TEST_CASE("signals are read from a descriptor") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(alone("signals")) == Lines{"n1: 1.0 signal 10", "n1: 2.0 signal 17"});
 }
 
 TEST_CASE("a program has the same luck and time, however it is looked for and started") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const std::string roundabout = "PATH=/a:/b:/c:/d:/e:/f:/g:/h:/i:/j:/k:$PATH exec env sh -c '" + doing("luck") + "'";
   CHECK(printed_by(Json{{"n1", roundabout}}.dump()) == printed_by(alone("luck")));
 }
 
 TEST_CASE("a name that no node has is refused at once, and DNS knows those of nodes") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(Json{{"n1", "exec sleep 99"}, {"n2", doing("names")}}.dump()) ==
         Lines{"n2: 0.0 no such name", "n2: 0.0 10.0.0.1"});
 }
 
 TEST_CASE("who spins until a time sees it come") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(alone("spin")) == Lines{"n1: 2.0 spun"});
 }
 
 TEST_CASE("more than a pipe holds goes through it") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(R"({"n1": "head -c 1000000 /dev/zero | cat | wc -c; exec sleep 99"})") == Lines{"n1: 1000000"});
 }
 
 TEST_CASE("who has printed, and then puts a pipe in the place of its output, waits there for room") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   for (const char* how : {"replace", "close"})
     CHECK(printed_by(alone(fmt::format("redirect {}", how))) == Lines{"n1: 0.0 before", "n1: 1.0 1000000"});
 }
 
 TEST_CASE("an epoll is not taken for the one that had its number before") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(printed_by(alone("epolls")) == Lines{"n1: 1.0 0", "n1: 1.0 1"});
 }
 
 TEST_CASE("more than a socket holds goes through it, in the same segments each time") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Folder folder;
   const std::string nodes = Json{{"n1", doing("sink")}, {"n2", doing("source n1")}}.dump();
   CHECK(printed_by(nodes) == Lines{"n1: 1.0 9000000", "n1: 2.0 9000000"});
@@ -147,7 +147,8 @@ TEST_CASE("more than a socket holds goes through it, in the same segments each t
 }
 
 TEST_CASE("files have the times of the world, and nothing of the machine is written") {
-  if (!can_run() || !has_mounts()) return;
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
   CHECK(printed_by(alone("status")) ==
         Lines{"n1: 3.0 old 2 device 254", "n1: 3.0 old 1 device 254", "n1: 3.0 written elsewhere False"});
   CHECK(printed_by(R"({"n1": "echo x > {cwd}/of-a-node; cat {cwd}/of-a-node; exec sleep 99"})") == Lines{"n1: x"});
@@ -155,7 +156,7 @@ TEST_CASE("files have the times of the world, and nothing of the machine is writ
 }
 
 TEST_CASE("a call that is not known fails, and is named with its program") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Logged ran = logged(alone("unknown"));
   CHECK(ran.status == 1);
   CHECK(has(ran.out, "python3 on n1 has made the call perf_event_open"));
@@ -163,14 +164,14 @@ TEST_CASE("a call that is not known fails, and is named with its program") {
 }
 
 TEST_CASE("a panic is a finding, though the process lives on") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Logged ran = logged(R"({"n1": "echo '==1==ERROR: AddressSanitizer: heap-use-after-free'; exec sleep 99"})");
   CHECK(ran.status == 1);
   CHECK(has(ran.out, "programs.no_report"));
 }
 
 TEST_CASE("others hear at once of a program that is killed, and nothing of one whose power fails") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const std::string nodes = Json{{"n1", doing("listen")}, {"n2", doing("watch n1")}}.dump();
   CHECK(printed_by(nodes, R"({"faults": [{"at": "2s", "crash": "n1", "lose": "nothing"}]})") ==
         Lines{"n2: 2.0 closed", "n2: 2.0 ConnectionRefusedError"});
@@ -179,7 +180,7 @@ TEST_CASE("others hear at once of a program that is killed, and nothing of one w
 }
 
 TEST_CASE("which thread goes next is luck, and under pct one may be late") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const auto orders = [](const char* threads, int seeds) {
     std::set<std::string> seen;
     for (int seed = 1; seed <= seeds; ++seed)
@@ -196,7 +197,7 @@ TEST_CASE("which thread goes next is luck, and under pct one may be late") {
 }
 
 TEST_CASE("lines that fit a pattern are roles and facts, for faults and claims") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const std::string patterns =
       R"x("system": {"leader": "leads in (?<term>\\d+)", "facts": {"applied": "apply (?<index>\\d+) (?P<value>\\w+)"}})x";
   const auto with = [&](const char* second, const std::string& more = "") {
@@ -218,7 +219,7 @@ TEST_CASE("lines that fit a pattern are roles and facts, for faults and claims")
 }
 
 TEST_CASE("operations that a program prints are judged, and drawn") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const auto says = [](const char* name, int second) {
     return fmt::format(
         R"(sleep {1}; echo '{{"process": "{0}", "type": "invoke", "op": "lock", "key": "L"}}'; sleep 0.5; )"
@@ -247,27 +248,46 @@ TEST_CASE("what a scenario needs is named with its package; in a folder it is pa
   CHECK(has(orrery({"run", folder.str()}).err, "more.json: passed over: no-such-tool is not installed"));
 }
 
-TEST_CASE("programs in JavaScript, Go and C++ do the same in every run") {
-  if (!can_run() || !has_mounts()) return;
+/// Checks that two nodes that run `command` print the same for one seed, and something else for another.
+void check_gossip_is_deterministic(const std::string& command) {
+  const std::string nodes = Json{{"n1, n2", "exec " + command + " n1 n2"}}.dump();
+  const Lines first = printed_by(nodes, R"({"duration": "1s"})");
+  CHECK(first.size() > 20);
+  CHECK(printed_by(nodes, R"({"duration": "1s"})") == first);
+  CHECK(printed_by(nodes, R"({"duration": "1s", "seed": 2})") != first);
+}
+
+TEST_CASE("a program in JavaScript does the same in every run") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("node"));
+  check_gossip_is_deterministic("node {cwd}/tests/data/programs/gossip.js");
+}
+
+TEST_CASE("a program in Go does the same in every run") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("go"));
   const Folder folder;
-  const std::string sources = "tests/data/programs/gossip";
   const std::string program = folder.at("gossip");
-  for (const auto& [tool, build, command] : std::vector<std::array<std::string, 3>>{
-           {"node", "true", "node {cwd}/" + sources + ".js"},
-           {"go", fmt::format("go build -o '{}' {}.go", program, sources), program},
-           {"c++", fmt::format("c++ -pthread -o '{}' {}.cc", program, sources), program}}) {
-    if (installed_program(tool).empty()) continue;
-    REQUIRE(std::system(build.c_str()) == 0);
-    const std::string nodes = Json{{"n1, n2", "exec " + command + " n1 n2"}}.dump();
-    const Lines first = printed_by(nodes, R"({"duration": "1s"})");
-    CHECK(first.size() > 20);
-    CHECK(printed_by(nodes, R"({"duration": "1s"})") == first);
-    CHECK(printed_by(nodes, R"({"duration": "1s", "seed": 2})") != first);
-  }
+  const std::string build = fmt::format("go build -o '{}' tests/data/programs/gossip.go", program);
+  REQUIRE(std::system(build.c_str()) == 0);
+  check_gossip_is_deterministic(program);
+}
+
+TEST_CASE("a program in C++ does the same in every run") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("c++"));
+  const Folder folder;
+  const std::string program = folder.at("gossip");
+  const std::string build = fmt::format("c++ -pthread -o '{}' tests/data/programs/gossip.cc", program);
+  REQUIRE(std::system(build.c_str()) == 0);
+  check_gossip_is_deterministic(program);
 }
 
 TEST_CASE("a port that nobody listens on is named, and so is a server that does not come back") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   CHECK(
       has(logged(alone("listen"), R"({"workload": [{"id": "load", "kind": "kv", "clients": 1, "rate": "10/s"}]})").out,
           "nobody listens on port 6379, where clients ask (the option \"port\"); n1 listens on 9000"));
@@ -279,7 +299,7 @@ TEST_CASE("a port that nobody listens on is named, and so is a server that does 
 }
 
 TEST_CASE("a failure is made small, names its programs, and is explained") {
-  if (!can_run()) return;
+  NEEDS(need::seccomp());
   const Folder folder;
   const std::string script = folder.write("once.sh", "if [ -e was ]; then exit 1; fi; : > was; sync; exec sleep 99\n");
   const std::string file = folder.write(

@@ -1,11 +1,10 @@
 // Servers as Debian ships them, in the scenarios that ship with them here. tools/test unpacks the small ones; where
-// others are not installed, their scenarios are left out.
+// others are not installed, their cases are skipped.
 #include <string>
 
 #include <doctest/doctest.h>
-#include <unistd.h>
 
-#include "tests/tools/programs/can_run.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/tools/programs/printed.hpp"
 
 namespace orrery::tools::programs_test {
@@ -13,30 +12,68 @@ namespace {
 
 void check_shipped(const std::string& target, bool twice = false) {
   const Ran ran = orrery({"run", "scenarios/programs/" + target, twice ? "--verify-determinism" : "-q"});
-  if (ran.status == 2 && has(ran.err, "is not installed")) {
-    MESSAGE(ran.err);
-    return;
-  }
   CAPTURE(target);
   CAPTURE(ran.out);
   CAPTURE(ran.err);
   CHECK(ran.status == 0);
 }
 
-TEST_CASE("servers that people run behave as their documentation says") {
-  if (!can_run()) return;
-  for (const char* scenario :
-       {"redis-forgets.json", "redis-min-replicas.json", "redis-power.json", "redlock.json", "memcached-forgets.json",
-        "sqlite-power.json", "rename-without-sync.json", "etcd-leader-parted.json", "etcd-power.json"})
-    check_shipped(scenario);
+TEST_CASE("Redis behaves as documented") {
+  NEEDS(need::seccomp());
+  NEEDS(need::program("redis-server"));
+  check_shipped("redis-forgets.json");
+  check_shipped("redis-min-replicas.json");
+  check_shipped("redis-power.json");
+  check_shipped("redlock.json");
 }
 
-TEST_CASE("their runs are the same when they are made again") {
-  if (!can_run() || !has_mounts()) return;
-  for (const char* scenario : {"redis-failover.json", "nginx-backend-dies.json", "etcd-leader-crash.json"})
-    check_shipped(scenario, true);
-  if (access("/usr/lib/python3/dist-packages/kazoo", F_OK) == 0)
-    check_shipped("zookeeper-lock.json#holder-stands-still", true);
+TEST_CASE("memcached behaves as documented") {
+  NEEDS(need::seccomp());
+  NEEDS(need::program("memcached"));
+  check_shipped("memcached-forgets.json");
+}
+
+TEST_CASE("SQLite and rename() behave as documented in a power failure") {
+  NEEDS(need::seccomp());
+  check_shipped("sqlite-power.json");
+  check_shipped("rename-without-sync.json");
+}
+
+TEST_CASE("etcd behaves as documented") {
+  NEEDS(need::seccomp());
+  NEEDS(need::program("etcd"));
+  check_shipped("etcd-leader-parted.json");
+  check_shipped("etcd-power.json");
+}
+
+TEST_CASE("a run of Redis is deterministic") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("redis-server"));
+  check_shipped("redis-failover.json", true);
+}
+
+TEST_CASE("a run of nginx is deterministic") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("nginx"));
+  check_shipped("nginx-backend-dies.json", true);
+}
+
+TEST_CASE("a run of etcd is deterministic") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("etcd"));
+  check_shipped("etcd-leader-crash.json", true);
+}
+
+TEST_CASE("a run of ZooKeeper is deterministic") {
+  NEEDS(need::seccomp());
+  NEEDS(need::mounts());
+  NEEDS(need::program("java"));
+  NEEDS(need::file("/usr/share/java/zookeeper.jar"));
+  NEEDS(need::file("/usr/lib/python3/dist-packages/kazoo"));
+  check_shipped("zookeeper-lock.json#holder-stands-still", true);
 }
 
 }  // namespace

@@ -3,8 +3,7 @@ same program in virtual time, under power failures.
 
 Usage: servers_test.py ORRERY [NAME...]    (from the root of the tree)
 
-The last line is "N passed, M failed". What can't be tried here is said with its reason and counts as nothing. No check
-rests on how fast the machine is: each waits for what it is about.
+No check depends on how fast the machine is: each waits for what it is about.
 """
 
 import contextlib
@@ -19,17 +18,17 @@ import subprocess
 import sys
 import tempfile
 import time
-import traceback
 from collections.abc import Callable, Iterator
 from typing import Any
 
+sys.dont_write_bytecode = True
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / name) for name in ("layout", "support")]
+import needs  # noqa: E402
+from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SECRET = "sixteen-letters-at-least"
-PATIENCE = 120
-
-
-class Skipped(Exception):
-    """It can't be tried here."""
+PATIENCE = 300
 
 
 class Error(str):
@@ -208,8 +207,7 @@ def random_request(luck: random.Random) -> str:
 
 
 def check_replies_are_those_of_redis() -> None:
-    if not shutil.which("redis-server"):
-        raise Skipped("redis-server is not installed")
+    needs.program("redis-server")
     with cluster("n1") as store:
         store.start("n1")
         port = free_ports(1)[0]
@@ -417,12 +415,10 @@ def check_another_system() -> None:
 
 
 def run_in_virtual_time(variant: str, *flags: str) -> None:
-    if b"libasan" in subprocess.run(["ldd", ORRERY], capture_output=True, check=False).stdout:
-        raise Skipped("a program under sanitizers reads what a world does not keep the same")
+    needs.seccomp(ORRERY)
+    needs.no_sanitizer(ORRERY)  # a sanitizer reads state that the simulator does not control
     ran = subprocess.run([ORRERY, "run", f"scenarios/programs/orrery-power.json#{variant}", *flags],
                          capture_output=True, text=True, check=False)
-    if ran.returncode == 2 and re.search("seccomp|ptrace|not allowed|no system", ran.stderr):
-        raise Skipped(ran.stderr.strip())
     assert ran.returncode == 0, ran
 
 
@@ -450,20 +446,8 @@ def check_a_leader_that_is_further_than_a_retry() -> None:
 
 
 def main() -> int:
-    passed = failed = 0
-    for name, check in list(globals().items()):
-        if not name.startswith("check_") or (sys.argv[2:] and name not in sys.argv[2:]):
-            continue
-        try:
-            check()
-            passed += 1
-        except Skipped as reason:
-            print(f"skipped: {name}: {reason}")
-        except (AssertionError, OSError, subprocess.SubprocessError):
-            failed += 1
-            print(f"FAILED {name}: {traceback.format_exc()}")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    names = sys.argv[2:] or [name for name in globals() if name.startswith("check_")]
+    return int(run_and_summarise(suite_of({name: globals()[name] for name in names})))
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@
 #include "algorithms/catalog.hpp"
 #include "algorithms/raft/messages.hpp"
 #include "sim/run/run.hpp"
-#include "tests/support/sanitized.hpp"
+#include "tests/support/needs.hpp"
 #include "tools/input/loading.hpp"
 
 namespace orrery::host {
@@ -49,8 +49,8 @@ class RoundTrips final : public sim::Observer {
   std::set<Lsn> checkpoints_;
 };
 
-TEST_CASE("messages, records and checkpoints of the shipped scenarios come back from their bytes" *
-          doctest::skip(sanitized)) {
+TEST_CASE("messages, records and checkpoints of the shipped scenarios come back from their bytes") {
+  NEEDS(need::no_sanitizer());
   std::uint64_t count = 0;
   std::set<std::string> systems;
   for (const char* folder : {"cluster", "echo", "hashing", "keyspace", "locking", "raft", "transactions"})

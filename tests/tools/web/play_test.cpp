@@ -5,6 +5,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/console/browser.hpp"
 #include "tools/input/files.hpp"
@@ -12,18 +13,27 @@
 
 namespace orrery::tools {
 
-TEST_CASE("play writes the page with the scenario as text, or says what builds the page") {
-  const Folder folder;
+constexpr const char* built_page = "build-web/orrery.html";
+
+Ran play_into(const Folder& folder) {
   const std::string scenario = folder.write("strange.json", R"({"name": "</script><script>alert(1)</script>",
     "duration": "1s", "system": {"kind": "echo", "nodes": 1}})");
-  const Ran ran = orrery({"play", scenario, "--seed", "5", "-o", folder.at("page.html")});
-  const bool built = read_file("build-web/orrery.html").has_value();
-  if (!built) {
-    CHECK(ran.status == 2);
-    CHECK(ran.err.find("tools/web/build") != std::string::npos);
-    CHECK(!folder.has("page.html"));
-    return;
-  }
+  return orrery({"play", scenario, "--seed", "5", "-o", folder.at("page.html")});
+}
+
+TEST_CASE("play names the command that builds the page if it is not built") {
+  NEEDS(need::Need{!read_file(built_page).has_value(), "a tree without the web build"});
+  const Folder folder;
+  const Ran ran = play_into(folder);
+  CHECK(ran.status == 2);
+  CHECK(ran.err.find("tools/web/build") != std::string::npos);
+  CHECK(!folder.has("page.html"));
+}
+
+TEST_CASE("play writes the page with the scenario as text") {
+  NEEDS(need::file(built_page));
+  const Folder folder;
+  const Ran ran = play_into(folder);
   CHECK(ran.status == 0);
   const std::string page = read_file(folder.at("page.html")).value();
   const std::size_t block = page.find(R"(id="run">)");

@@ -8,6 +8,7 @@
 
 #include "algorithms/cluster/balancing/claims.hpp"
 #include "algorithms/cluster/balancing/mutants.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 using namespace orrery;
@@ -22,7 +23,8 @@ TEST_CASE("a cluster in chaos keeps its promises, all of them judged, and reache
   swarm::comes_through(cluster_swarm);
 }
 
-TEST_CASE("chaos finds every mutant of load balancing, and every claim falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of load balancing, and every claim falls") {
+  NEEDS(need::no_sanitizer());
   std::vector<MutantSpec> mutants = balancing::mutant_specs();
   // What needs a store behind the backends is for the whole's swarm to find.
   std::erase_if(mutants, [](const MutantSpec& mutant) { return mutant.breaks == "linearizable"; });

@@ -9,6 +9,7 @@
 #include "algorithms/cluster/balancing/metrics_claims.hpp"
 #include "algorithms/cluster/monitoring/claims.hpp"
 #include "algorithms/cluster/monitoring/mutants.hpp"
+#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
 using namespace orrery;
@@ -34,7 +35,8 @@ TEST_CASE("a balancer that runs late is not accused of deafness to its monitor")
   swarm::comes_through_late(monitor_swarm, {200'007, 200'017});
 }
 
-TEST_CASE("chaos finds every mutant of monitoring, and every claim falls" * doctest::skip(sanitized)) {
+TEST_CASE("chaos finds every mutant of monitoring, and every claim falls") {
+  NEEDS(need::no_sanitizer());
   const std::set<std::string> fallen = swarm::finds(monitor_swarm, monitoring::mutant_specs());
   check_fallen(monitoring::claim_infos(), fallen);
   check_fallen(balancing::metrics_claim_infos(), fallen);
