@@ -72,6 +72,7 @@ test('project of 9c976f2', python, args: [files('outside/kept_project_test.py'),
 # What looks at the sources alone, whatever the compiler.
 test('layout', python, args: files('../tools/dev/layout_check.py'), suite: 'tree', timeout: 120)
 test('layout check', python, args: files('layout/layout_check_test.py'), suite: 'tree', timeout: 120)
+test('public headers', python, args: files('layout/public_headers_test.py'), suite: 'tree', timeout: 120)
 test('golden scripts check', python, args: files('layout/golden_scripts_test.py'), suite: 'tree', timeout: 120)
 test('random mistakes', python, args: files('layout/mutate_test.py'), suite: 'tree', timeout: 120)
 test('early returns', python, args: files('layout/early_return_test.py'), suite: 'tree', timeout: 120)

@@ -1,40 +1,58 @@
 #!/usr/bin/env python3
-"""Prints the public headers, a path a line: the front doors that are documented, and what they include.
+"""Checks the headers in tools/library/public_headers.txt and prints their paths, one per line.
 
-Usage: public_headers.py ROOT     exits with 1 if one of them reaches a header of another library
+Usage: public_headers.py ROOT
+
+Exits with 1 if a listed header is missing, or includes an unlisted header or a header of another library: an installed
+copy would not compile. The headers in tools/include/ are checked but not printed, because the build installs them under
+other paths (<orrery/main.hpp>).
 """
 
 import pathlib
 import re
 import sys
+from collections.abc import Iterator
 
-FRONT_DOORS = ("algorithms/process/*.hpp", "algorithms/kv/*.hpp", "algorithms/hashing/*.hpp", "algorithms/catalog.hpp",
-               "algorithms/guest/memory.hpp", "algorithms/raft/claims.hpp", "algorithms/raft/commands.hpp",
-               "algorithms/raft/facts.hpp", "algorithms/raft/records.hpp", "algorithms/raft/server.hpp",
-               "algorithms/raft/system.hpp", "sim/history/*.hpp", "sim/scenario/load.hpp", "sim/scenario/error.hpp",
-               "sim/run.hpp", "sim/world.hpp")
-INCLUDE = re.compile(r'^#include ([<"])([^>"]+)[>"]', re.MULTILINE)
+LIST = "tools/library/public_headers.txt"
+INCLUDE_DIRECTORY = "tools/include/"
+INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*([<"])([^>"\n]+)[>"]', re.MULTILINE)
+STANDARD_HEADER = re.compile(r"[a-z_]+")
 
 
-def main(root: pathlib.Path) -> int:
-    """Returns the exit status."""
-    waiting = [path.relative_to(root).as_posix() for door in FRONT_DOORS for path in root.glob(door)]
-    public: set[str] = set()
-    foreign: set[str] = set()
-    while waiting:
-        header = waiting.pop()
-        if header in public:
+def listed_headers(root: pathlib.Path) -> list[str]:
+    lines = (line.strip() for line in (root / LIST).read_text(encoding="utf-8").splitlines())
+    return sorted({line for line in lines if line and not line.startswith("#")})
+
+
+def problems(root: pathlib.Path, headers: list[str]) -> Iterator[str]:
+    """Yields a message for each missing header, and for each include that a user of the library could not resolve."""
+    installed = {header.removeprefix(INCLUDE_DIRECTORY) for header in headers}
+    for header in headers:
+        if not (root / header).is_file():
+            yield f"{header}: is listed in {LIST} but does not exist; a public header must keep its path"
             continue
-        public.add(header)
         for bracket, included in INCLUDE.findall((root / header).read_text(encoding="utf-8")):
+            if included in installed:
+                continue
             if bracket == '"':
-                waiting.append(included)
-            elif "/" in included or included.endswith((".h", ".hpp")):
-                foreign.add(f"{header}: <{included}> is of another library, which a user of this header would need")
-    print("\n".join(sorted(public)))
-    print("\n".join(sorted(foreign)), end="", file=sys.stderr)
-    return 1 if foreign else 0
+                yield f'{header}: includes "{included}", which is not listed in {LIST}'
+            elif not STANDARD_HEADER.fullmatch(included):
+                yield f"{header}: includes <{included}>, which is neither a public header nor a standard C++ header"
+
+
+def main(arguments: list[str]) -> int:
+    if len(arguments) != 1:
+        print("usage: public_headers.py ROOT", file=sys.stderr)
+        return 2
+    root = pathlib.Path(arguments[0])
+    headers = listed_headers(root)
+    found = list(problems(root, headers))
+    if found:
+        print("\n".join(found), file=sys.stderr)
+        return 1
+    print("\n".join(header for header in headers if not header.startswith(INCLUDE_DIRECTORY)))
+    return 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(pathlib.Path(sys.argv[1])))
+    sys.exit(main(sys.argv[1:]))

@@ -22,6 +22,7 @@ orrery_lib = library('orrery',
 # Headers keep the paths that they have here, below one folder.
 header_folder = get_option('includedir') / 'orrery'
 install_headers('../include/orrery/main.hpp', '../include/orrery/serve.hpp', subdir: 'orrery')
+fs.read('public_headers.txt')  # so that Meson reconfigures when the list changes
 public_headers = run_command(python, files('../dev/public_headers.py'), meson.project_source_root(), check: true)
 foreach header : public_headers.stdout().strip().split('\n')
   install_headers('../..' / header, install_dir: header_folder / fs.parent(header))
