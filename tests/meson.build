@@ -61,13 +61,16 @@ test('doctest runner', python, args: [files('layout/doctest_runner_test.py'), ru
 files('outside/raft_host.cpp')
 
 # What `orrery new --project` of an earlier version wrote is built as it stands.
-kept = 'data/formats/9c976f2/project'
-kept_project = executable('kept_project',
-  files(kept / 'src/claims.cpp', kept / 'src/main.cpp', kept / 'src/my_lock.cpp', kept / 'src/system.cpp'),
-  include_directories: [root_include, include_directories('../tools/include')], override_options: quick,
-  dependencies: tools_dep)
-test('project of 9c976f2', python, args: [files('outside/kept_project_test.py'), kept_project], suite: 'unit',
-  timeout: test_time, workdir: meson.current_source_dir() / kept)
+foreach version : ['9c976f2', '1209208']
+  kept = 'data/formats' / version / 'project'
+  kept_project = executable('kept_project_' + version,
+    files(kept / 'src/claims.cpp', kept / 'src/main.cpp', kept / 'src/my_lock.cpp', kept / 'src/system.cpp'),
+    include_directories: [root_include, include_directories('../tools/include')], override_options: quick,
+    dependencies: tools_dep)
+  test('project of ' + version, python, args: [files('outside/kept_project_test.py'), kept_project], suite: 'unit',
+    timeout: test_time, workdir: meson.current_source_dir() / kept)
+endforeach
+test('files of 1209208', python, args: [files('tools/kept_files_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 # What looks at the sources alone, whatever the compiler.
 test('layout', python, args: files('../tools/dev/layout_check.py'), suite: 'tree', timeout: 120)

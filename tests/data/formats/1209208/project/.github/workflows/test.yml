@@ -1,0 +1,32 @@
+# Builds the testbed, runs its scenarios and looks for its mutants. Orrery comes from subprojects/orrery.wrap, or from the
+# package whose address the repository's variable ORRERY_PACKAGE has.
+name: test
+
+on:
+  push:
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 30
+    steps:
+      - name: Install what the build needs
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates curl git g++ meson ninja-build pkg-config python3 \
+            libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev
+      - name: Install Orrery
+        if: ${{ vars.ORRERY_PACKAGE != '' }}
+        run: |
+          curl -fsSL -o orrery.deb "$PACKAGE"
+          apt-get install -y ./orrery.deb
+        env:
+          PACKAGE: ${{ vars.ORRERY_PACKAGE }}
+      - uses: actions/checkout@v4
+      - run: meson setup build
+      - run: meson test -C build --print-errorlogs

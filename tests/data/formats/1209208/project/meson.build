@@ -1,0 +1,18 @@
+project('my_lock', 'cpp', version: '0.1.0', meson_version: '>=1.0.0',
+  default_options: ['cpp_std=c++20', 'warning_level=3', 'buildtype=debugoptimized'])
+
+# From subprojects/orrery.wrap where a project has one, also if another is installed.
+if import('fs').is_file('subprojects/orrery.wrap')
+  subproject('orrery')
+endif
+orrery_dep = dependency('orrery')
+testbed = executable('my_lock',
+  'src/claims.cpp',
+  'src/my_lock.cpp',
+  'src/main.cpp',
+  'src/system.cpp',
+  dependencies: orrery_dep)
+
+root = meson.current_source_dir()
+test('scenarios end as they say', testbed, args: ['run', 'scenarios'], workdir: root)
+test('a campaign finds every mutant', testbed, args: ['mutants', '--seeds', '2000', '--no-shrink'], workdir: root, timeout: 300)
