@@ -113,6 +113,9 @@ test('workflows', yaml_python.found() ? yaml_python : python, args: [files('tool
 test('servers', python, args: [files('tools/serve/servers_test.py'), orrery], suite: 'unit', timeout: test_time,
   workdir: meson.project_source_root())
 
+# The known bugs of etcd and ZooKeeper, from scripted faults.
+test('findings', python, args: [files('system/findings_test.py'), orrery], suite: 'unit', timeout: test_time)
+
 golden_options = []
 if get_option('b_sanitize') != 'none'
   golden_options = ['--quick']
