@@ -104,7 +104,7 @@ struct Question {
   std::vector<NodeId> agreed;
 };
 /// One attempt of a client to take a lock, at several servers.
-struct Attempt {
+struct OpenAttempt {
   Owner owner;
   std::string lock;
   std::vector<NodeId> asked;
@@ -148,7 +148,7 @@ struct Ghost {
   std::vector<std::pair<NodeId, std::string>> waiting;
   bool wanted = false;  ///< somebody has waited for one
   std::vector<Question> questions;
-  std::vector<Attempt> attempting;  ///< one of each client at most
+  std::vector<OpenAttempt> attempting;  ///< one of each client at most
   std::vector<Arrived> arrived;
   LastingLeases lasting;
   std::uint64_t began = 0;   ///< beliefs
@@ -199,7 +199,7 @@ class LockJudge final : public Judge {
   void judge_freed(const Step& step, const Freed& freed, Verdicts& verdicts);
   void judge_write(const Step& step, const Write& write, Verdicts& verdicts);
   void judge_send(const Step& step, const Send& send, Verdicts& verdicts);
-  void judge_failed(const Step& step, const Attempt& attempt, Verdicts& verdicts) const;
+  void judge_failed(const Step& step, const OpenAttempt& attempt, Verdicts& verdicts) const;
   void end_attempt(const Step& step, Outcome outcome, Verdicts& verdicts);
   void note_question(const Step& step, std::uint64_t round, const Owner& owner, Duration lease, bool extends);
   void note_answer(const Step& step, const LeaseReply& reply);
@@ -224,7 +224,7 @@ void LockJudge::judge(const Step& step, Verdicts& verdicts) {
   if (step.kind == EventKind::start) {
     std::erase_if(ghost.beliefs, [&](const Belief& belief) { return belief.client == step.node; });
     std::erase_if(ghost.waiting, [&](const auto& waiting) { return waiting.first == step.node; });
-    std::erase_if(ghost.attempting, [&](const Attempt& attempt) { return attempt.owner.client == step.node; });
+    std::erase_if(ghost.attempting, [&](const OpenAttempt& attempt) { return attempt.owner.client == step.node; });
     std::erase_if(ghost.arrived, [&](const Arrived& each) { return each.at == step.node; });
     ghost.lasting.begin(step);
   }
@@ -461,16 +461,16 @@ void LockJudge::judge_send(const Step& step, const Send& send, Verdicts& verdict
   } else if (const auto* take = send.message.as<SetNx>()) {
     note_question(step, take->round, take->owner, take->lease, false);
     if (!config_->independent) return;
-    Attempt* attempt =
-        find_where(ghost.attempting, [&](const Attempt& each) { return each.owner.client == step.node; });
+    OpenAttempt* attempt =
+        find_where(ghost.attempting, [&](const OpenAttempt& each) { return each.owner.client == step.node; });
     if (attempt != nullptr && attempt->owner != take->owner) {
       end_attempt(step, Outcome::fail, verdicts);
       attempt = nullptr;
     }
-    if (attempt == nullptr) attempt = &ghost.attempting.emplace_back(Attempt{take->owner, take->lock, {}, {}});
+    if (attempt == nullptr) attempt = &ghost.attempting.emplace_back(OpenAttempt{take->owner, take->lock, {}, {}});
     attempt->asked.push_back(send.to);
   } else if (const auto* free = send.message.as<Free>()) {
-    for (Attempt& attempt : ghost.attempting)
+    for (OpenAttempt& attempt : ghost.attempting)
       if (attempt.owner == free->owner && attempt.lock == free->lock) attempt.given_back.push_back(send.to);
   }
 }
@@ -506,14 +506,14 @@ void LockJudge::note_answer(const Step& step, const LeaseReply& reply) {
 
 void LockJudge::end_attempt(const Step& step, Outcome outcome, Verdicts& verdicts) {
   auto& all = ghost_.write().attempting;
-  const auto is_own = [&](const Attempt& attempt) { return attempt.owner.client == step.node; };
-  const Attempt* attempt = find_where(all, is_own);
+  const auto is_own = [&](const OpenAttempt& attempt) { return attempt.owner.client == step.node; };
+  const OpenAttempt* attempt = find_where(all, is_own);
   if (attempt == nullptr) return;
   if (outcome != Outcome::ok) judge_failed(step, *attempt, verdicts);
   std::erase_if(all, is_own);
 }
 
-void LockJudge::judge_failed(const Step& step, const Attempt& attempt, Verdicts& verdicts) const {
+void LockJudge::judge_failed(const Step& step, const OpenAttempt& attempt, Verdicts& verdicts) const {
   const auto& given_back = attempt.given_back;
   for (const NodeId server : attempt.asked)
     check(step, verdicts, Claim::unlocks_all,

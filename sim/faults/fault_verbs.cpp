@@ -46,16 +46,15 @@ std::string jump_text(Duration by) {
 
 /// What the action is for a machine; nothing: it is not about disks.
 std::optional<DiskFault> disk_fault_of(const Action& action) {
-  using Kind = DiskFault::Kind;
-  constexpr std::array<std::pair<Verb, Kind>, 9> kinds{{{Verb::disk_lie, Kind::lie},
-                                                        {Verb::disk_stall, Kind::stall},
-                                                        {Verb::disk_slow, Kind::slow},
-                                                        {Verb::disk_full, Kind::full},
-                                                        {Verb::disk_error, Kind::error},
-                                                        {Verb::disk_rot, Kind::rot},
-                                                        {Verb::disk_lose, Kind::lose},
-                                                        {Verb::disk_misdirect, Kind::misdirect},
-                                                        {Verb::disk_wipe, Kind::wipe}}};
+  constexpr std::array<std::pair<Verb, DiskFault::Kind>, 9> kinds{{{Verb::disk_lie, DiskFault::Kind::lie},
+                                                                   {Verb::disk_stall, DiskFault::Kind::stall},
+                                                                   {Verb::disk_slow, DiskFault::Kind::slow},
+                                                                   {Verb::disk_full, DiskFault::Kind::full},
+                                                                   {Verb::disk_error, DiskFault::Kind::error},
+                                                                   {Verb::disk_rot, DiskFault::Kind::rot},
+                                                                   {Verb::disk_lose, DiskFault::Kind::lose},
+                                                                   {Verb::disk_misdirect, DiskFault::Kind::misdirect},
+                                                                   {Verb::disk_wipe, DiskFault::Kind::wipe}}};
   for (const auto& [verb, kind] : kinds)
     if (verb == action.verb) return DiskFault{kind, action.key, action.path, action.sync, action.records, action.calls};
   return std::nullopt;

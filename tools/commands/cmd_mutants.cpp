@@ -263,7 +263,7 @@ std::vector<MutantCell> cells_of(const MutantsOptions& options, Console& console
 
 /// What of a score is passed on by the process that made it, besides the mutations of the attempt.
 template <class Score, class Each>
-void for_each_member(Score& score, Each&& each) {
+void for_each_score_member(Score& score, Each&& each) {
   each("found", score.found);
   each("attempts", score.attempts);
   each("events", score.events);
@@ -280,7 +280,7 @@ void for_each_member(Score& score, Each&& each) {
 
 Json score_json(const MutantScore& score) {
   Json json{{"mutations", campaign::json_of(score.attempt.mutations)}};
-  for_each_member(score, [&](const char* key, const auto& value) { json[key] = value; });
+  for_each_score_member(score, [&](const char* key, const auto& value) { json[key] = value; });
   return json;
 }
 
@@ -292,7 +292,7 @@ MutantScore score_of(const campaign::Answer& answer) {
     return score;
   }
   const Json json = Json::parse(answer.text);
-  for_each_member(score, [&](const char* key, auto& into) { json.at(key).get_to(into); });
+  for_each_score_member(score, [&](const char* key, auto& into) { json.at(key).get_to(into); });
   score.attempt.mutations = campaign::read_mutations(json["mutations"]);
   return score;
 }

@@ -42,9 +42,9 @@ std::string with_places(std::string_view command, const fs::path& here) {
   std::string result;
   bool is_first = true;
   while (!command.empty()) {
-    const std::size_t blanks = std::min(command.find_first_not_of(' '), command.size());
-    result += command.substr(0, blanks);
-    command.remove_prefix(blanks);
+    const std::size_t indent = std::min(command.find_first_not_of(' '), command.size());
+    result += command.substr(0, indent);
+    command.remove_prefix(indent);
     const std::string_view word = command.substr(0, command.find(' '));
     command.remove_prefix(word.size());
     result += placed(word, is_first, here);

@@ -26,7 +26,7 @@ constexpr std::array images = std::to_array<Image>({
      ""},
 });
 
-std::string file_name(const fs::path& path) { return path.filename().string(); }
+std::string last_component(const fs::path& path) { return path.filename().string(); }
 
 }  // namespace
 
@@ -44,7 +44,7 @@ std::vector<std::string> words_of(const Service& service) {
   const std::vector<std::string> usual = image == nullptr ? std::vector<std::string>() : words_in(image->command);
   std::vector<std::string> words = service.entrypoint.value_or(std::vector<std::string>());
   // The script with which images begin starts what it is given.
-  if (!words.empty() && file_name(words.front()) == "docker-entrypoint.sh") words.clear();
+  if (!words.empty() && last_component(words.front()) == "docker-entrypoint.sh") words.clear();
   const bool has_program = !words.empty();
   if (service.command) words.insert(words.end(), service.command->begin(), service.command->end());
   const bool are_options = !words.empty() && (words.front().starts_with('-') || words.front().ends_with(".conf"));
@@ -53,8 +53,9 @@ std::vector<std::string> words_of(const Service& service) {
   if (words.empty()) return words;
   std::string& program = words.front();
   // Where an image has it, nothing is.
-  if (program.starts_with('/') && !fs::exists(program) && file_name(fs::path(program).parent_path()).ends_with("bin"))
-    program = file_name(program);
+  if (program.starts_with('/') && !fs::exists(program) &&
+      last_component(fs::path(program).parent_path()).ends_with("bin"))
+    program = last_component(program);
   if (program == "python") program = "python3";
   const std::vector<std::string> options = image == nullptr ? usual : words_in(image->options);
   if (!options.empty() && program == usual.front() &&

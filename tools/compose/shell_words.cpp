@@ -11,7 +11,7 @@
 namespace orrery::tools {
 namespace {
 
-constexpr std::string_view blanks = " \t\r\n";
+constexpr std::string_view word_separators = " \t\r\n";
 constexpr std::string_view name_letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
 
 bool is_in(char letter, std::string_view letters) { return letters.find(letter) != std::string_view::npos; }
@@ -77,7 +77,7 @@ std::vector<std::string> words_in(std::string_view text) {
     } else if (letter == '"' || letter == '\'') {
       quote = letter;
       is_word = true;
-    } else if (is_in(letter, blanks)) {
+    } else if (is_in(letter, word_separators)) {
       if (is_word) words.push_back(std::exchange(word, ""));
       is_word = false;
     } else if (is_in(letter, ";&|<>")) {

@@ -15,7 +15,7 @@
 namespace orrery::tools {
 namespace {
 
-constexpr std::uint64_t most_events = 20'000'000;  // of a run that hangs
+constexpr std::uint64_t followed_events_max = 20'000'000;  // of a run that hangs
 
 class RareWatch final : public sim::Observer {
  public:
@@ -71,7 +71,7 @@ RareMoments rare_moments_of(const sim::Plan& plan, Duration until) {
   world.watch(&watch);
   sim::StepFollower follower(own);
   try {
-    for (Duration now{}; world.events() < most_events && follower.advance(world, until); now = world.now())
+    for (Duration now{}; world.events() < followed_events_max && follower.advance(world, until); now = world.now())
       if (world.now() != now && !world.stopped()) watch.look_at(world, follower.done());
   } catch (const EnsureFailure&) {
     rare.fails = true;

@@ -222,7 +222,7 @@ class Writer {
   }
 
   void operations() {
-    for (const Operation& operation : story_.operations)
+    for (const diagrams::Operation& operation : story_.operations)
       span(pid(operation.node), operation.from, operation.to, operation.label, "operation",
            fmt::format("\"outcome\":\"{}\"", kOutcomeNames.at(static_cast<std::size_t>(operation.outcome))));
   }

@@ -113,7 +113,7 @@ class Log {
     tick(record, "timer", fmt::format("timer {}", timer.timer));
   }
 
-  void add(const TraceRecord& record, const Durable& durable) {
+  void add(const TraceRecord& record, const diagrams::Durable& durable) {
     tick(record, "durable", fmt::format("durable up to {}", durable.upto));
   }
 

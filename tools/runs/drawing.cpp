@@ -34,13 +34,13 @@ using scenario::JsonValue;
 constexpr std::uint64_t kMost = 1'000'000'000;
 
 /// Where an option was given, for errors: `--from` or `crash.json: draw.from`.
-using Place = std::string;
+using OptionName = std::string;
 
 template <class Value>
 using Words = std::vector<std::pair<std::string, Value>>;
 
 template <class Value>
-Value one_of(const Place& place, const std::string& word, const Words<Value>& words) {
+Value one_of(const OptionName& place, const std::string& word, const Words<Value>& words) {
   std::vector<std::string> names;
   for (const auto& [name, value] : words) {
     if (name == word) return value;
@@ -50,7 +50,7 @@ Value one_of(const Place& place, const std::string& word, const Words<Value>& wo
                              did_you_mean(word, names)));
 }
 
-diagrams::TraceTime time_of(const Place& place, const std::string& text) {
+diagrams::TraceTime time_of(const OptionName& place, const std::string& text) {
   try {
     return sim::parse_duration(text).count();
   } catch (const sim::ValueError& error) {
@@ -58,7 +58,7 @@ diagrams::TraceTime time_of(const Place& place, const std::string& text) {
   }
 }
 
-std::uint64_t number_of(const Place& place, const std::string& text, std::uint64_t least, std::uint64_t most) {
+std::uint64_t number_of(const OptionName& place, const std::string& text, std::uint64_t least, std::uint64_t most) {
   const auto number = sim::number_in<std::uint64_t>(text);
   if (number && *number >= least && *number <= most) return *number;
   throw BadInput(fmt::format("{}: expected a number from {} to {}, found \"{}\"", place, least, most, text));
@@ -66,7 +66,7 @@ std::uint64_t number_of(const Place& place, const std::string& text, std::uint64
 
 }  // namespace
 
-const diagrams::View* view_called(const Place& place, const std::string& name) {
+const diagrams::View* view_called(const OptionName& place, const std::string& name) {
   Words<const diagrams::View*> words;
   for (const diagrams::View& view : diagrams::views()) words.emplace_back(view.name, &view);
   return one_of(place, name, words);
@@ -80,7 +80,7 @@ struct Option {
   std::string DrawingWords::*word;
   std::string value;  ///< how the help names its value
   std::string about;
-  void (*set)(Drawing& drawing, const Place& place, const std::string& word);
+  void (*set)(Drawing& drawing, const OptionName& place, const std::string& word);
 };
 
 const Words<ThemeName>& themes() {
@@ -117,44 +117,46 @@ std::string views_help() {
 const std::vector<Option>& options() {
   static const std::vector<Option> all{
       {"view", &DrawingWords::view, "NAME", views_help(),
-       [](Drawing& into, const Place& place, const std::string& word) { into.view = view_called(place, word); }},
+       [](Drawing& into, const OptionName& place, const std::string& word) { into.view = view_called(place, word); }},
       {"from", &DrawingWords::from, "TIME", "draw from this time on, such as 950ms",
-       [](Drawing& into, const Place& place, const std::string& word) { into.options.from = time_of(place, word); }},
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.from = time_of(place, word);
+       }},
       {"to", &DrawingWords::to, "TIME", "up to this time",
-       [](Drawing& into, const Place& place, const std::string& word) { into.options.to = time_of(place, word); }},
+       [](Drawing& into, const OptionName& place, const std::string& word) { into.options.to = time_of(place, word); }},
       {"time", &DrawingWords::time, "compressed|linear|events",
        "idle time cut out, all to scale, or one moment after the other (compressed)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.time = one_of(place, word, time_modes());
        }},
       {"event", &DrawingWords::event, "N", "the event that the picture is about",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.event = number_of(place, word, 0, kMost);
        }},
       {"messages", &DrawingWords::messages, "N", "how many messages a page may hold (60)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.max_messages = number_of(place, word, 1, kMost);
        }},
       {"pages", &DrawingWords::pages, "N|all", "draw all of the part asked for, on as many pages at most (1)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.pages = word == "all" ? kMost : number_of(place, word, 1, kMost);
        }},
       {"build", &DrawingWords::build, "N", "N figures on one frame, each showing more, for slides (1)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.build = number_of(place, word.starts_with("1..") ? word.substr(3) : word, 1, 1000);
        }},
       {"x", &DrawingWords::x, "PATH", "curves: what goes along, a path that is swept (the first); of cdf: a statistic",
-       [](Drawing& into, const Place&, const std::string& word) { into.options.x = word; }},
+       [](Drawing& into, const OptionName&, const std::string& word) { into.options.x = word; }},
       {"theme", &DrawingWords::theme, "light|dark|print", "what it is to be looked at on (light)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.theme = one_of(place, word, themes());
        }},
       {"size", &DrawingWords::size, "a4|slide|column", "of the page (a4)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.size = one_of(place, word, sizes());
        }},
       {"footer", &DrawingWords::footer, "on|off", "file, seed and claims at the foot of the page (on)",
-       [](Drawing& into, const Place& place, const std::string& word) {
+       [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.footer = one_of(place, word, Words<bool>{{"on", true}, {"off", false}});
        }}};
   return all;
@@ -213,7 +215,7 @@ void check_window(const ViewOptions& options, const std::vector<Subject>& subjec
                                  diagrams::time_text(subject.recording.story.end)));
 }
 
-std::string single_word(const Place& place, const JsonValue& value) {
+std::string single_word(const OptionName& place, const JsonValue& value) {
   if (value.is(JsonValue::Kind::string) || value.is(JsonValue::Kind::number)) return value.text;
   throw BadInput(fmt::format("{}: expected a text or a number, found {}", place, scenario::name_of(value.kind)));
 }
@@ -225,7 +227,7 @@ DrawingWords words_of(const JsonValue& draw, const std::string& prefix) {
   for (const Option& option : options()) known.emplace_back(option.key);
   for (const ListOption& option : list_options()) known.emplace_back(option.key);
   const auto take = [&](const scenario::JsonMember& member) {
-    const Place place = prefix + member.key;
+    const OptionName place = prefix + member.key;
     if (member.key == "note") return;
     for (const Option& option : options())
       if (member.key == option.key) {

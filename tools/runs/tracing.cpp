@@ -51,7 +51,7 @@ sim::RunResult run_under(trace::Recorder& recorder, const sim::Plan& plan, const
 }
 
 /// What the process passes on.
-enum TracePiece : char { line_piece = 'l', record_piece = 'c', full_piece = 'f', outcome_piece = 'r' };
+enum TracePiece : char { trace_line_piece = 'l', record_piece = 'c', full_piece = 'f', outcome_piece = 'r' };
 
 void refuse_overrides(const std::string& trace, const Overrides& overrides, const std::string& until) {
   if (overrides.seed || !overrides.set.empty() || !overrides.sweep.empty() || !overrides.mutants.empty() ||
@@ -68,13 +68,13 @@ sim::RunResult write_trace(const sim::Plan& plan, const Overrides& overrides, co
                            const trace::TraceWriter::LineSink& sink, const MakeRun& make, const ProcessLimits& limits) {
   const auto work = [&](Outbox& done) {
     listen_to_output();
-    const auto pass_on = [&done](std::string_view line) { done.put(line_piece, line); };
+    const auto pass_on = [&done](std::string_view line) { done.put(trace_line_piece, line); };
     trace::TraceWriter writer(plan, origin_of(plan, overrides), pass_on, written_since);
     done.put(outcome_piece, bytes_of({run_under(writer, plan, until, make)}));
   };
   sim::RunResult result;
   const auto take = [&](char kind, std::string_view bytes) {
-    if (kind == line_piece)
+    if (kind == trace_line_piece)
       sink(bytes);
     else
       result = made_from(bytes).result;

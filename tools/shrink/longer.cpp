@@ -17,7 +17,7 @@ constexpr std::array<int, 4> factors{3, 10, 30, 100};
 constexpr std::uint64_t seeds_to_ask = 20;
 constexpr std::uint64_t seeds_to_fail = 17;
 constexpr std::uint64_t shortest_run = 20'000;  // a run that does not fail at once goes on for this long
-constexpr std::uint64_t most_events = 400'000;
+constexpr std::uint64_t longer_events_max = 400'000;
 constexpr std::uint64_t most_to_read = 15'000;  // of the run that the file shows
 
 /// Every fault comes again, after as long as it lasted or a second; one that had no end gets one. The loader refuses
@@ -65,7 +65,7 @@ TimedScenario with_time_for_luck(const TimedScenario& scenario, const Task& task
   for (const int factor : factors) {
     const std::uint64_t events = std::max(scenario.events * static_cast<std::uint64_t>(factor) * 2, shortest_run);
     for (const bool again : {false, true}) {
-      if (task.out_of_time() || events > most_events) return scenario;
+      if (task.out_of_time() || events > longer_events_max) return scenario;
       if (again && !scenario.file.contains("faults")) continue;
       Json file = again ? repeated(scenario.file) : scenario.file;
       file["duration"] = print_duration(factor * duration);

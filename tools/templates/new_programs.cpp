@@ -85,7 +85,7 @@ std::string visits(const Plan& plan) {
   return fmt::format("sleep {}; while sleep 0.2; do{} done", plan.ready, calls);
 }
 
-std::string scenario_of(const std::string& name, const std::vector<ProgramNode>& nodes, const Plan& plan) {
+std::string programs_scenario(const std::string& name, const std::vector<ProgramNode>& nodes, const Plan& plan) {
   const Store& store = plan.clients.store;
   Json json;
   json["orrery"] = 1;
@@ -174,7 +174,7 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
       {"WHERE", trace::line_of(place.here.lexically_relative(repository).generic_string())},
       {"INSTALLED", fmt::format("{}", fmt::join(installed, " "))},
       {"RELEASE", plan.packages.contains("valkey-server") ? "debian:13" : "debian:12"}};
-  project.files = {{"scenario.json", scenario_of(place.name, programs.nodes, plan)},
+  project.files = {{"scenario.json", programs_scenario(place.name, programs.nodes, plan)},
                    {"README.md", filled_template("programs/README.md", marks)},
                    {"ci.yml", filled_template("programs/ci.yml", marks)}};
   return project;

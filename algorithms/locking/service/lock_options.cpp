@@ -84,8 +84,8 @@ std::span<const OptionSpec> lock_option_specs(LockService service) {
 namespace {
 
 Duration believed_of(const LockOptions& options) {
-  constexpr std::int64_t whole = 1'000'000'000;
-  return share_of(options.ttl, {whole - options.drift_factor.parts_per_billion});
+  constexpr std::int64_t billion = 1'000'000'000;
+  return share_of(options.ttl, {billion - options.drift_factor.parts_per_billion});
 }
 
 }  // namespace
