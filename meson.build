@@ -1,5 +1,5 @@
-# Orrery: one static library a folder. A folder's dependency (process_dep, raft_dep, sim_dep ...) carries what it may
-# include and link; who may depend on whom is kept by tools/dev/layout_check.py. Sources are listed one a line, sorted.
+# Orrery's build. Each directory lists its sources, one a line and sorted; algorithms/, sim/ and tools/ group them into a few
+# static libraries, each compiled as one unit. Which directory may include which is enforced by tools/dev/layout_check.py.
 project('orrery', 'cpp',
   version: '0.1.0',
   meson_version: '>=1.0.0',
@@ -69,16 +69,34 @@ if get_option('b_sanitize') != 'none'
   endif
 endif
 
-# The program is optimised where simulated runs spend their time: in the folders that override their options with `hot`. -Og
-# takes half of the compiling of -O2, and no longer than -O0 under sanitizers. -Doptimization=N is for all folders.
-hot = get_option('optimization') == 'g' and get_option('b_sanitize') == 'none' ? ['optimization=2'] : []
+# Optimization is spent where simulated runs spend their time. A library takes one of three levels:
+#   hot   the simulator's core, which every event passes through
+#   warm  algorithms, parsers and the system-call layer; -O1 compiles in two thirds of the time of -O2
+#   cool  the rest; -Og compiles no slower than -O0
+# -Doptimization=N sets one level for all, and so do sanitizers.
+hot = []
+warm = []
 cool = []
-# Each folder is compiled as if it were one file: most of compiling is reading headers and instantiating their templates.
-# -Dunity=off compiles each file by itself. Within another project its options reign, so each folder says so itself.
+warm_args = []
+if within or (get_option('optimization') == 'g' and get_option('b_sanitize') == 'none')
+  hot = ['optimization=2']
+  warm = ['optimization=1']
+  cool = ['optimization=g']
+  if cpp.get_id() == 'gcc'
+    # The passes of -O2 that gain much for little compile time.
+    warm_args = ['-fstrict-aliasing', '-foptimize-sibling-calls', '-freorder-blocks-algorithm=stc', '-fstore-merging',
+      '-fpeephole2', '-fipa-ra', '-fcaller-saves', '-foptimize-strlen', '-fdevirtualize', '-ftree-switch-conversion',
+      '-finline-small-functions']
+    warm_args += '-Wno-maybe-uninitialized'  # at -O1 it reports optionals that were checked
+  endif
+endif
+# A library is compiled as one file, because much of the compile time goes into parsing the same headers and instantiating the
+# same templates. -Dunity=off compiles each file by itself. A subproject gets its parent's options, so each library repeats ours.
 if within
   joined = ['unity=on', 'unity_size=1000']
-  hot = ['optimization=2'] + joined
-  cool = ['optimization=g'] + joined
+  hot += joined
+  warm += joined
+  cool += joined
 endif
 # The tests' own code takes no time worth more.
 quick = get_option('optimization') in ['2', '3'] ? ['optimization=g'] : []
@@ -101,16 +119,26 @@ cli11_dep = dependency('CLI11', include_type: 'system')
 # The file is asked for first: that a compiler has not found a header Meson remembers for ever.
 fs = import('fs')
 has_doctest = fs.is_file('/usr/include/doctest/doctest.h') or cpp.has_header('doctest/doctest.h')
-no_dep = dependency('', required: false)  # who installs Orrery does not install the peers of its benchmarks
-# Canonical's C Raft with its own simulator: the peer of a benchmark, built only where it is found.
-canonical_raft_dep = for_others ? no_dep : dependency('raft', include_type: 'system', required: false)
+no_dep = dependency('', required: false)
+# Hosted libraries and the peers of benchmarks are used where they are found. What is installed does without them.
+canonical_raft_dep = within ? no_dep : dependency('raft', include_type: 'system', required: false)
 if canonical_raft_dep.found() and not cpp.has_header('raft/fixture.h', dependencies: canonical_raft_dep)
-  canonical_raft_dep = dependency('', required: false)
+  canonical_raft_dep = no_dep
 endif
-# Another: libmemcached, whose ketama is the one that is deployed.
-libmemcached_dep = for_others ? no_dep : dependency('libmemcached', include_type: 'system', required: false)
-# A distributed hash table. Version 3 has other constructors; as a guest it has a `new` of its own, as sanitizers have.
-opendht_dep = for_others or get_option('b_sanitize') != 'none' ? no_dep : dependency('opendht', version: ['>=2.4', '<3'], include_type: 'system', required: false)
+libmemcached_dep = within ? no_dep : dependency('libmemcached', include_type: 'system', required: false)
+# Version 3 has other constructors. Its adapter replaces `operator new`, as sanitizers do.
+opendht_dep = no_dep
+if not within and get_option('b_sanitize') == 'none'
+  opendht_dep = dependency('opendht', version: ['>=2.4', '<3'], include_type: 'system', required: false)
+endif
+# Without libyaml, compose files are read as JSON only.
+yaml_dep = dependency('yaml-0.1', required: false, include_type: 'system')
+
+# Unmodified binaries, and with them Maelstrom's tests and the labs, need Linux on x86-64.
+has_programs = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
+# What every library of the project is compiled with.
+common_dep = declare_dependency(include_directories: root_include, compile_args: has_programs ? ['-DORRERY_PROGRAMS'] : [],
+  dependencies: [cli11_dep, fmt_dep, json_dep, nettle_dep, threads_dep, xxhash_dep, xxhash_lib_dep, yaml_dep, zlib_dep])
 
 python = find_program('python3')
 # Where shipped scenarios are found by a program that does not stand beside them.
@@ -122,7 +150,8 @@ subdir('tools')
 if for_others
   subdir('tools/library')
 endif
-if within
+# Meson before 1.7 compiles every test for `meson install`, so a build that can be installed has tests only on request.
+if within or not meson.get_external_property('tests', not for_others)
   subdir_done()
 endif
 if has_doctest

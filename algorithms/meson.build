@@ -1,3 +1,10 @@
+# The names by which a system that `orrery new --algorithm` has added here asks for what it builds on.
+process_dep = common_dep
+hashing_dep = common_dep
+kv_dep = common_dep
+raft_dep = common_dep
+
+# process/ and kv/ are compiled with the simulator's core: see sim/meson.build.
 subdir('process')
 subdir('echo')
 subdir('hashing')
@@ -14,11 +21,18 @@ subdir('guest')
 subdir('transactions')
 subdir('keyspace')
 
-# The catalogue lists the systems that the folders export.
+# Two libraries of about the same size, so that two cores share the work.
+consensus_lib = static_library('orrery_consensus',
+  raft_sources, failover_sources, isolation_sources, keyspace_sources, locking_sources, locking_lease_sources,
+  locking_service_sources, transactions_sources,
+  override_options: warm, cpp_args: warm_args, dependencies: common_dep)
+clusters_lib = static_library('orrery_clusters',
+  hashing_sources, placement_sources, store_sources, membership_sources, monitoring_sources, balancing_sources, cluster_sources,
+  override_options: warm, cpp_args: warm_args, dependencies: common_dep)
+
+# The catalog lists the systems. One that is a library of its own is named here.
+own_systems = [echo_dep, ]
 catalog_sources = files(
   'catalog.cpp',
 )
-catalog_lib = static_library('orrery_catalog', catalog_sources, include_directories: root_include, override_options: cool,
-  dependencies: [balancing_dep, cluster_dep, echo_dep, failover_dep, guest_dep, keyspace_dep, kv_dep, locking_lease_dep, locking_service_dep, membership_dep, placement_dep, process_dep, raft_dep, store_dep, transactions_dep])
-catalog_dep = declare_dependency(include_directories: root_include, link_with: catalog_lib,
-  dependencies: [balancing_dep, cluster_dep, echo_dep, failover_dep, guest_dep, keyspace_dep, kv_dep, locking_lease_dep, locking_service_dep, membership_dep, placement_dep, process_dep, raft_dep, store_dep, transactions_dep])
+catalog_lib = static_library('orrery_catalog', catalog_sources, override_options: cool, dependencies: [common_dep, own_systems])

@@ -10,9 +10,14 @@ subdir('run')
 subdir('search')
 subdir('shrink')
 subdir('explore')
-
-# All but histories, scenarios and traces.
-sim_dep = declare_dependency(dependencies: [sim_faults_dep, sim_language_dep, sim_measure_dep, sim_plan_dep, sim_run_dep, sim_search_dep, sim_shrink_dep, sim_world_dep])
-
 subdir('scenario')
 subdir('trace')
+
+# What every event passes through. As one unit, its parts are inlined into each other.
+core_lib = static_library('orrery_core',
+  process_sources, kv_sources, history_sources, sim_world_sources, sim_language_sources, sim_plan_sources, sim_measure_sources,
+  sim_faults_sources, sim_run_sources, sim_search_sources, sim_shrink_sources, sim_explore_sources,
+  override_options: hot, cpp_args: xxhash_dispatches ? ['-DORRERY_XXHASH_DISPATCHES'] : [], dependencies: common_dep)
+# What reads and writes JSON.
+formats_lib = static_library('orrery_formats', scenario_sources, trace_sources,
+  override_options: warm, cpp_args: warm_args, dependencies: common_dep)

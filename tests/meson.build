@@ -77,7 +77,10 @@ test('layout', python, args: files('../tools/dev/layout_check.py'), suite: 'tree
 test('layout check', python, args: files('layout/layout_check_test.py'), suite: 'tree', timeout: 120)
 test('public headers', python, args: files('layout/public_headers_test.py'), suite: 'tree', timeout: 120)
 test('golden scripts check', python, args: files('layout/golden_scripts_test.py'), suite: 'tree', timeout: 120)
-test('random mistakes', python, args: files('layout/mutate_test.py'), suite: 'tree', timeout: 120)
+test('changed tests', python, args: files('layout/changed_tests_test.py'), suite: 'tree', timeout: 120)
+# libclang's bindings are a package of Debian's python3 (python3-clang).
+debian_python = find_program('/usr/bin/python3', 'python3')
+test('random mistakes', debian_python, args: files('layout/mutate_test.py'), suite: 'tree', timeout: 120)
 test('early returns', python, args: files('layout/early_return_test.py'), suite: 'tree', timeout: 120)
 test('test counting', python, args: files('layout/run_tests_test.py'), suite: 'tree', timeout: 120)
 

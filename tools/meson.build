@@ -1,14 +1,7 @@
-# Each folder is a room: tools/dev/layout_rules.py says on which others it stands. Three are the ground of all, and are
-# compiled as one library.
+# tools/dev/layout_rules.py says which of these directories may include which.
 subdir('console')
 subdir('input')
 subdir('processes')
-ground_lib = static_library('orrery_ground', [console_sources, input_sources, processes_sources],
-  include_directories: root_include, override_options: cool, link_with: commit_lib,
-  cpp_args: ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
-  dependencies: [catalog_dep, cli11_dep, fmt_dep, json_dep, scenario_dep, sim_dep, trace_dep, zlib_dep])
-ground_dep = declare_dependency(include_directories: root_include, link_with: ground_lib,
-  dependencies: [catalog_dep, cli11_dep, fmt_dep, json_dep, scenario_dep, sim_dep, trace_dep, zlib_dep])
 subdir('diagrams')
 subdir('exports')
 subdir('histories')
@@ -47,14 +40,6 @@ templates_sources = files(
   'templates/new_programs.cpp',
   'templates/new_system.cpp',
 )
-
-# The program: everything but main is in libraries, so that tests reach it and two cores compile it.
-tools_lib = static_library('orrery_tools',
-  [reports_sources, runs_sources, shrink_sources, templates_sources, embedded_source],
-  include_directories: root_include, override_options: cool,
-  dependencies: [bench_dep, campaign_dep, compose_dep, diagrams_dep, exports_dep, ground_dep, hashing_dep, histories_dep])
-tools_parts_dep = declare_dependency(include_directories: root_include, link_with: tools_lib,
-  dependencies: [bench_dep, campaign_dep, compose_dep, diagrams_dep, exports_dep, ground_dep, hashing_dep, histories_dep])
 
 subdir('explore')
 subdir('live')
@@ -126,11 +111,29 @@ commands_sources = files(
   'why/decision_words.cpp',
   'why/why_page.cpp',
 )
-commands_lib = static_library('orrery_commands', commands_sources, include_directories: root_include, override_options: cool,
-  dependencies: [explore_dep, labs_dep, live_dep, maelstrom_dep, programs_dep, serve_dep, tools_parts_dep])
-tools_dep = declare_dependency(link_with: commands_lib, dependencies: [explore_dep, labs_dep, live_dep, maelstrom_dep, programs_dep, serve_dep, tools_parts_dep])
-# Of the copies of an inline function the linker keeps the first: it shall be one that is optimised.
-orrery = executable('orrery', 'commands/main.cpp', install: for_others and not within,
-  link_whole: [process_lib, sim_world_lib, sim_faults_lib, sim_measure_lib, sim_run_lib, raft_lib, kv_lib, trace_lib, history_lib,
-    isolation_lib, histories_lib],
-  dependencies: tools_dep)
+
+# What talks to the kernel or parses large files.
+runtime_lib = static_library('orrery_runtime', programs_sources, maelstrom_sources, host_sources, serve_sources, histories_sources,
+  override_options: warm, cpp_args: warm_args, dependencies: common_dep)
+# What the commands are built on.
+base_lib = static_library('orrery_base',
+  console_sources, input_sources, processes_sources, diagrams_sources, exports_sources, campaign_sources, compose_sources,
+  live_sources, bench_report_sources,
+  override_options: cool, dependencies: common_dep,
+  cpp_args: ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'])
+commands_lib = static_library('orrery_commands',
+  reports_sources, runs_sources, shrink_sources, templates_sources, embedded_source, commands_sources, explore_sources,
+  labs_sources,
+  override_options: cool, dependencies: common_dep)
+
+# The linker keeps the first copy of an inline function, so the libraries are named in order of optimization.
+optimized_libs = [core_lib, consensus_lib, clusters_lib]
+other_libs = [formats_lib, runtime_lib, base_lib, commands_lib, catalog_lib, commit_lib]
+# All of Orrery but main().
+tools_dep = declare_dependency(link_with: optimized_libs + other_libs + [guest_lib, bench_launcher_lib], dependencies: common_dep)
+
+main_lib = static_library('orrery_main', 'commands/main.cpp', override_options: cool, dependencies: common_dep)
+orrery = executable('orrery', link_whole: [main_lib, optimized_libs, formats_lib, runtime_lib], dependencies: tools_dep)
+# The same program with the benchmarks in place of their launcher. `orrery bench` builds and starts it.
+orrery_bench = executable('orrery-bench', build_by_default: false,
+  link_whole: [main_lib, optimized_libs, formats_lib, runtime_lib, bench_lib, peers_lib], dependencies: tools_dep)

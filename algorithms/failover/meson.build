@@ -35,7 +35,3 @@ failover_sources = files(
   'stored_log.cpp',
   'system.cpp',
 )
-failover_lib = static_library('orrery_failover', failover_sources, include_directories: root_include,
-  override_options: hot, dependencies: [kv_dep, process_dep, raft_dep])
-failover_dep = declare_dependency(include_directories: root_include, link_with: failover_lib,
-  dependencies: [kv_dep, process_dep, raft_dep])

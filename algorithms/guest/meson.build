@@ -10,8 +10,9 @@ guest_sources = files(
   'system.cpp',
 )
 guest_args = []
+adapter_sources = []
 if canonical_raft_dep.found()
-  guest_sources += files(
+  adapter_sources += files(
     'canonical_operators.cpp',
     'canonical_server.cpp',
     'canonical_words.cpp',
@@ -19,13 +20,13 @@ if canonical_raft_dep.found()
   guest_args += '-DORRERY_CANONICAL_RAFT="@0@"'.format(canonical_raft_dep.version())
 endif
 if libmemcached_dep.found()
-  guest_sources += files(
+  adapter_sources += files(
     'memcached_homes.cpp',
   )
   guest_args += '-DORRERY_LIBMEMCACHED="@0@"'.format(libmemcached_dep.version())
 endif
 if opendht_dep.found()
-  guest_sources += files(
+  adapter_sources += files(
     'opendht_peer.cpp',
     'shared_library.cpp',
     'turn.cpp',
@@ -34,7 +35,11 @@ if opendht_dep.found()
   # msgpack, which its headers include, gives `new` memory from malloc().
   guest_args += meson.get_compiler('cpp').get_supported_arguments('-Wno-mismatched-new-delete')
 endif
-guest_lib = static_library('orrery_guest', guest_sources, include_directories: root_include, override_options: hot,
-  cpp_args: guest_args, dependencies: [canonical_raft_dep, libmemcached_dep, opendht_dep, kv_dep, process_dep, raft_dep])
-guest_dep = declare_dependency(include_directories: root_include, link_with: guest_lib,
-  dependencies: [canonical_raft_dep, libmemcached_dep, opendht_dep.partial_dependency(link_args: true, links: true), kv_dep, process_dep, raft_dep])
+# Without any of them: what is installed must not depend on their packages.
+plain_guest_lib = static_library('orrery_plain_guest', guest_sources, build_by_default: false,
+  override_options: warm, cpp_args: warm_args, dependencies: common_dep)
+guest_lib = plain_guest_lib
+if guest_args != []
+  guest_lib = static_library('orrery_guest', guest_sources, adapter_sources, override_options: warm,
+    cpp_args: warm_args + guest_args, dependencies: [canonical_raft_dep, common_dep, libmemcached_dep, opendht_dep])
+endif

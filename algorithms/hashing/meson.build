@@ -27,7 +27,3 @@ hashing_sources = files(
   'show_ring.cpp',
   'twemproxy.cpp',
 )
-hashing_lib = static_library('orrery_hashing', hashing_sources, include_directories: root_include, override_options: hot,
-  dependencies: [process_dep, fmt_dep, nettle_dep, xxhash_dep, zlib_dep])
-hashing_dep = declare_dependency(include_directories: root_include, link_with: hashing_lib,
-  dependencies: [process_dep, fmt_dep, nettle_dep, xxhash_dep, zlib_dep])

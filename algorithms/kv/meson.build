@@ -6,7 +6,3 @@ kv_sources = files(
   'operations.cpp',
   'store.cpp',
 )
-kv_lib = static_library('orrery_kv', kv_sources, include_directories: root_include, override_options: hot,
-  dependencies: [process_dep])
-kv_dep = declare_dependency(include_directories: root_include, link_with: kv_lib,
-  dependencies: [process_dep])

@@ -11,8 +11,5 @@ locking_sources = files(
   'rules.cpp',
   'storage.cpp',
 )
-locking_lib = static_library('orrery_locking', locking_sources, include_directories: root_include, override_options: hot,
-  dependencies: [process_dep])
-locking_dep = declare_dependency(include_directories: root_include, link_with: locking_lib, dependencies: [process_dep])
 subdir('lease')
 subdir('service')

@@ -22,7 +22,3 @@ membership_sources = files(
   'timers.cpp',
   'watcher.cpp',
 )
-membership_lib = static_library('orrery_membership', membership_sources, include_directories: root_include,
-  override_options: hot, dependencies: [process_dep])
-membership_dep = declare_dependency(include_directories: root_include, link_with: membership_lib,
-  dependencies: [process_dep])

@@ -14,8 +14,3 @@ xxhash_dispatches = cpp.links('''
     #include <xxh_x86dispatch.h>
     int main() { return static_cast<int>(XXH3_128bits("", 0).low64); }
   ''', dependencies: xxhash_lib_dep, name: 'libxxhash with dispatch')
-process_lib = static_library('orrery_process', process_sources, include_directories: root_include, override_options: hot,
-  cpp_args: xxhash_dispatches ? ['-DORRERY_XXHASH_DISPATCHES'] : [],
-  dependencies: [fmt_dep, xxhash_lib_dep])
-process_dep = declare_dependency(include_directories: root_include, link_with: process_lib,
-  dependencies: [fmt_dep, xxhash_lib_dep])

@@ -32,7 +32,3 @@ raft_sources = files(
   'snapshot.cpp',
   'system.cpp',
 )
-raft_lib = static_library('orrery_raft', raft_sources, include_directories: root_include, override_options: hot,
-  dependencies: [kv_dep, process_dep])
-raft_dep = declare_dependency(include_directories: root_include, link_with: raft_lib,
-  dependencies: [kv_dep, process_dep])

@@ -16,7 +16,3 @@ store_sources = files(
   'storage.cpp',
   'system.cpp',
 )
-store_lib = static_library('orrery_store', store_sources, include_directories: root_include, override_options: hot,
-  dependencies: [hashing_dep, kv_dep, process_dep])
-store_dep = declare_dependency(include_directories: root_include, link_with: store_lib,
-  dependencies: [hashing_dep, kv_dep, process_dep])

@@ -32,7 +32,3 @@ history_sources = files(
   'structure.cpp',
   'values.cpp',
 )
-history_lib = static_library('orrery_history', history_sources, include_directories: root_include,
-  override_options: hot, dependencies: [fmt_dep, process_dep, xxhash_dep])
-history_dep = declare_dependency(include_directories: root_include, link_with: history_lib,
-  dependencies: [fmt_dep, process_dep, xxhash_dep])

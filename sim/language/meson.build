@@ -15,7 +15,3 @@ sim_language_sources = files(
   'words.cpp',
   'zipf.cpp',
 )
-sim_language_lib = static_library('orrery_sim_language', sim_language_sources, include_directories: root_include,
-  override_options: hot, dependencies: [fmt_dep, process_dep])
-sim_language_dep = declare_dependency(include_directories: root_include, link_with: sim_language_lib,
-  dependencies: [fmt_dep, process_dep])

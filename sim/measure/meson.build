@@ -10,7 +10,3 @@ sim_measure_sources = files(
   'statistics.cpp',
   'workload_measures.cpp',
 )
-sim_measure_lib = static_library('orrery_sim_measure', sim_measure_sources, include_directories: root_include,
-  override_options: hot, dependencies: [fmt_dep, process_dep, sim_language_dep, sim_plan_dep, sim_world_dep])
-sim_measure_dep = declare_dependency(include_directories: root_include, link_with: sim_measure_lib,
-  dependencies: [fmt_dep, process_dep, sim_language_dep, sim_plan_dep, sim_world_dep])

@@ -34,7 +34,3 @@ scenario_sources = files(
   'values.cpp',
   'vocabulary.cpp',
 )
-scenario_lib = static_library('orrery_scenario', scenario_sources, include_directories: root_include, override_options: cool,
-  dependencies: [json_dep, sim_dep])
-scenario_dep = declare_dependency(include_directories: root_include, link_with: scenario_lib,
-  dependencies: [json_dep, sim_dep])

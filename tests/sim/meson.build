@@ -25,4 +25,4 @@ runners += {'sim': [files(
   'world/world_process_faults_test.cpp',
   'world/world_soak_test.cpp',
   'world/world_test.cpp',
-), [scenario_dep, test_support_dep]]}
+), [test_support_dep]]}

@@ -4,5 +4,5 @@ test_support_lib = static_library('orrery_test_support', files(
   'probe.cpp',
   'story.cpp',
   'timeline.cpp',
-), include_directories: root_include, dependencies: [catalog_dep, sim_dep])
-test_support_dep = declare_dependency(link_with: test_support_lib, dependencies: [catalog_dep, sim_dep])
+), include_directories: root_include, dependencies: [tools_dep])
+test_support_dep = declare_dependency(link_with: test_support_lib, dependencies: [tools_dep])

@@ -8,4 +8,4 @@ runners += {'system': [files(
   'role_arguments_test.cpp',
   'strange_words_test.cpp',
   'system.cpp',
-), [catalog_dep, diagrams_dep, trace_dep]]}
+), [tools_dep]]}

@@ -101,7 +101,7 @@ TEST_CASE("an algorithm of this tree is named wherever one has to be") {
   CHECK(has(text_of("tools/dev/layout_rules.py"), "\"algorithms/ledger\": {_PROCESS},\n"));
   const std::string build = text_of("algorithms/meson.build");
   CHECK(has(build, "subdir('ledger')\n"));
-  CHECK(build.find("ledger_dep") != build.rfind("ledger_dep"));
+  CHECK(has(build, "own_systems = [echo_dep, ledger_dep, ]\n"));
   CHECK_THROWS_WITH_AS(static_cast<void>(algorithm_files("raft", ".")), doctest::Contains("is there already"),
                        BadInput);
   const Folder elsewhere;

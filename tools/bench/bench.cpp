@@ -12,7 +12,6 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/language/nearest.hpp"
-#include "sim/scenario/guarded_json.hpp"
 
 namespace orrery::bench {
 namespace {
@@ -47,22 +46,15 @@ constexpr bool optimised = true;
 constexpr bool optimised = false;
 #endif
 
-std::string number(double value) {
-  if (value >= 1'000'000) return fmt::format("{:.2f} M", value / 1'000'000);
-  if (value >= 10'000) return fmt::format("{:.1f} k", value / 1'000);
-  if (value >= 1'000) return fmt::format("{:.0f}", value);
-  return fmt::format("{:.3g}", value);
-}
-
 void print(const Figure& figure, const std::optional<EarlierReport>& earlier) {
-  std::string line = fmt::format("{:<58}{:>10} {:<22}", figure.name, number(figure.value), figure.unit);
+  std::string line = fmt::format("{:<58}{:>10} {:<22}", figure.name, short_number(figure.value), figure.unit);
   if (earlier) {
     const auto before = earlier->values.find(figure.name);
     line += fmt::format(
         " {:<28}", before == earlier->values.end() ? "not measured before" : compared(figure.value, before->second));
   }
   if (figure.bar)
-    line += fmt::format(" bar {} {}: {}", figure.at_least ? "at least" : "at most", number(*figure.bar),
+    line += fmt::format(" bar {} {}: {}", figure.at_least ? "at least" : "at most", short_number(*figure.bar),
                         figure.met() ? "met" : "MISSED");
   if (!figure.beside.empty()) line += fmt::format("  ({})", figure.beside);
   while (line.ends_with(' ')) line.pop_back();
@@ -71,28 +63,6 @@ void print(const Figure& figure, const std::optional<EarlierReport>& earlier) {
 }
 
 }  // namespace
-
-std::optional<EarlierReport> read_report(std::string_view text) {
-  const nlohmann::ordered_json json = scenario::guarded_json(text);
-  if (!json.is_object() || json.value("schema", "") != "orrery.bench/1") return std::nullopt;
-  EarlierReport report;
-  if (const auto build = json.find("build"); build != json.end() && build->is_string()) report.build = *build;
-  const auto figures = json.find("figures");
-  if (figures == json.end() || !figures->is_array()) return std::nullopt;
-  for (const nlohmann::ordered_json& figure : *figures) {
-    if (!figure.is_object()) return std::nullopt;
-    const auto name = figure.find("name");
-    const auto value = figure.find("value");
-    if (name == figure.end() || !name->is_string() || value == figure.end() || !value->is_number()) return std::nullopt;
-    report.values[*name] = *value;
-  }
-  return report;
-}
-
-std::string compared(double now, double before) {
-  if (before == 0) return fmt::format("old {}", number(before));
-  return fmt::format("old {}, now {:.2f} times", number(before), now / before);
-}
 
 double seconds(const std::function<void()>& work) {
   const auto begin = std::chrono::steady_clock::now();

@@ -51,9 +51,12 @@ void bench_ketama(std::vector<Figure>& figures);    ///< of these, ketama beside
 struct EarlierReport {
   std::string build;
   std::map<std::string, double> values;
+  std::string text;  ///< the report as it was read
 };
 /// Reads what `bench --json` has written; nothing if the text is no such report.
 [[nodiscard]] std::optional<EarlierReport> read_report(std::string_view text);
+/// A measurement with about three digits: `4.10 M`, `86.0 k`, `0.92`.
+[[nodiscard]] std::string short_number(double value);
 /// `old 4.1 M, 1.05 times`: what a figure was before, and how often that the new one is.
 [[nodiscard]] std::string compared(double now, double before);
 
@@ -64,7 +67,7 @@ struct BenchOptions {
 };
 
 /// Runs the benchmarks; returns the exit status: 0, or 2 for a name that is none or a debug build. `build` names what
-/// is measured.
+/// is measured. A program that is linked without the benchmarks gets the definition in launcher.cpp.
 [[nodiscard]] int bench_main(const BenchOptions& options, const std::string& build);
 
 /// Seconds that `work` takes.

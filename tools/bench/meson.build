@@ -1,15 +1,11 @@
 # Benchmarks: what `orrery bench` measures. Canonical's C Raft and libmemcached are peers where they are installed.
-bench_arguments = canonical_raft_dep.found() ? ['-DORRERY_HAS_CANONICAL_RAFT'] : []
-bench_arguments += libmemcached_dep.found() ? ['-DORRERY_HAS_LIBMEMCACHED'] : []
 bench_sources = files(
   'bench.cpp',
   'bench_balancing.cpp',
-  'bench_canonical.cpp',
   'bench_check.cpp',
   'bench_draw.cpp',
   'bench_explore.cpp',
   'bench_hashing.cpp',
-  'bench_ketama.cpp',
   'bench_load.cpp',
   'bench_locks.cpp',
   'bench_loop.cpp',
@@ -22,9 +18,22 @@ bench_sources = files(
   'plain_search.cpp',
   'raft_world.cpp',
 )
-bench_lib = static_library('orrery_bench', bench_sources, include_directories: root_include,
-  cpp_args: bench_arguments, override_options: hot,
-  dependencies: [catalog_dep, diagrams_dep, fmt_dep, hashing_dep, histories_dep, host_dep, json_dep, programs_dep, scenario_dep,
-    sim_dep, sim_explore_dep, trace_dep, canonical_raft_dep, libmemcached_dep])
-bench_dep = declare_dependency(include_directories: root_include, link_with: bench_lib,
-  dependencies: [catalog_dep, host_dep, sim_dep, sim_explore_dep, canonical_raft_dep, libmemcached_dep])
+bench_lib = static_library('orrery_bench', bench_sources, build_by_default: false, override_options: hot, dependencies: common_dep)
+
+peers_sources = files(
+  'bench_canonical.cpp',
+  'bench_ketama.cpp',
+)
+peers_args = canonical_raft_dep.found() ? ['-DORRERY_HAS_CANONICAL_RAFT'] : []
+peers_args += libmemcached_dep.found() ? ['-DORRERY_HAS_LIBMEMCACHED'] : []
+# What is installed must not depend on the packages of the peers.
+no_peers_lib = static_library('orrery_no_peers', peers_sources, build_by_default: false, dependencies: common_dep)
+peers_lib = no_peers_lib
+if peers_args != []
+  peers_lib = static_library('orrery_peers', peers_sources, build_by_default: false, override_options: hot,
+    cpp_args: peers_args, dependencies: [canonical_raft_dep, common_dep, libmemcached_dep])
+endif
+
+# A first build leaves the benchmarks out. The program has only these two files of this directory.
+bench_report_sources = files('earlier_report.cpp')
+bench_launcher_lib = static_library('orrery_bench_launcher', 'launcher.cpp', override_options: cool, dependencies: common_dep)

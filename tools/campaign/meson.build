@@ -18,7 +18,3 @@ campaign_sources = files(
   'seeds.cpp',
   'trail.cpp',
 )
-campaign_lib = static_library('orrery_campaign', campaign_sources, include_directories: root_include, override_options: cool,
-  dependencies: ground_dep)
-campaign_dep = declare_dependency(include_directories: root_include, link_with: campaign_lib,
-  dependencies: ground_dep)

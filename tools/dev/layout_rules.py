@@ -65,7 +65,7 @@ _ROOMS = {
     _VIEWS: {_DIAGRAMS},
     _EXPORTS: {_DIAGRAMS},
     _HISTORIES: {_CONSOLE, _INPUT, _DIAGRAMS},
-    "tools/bench": {_DIAGRAMS, _VIEWS, _HISTORIES, _INPUT, "tools/programs", "tools/host"},
+    "tools/bench": {_CONSOLE, _DIAGRAMS, _VIEWS, _HISTORIES, _INPUT, "tools/programs", "tools/host"},
     _PROCESSES: {_CONSOLE, _INPUT},
     _CAMPAIGN: {_CONSOLE, _INPUT, _PROCESSES},
     _SHRINK: {_CONSOLE, _INPUT, _PROCESSES, _CAMPAIGN},

@@ -8,7 +8,8 @@ packages_base=(g++ meson ninja-build pkg-config python3 libfmt-dev nlohmann-json
   zlib1g-dev libyaml-dev graphviz fonts-liberation
   fonts-dejavu-core)  # for the ticks and crosses of diagrams
 # shellcheck disable=SC2034
-packages_test=(doctest-dev python3-jsonschema)
+packages_test=(doctest-dev git python3-jsonschema python3-yaml)
+package_options=(-Db_staticpic=true --prefix=/usr)
 
 say() { printf 'orrery: %s\n' "$*" >&2; }
 
@@ -118,40 +119,13 @@ optional_libraries() {
   done
 }
 
-# unpack_programs PACKAGE... : puts the programs of Debian's packages on PATH without installing them, so that no service
-# of the machine starts. Where that is not possible, what needs them is left out.
-unpack_programs() {
-  local folder=$root/build-programs package program wanted="$*" missing=()
-  if [ "$(cat -- "$folder/packages" 2>/dev/null)" != "$wanted" ]; then
-    command -v apt-get >/dev/null || return 0
-    mapfile -t missing < <(apt-get -s install --no-install-recommends "$@" 2>/dev/null | sed -n 's/^Inst \([^ ]*\).*/\1/p')
-    [ "${#missing[@]}" -gt 0 ] || return 0
-    say "unpacking $wanted"
-    rm -rf -- "$folder"
-    mkdir -p -- "$folder/bin"
-    if ! (cd -- "$folder" && apt-get download "${missing[@]}") >/dev/null 2>&1; then
-      say "can't be downloaded: $wanted"
-      rm -rf -- "$folder"
-      return 0
-    fi
-    for package in "$folder"/*.deb; do dpkg -x "$package" "$folder/unpacked"; done
-    rm -- "$folder"/*.deb
-    for program in "$folder"/unpacked/usr/bin/* "$folder"/unpacked/usr/sbin/*; do
-      [ -x "$program" ] || continue
-      printf '#!/bin/sh\nLD_LIBRARY_PATH=%s exec %s "$@"\n' \
-        "'$folder/unpacked/usr/lib/$(gcc -print-multiarch)'" "'$program'" >"$folder/bin/${program##*/}"
-      chmod +x "$folder/bin/${program##*/}"
-    done
-    printf '%s\n' "$wanted" >"$folder/packages"
-  fi
-  PATH=$folder/bin:$PATH
-}
-
 # configure FOLDER COMPILER [MESON OPTION...] : a Meson build folder below the root. Configured again from nothing when
 # the place, the compiler, Meson or the options are not those of the last time.
 configure() {
   local folder=$root/$1 compiler=$2 launcher=() linker=${CXX_LD-} wanted
   shift 2
+  # CI packages the objects that it tests.
+  if [ "${CI-}" = true ] && [ "$folder" = "$root/build" ]; then set -- "${package_options[@]}" "$@"; fi
   [[ $* == *b_staticpic* ]] || set -- -Db_staticpic=false "$@"  # what is not installed can be quicker
   # A compiler that is newer than this code may warn of more: that stops our CI, and nobody else.
   [ "${CI-}" != true ] || set -- -Dwerror=true "$@"
@@ -175,7 +149,7 @@ configure() {
   rm -rf -- "$folder"
   mkdir -p -- "$folder/meson-private"
   if ! env CXX="${launcher[*]} $compiler" ${linker:+CXX_LD="$linker"} \
-    meson setup "$@" "$folder" "$root" >"$folder/configure.log" 2>&1; then
+    meson setup --native-file "$root/tools/dev/with_tests.ini" "$@" "$folder" "$root" >"$folder/configure.log" 2>&1; then
     cat -- "$folder/configure.log" >&2
     say "configuring failed"
     return 1
@@ -191,6 +165,15 @@ tell_progress() {
   done
 }
 
+# compile_jobs: one for each processor, as far as memory allows. A library takes up to 2.5 GB to compile.
+compile_jobs() {
+  local jobs fit
+  jobs=$(nproc)
+  fit=$(awk '/^MemAvailable:/ { print int($2 / 2500000) }' /proc/meminfo 2>/dev/null || true)
+  [ "${fit:-$jobs}" -ge "$jobs" ] || jobs=$fit
+  echo $((jobs > 0 ? jobs : 1))
+}
+
 # compile FOLDER [TARGET...] : builds the targets (all of them by default). JOBS=N limits the parallel jobs.
 compile() {
   local folder=$root/$1
@@ -201,7 +184,7 @@ compile() {
     tell_progress "$folder/compile.log" &
     watcher=$!
   fi
-  logged "$folder/compile.log" ninja -C "$folder" ${JOBS:+-j "$JOBS"} "$@" || status=$?
+  logged "$folder/compile.log" ninja -C "$folder" -j "${JOBS:-$(compile_jobs)}" "$@" || status=$?
   [ -z "$watcher" ] || kill "$watcher" 2>/dev/null || true
   if [ "$status" -ne 0 ]; then
     say "building ${folder##*/} failed"

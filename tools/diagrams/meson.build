@@ -71,7 +71,3 @@ diagrams_sources = files(
   'views/timeline.cpp',
   'views/waits.cpp',
 )
-diagrams_lib = static_library('orrery_diagrams', diagrams_sources, include_directories: root_include, override_options: cool,
-  dependencies: ground_dep)
-diagrams_dep = declare_dependency(include_directories: root_include, link_with: diagrams_lib,
-  dependencies: ground_dep)

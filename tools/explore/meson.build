@@ -9,6 +9,3 @@ explore_sources = files(
   'spilling_memory.cpp',
   'start.cpp',
 )
-explore_lib = static_library('orrery_explore', explore_sources, include_directories: root_include,
-  override_options: cool, dependencies: [sim_explore_dep, tools_parts_dep])
-explore_dep = declare_dependency(link_with: explore_lib, dependencies: [sim_explore_dep, tools_parts_dep])

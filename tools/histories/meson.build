@@ -31,7 +31,3 @@ histories_sources = files(
   'workloads.cpp',
   'writer.cpp',
 )
-histories_lib = static_library('orrery_histories', histories_sources, include_directories: root_include, override_options: hot,
-  dependencies: [diagrams_dep, fmt_dep, history_dep, isolation_dep, sim_dep, trace_dep])
-histories_dep = declare_dependency(include_directories: root_include, link_with: histories_lib,
-  dependencies: [diagrams_dep, fmt_dep, history_dep, isolation_dep, sim_dep, trace_dep])

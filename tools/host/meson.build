@@ -15,6 +15,3 @@ host_sources = files(
   'wire.cpp',
   'worker.cpp',
 )
-host_lib = static_library('orrery_host', host_sources, include_directories: root_include, override_options: hot,
-  dependencies: [ground_dep, nettle_dep, threads_dep])
-host_dep = declare_dependency(link_with: host_lib, dependencies: [ground_dep, nettle_dep, threads_dep])

@@ -7,17 +7,13 @@ if meson.is_subproject()
   subdir_done()
 endif
 
-# Whole: what no command needs is there for those who embed it.
-orrery_lib = library('orrery',
-  link_whole: [balancing_lib, bench_lib, campaign_lib, catalog_lib, cluster_lib, commands_lib, commit_lib, compose_lib, diagrams_lib,
-    echo_lib, explore_lib, exports_lib, failover_lib, ground_lib, guest_lib, hashing_lib, histories_lib, history_lib, host_lib, isolation_lib,
-    keyspace_lib, kv_lib, live_lib, locking_lease_lib,
-    locking_lib, locking_service_lib, membership_lib, monitoring_lib, placement_lib, process_lib, raft_lib, scenario_lib, serve_lib, sim_faults_lib,
-    sim_explore_lib, sim_language_lib, sim_measure_lib, sim_plan_lib, sim_run_lib, sim_search_lib, sim_shrink_lib, sim_world_lib, store_lib,
-    tools_lib, trace_lib, transactions_lib] + (has_programs ? [maelstrom_lib, programs_lib] + labs_libs : []),
+# The objects are those that the tests run, but for the adapters of hosted libraries and the peers of benchmarks.
+installed_libs = optimized_libs + other_libs + [echo_lib, plain_guest_lib, bench_lib, no_peers_lib]
+orrery_lib = library('orrery', link_whole: installed_libs,  # whole: what no command needs is there for those who embed it
   link_args: ['-Wl,-Bsymbolic-functions'],  # its own calls don't ask where a function is
   dependencies: [fmt_dep, nettle_dep, threads_dep, xxhash_lib_dep, yaml_dep, zlib_dep],
   version: meson.project_version(), soversion: meson.project_version(), install: true)
+subdir('program')
 
 # Headers keep the paths that they have here, below one folder.
 header_folder = get_option('includedir') / 'orrery'
@@ -73,9 +69,9 @@ places = []
 foreach manual_page : manual_pages
   places += get_option('mandir') / 'man1'
 endforeach
-manual = custom_target('manual', command: [python, files('../dev/manual.py'), orrery, '@OUTDIR@'],
+manual = custom_target('manual', command: [python, files('../dev/manual.py'), installed_program, '@OUTDIR@'],
   output: manual_pages + ['orrery', '_orrery', 'orrery.fish'], install: true,
   install_dir: places + [share / 'bash-completion/completions', share / 'zsh/vendor-completions', share / 'fish/vendor_completions.d'])
 
 # All that `meson install` needs, and none of the tests.
-alias_target('installed', orrery, orrery_lib, manual)
+alias_target('installed', installed_program, orrery_lib, manual)

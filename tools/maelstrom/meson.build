@@ -1,6 +1,5 @@
 # Nodes that speak Maelstrom's protocol. They are programs: where there is no such system, there is none of them either.
-maelstrom_lib = []
-maelstrom_dep = declare_dependency()
+maelstrom_sources = []
 if not has_programs
   subdir_done()
 endif
@@ -22,7 +21,3 @@ maelstrom_sources = files(
   'verdict_sets.cpp',
   'verdict_transactions.cpp',
 )
-maelstrom_lib = static_library('orrery_maelstrom', maelstrom_sources, include_directories: root_include,
-  override_options: hot, dependencies: [ground_dep, isolation_dep, programs_dep])
-maelstrom_dep = declare_dependency(include_directories: root_include, link_with: maelstrom_lib,
-  dependencies: [ground_dep, isolation_dep, programs_dep])

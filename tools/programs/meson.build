@@ -1,7 +1,5 @@
 # Servers as they are, under the world's clock and network. Elsewhere than on Linux with x86-64 there is no such system.
-has_programs = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
-programs_lib = []
-programs_dep = declare_dependency()
+programs_sources = []
 if not has_programs
   subdir_done()
 endif
@@ -50,7 +48,3 @@ programs_sources = files(
   'timers.cpp',
   'transfer.cpp',
 )
-programs_lib = static_library('orrery_programs', programs_sources, include_directories: root_include,
-  override_options: hot, dependencies: [fmt_dep, history_dep, json_dep, kv_dep, locking_dep, process_dep, sim_language_dep])
-programs_dep = declare_dependency(include_directories: root_include, link_with: programs_lib, compile_args: '-DORRERY_PROGRAMS',
-  dependencies: [fmt_dep, history_dep, json_dep, kv_dep, locking_dep, process_dep, sim_language_dep])

@@ -11,6 +11,3 @@ serve_sources = files(
   'store_dialogue.cpp',
   'store_service.cpp',
 )
-serve_lib = static_library('orrery_serve', serve_sources, include_directories: root_include, override_options: hot,
-  dependencies: [host_dep])
-serve_dep = declare_dependency(link_with: serve_lib, dependencies: [host_dep])

@@ -61,12 +61,12 @@ class Changed {
     text_ = *std::move(text);
   }
 
-  /// Puts `line` behind the last place of `mark` (`before`: before its first).
-  Changed& add(std::string_view mark, std::string_view line, bool before = false) {
-    const std::size_t at = before ? text_.find(mark) : text_.rfind(mark);
+  /// Puts `line` behind the last place of `mark`.
+  Changed& add(std::string_view mark, std::string_view line) {
+    const std::size_t at = text_.rfind(mark);
     if (at == std::string::npos)
       throw BadInput(fmt::format("{}: expected \"{}\", beside which the new system is named", path_, mark));
-    text_.insert(before ? at : at + mark.size(), line);
+    text_.insert(at + mark.size(), line);
     return *this;
   }
   [[nodiscard]] bool mentions(std::string_view what) const { return text_.find(what) != std::string::npos; }
@@ -145,8 +145,7 @@ std::vector<NewFile> algorithm_files(const std::string& system, const std::strin
   catalog.add("#include \"algorithms/echo/echo.hpp\"\n", fmt::format("#include \"{0}/{1}.hpp\"\n", folder, system))
       .add("&echo::system(),", fmt::format("\n                                  &{}::system(),", system));
   build.add("subdir('echo')\n", fmt::format("subdir('{}')\n", system));
-  // Both lists of the catalogue's dependencies.
-  build.add("echo_dep, ", fmt::format("{}_dep, ", system)).add("echo_dep, ", fmt::format("{}_dep, ", system), true);
+  build.add("[echo_dep, ", fmt::format("{}_dep, ", system));
   rules.add("    \"algorithms/echo\": {_PROCESS},\n", fmt::format("    \"{}\": {{_PROCESS}},\n", folder))
       .add("\"algorithms/catalog\": {_PROCESS, ", fmt::format("\"{}\",\n                           ", folder));
   files.push_back(std::move(catalog).file());

@@ -20,7 +20,3 @@ balancing_sources = files(
   'policy.cpp',
   'rotation.cpp',
 )
-balancing_lib = static_library('orrery_balancing', balancing_sources, include_directories: root_include,
-  override_options: hot, dependencies: [failover_dep, hashing_dep, monitoring_dep, process_dep])
-balancing_dep = declare_dependency(include_directories: root_include, link_with: balancing_lib,
-  dependencies: [failover_dep, hashing_dep, monitoring_dep, process_dep])

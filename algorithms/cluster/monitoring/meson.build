@@ -8,7 +8,3 @@ monitoring_sources = files(
   'mutants.cpp',
   'options.cpp',
 )
-monitoring_lib = static_library('orrery_monitoring', monitoring_sources, include_directories: root_include,
-  override_options: hot, dependencies: [process_dep])
-monitoring_dep = declare_dependency(include_directories: root_include, link_with: monitoring_lib,
-  dependencies: [process_dep])

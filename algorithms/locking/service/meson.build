@@ -18,7 +18,3 @@ locking_service_sources = files(
   'system_lock.cpp',
   'wait_graph.cpp',
 )
-locking_service_lib = static_library('orrery_locking_service', locking_service_sources,
-  include_directories: root_include, override_options: hot, dependencies: [kv_dep, locking_dep, process_dep, raft_dep])
-locking_service_dep = declare_dependency(include_directories: root_include, link_with: locking_service_lib,
-  dependencies: [kv_dep, locking_dep, process_dep, raft_dep])

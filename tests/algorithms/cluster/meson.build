@@ -1,3 +1,3 @@
 runners += {'cluster': [files(
   'whole_test.cpp',
-), [catalog_dep, scenario_dep]]}
+), [tools_dep]]}

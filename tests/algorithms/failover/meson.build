@@ -8,4 +8,4 @@ runners += {'failover': [files(
   'reference_test.cpp',
   'rules_test.cpp',
   'stories_test.cpp',
-), [catalog_dep, scenario_dep]]}
+), [tools_dep]]}

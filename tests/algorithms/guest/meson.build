@@ -5,7 +5,7 @@ runners += {'guest': [files(
   'memcached_test.cpp',
   'memory_test.cpp',
   'opendht_test.cpp',
-), [catalog_dep, hashing_dep, scenario_dep, tools_dep]]}
+), [tools_dep]]}
 # In processes of their own, each with its memory somewhere else.
 test('guest digests', python, args: [files('digests_test.py'), orrery], suite: 'golden', timeout: 300,
   workdir: meson.project_source_root())

@@ -18,4 +18,4 @@ runners += {'hashing': [files(
   'rendezvous_test.cpp',
   'replica_walk_test.cpp',
   'ring_test.cpp',
-), [hashing_dep]]}
+), [tools_dep]]}

@@ -3,4 +3,4 @@ runners += {'isolation': [files(
   'all_orders_test.cpp',
   'anomalies_test.cpp',
   'large_test.cpp',
-), [isolation_dep]]}
+), [tools_dep]]}

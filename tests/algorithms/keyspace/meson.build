@@ -1,3 +1,3 @@
 runners += {'keyspace': [files(
   'keyspace_test.cpp',
-), [keyspace_dep]]}
+), [tools_dep]]}

@@ -3,4 +3,4 @@ runners += {'kv': [files(
   'lost_test.cpp',
   'store_test.cpp',
   'waiting_test.cpp',
-), [kv_dep, sim_dep]]}
+), [tools_dep]]}

@@ -14,4 +14,4 @@ runners += {'locking': [files(
   'restart_test.cpp',
   'session_claims_test.cpp',
   'session_lock_test.cpp',
-), [catalog_dep, scenario_dep]]}
+), [tools_dep]]}

@@ -8,4 +8,4 @@ runners += {'membership': [files(
   'reference_test.cpp',
   'swim_test.cpp',
   'timers_test.cpp',
-), [catalog_dep, scenario_dep]]}
+), [tools_dep]]}

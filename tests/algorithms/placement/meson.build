@@ -1,3 +1,3 @@
 runners += {'placement': [files(
   'placement_test.cpp',
-), [catalog_dep, scenario_dep]]}
+), [tools_dep]]}

@@ -12,4 +12,4 @@ runners += {'process': [files(
   'shared_test.cpp',
   'spread_test.cpp',
   'visit_test.cpp',
-), [process_dep]]}
+), [tools_dep]]}

@@ -12,4 +12,4 @@ runners += {'raft': [files(
   'stories_features.cpp',
   'spoilt_memory_test.cpp',
   'tables_test.cpp',
-), [catalog_dep, raft_dep, scenario_dep, sim_dep]]}
+), [tools_dep]]}

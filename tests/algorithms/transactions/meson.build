@@ -1,3 +1,3 @@
 runners += {'transactions': [files(
   'transactions_test.cpp',
-), [scenario_dep, transactions_dep]]}
+), [tools_dep]]}

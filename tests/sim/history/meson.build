@@ -8,4 +8,4 @@ runners += {'history': [files(
   'monitor_test.cpp',
   'structure_test.cpp',
   'weaker_test.cpp',
-), [history_dep]]}
+), [tools_dep]]}

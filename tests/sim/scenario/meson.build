@@ -36,7 +36,7 @@ runners += {'scenario': [files(
   'steps_test.cpp',
   'strategy_test.cpp',
   'swarm_words_test.cpp',
-), [catalog_dep, scenario_dep]]}
+), [tools_dep]]}
 
 language_schema = executable('language_schema', ['language_schema.cpp', 'language_systems.cpp', 'lamp_system.cpp'],
-  include_directories: root_include, override_options: quick, dependencies: [catalog_dep, scenario_dep])
+  include_directories: root_include, override_options: quick, dependencies: [tools_dep])

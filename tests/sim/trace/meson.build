@@ -4,4 +4,4 @@ runners += {'trace': [files(
   'plain_line_test.cpp',
   'recorder_test.cpp',
   'trace_writer_test.cpp',
-), [catalog_dep, trace_dep]]}
+), [tools_dep]]}

@@ -17,4 +17,4 @@ runners += {'diagrams': [files(
   'trace_reader_test.cpp',
   'views_test.cpp',
   'waits_test.cpp',
-), [diagrams_dep]]}
+), [tools_dep]]}

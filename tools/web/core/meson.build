@@ -13,6 +13,6 @@ web_core_sources = files(
   'verdict.cpp',
   'words.cpp',
 )
-web_core_lib = static_library('orrery_web_core', web_core_sources, include_directories: root_include, override_options: cool,
-  build_by_default: false, dependencies: explore_dep)
-web_core_dep = declare_dependency(link_with: web_core_lib, dependencies: explore_dep)
+web_core_lib = static_library('orrery_web_core', web_core_sources, build_by_default: false, override_options: cool,
+  dependencies: common_dep)
+web_core_dep = declare_dependency(link_with: web_core_lib)

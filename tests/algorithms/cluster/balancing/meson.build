@@ -1,5 +1,5 @@
 runners += {
   'balancing' : [ files('chaos_test.cpp', 'judge_test.cpp', 'policies_test.cpp', 'protection_test.cpp', 'requests_test.cpp',
                     'stories_test.cpp', ),
-                  [ catalog_dep, scenario_dep ] ]
+                  [tools_dep] ]
 }

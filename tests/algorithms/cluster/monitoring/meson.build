@@ -1,4 +1,4 @@
 runners += {
   'monitoring' : [ files('chaos_test.cpp', 'damping_test.cpp', 'metrics_test.cpp', 'newest_test.cpp', 'options_test.cpp', 'states_test.cpp', 'stories_test.cpp', ),
-                   [ catalog_dep, scenario_dep ] ]
+                   [tools_dep] ]
 }
