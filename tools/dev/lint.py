@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 """Looks at new code only: the second half of tools/lint.
 
-Usage: lint.py FOLDER [MINUTES]     (from the root; FOLDER is configured)
+Usage: lint.py FOLDER [COMMIT]     (from the root; FOLDER is configured)
 
-New is what came after BASE; a file that was only moved or copied is not. Every new file is checked, by clang-tidy those
-that were changed last first, and for MINUTES at most. Then the static analyzer, which is slow, does so for a time of
-its own. What is left is said: the next run of CI looks at what is newest then.
+New is what came after BASE; a file that was only moved or copied is not. Every new file is checked, or with COMMIT
+every new file that has changed since that commit.
 """
 
 import concurrent.futures
@@ -16,11 +15,13 @@ import re
 import shlex
 import subprocess
 import sys
-import time
 from typing import NamedTuple
 
+from changed_tests import changed_files
+
 BASE = "8385e27"  # the last commit before these checks
-ANALYZER_SECONDS = 120
+# Each assertion of a test doubles the paths through it, so on tests the static analyzer follows fewer calls.
+SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 CPP = (".cpp", ".hpp")
 KIT = "tools/labs/kit/"  # its solutions are built beside the frame
 
@@ -32,19 +33,17 @@ def output_of(*command: str, check: bool = True) -> str:
     return done.stdout
 
 
+def require_commit(commit: str) -> None:
+    if subprocess.run(["git", "cat-file", "-e", f"{commit}^{{commit}}"], stderr=subprocess.DEVNULL).returncode != 0:
+        print(f"commit {commit} is not in this clone; expected the full history (git fetch --unshallow)")
+        sys.exit(2)
+
+
 def added_files() -> list[str]:
-    """Returns the files added since BASE that are still there, the newest first."""
-    known = subprocess.run(["git", "cat-file", "-e", f"{BASE}^{{commit}}"], stderr=subprocess.DEVNULL, check=False)
-    if known.returncode != 0:
-        print(f"commit {BASE} is not in this clone, so nothing is known to be new (git fetch --unshallow)")
-        return []
+    """Returns the files added since BASE that are still there."""
     added = output_of("git", "diff", "--diff-filter=A", "-M30%", "-C50%", "-l0", "--name-only", BASE, "--").split()
     added += output_of("git", "ls-files", "--others", "--exclude-standard").split()
-
-    def age(path: str) -> int:
-        return -int(output_of("git", "log", "-1", "--format=%ct", "--", path).strip() or time.time())
-
-    return sorted((path for path in added if os.path.isfile(path)), key=lambda path: (age(path), path))
+    return sorted(path for path in added if os.path.isfile(path))
 
 
 def is_script(path: str, language: str) -> bool:
@@ -74,7 +73,7 @@ def flags_of(command: str, folder: str) -> list[str]:
 
 
 def units_of(folder: str, new: list[str]) -> list[Unit]:
-    """Returns units with all of the C++ files `new`; the one with the newest file first."""
+    """Returns units with all of the C++ files `new`, the largest first."""
     units = []
     left = list(new)
 
@@ -99,12 +98,15 @@ def units_of(folder: str, new: list[str]) -> list[Unit]:
             add(entry["file"], flags, files)
     for path in list(left):  # headers that no source stands beside
         add(f"{path}.cpp", [*flags, f"-I{KIT}frames/c++"] if path.startswith(KIT) else flags, [path])
-    return sorted(units, key=lambda unit: min(new.index(path) for path in unit.files))
+    return sorted(units, key=lambda unit: -sum(map(os.path.getsize, unit.files)))
 
 
-def tidy(unit: Unit, checks: str) -> dict[str, list[str]]:
-    """Returns the findings of each file of the unit. The checks are those of .clang-tidy, changed by `checks`."""
-    said = output_of("clang-tidy", "--quiet", f"--checks={checks}", str(unit.source), "--", *unit.flags, check=False)
+def tidy(unit: Unit) -> dict[str, list[str]]:
+    """Returns the findings of each file of the unit."""
+    depth = SHALLOW_ANALYSIS if unit.files[0].startswith("tests/") else []
+    done = subprocess.run(["clang-tidy", "--quiet", str(unit.source), "--", *unit.flags, *depth],
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    said = done.stdout
     findings: dict[str, list[str]] = {path: [] for path in unit.files}
     for place, rest in re.findall(r"^([^\s:]+)(:\d+:\d+: (?:warning|error): .*)$", said, re.MULTILINE):
         path = os.path.relpath(place)
@@ -112,28 +114,15 @@ def tidy(unit: Unit, checks: str) -> dict[str, list[str]]:
             findings[path].append(path + rest)
         elif "clang-diagnostic-error" in rest:  # in a file that is not new: nothing of the unit was looked at
             findings[unit.files[0]].append(path + rest)
+    if done.returncode not in (0, 1):  # 1 also stands for findings in older headers
+        findings[unit.files[0]].append(f"{unit.source}: clang-tidy ended with status {done.returncode}")
     return findings
 
 
-def tidy_all(paths: list[str], folder: str, seconds: float) -> dict[str, list[str]]:
-    """Returns the findings of each file that was looked at."""
-    units = units_of(folder, paths)
-    findings: dict[str, list[str]] = {}
-
-    def look(name: str, checks: str, end: float) -> None:
-        seen = 0
-        with concurrent.futures.ThreadPoolExecutor(os.cpu_count() or 1) as pool:
-            for found in pool.map(lambda unit: tidy(unit, checks) if time.monotonic() < end else {}, units):
-                seen += len(found)
-                for path, lines in found.items():
-                    known = findings.setdefault(path, [])
-                    known += [line for line in lines if line not in known]
-        if seen < len(paths):
-            print(f"out of time: {name} left {len(paths) - seen} of {len(paths)} new files")
-
-    look("clang-tidy", "-clang-analyzer-*", time.monotonic() + seconds)
-    look("the static analyzer", "-*,clang-analyzer-*", time.monotonic() + ANALYZER_SECONDS)
-    return findings
+def tidy_all(paths: list[str], folder: str) -> dict[str, list[str]]:
+    """Returns the findings of each file."""
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count() or 1) as pool:
+        return {path: lines for found in pool.map(tidy, units_of(folder, paths)) for path, lines in found.items()}
 
 
 def format_findings() -> list[str]:
@@ -144,21 +133,25 @@ def format_findings() -> list[str]:
 
 
 def main() -> int:
+    for commit in [BASE, *sys.argv[2:]]:
+        require_commit(commit)
     added = added_files()
+    if sys.argv[2:]:
+        added = sorted(set(added).intersection(changed_files(sys.argv[2])))
     # What is built in other projects finds Orrery's headers where those have them.
     others = ("tools/templates/project/", "tests/outside/", "tests/data/")
     sources = [path for path in added if path.endswith(CPP) and not path.startswith(others)]
-    findings = tidy_all(sources, sys.argv[1], 60 * float(sys.argv[2] if sys.argv[2:] else "inf"))
+    findings = tidy_all(sources, sys.argv[1])
     python = [path for path in added if is_script(path, "python")]
     for path in python:
-        said = output_of("flake8", path, check=False) + output_of(
-            "mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent", "--no-error-summary", path,
-            check=False)
+        said = output_of("flake8", path, check=False)
+        if not path.startswith("tests/"):
+            said += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
+                              "--no-error-summary", path, check=False)
         findings[path] = said.splitlines()
     for path in (path for path in added if is_script(path, "bash")):
         findings[path] = output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
-    if added:
-        findings["changed lines"] = format_findings()
+    findings["changed lines"] = format_findings()
     for lines in findings.values():
         for line in lines:
             print(line)

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""Writes the ninja file of the WebAssembly build: ninja_file.py ROOT FOLDER
+"""Writes the ninja file of the WebAssembly build: ninja_file.py ROOT FOLDER [LEVEL]
 
+LEVEL, such as -O0, replaces the optimization levels below.
 Each folder of sources is compiled as one file, as the native build does; objects stay in FOLDER between builds."""
 
 import pathlib
@@ -51,6 +52,7 @@ def link_headers(folder: pathlib.Path) -> None:
 
 def main() -> None:
     root, folder = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2])
+    level = "".join(sys.argv[3:4])
     link_headers(folder / "headers")
     by_folder: dict[str, list[str]] = {}
     for top in SOURCES:
@@ -66,13 +68,14 @@ def main() -> None:
     lines = [f"root = {root}", f"builddir = {folder}", "ninja_required_version = 1.5",
              "rule compile", f"  command = cd $root && em++ {flags} -MMD -MF $out.d -c $in -o $out",
              "  depfile = $out.d", "  deps = gcc", "  description = $in",
-             "rule link", f"  command = em++ -O2 {' '.join(LINK)} $in -o $out", "  description = $out", ""]
+             "rule link", f"  command = em++ {level or '-O2'} {' '.join(LINK)} $in -o $out",
+             "  description = $out", ""]
     objects = []
     for place, sources in by_folder.items():
         name = place.replace("/", "-")
         write_if_new(folder / "joined" / f"{name}.cpp", "".join(f'#include "{source}"\n' for source in sources))
         lines.append(f"build {folder}/objects/{name}.o: compile {folder}/joined/{name}.cpp")
-        lines.append(f"  optimisation = {'-O2' if place in HOT else '-O1'}")
+        lines.append(f"  optimisation = {level or ('-O2' if place in HOT else '-O1')}")
         objects.append(f"{folder}/objects/{name}.o")
     lines += [f"build {folder}/orrery.js | {folder}/orrery.wasm: link {' '.join(objects)}", ""]
     write_if_new(folder / "build.ninja", "\n".join(lines))

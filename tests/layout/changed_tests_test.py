@@ -1,0 +1,34 @@
+#!/usr/bin/env python3
+"""Which tests a change selects for the sanitizers."""
+
+import pathlib
+import sys
+import unittest
+
+from unittest_summary import run_and_summarise
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tools/dev"))
+from changed_tests import select  # noqa: E402
+
+
+class Selection(unittest.TestCase):
+    def test_a_source_selects_the_tests_of_its_directory(self):
+        targets, tests = select(ROOT, ["algorithms/raft/server.hpp"])
+        self.assertEqual(targets, {"tests/raft_tests", "tools/orrery"})
+        self.assertIn("tests/algorithms/raft/reference_test.cpp", tests)
+        self.assertTrue(all(test.startswith("tests/algorithms/raft/") for test in tests))
+
+    def test_a_directory_without_tests_selects_those_above_it(self):
+        self.assertIn("tests/tools_tests", select(ROOT, ["tools/commands/cmd_run.cpp"])[0])
+        self.assertIn("tests/system_tests", select(ROOT, ["algorithms/catalog.cpp"])[0])
+
+    def test_a_test_selects_itself(self):
+        self.assertEqual(select(ROOT, ["tests/tools/cli_test.cpp"])[1], {"tests/tools/cli_test.cpp"})
+
+    def test_documents_and_deleted_tests_select_nothing(self):
+        self.assertEqual(select(ROOT, ["README.md", "tests/tools/gone_test.cpp"]), (set(), set()))
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())
