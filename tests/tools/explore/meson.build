@@ -1,4 +1,5 @@
 runners += {'explore': [files(
+  '../../../tools/bench/plain_search.cpp',
   'campaign_test.cpp',
   'command_test.cpp',
   'plain_test.cpp',
