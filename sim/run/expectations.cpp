@@ -114,7 +114,7 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
     for (const FaultReport& fault : result.faults)
       if (fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !(fault.recurs && fault.skipped > 0))
         reports.push_back({"fault " + fault.id, "fires", "never fired", false});
-  // With another seed, a correct system may be in a state that no option describes, such as having no leader.
+  // With another seed, a correct system may be in a state that no option describes.
   const bool needs_answers = !ended_early && !plan.questions_optional && result.seed == plan.seed;
   for (std::size_t i = 0; i < result.questions.size() && needs_answers; ++i) {
     const QuestionReport& question = result.questions[i];
