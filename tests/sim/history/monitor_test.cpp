@@ -74,10 +74,9 @@ TEST_CASE("going along gives the verdict of trying all orders") {
       if (history.initial != Values::nil) continue;  // its objects begin with nothing
       Monitor monitor(*model_named(model));
       const bool expected = has_an_order(history, model);
-      if ((follow(monitor, history) == Verdict::yes) == expected) continue;
       CAPTURE(seed);
       CAPTURE(listing(history));
-      REQUIRE(false);
+      REQUIRE((follow(monitor, history) == Verdict::yes) == expected);
     }
   }
 }
