@@ -1,4 +1,4 @@
-// Runs the shortest scenario of each family in the WebAssembly core and compares its digest with the golden one.
+// Runs a few scenarios of each family in the WebAssembly core and compares their digests with the golden ones.
 // Usage, from the root: node check_core.cjs BUILD_DIRECTORY
 const { readFileSync, readdirSync } = require("node:fs");
 const { join, resolve } = require("node:path");
@@ -12,16 +12,18 @@ function scenarioFiles(directory) {
   });
 }
 
-/** For each directory of scenarios/, the shortest golden run of at least 200 events without variants or sweeps. */
+/** For each directory of scenarios/, the three longest golden runs below 3,000 events that are not part of a sweep. */
 function goldenRuns() {
-  const shortest = new Map();
-  const lines = readFileSync("tests/golden/digests.txt", "utf8");
-  for (const [, digest, events, file, family] of lines.matchAll(/^(\S+) (\d+) \S+ (scenarios\/(\w+)\/[^#\s]+) seed \d+$/gm)) {
-    const severalRuns = new RegExp(`${file} seed \\d+, first run`).test(lines);
-    if (!severalRuns && Number(events) >= 200 && Number(events) < (shortest.get(family)?.events ?? 20_000))
-      shortest.set(family, { file, digest, events: Number(events) });
+  const runs = new Map();
+  const line = /^(\S+) (\d+) \S+ (scenarios\/(\w+)\/[^#\s]+)(?:#(\S+))? seed \d+(, first run)?$/gm;
+  for (const [, digest, events, file, family, variant = "", first] of readFileSync("tests/golden/digests.txt", "utf8").matchAll(line)) {
+    // The core reports the first of several runs, so that line replaces the one about all of them.
+    const key = `${file}#${variant}`;
+    if (first !== undefined || !runs.has(key)) runs.set(key, { file, variant, family, digest, events: Number(events) });
   }
-  return [...shortest.values()];
+  const short = [...runs.values()].filter((run) => run.events < 3_000).sort((a, b) => b.events - a.events);
+  const families = new Set(short.map((run) => run.family));
+  return [...families].flatMap((family) => short.filter((run) => run.family === family).slice(0, 3));
 }
 
 async function main(directory) {
@@ -37,11 +39,12 @@ async function main(directory) {
   ask({ do: "files", files });
   const runs = goldenRuns();
   let failed = 0;
-  for (const { file, digest } of runs) {
-    const answer = ask({ do: "digest", file, text: files[file], point: 0 });
+  for (const { file, variant, digest } of runs) {
+    const point = ask({ do: "open", file, text: files[file] }).points?.findIndex((each) => each.variant === variant);
+    const answer = ask({ do: "digest", file, text: files[file], point });
     if (answer.runs?.[0]?.digest === digest) continue;
     failed += 1;
-    console.log(`FAILED ${file}: expected ${digest}, got ${answer.error ?? answer.runs?.[0]?.digest}`);
+    console.log(`FAILED ${file}#${variant}: expected ${digest}, got ${answer.error ?? answer.runs?.[0]?.digest}`);
   }
   console.log(`${runs.length - failed} passed, ${failed} failed`);
   process.exitCode = failed > 0 || runs.length === 0 ? 1 : 0;
