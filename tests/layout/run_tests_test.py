@@ -162,6 +162,12 @@ class SkipList(unittest.TestCase):
             print("* | etcd |", file=file, flush=True)
             self.assertRaisesRegex(ValueError, ":1: expected", expected_skips.load, pathlib.Path(file.name))
 
+    def test_entries_below_a_list_of_releases_apply_only_there(self):
+        with tempfile.NamedTemporaryFile("w") as file:
+            print("a | x | always\n[debian:13 ubuntu:24.04]\nb | y | later", file=file, flush=True)
+            for release, tests in (("debian:12", ["a"]), ("debian:13", ["a", "b"])):
+                self.assertEqual([each.test for each in expected_skips.load(pathlib.Path(file.name), release)], tests)
+
     def test_an_entry_applies_only_to_its_tests(self):
         entries = [expected_skips.Entry("a.cpp: *", "etcd", "a reason")]
         self.assertTrue(expected_skips.is_expected(Skip("a.cpp: x", "etcd"), entries))

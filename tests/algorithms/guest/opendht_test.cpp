@@ -24,6 +24,7 @@ namespace {
 const std::string leaving = "scenarios/guests/opendht-holders-leave.json";
 
 need::Need libopendht(std::string_view series = {}) {
+  if (!need::no_sanitizer().is_present) return need::no_sanitizer();  // meson.build leaves the library out there
   return need::library("libopendht-dev", hosted_version("opendht"), series);
 }
 

@@ -1,6 +1,7 @@
 """Reads the list of skips that CI accepts, tests/expected_skips.txt."""
 
 import pathlib
+import platform
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 from typing import NamedTuple
@@ -14,16 +15,30 @@ class Entry(NamedTuple):
     reason: str
 
 
-def load(path: pathlib.Path) -> list[Entry]:
-    """Raises ValueError for a malformed line, which includes one without a reason."""
+def this_release() -> str:
+    """Returns a name such as "debian:12", or nothing on a system without /etc/os-release."""
+    try:
+        release = platform.freedesktop_os_release()
+    except OSError:
+        return ""
+    return f"{release['ID']}:{release.get('VERSION_ID', '')}"
+
+
+def load(path: pathlib.Path, release: str = this_release()) -> list[Entry]:
+    """Returns the entries for `release`. Raises ValueError for a malformed line, such as one without a reason."""
     entries = []
+    applies = True
     for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
         if not line.strip() or line.startswith("#"):
+            continue
+        if line.startswith("[") and line.endswith("]"):
+            applies = release in line[1:-1].split()
             continue
         fields = [field.strip() for field in line.split("|")]
         if len(fields) != 3 or not all(fields):
             raise ValueError(f"{path}:{number}: expected TEST | MISSING | REASON")
-        entries.append(Entry(*fields))
+        if applies:
+            entries.append(Entry(*fields))
     return entries
 
 
