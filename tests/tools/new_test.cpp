@@ -31,6 +31,7 @@ TEST_CASE("a new scenario of any system passes, in the layout of fmt, and its fa
     CHECK(formatted("new", text) == text);
     CHECK(has(text, "\"//\""));
     const std::string_view package = guest::missing_package(system->name);
+    if (package == "libopendht-dev" && !need::is_met(need::no_sanitizer())) continue;  // never built with them
     if (!package.empty() && !need::is_met(need::library(package, guest::hosted_version(system->name)))) continue;
     const Ran ran = orrery({"run", file, "--json"});
     CHECK_MESSAGE(ran.status == 0, ran.err);
