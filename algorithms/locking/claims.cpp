@@ -486,7 +486,8 @@ void LockJudge::note_question(const Step& step, std::uint64_t round, const Owner
   std::erase_if(questions, [&](const Question& each) {
     const bool believed =
         find_where(ghost_->beliefs, [&](const Belief& belief) { return belief.owner == each.owner; }) != nullptr;
-    return each.owner == owner || (each.owner.client == owner.client && !believed);
+    // A new attempt replaces the client's earlier ones. A renewal does not: it may overlap an attempt at another lock.
+    return each.owner == owner || (!extends && each.owner.client == owner.client && !believed);
   });
   questions.push_back({owner, round, extends, owed, {}});
 }

@@ -15,3 +15,4 @@ runners += {'locking': [files(
   'session_claims_test.cpp',
   'session_lock_test.cpp',
 ), [tools_dep]]}
+test('false alarms of locks', python, args: [files('false_alarms_test.py'), orrery], suite: 'unit', timeout: 120)
