@@ -65,7 +65,7 @@ TEST_CASE("what takes rare luck gets time for it, and then fails under most seed
   CHECK(Json::parse(others.out).at("results").at(0).at("shown").at("seeds") >= 75);
 }
 
-TEST_CASE("what a workload asked for by luck is written out, and then every seed fails") {
+TEST_CASE("random operations of a workload are written out, and then every seed fails") {
   NEEDS(need::no_sanitizer());  // the search has a share of the time, which sanitizers use up
   const Folder folder;
   const std::string small = folder.at("small.json");

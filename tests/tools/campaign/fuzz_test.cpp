@@ -213,7 +213,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
 
 TEST_CASE_FIXTURE(
     planted::PlantedFile,
-    "what takes its process with it is made small, and what never ends is kept in a file that does so again") {
+    "a failure that crashes its process is minimized, and a hang is saved in a file that reproduces the hang") {
   NEEDS(need::no_sanitizer());  // a sanitizer's report of a segfault takes longer than a hang may
   for (const std::string mutant : {"segfault", "loop"}) {
     CAPTURE(mutant);
