@@ -189,6 +189,12 @@ class Verdicts {
     ++marks_[claim].checks;
     if (reached) marks_[claim].holds = true;
   }
+  /// For a property that a checker has appended to its claims() during the run. It is ignored if `like` is. Returns its
+  /// position. REQUIRES: it is not a liveness property.
+  std::size_t add_like(std::size_t like) {
+    marks_.push_back({.ignored = marks_[like].ignored});
+    return marks_.size() - 1;
+  }
   [[nodiscard]] std::span<const Mark> marks() const { return marks_; }
   [[nodiscard]] std::span<Mark> marks() { return marks_; }
   /// The first that broke: the others, perhaps of the same event, have their marks.

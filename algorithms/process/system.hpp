@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <stdexcept>
 #include <string>
@@ -176,6 +177,7 @@ struct AddedNodes {
   std::uint32_t max = 1000;            ///< how many there may be
   std::vector<ProcessSpec> processes;  ///< the classes that Parts::added may make for them
   std::vector<std::string> timers{};   ///< by TimerId
+  bool runs_commands = false;          ///< the scenario gives a command line for each; without the key there are none
 };
 
 /// How many mutants a system may have.
@@ -241,6 +243,9 @@ struct SystemSetup {
   }
 };
 
+class Phases;
+struct Remarks;
+
 /// Makes the parts of one world. Copyable; holds no state that changes.
 struct Parts {
   /// A fresh process, as at each boot; its past comes with on_start.
@@ -252,6 +257,10 @@ struct Parts {
   std::function<std::vector<Message>(NodeId node)> founding{};
   /// Of a system whose servers are programs: the machine of a node, for the life of these parts; null: it has none.
   std::function<NodeMachine*(NodeId node)> machine{};
+  /// Of a system whose runs have a setup or final checks (phases.hpp). A world that has them cannot be forked.
+  std::shared_ptr<Phases> phases{};
+  /// Adds what the report of a run should say besides its verdict (remarks.hpp). Called when the run has ended.
+  std::function<void(const WorldView& world, Remarks& remarks)> remark{};
 };
 
 struct Exploring;
@@ -292,6 +301,10 @@ struct System {
   bool runs_programs = false;
   /// Which of its states a search may take for one (exploring.hpp); null: those that are equal in everything.
   const Exploring& (*exploring)() = nullptr;
+  /// All values that a text field of a fact can have with this setup, so that a misspelled one is refused. Nothing, or
+  /// a null pointer: it can have any.
+  std::optional<std::vector<std::string>> (*fact_values)(const SystemSetup& setup, const Type& fact,
+                                                         std::string_view field) = nullptr;
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:
