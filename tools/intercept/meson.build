@@ -73,6 +73,7 @@ programs_sources = files(
   'sandbox/node_mounts.cpp',
   'sandbox/sandbox.cpp',
   'sandbox/sys_files.cpp',
+  'scheduler/commands.cpp',
   'scheduler/instructions.cpp',
   'scheduler/kernel.cpp',
   'scheduler/lifecycle.cpp',

@@ -32,15 +32,37 @@ class OutputStream final : public HostFile {
   LineBuffer& lines_;
 };
 
+class CommandOutputStream final : public HostFile {
+ public:
+  CommandOutputStream(Descriptor duplicate, const struct stat& status, std::shared_ptr<CommandStream> stream)
+      : HostFile(std::move(duplicate), status), stream_(std::move(stream)) {}
+
+  Answer write(Kernel&, Thread& thread, const Transfer& transfer) override {
+    if (transfer.is_socket_call || transfer.position) return by_kernel();  // which fails it
+    const std::optional<std::string> bytes = transfer.gather(thread.memory(), 0, transfer.size());
+    if (!bytes) return fails(EFAULT);
+    stream_->add(*bytes);
+    return returns(std::ssize(*bytes));
+  }
+  [[nodiscard]] bool intercepts_data() const override { return true; }
+
+ private:
+  std::shared_ptr<CommandStream> stream_;
+};
+
 class InputStream final : public HostFile {
  public:
   using HostFile::HostFile;
   [[nodiscard]] bool has_outside_input() const override { return true; }
 };
 
-bool is_same_pipe(const Sandbox::Pipe& pipe, const struct stat& status) {
+bool refers_to(int descriptor, const struct stat& status) {
   struct stat own {};
-  return fstat(pipe.read_end.get(), &own) == 0 && own.st_dev == status.st_dev && own.st_ino == status.st_ino;
+  return fstat(descriptor, &own) == 0 && own.st_dev == status.st_dev && own.st_ino == status.st_ino;
+}
+
+bool is_same_pipe(const Sandbox::Pipe& pipe, const struct stat& status) {
+  return refers_to(pipe.read_end.get(), status);
 }
 
 }  // namespace
@@ -53,8 +75,36 @@ void LineBuffer::add(std::string_view bytes) {
   partial_ += bytes;
 }
 
+void LineBuffer::add_line(std::string line) {
+  if (capacity_ == 0) return;
+  line.resize(std::min(line.size(), capacity_ - 1));
+  capacity_ -= line.size() + 1;
+  lines_.push_back(std::move(line));
+}
+
 void LineBuffer::end() {
   if (!partial_.empty()) lines_.push_back(std::exchange(partial_, {}));
+}
+
+CommandStream::CommandStream(LineBuffer* log) : log_(log) {
+  Sandbox::Pipe pipe = Sandbox::open_pipe();
+  read_end_ = std::move(pipe.read_end);
+  write_end_ = std::move(pipe.write_end);
+}
+
+void CommandStream::add(std::string_view bytes) {
+  constexpr std::size_t tail_size = 2048;
+  tail_ += bytes;
+  tail_.erase(0, tail_.size() - std::min(tail_.size(), tail_size));
+  if (log_ == nullptr) return;
+  for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos; bytes.remove_prefix(end + 1))
+    log_->add_line(std::exchange(partial_, {}).append(bytes.substr(0, end)));
+  partial_ += bytes;
+}
+
+std::string CommandStream::end() {
+  if (!partial_.empty()) log_->add_line(std::exchange(partial_, {}));
+  return tail_;
 }
 
 StandardStreams::StandardStreams(const Sandbox& sandbox)
@@ -67,7 +117,17 @@ std::shared_ptr<File> StandardStreams::open(Descriptor& duplicate, const struct 
   if (is_same_pipe(pipes.output, status))
     return std::make_shared<OutputStream>(std::move(duplicate), status, protocol_);
   if (is_same_pipe(pipes.input, status)) return std::make_shared<InputStream>(std::move(duplicate), status);
+  for (const std::weak_ptr<CommandStream>& each : command_streams_)
+    if (std::shared_ptr<CommandStream> stream = each.lock(); stream && refers_to(stream->descriptor(), status))
+      return std::make_shared<CommandOutputStream>(std::move(duplicate), status, std::move(stream));
   return nullptr;
+}
+
+std::shared_ptr<CommandStream> StandardStreams::add_command_stream(bool is_logged) {
+  std::erase_if(command_streams_, [](const auto& each) { return each.expired(); });
+  auto stream = std::make_shared<CommandStream>(is_logged ? &log_ : nullptr);
+  command_streams_.push_back(stream);
+  return stream;
 }
 
 void StandardStreams::end() {

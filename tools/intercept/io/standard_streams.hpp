@@ -25,6 +25,8 @@ class LineBuffer {
   explicit LineBuffer(std::size_t size_max) : capacity_(size_max) {}
 
   void add(std::string_view bytes);
+  /// Adds a line of another writer, without mixing it with an unterminated rest.
+  void add_line(std::string line);
   /// Treats an unterminated rest as a line.
   void end();
   [[nodiscard]] std::vector<std::string> take_lines() { return std::exchange(lines_, {}); }
@@ -36,6 +38,26 @@ class LineBuffer {
   std::vector<std::string> lines_;
 };
 
+/// The standard output and error of a command that runs beside the node's own.
+class CommandStream {
+ public:
+  /// `log`: receives its whole lines, unless it is null. It must outlive the stream. Throws NotAllowed.
+  explicit CommandStream(LineBuffer* log);
+
+  /// The end to which the command writes.
+  [[nodiscard]] int descriptor() const { return write_end_.get(); }
+  void add(std::string_view bytes);
+  /// Logs an unterminated last line, and returns the last 2 kB of the output.
+  std::string end();
+
+ private:
+  Descriptor read_end_;
+  Descriptor write_end_;
+  LineBuffer* log_;
+  std::string partial_;
+  std::string tail_;
+};
+
 class StandardStreams {
  public:
   /// `sandbox` must outlive it.
@@ -43,6 +65,9 @@ class StandardStreams {
 
   /// If `duplicate` is the program's end of one of the streams, takes it and returns its File. Otherwise returns null.
   [[nodiscard]] std::shared_ptr<File> open(Descriptor& duplicate, const struct stat& status);
+
+  /// open() recognizes the stream for as long as the caller keeps it.
+  [[nodiscard]] std::shared_ptr<CommandStream> add_command_stream(bool is_logged);
 
   /// The lines of standard error, and of standard output unless that carries a protocol.
   [[nodiscard]] std::vector<std::string> take_log_lines() { return log_.take_lines(); }
@@ -60,6 +85,7 @@ class StandardStreams {
   const Sandbox& sandbox_;
   LineBuffer log_;
   LineBuffer protocol_;
+  std::vector<std::weak_ptr<CommandStream>> command_streams_;
   std::string input_;
 };
 

@@ -16,6 +16,8 @@
 #include <linux/close_range.h>
 #include <poll.h>
 #include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -60,11 +62,35 @@ pid_t receive_sender(int socket) {
   return sender.pid;
 }
 
-Sandbox::Pipe open_pipe() {
-  std::array<int, 2> ends{};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) fail_to_start();
-  fchmod(ends[0], 0666);  // so that any user can open /dev/stdout
-  return {Descriptor(ends[0]), Descriptor(ends[1])};
+/// The descriptors of an ExtraCommand: its standard streams, and a file that holds its line.
+using PassedDescriptors = std::array<int, 4>;
+
+void send_descriptors(int socket, char byte, const PassedDescriptors& descriptors) {
+  alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof descriptors)> control{};
+  const cmsghdr header{CMSG_LEN(sizeof descriptors), SOL_SOCKET, SCM_RIGHTS};
+  std::memcpy(control.data(), &header, sizeof header);
+  std::memcpy(control.data() + CMSG_LEN(0), descriptors.data(), sizeof descriptors);
+  iovec data{&byte, 1};
+  const msghdr message{nullptr, 0, &data, 1, control.data(), control.size(), 0};
+  if (sendmsg(socket, &message, MSG_NOSIGNAL) != 1) fail_to_start();
+}
+
+/// Waits for the simulator's permission to go on, and returns the line to execute. For an ExtraCommand this also
+/// replaces the standard streams.
+std::string receive_line(int socket, const Command& command) {
+  PassedDescriptors passed{};
+  alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof passed)> control{};
+  char byte = 0;
+  iovec data{&byte, 1};
+  msghdr message{nullptr, 0, &data, 1, control.data(), control.size(), 0};
+  if (recvmsg(socket, &message, 0) != 1) _exit(ECHILD);
+  if (message.msg_controllen == 0) return command.line;
+  std::memcpy(passed.data(), control.data() + CMSG_LEN(0), sizeof passed);
+  for (std::size_t i = 0; i <= STDERR_FILENO; ++i) dup2(passed.at(i), static_cast<int>(i));
+  ioctl(STDIN_FILENO, TIOCSCTTY, 0);
+  std::string line(static_cast<std::size_t>(lseek(passed.back(), 0, SEEK_END)), '\0');
+  if (pread(passed.back(), line.data(), line.size(), 0) != std::ssize(line)) _exit(EIO);
+  return line;
 }
 
 std::pair<Descriptor, Descriptor> open_channel() {
@@ -120,11 +146,10 @@ void give_directory_to(const std::string& directory, const UserIds& user) {
   umask(022);
   std::vector<std::string> environment = command.environment;
   environment.push_back("HOME=" + home);
-  const ShellCommand shell(command.line, std::move(environment));
   const SeccompFilter filter;
-  set_limits();
   send_byte(channel, spawn_request);
-  if (receive_byte(channel) != spawn_request) _exit(ECHILD);  // from here on it is traced
+  const ShellCommand shell(receive_line(channel, command), std::move(environment));  // from here on it is traced
+  set_limits();
   syscall(SYS_close_range, STDERR_FILENO + 1, ~0U, 0);
   const bool is_user = !switches_user || (setgroups(1, &command.user->group) == 0 && setgid(command.user->group) == 0 &&
                                           setuid(command.user->user) == 0);
@@ -171,6 +196,13 @@ void give_directory_to(const std::string& directory, const UserIds& user) {
 
 }  // namespace
 
+Sandbox::Pipe Sandbox::open_pipe() {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) fail_to_start();
+  fchmod(ends[0], 0666);  // so that any user can open /dev/stdout
+  return {Descriptor(ends[0]), Descriptor(ends[1])};
+}
+
 Sandbox::Sandbox(Command command) : command_(std::move(command)) {
   pipes_.log = open_pipe();
   if (command_.talks) {
@@ -201,12 +233,9 @@ Sandbox::~Sandbox() {
   }
 }
 
-pid_t Sandbox::spawn() {
+pid_t Sandbox::fork_traced() {
   if (command_.user && command_.user->user != geteuid() && geteuid() != 0 && !has(CLONE_NEWUSER))
     throw NotAllowed("cannot run a node as another \"user\": that needs root or unprivileged user namespaces");
-  pollfd unread{pipes_.input.read_end.get(), POLLIN, 0};  // input that the last process left behind
-  for (std::array<char, 4096> bytes{}; poll(&unread, 1, 0) > 0 && read(unread.fd, bytes.data(), bytes.size()) > 0;) {
-  }
   send_byte(to_init_.get(), spawn_request);
   const pid_t child = receive_sender(to_child_.get());
   if (child == 0) throw NotAllowed("cannot start a program: its sandbox could not be set up");
@@ -215,7 +244,26 @@ pid_t Sandbox::spawn() {
     kill(child, SIGKILL);
     refuse(error);
   }
+  return child;
+}
+
+pid_t Sandbox::spawn() {
+  pollfd unread{pipes_.input.read_end.get(), POLLIN, 0};  // input that the last process left behind
+  for (std::array<char, 4096> bytes{}; poll(&unread, 1, 0) > 0 && read(unread.fd, bytes.data(), bytes.size()) > 0;) {
+  }
+  const pid_t child = fork_traced();
   send_byte(to_child_.get(), spawn_request);
+  return child;
+}
+
+pid_t Sandbox::spawn(const ExtraCommand& extra) {
+  const Descriptor null(open("/dev/null", O_RDWR | O_CLOEXEC));
+  const Descriptor line(memfd_create("line", MFD_CLOEXEC));
+  if (::write(line.get(), extra.line.data(), extra.line.size()) != std::ssize(extra.line)) fail_to_start();
+  PassedDescriptors passed{extra.streams[0], extra.streams[1], extra.streams[2], line.get()};
+  std::ranges::replace(passed, -1, null.get());
+  const pid_t child = fork_traced();
+  send_descriptors(to_child_.get(), spawn_request, passed);
   return child;
 }
 

@@ -2,6 +2,7 @@
 // survives `kill -9` of the command, with its shared memory, /run and PID counter, but not a power failure.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <limits>
 #include <optional>
@@ -40,6 +41,14 @@ struct Command {
   std::string address{};  ///< of eth0
 };
 
+/// A command that runs beside the node's own.
+struct ExtraCommand {
+  std::string line;
+  /// The simulator's descriptors for its standard input, output and error. -1: /dev/null. If the input is a terminal,
+  /// it becomes the controlling terminal.
+  std::array<int, 3> streams{-1, -1, -1};
+};
+
 class Sandbox {
  public:
   struct Pipe {
@@ -53,6 +62,9 @@ class Sandbox {
   };
 
   /// Throws NotAllowed.
+  [[nodiscard]] static Pipe open_pipe();
+
+  /// Throws NotAllowed.
   explicit Sandbox(Command command);
   Sandbox(const Sandbox&) = delete;
   Sandbox& operator=(const Sandbox&) = delete;
@@ -62,6 +74,7 @@ class Sandbox {
   /// Starts the command, traced by this process. It runs until its call of execve(), or exits with an errno if the
   /// seccomp filter is refused. Returns its ID. Throws NotAllowed.
   [[nodiscard]] pid_t spawn();
+  [[nodiscard]] pid_t spawn(const ExtraCommand& extra);
   /// Has the init process reap its dead children now, rather than at a time that would differ between runs.
   void reap_orphans();
   /// Throws NotAllowed for an errno of ptrace() or seccomp().
@@ -76,6 +89,9 @@ class Sandbox {
   [[nodiscard]] bool has(int name_space) const { return (namespaces_ & name_space) != 0; }
 
  private:
+  /// Returns a traced child of the init process that waits to be told what to execute.
+  [[nodiscard]] pid_t fork_traced();
+
   Command command_;
   Pipes pipes_;
   Descriptor to_init_;

@@ -16,6 +16,7 @@
 #include "tools/intercept/nodes/facts.hpp"
 #include "tools/intercept/sandbox/sandbox.hpp"
 #include "tools/intercept/scheduler/clock.hpp"
+#include "tools/intercept/scheduler/commands.hpp"
 #include "tools/intercept/scheduler/process_table.hpp"
 #include "tools/intercept/scheduler/scheduler.hpp"
 #include "tools/intercept/scheduler/syscall_log.hpp"
@@ -61,6 +62,7 @@ struct Kernel {
   SyscallLog log;
   ProcessTable processes;
   Scheduler scheduler;
+  Commands commands{*this};
 
   pid_t main_process = 0;        ///< in the host's PID namespace; 0 once it has ended
   std::optional<int> exit_code;  ///< set when the node has ended

@@ -57,7 +57,7 @@ bool is_shell(std::string_view name) {
 /// the background, or another process has moved to its own session as a daemon does.
 bool may_have_daemonized(const Kernel& kernel, const TracedProcess& main) {
   return is_shell(name_of_thread(main.id)) || std::ranges::any_of(kernel.processes.processes(), [&](const auto& other) {
-           if (other->threads.empty() || other.get() == &main) return false;
+           if (other->threads.empty() || other.get() == &main || other->command != 0) return false;
            // A child that has not run since it was forked has had no chance to call setsid().
            return ProcStatus(other->id).id("NSsid") != main.own_id ||
                   other->threads.front()->state == Thread::State::runnable;
@@ -69,9 +69,10 @@ int exit_code_of(int status) { return WIFEXITED(status) ? WEXITSTATUS(status) : 
 
 }  // namespace
 
-void start_main_process(Kernel& kernel) {
-  Thread& main = kernel.processes.add(kernel.sandbox.spawn());
-  kernel.main_process = main.process->id;
+void start_main_process(Kernel& kernel) { kernel.main_process = adopt_process(kernel, kernel.sandbox.spawn()).id; }
+
+TracedProcess& adopt_process(Kernel& kernel, pid_t id) {
+  Thread& main = kernel.processes.add(id);
   main.process->started = kernel.clock.now;
   do {  // through execve() of the shell; until then the process is a copy of the simulator
     if (main.tracee.stop() != Tracee::Stop::running) main.tracee.resume();
@@ -80,6 +81,7 @@ void start_main_process(Kernel& kernel) {
       Sandbox::refuse(exit_code_of(kernel.processes.reap(*main.process)));
   } while (main.tracee.stop() != Tracee::Stop::executed);
   after_exec(kernel, main);
+  return *main.process;
 }
 
 Thread& add_child(Kernel& kernel, Thread& parent) {
@@ -88,6 +90,7 @@ Thread& add_child(Kernel& kernel, Thread& parent) {
   child.nice = parent.nice;
   if (TracedProcess& process = *child.process; &process != parent.process) {
     const TracedProcess& original = *parent.process;
+    process.command = original.command;
     process.vdso = original.vdso;
     process.descriptors.inherit(original.descriptors);
     process.started = kernel.clock.now;
@@ -195,14 +198,17 @@ void end_process(Kernel& kernel, TracedProcess& process) {
   for (Thread* const thread : process.threads) release_vfork_parent(kernel, *thread);
   kernel.timers.forget_all(process);
   const int code = exit_code_of(kernel.processes.reap(process));
-  if (is_main) {
-    kernel.main_process = 0;
-    if (code != 0 || !may_go_on) kernel.processes.kill_all();
+  kernel.commands.on_process_ended(process, code);
+  if (is_main) kernel.main_process = 0;
+  const auto is_of_main_command = [](const auto& each) { return each->command == 0 && !each->threads.empty(); };
+  if (process.command == 0 && ((is_main && (code != 0 || !may_go_on)) ||
+                               std::ranges::none_of(kernel.processes.processes(), is_of_main_command))) {
+    kernel.commands.kill_unattached();
+    kernel.exit_code = code;
   }
   kernel.sandbox.reap_orphans();
   after_closing_descriptors(kernel);
   if (std::ranges::all_of(kernel.processes.processes(), [](const auto& each) { return each->threads.empty(); })) {
-    kernel.exit_code = code;
     kernel.timers = {};
     return;
   }

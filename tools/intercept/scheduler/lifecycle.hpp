@@ -11,6 +11,8 @@ struct Kernel;
 
 /// Starts the node's command. Throws NotAllowed.
 void start_main_process(Kernel& kernel);
+/// Takes a process from Sandbox::spawn() up to the first instruction of its shell. Throws NotAllowed.
+TracedProcess& adopt_process(Kernel& kernel, pid_t id);
 
 /// For a thread at a `cloned` or `vforked` stop. Returns the new thread.
 [[nodiscard]] Thread& add_child(Kernel& kernel, Thread& parent);

@@ -69,20 +69,26 @@ void Program::set_time_of_day(Monotonic now, Wall wall) {
   kernel_.clock.wall_offset = wall.time_since_epoch() - now.time_since_epoch() - uptime_at_start_;
 }
 
+bool Program::is_finished() const {
+  return kernel_.exit_code && kernel_.processes.threads().empty() && !kernel_.commands.has_requests();
+}
+
 void Program::run(Monotonic now, Wall wall, Picker& random) {
-  if (kernel_.exit_code) return;
+  if (is_finished()) return;
   kernel_.random = &random;
   kernel_.clock.now = std::max(kernel_.clock.now, now.time_since_epoch() + uptime_at_start_);
   set_time_of_day(now, wall);
   if (kernel_.streams.feed_input()) ++kernel_.host_changes;
+  kernel_.commands.serve_requests();
   kernel_.scheduler.run_turn(random);
   kernel_.random = nullptr;
   if (kernel_.exit_code) kernel_.streams.end();
 }
 
 Monotonic Program::next_time() const {
-  if (kernel_.exit_code) return Monotonic::max();
-  const Duration next = kernel_.streams.can_feed_input() ? kernel_.clock.now : kernel_.scheduler.next_time();
+  if (is_finished()) return Monotonic::max();
+  const bool is_due = kernel_.commands.has_requests() || kernel_.streams.can_feed_input();
+  const Duration next = is_due ? kernel_.clock.now : kernel_.scheduler.next_time();
   constexpr Duration horizon = std::chrono::years(50);  // `sleep infinity` must not overflow the simulator's clock
   return next > horizon ? Monotonic::max() : Monotonic(next - uptime_at_start_);
 }
@@ -93,7 +99,8 @@ bool Program::is_waiting_for_input() const {
 
 std::string Program::deadlock() const {
   const auto& threads = kernel_.processes.threads();
-  if (kernel_.exit_code || std::ranges::any_of(threads, [](const auto& each) { return waits_for_outside(*each); }) ||
+  if (kernel_.exit_code || kernel_.commands.has_requests() ||
+      std::ranges::any_of(threads, [](const auto& each) { return waits_for_outside(*each); }) ||
       kernel_.scheduler.next_time() != forever ||
       std::ranges::none_of(threads, [](const auto& each) { return waits_for_thread(*each); }))
     return {};

@@ -32,6 +32,16 @@ class Program {
   /// When a thread can next run without any input; max if none can.
   [[nodiscard]] Monotonic next_time() const;
 
+  /// Starts `sh -c line` beside the node's command, with its directory, environment, user and network. Like
+  /// kill_command(), this takes effect in the next turn, which next_time() makes due at once. Commands that are running
+  /// when the node's own command ends are killed, and not reported as ended.
+  CommandId start_command(const std::string& line, CommandOutput output) {
+    return kernel_.commands.start(line, output);
+  }
+  [[nodiscard]] std::vector<EndedCommand> take_ended_commands() { return kernel_.commands.take_ended(); }
+  /// Kills the command and all of its descendants. It is not reported as ended.
+  void kill_command(CommandId id) { kernel_.commands.kill(id); }
+
   [[nodiscard]] Network& network() { return kernel_.network; }
   [[nodiscard]] StandardStreams& streams() { return kernel_.streams; }
   [[nodiscard]] FileCalls& file_calls() { return kernel_.file_calls; }
@@ -49,6 +59,9 @@ class Program {
   [[nodiscard]] const std::optional<int>& exit_code() const { return kernel_.exit_code; }
 
  private:
+  /// Whether the node's command has ended, and no other is left to run.
+  [[nodiscard]] bool is_finished() const;
+
   Kernel kernel_;
   Duration uptime_at_start_;
 };

@@ -80,6 +80,7 @@ struct TracedProcess {
   pid_t id = 0;                    ///< in the host's PID namespace
   pid_t own_id = 0;                ///< in the node's
   std::vector<Thread*> threads{};  ///< the main thread first
+  std::uint32_t command = 0;       ///< the CommandId that it descends from; 0: the node's main command
   Memory memory{};
   VdsoPatch vdso{};
   DescriptorTable descriptors{};
