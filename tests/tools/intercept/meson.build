@@ -1,11 +1,13 @@
 if has_programs
   runners += {'programs': [files(
+    'commands_test.cpp',
     'disks_test.cpp',
     'file_system_test.cpp',
     'line_patterns_test.cpp',
     'maelstrom_test.cpp',
     'programs_test.cpp',
     'protocols_test.cpp',
+    'sdk_channels_test.cpp',
     'servers_test.cpp',
     'tcp_test.cpp',
   ), [tools_dep]]}

@@ -146,6 +146,9 @@ Answer sys_statx(Kernel& kernel, Thread& thread) {
   return returns(0);
 }
 
+/// access, faccessat and faccessat2. They are intercepted only for sdk_library_path.hpp.
+Answer sys_access(Kernel&, Thread&) { return by_kernel(); }
+
 /// statfs and fstatfs.
 Answer sys_statfs(Kernel& kernel, Thread& thread) {
   const std::optional<HostStatus> file =

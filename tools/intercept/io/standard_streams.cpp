@@ -5,11 +5,15 @@
 #include <cerrno>
 
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <poll.h>
 #include <unistd.h>
 
 #include "tools/intercept/io/host_file.hpp"
 #include "tools/intercept/sandbox/sandbox.hpp"
+#include "tools/intercept/sandbox/sdk_files.hpp"
+#include "tools/intercept/sandbox/sdk_library.hpp"
+#include "tools/intercept/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -49,6 +53,27 @@ class CommandOutputStream final : public HostFile {
  private:
   std::shared_ptr<CommandStream> stream_;
 };
+
+/// The file itself stays empty, so it makes no difference how programs open it.
+class SdkOutputFile final : public HostFile {
+ public:
+  SdkOutputFile(Descriptor duplicate, const struct stat& status, StandardStreams& streams)
+      : HostFile(std::move(duplicate), status), streams_(streams) {}
+
+  Answer write(Kernel&, Thread& thread, const Transfer& transfer) override {
+    const bool is_read_only = (fcntl(descriptor(), F_GETFL) & O_ACCMODE) == O_RDONLY;
+    return transfer.is_socket_call || is_read_only ? by_kernel() : streams_.write_to_sdk(thread, transfer);
+  }
+  [[nodiscard]] bool intercepts_data() const override { return true; }
+
+ private:
+  StandardStreams& streams_;
+};
+
+bool is_sdk_output(const Descriptor& file, const struct stat& status) {
+  return S_ISREG(status.st_mode) && status.st_size == 0 &&
+         link_target(fmt::format("/proc/self/fd/{}", file.get())).ends_with(sdk_output_file);
+}
 
 class InputStream final : public HostFile {
  public:
@@ -108,9 +133,13 @@ std::string CommandStream::end() {
 }
 
 StandardStreams::StandardStreams(const Sandbox& sandbox)
-    : sandbox_(sandbox), log_(sandbox.limits().output), protocol_(sandbox.limits().output) {}
+    : sandbox_(sandbox),
+      log_(sandbox.limits().output),
+      protocol_(sandbox.limits().output),
+      sdk_(sandbox.limits().output) {}
 
 std::shared_ptr<File> StandardStreams::open(Descriptor& duplicate, const struct stat& status) {
+  if (is_sdk_output(duplicate, status)) return std::make_shared<SdkOutputFile>(std::move(duplicate), status, *this);
   if (!S_ISFIFO(status.st_mode)) return nullptr;
   const Sandbox::Pipes& pipes = sandbox_.pipes();
   if (is_same_pipe(pipes.log, status)) return std::make_shared<OutputStream>(std::move(duplicate), status, log_);
@@ -128,6 +157,15 @@ std::shared_ptr<CommandStream> StandardStreams::add_command_stream(bool is_logge
   auto stream = std::make_shared<CommandStream>(is_logged ? &log_ : nullptr);
   command_streams_.push_back(stream);
   return stream;
+}
+
+Answer StandardStreams::write_to_sdk(const Thread& thread, const Transfer& transfer) {
+  const std::optional<std::string> bytes = transfer.gather(thread.memory(), 0, sdk_.capacity());
+  if (!bytes) return fails(EFAULT);
+  const SdkMessages::Writer writer{thread.process->own_id, thread.int_argument(0)};
+  sdk_.add(writer, *bytes);
+  if (thread.int_argument(0) == voidstar_descriptor) sdk_.end(writer);  // the library sends whole messages
+  return returns(static_cast<std::int64_t>(transfer.size()));
 }
 
 void StandardStreams::end() {

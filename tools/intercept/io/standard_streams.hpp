@@ -12,6 +12,8 @@
 #include <sys/stat.h>
 
 #include "tools/intercept/io/descriptor.hpp"
+#include "tools/intercept/io/sdk_messages.hpp"
+#include "tools/intercept/io/transfer.hpp"
 
 namespace orrery::programs {
 
@@ -69,9 +71,14 @@ class StandardStreams {
   /// open() recognizes the stream for as long as the caller keeps it.
   [[nodiscard]] std::shared_ptr<CommandStream> add_command_stream(bool is_logged);
 
+  /// Completes a write to the SDKs' output file, or one of their library.
+  [[nodiscard]] Answer write_to_sdk(const Thread& thread, const Transfer& transfer);
+
   /// The lines of standard error, and of standard output unless that carries a protocol.
   [[nodiscard]] std::vector<std::string> take_log_lines() { return log_.take_lines(); }
   [[nodiscard]] std::vector<std::string> take_protocol_lines() { return protocol_.take_lines(); }
+  /// What programs have reported through the library or the output file of Antithesis' SDKs, one JSON object each.
+  [[nodiscard]] std::vector<std::string> take_sdk_messages() { return sdk_.take(); }
   [[nodiscard]] bool is_truncated() const { return log_.capacity() == 0 || protocol_.capacity() == 0; }
   void end();
 
@@ -85,6 +92,7 @@ class StandardStreams {
   const Sandbox& sandbox_;
   LineBuffer log_;
   LineBuffer protocol_;
+  SdkMessages sdk_;
   std::vector<std::weak_ptr<CommandStream>> command_streams_;
   std::string input_;
 };

@@ -28,6 +28,7 @@
 #include <unistd.h>
 
 #include "tools/intercept/sandbox/node_mounts.hpp"
+#include "tools/intercept/sandbox/sdk_files.hpp"
 #include "tools/intercept/scheduler/tracee.hpp"
 #include "tools/intercept/syscalls/filter.hpp"
 
@@ -137,15 +138,14 @@ void give_directory_to(const std::string& directory, const UserIds& user) {
 }
 
 /// In the child of the init process. Any failure is reported as the exit status.
-[[noreturn]] void become_command(const Command& command, const std::string& home, bool switches_user, int channel) {
+[[noreturn]] void become_command(const Command& command, const std::string& home, std::vector<std::string> environment,
+                                 bool switches_user, int channel) {
   setsid();
   for (int each = 1; each < NSIG; ++each) signal(each, SIG_DFL);
   sigset_t none{};
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   umask(022);
-  std::vector<std::string> environment = command.environment;
-  environment.push_back("HOME=" + home);
   const SeccompFilter filter;
   send_byte(channel, spawn_request);
   const ShellCommand shell(receive_line(channel, command), std::move(environment));  // from here on it is traced
@@ -164,6 +164,11 @@ void give_directory_to(const std::string& directory, const UserIds& user) {
                            int channel) {
   const std::string home = (namespaces & CLONE_NEWNS) != 0 ? mount_node_root(command, (namespaces & CLONE_NEWUSER) != 0)
                                                            : command.places.home.kept;
+  std::vector<std::string> environment = command.environment;
+  environment.push_back("HOME=" + home);
+  umask(022);
+  for (std::string& each : create_sdk_files(home == command.places.home.seen ? "/run" : command.places.scratch()))
+    environment.push_back(std::move(each));
   const bool switches_user = command.user && command.user->user != geteuid();
   // Descriptors 0 to 4 become the standard streams and the two channels. All others belong to the simulator.
   std::array kept{command.talks ? pipes.input.read_end.get() : open("/dev/null", O_RDWR),
@@ -183,7 +188,7 @@ void give_directory_to(const std::string& directory, const UserIds& user) {
   for (char request = 0; (request = receive_byte(requests)) == spawn_request || request == reap_request;) {
     if (request == spawn_request) {
       const pid_t child = fork();
-      if (child == 0) become_command(command, home, switches_user, channel);
+      if (child == 0) become_command(command, home, environment, switches_user, channel);
       if (child < 0) break;
     } else {
       while (waitpid(-1, nullptr, WNOHANG | __WALL) > 0) {

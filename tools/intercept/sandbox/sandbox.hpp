@@ -33,7 +33,7 @@ struct Limits {
 struct Command {
   std::string line;                      ///< for a shell
   Places places;                         ///< the directories must exist
-  std::vector<std::string> environment;  ///< HOME is added
+  std::vector<std::string> environment;  ///< HOME and the variables of sdk_files.hpp are added
   bool talks = false;                    ///< standard input and output carry a protocol
   Limits limits{};
   std::optional<UserIds> user{};  ///< nothing: the user who runs Orrery

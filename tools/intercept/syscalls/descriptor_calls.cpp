@@ -15,6 +15,7 @@
 #include "tools/intercept/net/interfaces.hpp"
 #include "tools/intercept/net/unix_sockets.hpp"
 #include "tools/intercept/sandbox/lock_counting.hpp"
+#include "tools/intercept/sandbox/sdk_library.hpp"
 #include "tools/intercept/scheduler/kernel.hpp"
 #include "tools/intercept/syscalls/handlers.hpp"
 
@@ -93,6 +94,7 @@ Answer sys_read(Kernel& kernel, Thread& thread) {
 }
 
 Answer sys_write(Kernel& kernel, Thread& thread) {
+  if (thread.int_argument(0) == voidstar_descriptor) return kernel.streams.write_to_sdk(thread, transfer_of(thread));
   const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
   if (!file) return fails(EBADF);
   const Transfer transfer = transfer_of(thread);

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/intercept/fs/sdk_library_path.hpp"
 #include "tools/intercept/scheduler/kernel.hpp"
 #include "tools/intercept/syscalls/table.hpp"
 
@@ -29,6 +30,7 @@ Answer handle_syscall(Kernel& kernel, Thread& thread) {
   const Syscall& call = syscall_numbered(thread.number());
   switch (call.treatment) {
     case Treatment::modeled:
+      if (const std::optional<Answer> answer = redirect_to_sdk_library(kernel, thread, *call.handler)) return *answer;
       return call.handler(kernel, thread);
     case Treatment::passed:
       return by_kernel();

@@ -36,6 +36,6 @@ SyscallHandler sys_getdents;
 // ../fs/name_calls.cpp
 SyscallHandler sys_open, sys_make_node, sys_symlink, sys_link, sys_unlink, sys_rename;
 // ../fs/status_calls.cpp
-SyscallHandler sys_stat, sys_statx, sys_statfs, sys_readlink, sys_utime, sys_chmod, sys_chown;
+SyscallHandler sys_stat, sys_statx, sys_access, sys_statfs, sys_readlink, sys_utime, sys_chmod, sys_chown;
 
 }  // namespace orrery::programs
