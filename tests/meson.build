@@ -127,6 +127,8 @@ test('servers', python, args: [files('tools/real/serve/servers_test.py'), orrery
 
 # The known bugs of etcd and ZooKeeper, from scripted faults.
 test('findings', python, args: [files('system/findings_test.py'), orrery], suite: 'unit', timeout: test_time)
+# The bugs of the example applications, from the generated faults.
+test('applications', python, args: [files('system/applications_test.py'), orrery], suite: 'unit', timeout: test_time)
 # The network interfaces of a node.
 test('interfaces', python, args: [files('tools/intercept/interfaces_test.py'), orrery], suite: 'unit', timeout: test_time)
 

@@ -23,7 +23,8 @@ import tempfile
 GOLDEN = pathlib.Path("tests/golden/digests.txt")
 HEADING = "# digest, events, outcome and name (file#variant, sweep point, seed) of every shipped scenario.\n" \
           "# Rewritten by tools/golden_digests.py --update; a changed line is a change of behaviour.\n"
-OTHERS = ("scenarios/guests/", "scenarios/programs/")  # what they do is up to the version that is installed
+# What these do is up to the version that is installed.
+OTHERS = ("scenarios/applications/", "scenarios/guests/", "scenarios/programs/")
 NOT_SCENARIOS = ("courses.json", "scenario.schema.json")
 FIRST = ", first run"  # ends the name of a line about the first of several runs
 FIRST_OPTIONS = ("--set", "runs=1")

@@ -1,0 +1,56 @@
+"""The generated faults find the bug of each application in scenarios/applications/, and its fixed version passes.
+
+Usage: applications_test.py ORRERY
+
+Which seeds fail depends on the installed interpreters and servers, so a campaign runs until its first failure.
+"""
+
+import functools
+import json
+import pathlib
+import subprocess
+import sys
+from typing import Any
+
+sys.dont_write_bytecode = True
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "tests/layout"), str(ROOT / "tests/support")]
+import needs  # noqa: E402
+from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+
+ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
+
+
+def require_programs(system: Any) -> None:
+    needs.seccomp(ORRERY)
+    needs.mounts(ORRERY)
+    needs.file("/usr/bin/python3")
+    for program in ("node", "redis-server"):
+        if any(program in command.split() for command in system["nodes"].values()):
+            needs.program(program)
+    for name in system.get("needs", {}):
+        (needs.file if name.startswith("/") else needs.program)(name)
+
+
+def violated_properties(target: str, *options: str) -> list[str]:
+    ran = subprocess.run([ORRERY, "fuzz", target, "--jobs", "1", "--json", *options], cwd=ROOT, capture_output=True,
+                         text=True, check=False)
+    assert ran.returncode in (0, 1), ran.stderr
+    (result,) = json.loads(ran.stdout)["results"]
+    violated = [claim["name"] for claim in result["claims"] if claim["violated"]]
+    assert ran.returncode == (1 if violated else 0), ran.stdout
+    return violated
+
+
+def check_application(path: pathlib.Path) -> None:
+    scenario = json.loads(path.read_text(encoding="utf-8"))
+    assert scenario["extends"] == "_faults.json" and '"faults' not in json.dumps(scenario), "it has faults of its own"
+    require_programs(scenario["system"])
+    found = violated_properties(f"{path}#buggy", "--set", "expect=pass", "--seeds", "1..50", "--max-failures", "1")
+    assert found == [scenario["variants"]["buggy"]["expect"]["violates"]], found
+    assert violated_properties(f"{path}#fixed", "--seeds", "1..3") == []
+
+
+if __name__ == "__main__":
+    paths = sorted(ROOT.glob("scenarios/applications/[!_]*.json"))
+    sys.exit(run_and_summarise(suite_of({path.stem: functools.partial(check_application, path) for path in paths})))
