@@ -6,6 +6,9 @@
 #include <span>
 #include <variant>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "algorithms/process/enum_names.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/trace/operation_text.hpp"
@@ -34,6 +37,38 @@ LossPlace place_of(sim::Loss why, bool at_receiver) {
   if (why == sim::Loss::partition) return LossPlace::cut;
   return at_receiver ? LossPlace::receiver : LossPlace::sender;
 }
+
+/// JSON strings cannot hold arbitrary bytes. For each text field of a packet that is not valid UTF-8, this adds a
+/// member with its exact bytes in hexadecimal to the packet's JSON: `bytes_hex` for the field `bytes`.
+class BinaryFields final : public Visitor {
+ public:
+  /// REQUIRES: `object` is the JSON of the visited message, which has no nested objects.
+  explicit BinaryFields(std::string& object) : object_(object) {}
+
+  void key(std::string_view name) override { key_ = name; }
+  void text(std::string_view value) override {
+    if (as_utf8(value) == value) return;
+    object_.insert(object_.size() - 1,
+                   fmt::format(R"(,"{}_hex":"{:02x}")", key_,
+                               fmt::join(std::vector<std::uint8_t>(value.begin(), value.end()), "")));
+  }
+  void begin_object(std::string_view) override {}
+  void end_object() override {}
+  void begin_list(std::uint64_t) override {}
+  void end_list() override {}
+  void number(std::uint64_t) override {}
+  void negative(std::int64_t) override {}
+  void boolean(bool) override {}
+  void duration(Duration) override {}
+  void ratio(Ratio) override {}
+  void node(NodeId) override {}
+  void enumerator(std::string_view) override {}
+  void nothing() override {}
+
+ private:
+  std::string& object_;
+  std::string_view key_;
+};
 
 }  // namespace
 
@@ -136,6 +171,10 @@ void Recorder::record_send(const sim::World& world, std::uint64_t send, sim::Lin
     sent.label = label_of(plan_.system->messages, message);
     make_utf8(sent.label);
     if (reach_.detail == Detail::all) sent.body.text() = text_of(message);
+    if (reach_.detail == Detail::all && sim::backend_of(*plan_.system).runs_binaries) {
+      BinaryFields binary(sent.body.text());
+      message.type().visit(message.value(), binary);
+    }
     last.message = message;
   }
   sent.message = send;
