@@ -2,6 +2,7 @@
 subdir('base/console')
 subdir('base/input')
 subdir('base/scaffold')
+subdir('render/traffic')
 subdir('render/diagrams')
 subdir('render/exports')
 subdir('check')
@@ -32,9 +33,10 @@ runtime_lib = static_library('orrery_runtime',
 # What the commands are built on.
 base_lib = static_library('orrery_base',
   scenario_sources, console_sources, input_sources, diagrams_sources, exports_sources, executor_sources, campaign_sources,
-  compose_sources, bench_report_sources,
+  compose_sources, traffic_sources, bench_report_sources,
   override_options: cool, cpp_pch: pch, dependencies: common_dep,
-  cpp_args: cool_args + ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'])
+  cpp_args: cool_args + traffic_args +
+    ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'])
 commands_lib = static_library('orrery_commands',
   reports_sources, runs_sources, shrink_sources, scaffold_sources, templates_sources, embedded_source, commands_sources,
   pages_sources, why_sources, explore_sources, labs_sources, live_sources,

@@ -117,6 +117,7 @@ constexpr std::array kDraw = with_note({
     {"y", Value::words, "the y axis: statistics"},
     {"by", Value::words, "settings that `sweep` varies; the chart has one curve for each of their values"},
     {"footer", Value::text, "whether the footer shows the file, seed and properties: on, off"},
+    {"packets", Value::text, "whether to draw the packets of unmodified binaries instead of their requests: on, off"},
     {"variants", Value::words, "the two variants to show side by side"},
 });
 constexpr std::array kSystem = with_note({

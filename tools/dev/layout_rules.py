@@ -66,7 +66,8 @@ class Component(NamedTuple):
 # tools/dev/architecture.py draws this table.
 COMPONENTS = {
     "base": Component("console, input files", (), ("console", "input", "scaffold")),
-    "render": Component("diagrams, exports", ("base",), ("diagrams", "diagrams/views", "exports")),
+    "render": Component("diagrams, exports", ("base",),
+                        ("traffic", "diagrams", "diagrams/requests", "diagrams/views", "exports")),
     "check": Component("recorded histories", ("base", "render")),
     "intercept": Component("unmodified binaries", ("base",), ("", "maelstrom", "compose")),
     "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render", "check"),

@@ -312,6 +312,8 @@ Action add_run(Program& program) {
   command.option("--log FILE", options->files.log,
                  "write the output of unmodified binaries, interleaved with the faults (one run only)");
   command.option("--trace FILE", options->files.trace, "write a trace as JSON lines (one run only)");
+  command.option("--pcap FILE", options->files.pcap,
+                 "write the packets of unmodified binaries, for Wireshark (one run only)");
   command.option("--diagram FILE", options->files.diagram,
                  "draw a single run, or all runs of a sweep: .svg, .png, .pdf or .dot");
   command.option("--junit FILE", options->junit, "write the results as JUnit XML, for CI systems");

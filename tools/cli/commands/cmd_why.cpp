@@ -23,10 +23,12 @@
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/reports/report_json.hpp"
 #include "tools/search/reports/run_story.hpp"
+#include "tools/search/runs/tracing.hpp"
 #include "tools/search/shrink/failing_seed.hpp"
 #include "tools/search/shrink/shrink.hpp"
 #include "tools/teach/pages/sheet.hpp"
 #include "tools/teach/why/decision_words.hpp"
+#include "tools/teach/why/request_words.hpp"
 #include "tools/teach/why/why_page.hpp"
 
 namespace orrery::tools {
@@ -94,6 +96,24 @@ void write_story(Console& console, const sim::Plan& plan, std::uint64_t seed, co
     console.out << fmt::format("{:>10}  {}\n", diagrams::time_text(line.at.count()), visible(line.text));
 }
 
+void write_last_output(Console& console, const diagrams::Recording& recording) {
+  const std::vector<NodeOutput> outputs = last_output(recording);
+  if (!outputs.empty()) console.out << "\nlast lines of output\n";
+  for (const NodeOutput& output : outputs)
+    for (const std::string& line : output.lines) console.out << fmt::format("{:>10}  {}\n", output.node, line);
+}
+
+/// Adds what only unmodified binaries have to the JSON of their decision.
+void add_requests_json(Json& report, const sim::Plan& plan, const sim::Decision& decision,
+                       const diagrams::Recording& recording) {
+  const std::vector<std::string> requests = requests_at_moments(recording, decision);
+  for (std::size_t i = 0; i < requests.size(); ++i)
+    if (!requests[i].empty()) report["moments"][i]["request"] = requests[i];
+  report["said"] = sentence_of(plan, with_requests(decision, recording));
+  report["last_lines"] = Json::object();
+  for (const NodeOutput& output : last_output(recording)) report["last_lines"][output.node] = output.lines;
+}
+
 int explain(Console& console, const WhyOptions& options, const scenario::Scenario& scenario,
             const sim::Strategy& strategy) {
   const InterruptWatch watch;
@@ -108,6 +128,9 @@ int explain(Console& console, const WhyOptions& options, const scenario::Scenari
   if (options.futures) limits.futures = static_cast<std::uint32_t>(*options.futures);
   const std::optional<sim::Decision> decision = find_decisive_event(plan, looked->seed, limits);
   const std::string target = label_of(scenario.plan);
+  std::optional<diagrams::Recording> recording;
+  if (decision && sim::backend_of(*plan.system).runs_binaries)
+    recording = recorded_rerun(plan, spec_of(plan, looked->seed), {decision->digest, decision->events}).recording;
   if (options.json) {
     Json report{{"schema", "orrery.why/1"},
                 {"build", build_name()},
@@ -116,12 +139,14 @@ int explain(Console& console, const WhyOptions& options, const scenario::Scenari
                 {"outcome", decision ? "explained" : "passed"},
                 {"scenario", looked->text}};
     if (decision) report.update(decision_json(plan, *decision));
+    if (recording) add_requests_json(report, plan, *decision, *recording);
     console.out << report.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   } else if (!decision) {
     console.out << fmt::format("seed {} does not fail: there is nothing to explain\n", seed);
   } else {
-    write_words(console, plan, *decision);
+    write_words(console, plan, recording ? with_requests(*decision, *recording) : *decision);
     if (!sim::backend_of(*plan.system).can_fork) write_story(console, plan, looked->seed, *decision);
+    if (recording) write_last_output(console, *recording);
   }
   if (!decision) return finding;
   if (!options.output.empty()) {

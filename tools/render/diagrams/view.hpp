@@ -67,6 +67,7 @@ struct ViewOptions {
   double lower = 0;                    // page height reserved for other content
   // For a slide: the height taken by text above the diagram, which replaces its title.
   double above = 0;
+  bool packets = false;  // for unmodified binaries: draw every packet instead of the decoded messages
 };
 
 [[nodiscard]] bool gives_way(const TraceNode& node, const ViewOptions& options);

@@ -2,7 +2,10 @@
 #include "tools/render/exports/exports.hpp"
 
 #include <array>
+#include <optional>
+#include <string>
 
+#include "tools/render/diagrams/requests/decoded_run.hpp"
 #include "tools/render/exports/formats.hpp"
 
 namespace orrery::exports {
@@ -11,17 +14,24 @@ namespace {
 using diagrams::Recording;
 using diagrams::ViewOptions;
 
+std::string whole_perfetto(const Recording& recording, const ViewOptions&) { return perfetto(recording); }
+
+/// Exports the requests of unmodified binaries instead of their packets.
+template <std::string (*write)(const Recording&, const ViewOptions&)>
+std::string write_decoded(const Recording& recording, const ViewOptions& options) {
+  const std::optional<Recording> own = diagrams::requests::decoded_run(recording, options);
+  return write(own ? *own : recording, options);
+}
+
 constexpr std::array<Export, 4> kExports{
     {{"gnuplot", "a gnuplot script with the data of the cdf view, as a basis for your own plot (.gp)", nullptr,
       gnuplot},
-     {"mermaid", "a sequence diagram for a README (.mmd); --from, --to and --nodes apply",
-      [](const Recording& recording, const ViewOptions& options) { return mermaid(recording, options); }, nullptr,
-      " from to nodes only "},
-     {"perfetto", "the whole run for ui.perfetto.dev and chrome://tracing (.json)",
-      [](const Recording& recording, const ViewOptions&) { return perfetto(recording); }},
-     {"shiviz", "the run with its vector clocks for ShiViz (.log); --from and --to apply",
-      [](const Recording& recording, const ViewOptions& options) { return shiviz(recording, options); }, nullptr,
-      " from to ", shiviz_caution, true}}};
+     {"mermaid", "a sequence diagram for a README (.mmd); --from, --to and --nodes apply", write_decoded<mermaid>,
+      nullptr, " from to nodes only packets "},
+     {"perfetto", "the whole run for ui.perfetto.dev and chrome://tracing (.json)", write_decoded<whole_perfetto>,
+      nullptr, " packets "},
+     {"shiviz", "the run with its vector clocks for ShiViz (.log); --from and --to apply", write_decoded<shiviz>,
+      nullptr, " from to packets ", shiviz_caution, true}}};
 
 }  // namespace
 

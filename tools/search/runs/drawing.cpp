@@ -21,6 +21,7 @@
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/traffic/packets.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -110,7 +111,7 @@ bool takes(const diagrams::View& view, const std::string& key) {
 }
 
 std::string views_help() {
-  std::string text = "the kind of diagram:";
+  std::string text = "the kind of diagram (default: space-time, or requests for unmodified binaries):";
   for (const diagrams::View& view : diagrams::views()) text += fmt::format("\n{}: {}", view.name, view.help);
   return text;
 }
@@ -118,7 +119,10 @@ std::string views_help() {
 const std::vector<Option>& options() {
   static const std::vector<Option> all{
       {"view", &DrawingWords::view, "NAME", views_help(),
-       [](Drawing& into, const OptionName& place, const std::string& word) { into.view = view_called(place, word); }},
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.view = view_called(place, word);
+         into.is_view_named = true;
+       }},
       {"from", &DrawingWords::from, "TIME", "start the diagram at this simulated time, such as 950ms",
        [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.from = time_of(place, word);
@@ -163,6 +167,12 @@ const std::vector<Option>& options() {
       {"footer", &DrawingWords::footer, "on|off", "show the file, seed and properties in the footer (default: on)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.footer = one_of(place, word, OptionValues<bool>{{"on", true}, {"off", false}});
+       }},
+      {"packets", &DrawingWords::packets, "on|off",
+       "for unmodified binaries: draw every packet, including ACKs, handshakes and retransmissions, instead of the "
+       "decoded requests (default: off)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.packets = one_of(place, word, OptionValues<bool>{{"on", true}, {"off", false}});
        }}};
   return all;
 }
@@ -320,6 +330,13 @@ std::vector<std::string> curve_settings(const DrawingWords& words) {
 
 namespace {
 
+/// Whether the options leave the choice of the view open, and ask for nothing that only `space-time` can do.
+bool allows_requests_view(const Drawing& drawing) {
+  const ViewOptions& asked = drawing.options;
+  return !drawing.is_view_named && drawing.view == &diagrams::views().front() && !asked.packets && asked.only.empty() &&
+         asked.pages == 1 && asked.build == 1 && asked.time == TimeMode::compressed && !asked.reveal && !asked.blank;
+}
+
 /// `make` may throw std::invalid_argument.
 template <class Make>
 void write_figures(const std::string& path, const std::string& name, Console* console, Make&& make) {
@@ -347,6 +364,8 @@ std::vector<diagrams::Figure> figures_of(const Drawing& drawing, const std::vect
   const diagrams::Recording& first = subjects.front().recording;
   const diagrams::Recording& last = subjects.back().recording;
   if (view.compare != nullptr) return view.compare(first, last, drawing.options);
+  if (subjects.size() == 1 && traffic::has_packets(first.trace.header) && allows_requests_view(drawing))
+    return diagrams::find_view("requests")->draw(first, drawing.options);
   return subjects.size() == 2 ? diagrams::draw_beside(view, first, last, drawing.options)
                               : view.draw(first, drawing.options);
 }

@@ -14,7 +14,7 @@ namespace orrery::tools {
 
 /// The options of a picture as they are written; empty: not given.
 struct DrawingWords {
-  std::string view, from, to, time, theme, size, event, messages, pages, build, x, footer;
+  std::string view, from, to, time, theme, size, event, messages, pages, build, x, footer, packets;
   std::vector<std::string> nodes, only, y, by, variants;
 };
 
@@ -25,6 +25,7 @@ struct Drawing {
   const diagrams::View* view = nullptr;  ///< never null
   diagrams::ViewOptions options;
   std::vector<std::string> variants{};  ///< to be drawn beside each other; empty: nobody said which
+  bool is_view_named = false;           ///< otherwise a run of unmodified binaries may be drawn in the view `requests`
 };
 
 /// The default view, then what the scenario's `draw` says, then what the command line says. `scenario` may be null.

@@ -22,6 +22,7 @@
 #include "tools/base/input/program_versions.hpp"
 #include "tools/render/diagrams/view.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/traffic/packets.hpp"
 #include "tools/search/campaign/run_seed.hpp"
 #include "tools/search/runs/drawing.hpp"
 #include "tools/search/runs/tracing.hpp"
@@ -151,7 +152,8 @@ bool draw_reproduction(const std::string& text, std::span<const System* const> s
   std::vector<Subject> subjects;
   subjects.push_back({group.reproduction.file, std::move(recorded.recording)});
   DrawingWords words;
-  if (recorded.result.outcome == sim::RunOutcome::violation) words.view = "past";  // only the causal past
+  if (recorded.result.outcome == sim::RunOutcome::violation)
+    words.view = traffic::has_packets(subjects.front().recording.trace.header) ? "requests" : "past";
   draw_to(path, drawing_of(&scenario, words), subjects, nullptr);
   return true;
 }

@@ -38,6 +38,14 @@ void check_run_files(const RunFiles::Paths& paths, const std::vector<scenario::S
           system.name));
     check_place(paths.log);
   }
+  if (!paths.pcap.empty()) {
+    const scenario::Scenario& scenario = the_one_run(scenarios, "--pcap needs");
+    if (!traffic::has_packets(header_of(scenario.plan, {})))
+      throw BadInput(
+          fmt::format("--pcap: the nodes of {} exchange no TCP or UDP packets; use --trace to see their messages",
+                      scenario.system->name));
+    check_place(paths.pcap);
+  }
 }
 
 LineSink sink_into(PendingFile& file) {
@@ -55,6 +63,7 @@ RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios
     : paths_(std::move(paths)) {
   check_run_files(paths_, scenarios);
   if (!paths_.diagram.empty()) picture_.emplace(scenarios, DrawingWords{}, overrides);
+  if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap)));
   if (!paths_.trace.empty())
     outputs_.push_back(std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace))));
   if (!paths_.history.empty())
@@ -71,6 +80,7 @@ PendingFile& RunFiles::log_file() { return log_ ? *log_ : log_.emplace(paths_.lo
 Outputs RunFiles::outputs_for(const scenario::Scenario& scenario) {
   Outputs outputs;
   for (const std::unique_ptr<Output>& each : outputs_) outputs.push_back(each.get());
+  if (capture_) outputs.push_back(&capture_->output());
   if (Output* const records = picture_ ? picture_->output_for(scenario) : nullptr) outputs.push_back(records);
   return outputs;
 }
@@ -85,6 +95,7 @@ void RunFiles::finish(bool all_ran, Console& console) {
     if (console.verbosity >= 0) console.err << "wrote " << path << '\n';
   };
   if (trace_) commit(*trace_, paths_.trace);
+  if (pcap_) commit(*pcap_, paths_.pcap);
   if (history_) commit(*history_, paths_.history);
   if (!paths_.log.empty()) commit(log_file(), paths_.log);
   if (!picture_) return;

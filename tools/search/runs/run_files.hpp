@@ -1,5 +1,5 @@
-// The files that `orrery run` writes about a run: trace, history, log and diagram. All are outputs of the run that is
-// checked.
+// The files that `orrery run` writes about a run: trace, history, log, packet capture and diagram. All are outputs of
+// the run that is checked.
 #pragma once
 
 #include <memory>
@@ -11,6 +11,7 @@
 #include "tools/base/console/console.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/search/executor/executor.hpp"
+#include "tools/search/runs/pcap_capture.hpp"
 #include "tools/search/runs/picture_runs.hpp"
 
 namespace orrery::tools {
@@ -26,6 +27,7 @@ class RunFiles {
     std::string history;
     std::string log;
     std::string diagram;
+    std::string pcap{};
   };
 
   /// Throws BadInput for what would otherwise fail after the run. `scenarios` outlive this object.
@@ -47,8 +49,10 @@ class RunFiles {
   std::optional<PendingFile> trace_;
   std::optional<PendingFile> history_;
   std::optional<PendingFile> log_;
+  std::optional<PendingFile> pcap_;
+  std::optional<PcapCapture> capture_;
   std::optional<PictureRecorder> picture_;
-  std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the diagram
+  std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the capture and the diagram
 };
 
 }  // namespace orrery::tools

@@ -2,5 +2,6 @@
 why_sources = files(
   'decision_figure.cpp',
   'decision_words.cpp',
+  'request_words.cpp',
   'why_page.cpp',
 )

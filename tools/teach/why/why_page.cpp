@@ -20,6 +20,7 @@
 #include "tools/teach/pages/html.hpp"
 #include "tools/teach/why/decision_figure.hpp"
 #include "tools/teach/why/decision_words.hpp"
+#include "tools/teach/why/request_words.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -53,11 +54,24 @@ std::string figures_html(const std::string& name, const std::vector<diagrams::Fi
   return html;
 }
 
+std::string last_output_html(const diagrams::Recording& recording) {
+  std::string html;
+  for (const NodeOutput& output : last_output(recording)) {
+    html += fmt::format("<h3>{}</h3>\n<pre>", escape_xml(output.node));
+    for (const std::string& line : output.lines) html += escape_xml(line) + "\n";
+    html += "</pre>\n";
+  }
+  return html.empty() ? html : "<h2>Last lines of output</h2>\n" + html;
+}
+
 }  // namespace
 
-std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, const sim::Decision& decision,
+std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, const sim::Decision& found,
                      const WhyWords& words, const PlaceFigures& place) {
   const sim::Plan plan = scenario::plan_of(scenario, seed);
+  const diagrams::Recording recording =
+      recorded_rerun(plan, spec_of(plan, seed), {found.digest, found.events}).recording;
+  const sim::Decision decision = with_requests(found, recording);
   const std::string fell =
       decision.claim.empty() ? "The code under test crashes" : "Violated: " + claim_title(*plan.system, decision.claim);
   std::string body = fmt::format(
@@ -71,10 +85,11 @@ std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, con
     body += fmt::format("<p><a href=\"{}\">Step through this run and change it interactively</a></p>\n",
                         escape_xml(words.play));
   body += "<h2>The decisive event</h2>\n" + figures_html("way", way, place);
-  const diagrams::Recording recording =
-      recorded_rerun(plan, spec_of(plan, seed), {decision.digest, decision.events}).recording;
-  if (const auto past = drawn("past", recording); !past.empty())
+  if (const auto requests = drawn("requests", recording); !requests.empty())
+    body += "<h2>Requests that led to the failure</h2>\n" + figures_html("requests", requests, place);
+  else if (const auto past = drawn("past", recording); !past.empty())
     body += "<h2>Events that led to the failure</h2>\n" + figures_html("past", past, place);
+  body += last_output_html(recording);
   for (const std::string_view table : tables) {
     const auto figures =
         table_applies_to(table, recording.trace.header) ? drawn(table, recording) : std::vector<diagrams::Figure>();

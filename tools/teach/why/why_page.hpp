@@ -18,7 +18,7 @@ struct WhyWords {
 };
 
 /// `scenario` is the one that was analyzed, and fails with `seed`. Throws BadInput if a diagram can't be drawn.
-[[nodiscard]] std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed,
-                                   const sim::Decision& decision, const WhyWords& words, const PlaceFigures& place);
+[[nodiscard]] std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, const sim::Decision& found,
+                                   const WhyWords& words, const PlaceFigures& place);
 
 }  // namespace orrery::tools

@@ -3,10 +3,12 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "tools/render/diagrams/page.hpp"
+#include "tools/render/diagrams/requests/decoded_run.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -15,6 +17,13 @@ namespace {
 template <Draw draw, bool has_nodes = true>
 std::vector<Figure> on_page(const Recording& recording, const ViewOptions& options) {
   return draw_on_page(draw, recording, options, has_nodes);
+}
+
+/// For views with an arrow per message: shows the requests of unmodified binaries instead of their packets.
+template <Draw draw>
+std::vector<Figure> decoded(const Recording& recording, const ViewOptions& options) {
+  const std::optional<Recording> own = requests::decoded_run(recording, options);
+  return draw(own ? *own : recording, options);
 }
 
 std::vector<Figure> with_feet(std::vector<Figure> figures, const ViewOptions& options) {
@@ -47,19 +56,23 @@ std::vector<Figure> foot_below(const SweepResults& results, const ViewOptions& o
   return figures;
 }
 
-constexpr std::array<View, 18> kViews{{
+constexpr std::array<View, 19> kViews{{
     {.name = "space-time",
      .help = "a space-time diagram: nodes side by side, time running downward, messages as arrows",
-     .takes = " from to time messages pages build nodes only ",
-     .draw = on_page<draw_space_time>},
+     .takes = " from to time messages pages build nodes only packets ",
+     .draw = decoded<on_page<draw_space_time>>},
+    {.name = "requests",
+     .help = "for unmodified binaries: a sequence diagram of the requests and faults that explain a violation",
+     .takes = " from to messages nodes ",
+     .draw = draw_requests},
     {.name = "past",
      .help = "the causal past of a violation: only the events that it depends on",
-     .takes = " from to time event messages build nodes only ",
-     .draw = on_page<draw_past, false>},
+     .takes = " from to time event messages build nodes only packets ",
+     .draw = decoded<on_page<draw_past, false>>},
     {.name = "cone",
      .help = "the causal past and future of one event",
-     .takes = " from to time event messages build nodes only ",
-     .draw = on_page<draw_cone, false>},
+     .takes = " from to time event messages build nodes only packets ",
+     .draw = decoded<on_page<draw_cone, false>>},
     {.name = "divergence",
      .help = "two runs side by side, at the point where they diverge",
      .takes = " from to time messages nodes only ",

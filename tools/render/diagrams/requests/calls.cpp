@@ -1,0 +1,133 @@
+// One pass over the messages, which keeps the requests that each node has not answered yet.
+#include "tools/render/diagrams/requests/calls.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace orrery::diagrams::requests {
+namespace {
+
+using traffic::Instant;
+using MessageKind = traffic::Message::Kind;
+
+/// A stream or a subscription never ends, so it is split into calls of at most this many messages.
+constexpr std::size_t call_size_max = 24;
+constexpr std::size_t listed_identifiers_max = 12;
+/// A request without any reply counts as being handled for this long, in nanoseconds.
+constexpr TraceTime unanswered_time_max = 2'000'000'000;
+
+Instant readable_at(const Story& story, const traffic::Message& message) {
+  for (const StatusSpan& span : story.statuses)
+    if (span.node == message.to && span.status == NodeStatus::paused && span.from <= message.arrived.time &&
+        message.arrived.time < span.to)
+      return {span.to, message.arrived.event};
+  return message.arrived;
+}
+
+TraceTime median_latency(const std::vector<traffic::Message>& messages) {
+  std::vector<TraceTime> latencies;
+  for (const traffic::Message& message : messages)
+    if (message.arrived.happens()) latencies.push_back(message.arrived.time - message.sent.time);
+  std::ranges::sort(latencies);
+  return latencies.empty() ? 0 : latencies[latencies.size() / 2];
+}
+
+/// 1 if the words share an identifier with the call, -1 if they only have different ones of one kind, otherwise 0.
+int affinity(const Call& call, const std::vector<std::string_view>& words) {
+  int result = 0;
+  for (const std::string_view word : words) {
+    if (!looks_like_identifier(word)) continue;
+    if (call.words.contains(word)) return 1;
+    const std::string shape = without_digits(word);
+    if (std::ranges::any_of(call.words, [&](const std::string& own) { return without_digits(own) == shape; }))
+      result = -1;
+  }
+  return result;
+}
+
+class CallGrouper {
+ public:
+  explicit CallGrouper(const Activity& activity)
+      : activity_(activity), messages_(activity.messages), handled_until_(messages_.size(), kNever) {
+    for (const traffic::Message& message : messages_)
+      if (message.from == messages_[message.request].to)
+        handled_until_[message.request] = std::min(handled_until_[message.request], message.sent.time);
+    for (std::size_t i = 0; i < messages_.size(); ++i)
+      if (handled_until_[i] == kNever)
+        handled_until_[i] = std::min(activity.readable[i].time, kNever - unanswered_time_max) + unanswered_time_max;
+  }
+
+  std::vector<Call> group() {
+    for (std::size_t i = 0; i < messages_.size(); ++i) add(i);
+    return std::move(calls_);
+  }
+
+ private:
+  void add(std::size_t index) {
+    const traffic::Message& message = messages_[index];
+    std::vector<std::string_view> words = words_in(message.text);
+    if (std::cmp_greater(std::ranges::count_if(words, looks_like_identifier), listed_identifiers_max)) words.clear();
+    std::optional<std::size_t> call =
+        message.request == index ? enclosing_call(message, words) : std::optional(call_of_[message.request]);
+    if (!call || calls_[*call].messages.size() == call_size_max) {
+      call = calls_.size();
+      calls_.push_back({{}, message.sent.time, message.sent.time, {}});
+      if (message.request != index) call_of_[message.request] = *call;
+    }
+    call_of_.push_back(*call);
+    Call& own = calls_[*call];
+    const Instant readable = activity_.readable[index];
+    own.messages.push_back(index);
+    own.to = std::max(own.to, readable.happens() ? readable.time : message.sent.time);
+    for (const std::string_view word : words) own.words.emplace(word);
+    if (message.kind == MessageKind::request && readable.happens()) unanswered_[message.to].push_back(index);
+  }
+
+  /// Among the requests that the sender is handling, prefers a shared identifier, and then the most recent activity.
+  std::optional<std::size_t> enclosing_call(const traffic::Message& nested,
+                                            const std::vector<std::string_view>& words) {
+    const TraceTime now = nested.sent.time;
+    std::vector<std::size_t>& open = unanswered_[nested.from];
+    std::erase_if(open, [&](std::size_t request) { return handled_until_[request] < now; });
+    std::optional<std::tuple<int, TraceTime, std::size_t>> best;
+    for (const std::size_t request : open) {
+      if (activity_.readable[request].time > now) continue;
+      const Call& call = calls_[call_of_[request]];
+      const std::tuple rank(affinity(call, words), std::min(call.to, now), call_of_[request]);
+      if (std::get<0>(rank) >= 0 && (!best || rank > *best)) best = rank;
+    }
+    return best ? std::optional(std::get<2>(*best)) : std::nullopt;
+  }
+
+  const Activity& activity_;
+  const std::vector<traffic::Message>& messages_;
+  std::vector<TraceTime> handled_until_;  // by message: when its receiver first replied
+  std::vector<Call> calls_;
+  std::vector<std::size_t> call_of_;                            // by message
+  std::map<std::size_t, std::vector<std::size_t>> unanswered_;  // by receiving node
+};
+
+}  // namespace
+
+bool Activity::is_held_up(std::size_t message) const {
+  constexpr TraceTime delay_min = 20'000'000;
+  constexpr TraceTime times_usual = 10;
+  if (!messages[message].lost.empty()) return true;
+  if (!readable[message].happens()) return messages[message].arrived.happens();
+  const TraceTime delay = readable[message].time - messages[message].sent.time;
+  return delay > delay_min && delay / times_usual > usual_latency;
+}
+
+Activity activity_of(const Recording& recording) {
+  Activity activity{&recording, traffic::messages_of(traffic::packets_of(recording.trace)), {}, {}, {}};
+  for (const traffic::Message& message : activity.messages)
+    activity.readable.push_back(readable_at(recording.story, message));
+  activity.usual_latency = median_latency(activity.messages);
+  activity.calls = CallGrouper(activity).group();
+  activity.output = output_of(recording.trace);
+  return activity;
+}
+
+}  // namespace orrery::diagrams::requests

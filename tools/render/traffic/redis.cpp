@@ -1,0 +1,144 @@
+// Redis' protocol, RESP2 and RESP3 (https://redis.io/docs/latest/develop/reference/protocol-spec/). Commands are
+// written as they are typed in redis-cli. Scripts and their hashes are shortened, so that the arguments stay visible.
+#include <array>
+#include <charconv>
+#include <optional>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "tools/render/traffic/decoder.hpp"
+#include "tools/render/traffic/payload_text.hpp"
+
+namespace orrery::traffic {
+namespace {
+
+constexpr std::size_t resp_depth_max = 16;
+constexpr std::size_t resp_line_size_max = 65'536;
+
+/// Reads one value. After a failure, `status` says why.
+class RespReader {
+ public:
+  explicit RespReader(std::string_view bytes) : rest_(bytes), size_(bytes.size()) {}
+
+  [[nodiscard]] Decoded command() {
+    if (!rest_.starts_with('*')) return result(text_or_size(line()));  // an inline command
+    std::vector<std::string> words;
+    const std::int64_t count = length_in(line());
+    for (std::int64_t i = 0; i < count && is_ok(); ++i) words.push_back(value(1));
+    if (words.size() > 1) shorten_script(words);
+    std::string text;
+    for (const std::string& word : words) append_part(text, " ", word);
+    return result(std::move(text));
+  }
+
+  [[nodiscard]] Decoded reply() { return result(value(0)); }
+
+ private:
+  [[nodiscard]] bool is_ok() const { return status_ == Decoded::Status::complete; }
+  void fail(Decoded::Status status) {
+    if (is_ok()) status_ = status;
+  }
+  [[nodiscard]] Decoded result(std::string text) const {
+    return {.status = status_, .size = size_ - rest_.size(), .text = std::move(text), .is_error = has_error_};
+  }
+
+  static void shorten_script(std::vector<std::string>& words) {
+    constexpr std::size_t hash_size = 8;
+    constexpr std::size_t script_size = 48;
+    const std::string& name = words.front();
+    if (name == "EVALSHA" || name == "evalsha") words[1] = truncated(words[1], hash_size);
+    if (name == "EVAL" || name == "eval") words[1] = truncated(words[1], script_size);
+    if (name == "SCRIPT" || name == "script") words.back() = truncated(words.back(), script_size);
+  }
+
+  std::string_view line() {
+    const std::size_t end = rest_.find('\n');
+    if (end == std::string_view::npos) {
+      fail(rest_.size() > resp_line_size_max ? Decoded::Status::malformed : Decoded::Status::incomplete);
+      return {};
+    }
+    std::string_view text = rest_.substr(0, end);
+    rest_.remove_prefix(end + 1);
+    if (text.ends_with('\r')) text.remove_suffix(1);
+    return text;
+  }
+
+  /// The number after the type of a value. A negative one means nil.
+  std::int64_t length_in(std::string_view header) {
+    const std::string_view digits = after(header, 1);
+    std::int32_t length = 0;
+    const auto parsed = std::from_chars(digits.data(), digits.data() + digits.size(), length);
+    if (parsed.ec != std::errc() || parsed.ptr != digits.data() + digits.size()) fail(Decoded::Status::malformed);
+    return length;
+  }
+
+  std::string bulk(std::string_view header) {
+    const std::int64_t length = length_in(header);
+    if (length < 0) return "nil";
+    const auto size = static_cast<std::size_t>(length);
+    if (rest_.size() < size + 2) fail(Decoded::Status::incomplete);
+    if (!is_ok()) return {};
+    const std::string_view data = rest_.substr(0, size);
+    // The snapshot that a replica receives has no line ending.
+    rest_.remove_prefix(after(rest_, size).starts_with("\r\n") ? size + 2 : size);
+    const std::string text = text_or_size(data);
+    const bool is_plain = !text.empty() && (text.starts_with('{') || text.find(' ') == std::string::npos);
+    return is_plain ? text : fmt::format("\"{}\"", text);
+  }
+
+  std::string aggregate(std::string_view header, std::size_t depth) {
+    const bool is_map = header.starts_with('%');
+    const std::int64_t count = length_in(header) * (is_map ? 2 : 1);
+    if (count < 0) return "nil";
+    std::string text;
+    for (std::int64_t i = 0; i < count && is_ok(); ++i)
+      append_part(text, is_map && i % 2 == 1 ? ": " : ", ", value(depth + 1));
+    return is_map ? fmt::format("{{{}}}", text) : fmt::format("[{}]", text);
+  }
+
+  std::string value(std::size_t depth) {
+    if (depth > resp_depth_max) fail(Decoded::Status::malformed);
+    const std::string_view header = line();
+    if (!is_ok() || header.empty()) return {};  // a primary sends empty lines while it prepares a snapshot
+    const auto is_one_of = [&](std::string_view types) { return types.find(header.front()) != std::string_view::npos; };
+    has_error_ = has_error_ || is_one_of("-!");
+    if (is_one_of("+-:,(")) return escaped(header.substr(1));
+    if (is_one_of("$=!")) return bulk(header);
+    if (is_one_of("*~>%")) return aggregate(header, depth);
+    if (is_one_of("#")) return header == "#t" ? "true" : "false";
+    if (!is_one_of("_")) fail(Decoded::Status::malformed);
+    return "nil";
+  }
+
+  std::string_view rest_;
+  std::size_t size_;
+  Decoded::Status status_ = Decoded::Status::complete;
+  bool has_error_ = false;
+};
+
+class RedisDecoder final : public Decoder {
+ public:
+  Decoded next(Side side, std::string_view bytes) override {
+    RespReader reader(bytes);
+    Decoded decoded = side == Side::client ? reader.command() : reader.reply();
+    if (decoded.status != Decoded::Status::complete) return decoded;
+    decoded.request = ++counts_.at(static_cast<std::size_t>(side));
+    // Client libraries introduce themselves first, and older servers reply with an error.
+    const bool is_greeting = decoded.text.starts_with("CLIENT SETINFO ") || decoded.text.starts_with("HELLO ");
+    if (side == Side::client && is_greeting && decoded.request == greetings_ + 1) ++greetings_;
+    decoded.is_handshake = decoded.request <= greetings_;
+    if (decoded.is_handshake) decoded.is_error = false;
+    return decoded;
+  }
+
+ private:
+  std::array<std::uint64_t, 2> counts_{};  // by side
+  std::uint64_t greetings_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<Decoder> redis_decoder() { return std::make_unique<RedisDecoder>(); }
+
+}  // namespace orrery::traffic

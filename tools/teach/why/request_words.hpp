@@ -1,0 +1,29 @@
+// What `orrery why` says about unmodified binaries: requests instead of segments and timers, and what the nodes
+// printed.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/search/futures.hpp"
+#include "tools/render/diagrams/view.hpp"
+
+namespace orrery::tools {
+
+/// For each of the decision's points in time, the request or reply that its event concerns, such as `redis receives
+/// GET n from api`. Empty for a fault, and where the node has exchanged no message yet.
+[[nodiscard]] std::vector<std::string> requests_at_moments(const diagrams::Recording& recording,
+                                                           const sim::Decision& decision);
+
+/// The decision with those texts in place of its own.
+[[nodiscard]] sim::Decision with_requests(sim::Decision decision, const diagrams::Recording& recording);
+
+struct NodeOutput {
+  std::string node;
+  std::vector<std::string> lines;  ///< printable UTF-8
+};
+
+/// The last lines of each node that has printed any.
+[[nodiscard]] std::vector<NodeOutput> last_output(const diagrams::Recording& recording);
+
+}  // namespace orrery::tools
