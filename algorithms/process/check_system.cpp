@@ -15,6 +15,7 @@ SystemSetup standard_setup(const System& system) {
   while (next < system.default_nodes) setup.servers.push_back({next++});
   for (const AddedNodes& group : system.added) {
     std::vector<NodeId>& nodes = setup.added[group.name];
+    if (group.runs_commands) continue;
     const std::uint32_t count = group.each.empty() ? 1 : std::max<std::uint32_t>(group.standard, 1);
     for (std::uint32_t i = 0; i < count; ++i) nodes.push_back({next++});
   }

@@ -19,6 +19,7 @@ enum class DirectorEvent : std::uint8_t {
   operation,   ///< a script's next operation
   watch_step,  ///< a step's condition is watched from now on
   take_step,
+  alarm,  ///< the system's phases have a deadline
 };
 
 /// REQUIRES: what < 2^32, unit < 2^24.

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/language/words.hpp"
+#include "sim/measure/path_value.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -25,7 +26,8 @@ class Explainer {
       if (evaluator_.holds({{all_of}}, happening) != holds) continue;
       for (const ConditionLiteral& literal : all_of) {
         if (evaluator_.is_true(literal, happening) != holds) continue;
-        std::string part = of(literal, holds != literal.negated);
+        std::string part = output_behind(literal, happening);
+        if (part.empty()) part = of(literal, holds != literal.negated);
         if (!contains(parts, part)) parts.push_back(std::move(part));
       }
     }
@@ -33,6 +35,26 @@ class Explainer {
   }
 
  private:
+  /// The output of a program that the literal's fact stands for; empty if there is none.
+  std::string output_behind(const ConditionLiteral& literal, const Director::Happening& happening) const {
+    const auto* const atom = std::get_if<FactAtom>(&literal.atom);
+    if (atom == nullptr || !plan_.system->runs_programs) return {};
+    for (const Effect& effect : happening.effects) {
+      const auto* const observed = std::get_if<Observe>(&effect);
+      if (observed == nullptr) continue;
+      Director::Happening alone = happening;
+      alone.effects = {&effect, 1};
+      if (!evaluator_.is_true({.atom = *atom}, alone)) continue;
+      const Message& fact = observed->fact;
+      for (const WalkStep field : {std::string_view("line"), std::string_view("last")})
+        if (PathValue text;
+            find_value([&](Visitor& visitor) { fact.type().visit(fact.value(), visitor); }, {&field, 1}, text) &&
+            !text_of(text).empty())
+          return fmt::format("{} printed \"{}\"", world_.name(happening.node), text_of(text));
+    }
+    return {};
+  }
+
   std::string of(const ConditionLiteral& literal, bool atom_holds) const {
     if (const auto* membership = std::get_if<IsAtom>(&literal.atom))
       return fmt::format("{} is {}", text_of(membership->right), nodes(membership->right));

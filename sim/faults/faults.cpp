@@ -108,6 +108,7 @@ void Faults::act(World& world, DirectorEvent event, std::uint32_t what, std::uin
       break;
     case DirectorEvent::watch_step:
     case DirectorEvent::take_step:
+    case DirectorEvent::alarm:
       break;  // handled by the director itself
   }
 }
@@ -117,11 +118,23 @@ void Faults::tidy(World& world) {
   update_quiet(world);
 }
 
+void Faults::release(World& world) {
+  if (!postponed_) return;
+  const std::vector<std::uint32_t> due = *std::exchange(postponed_, std::nullopt);
+  for (const std::uint32_t index : due) {
+    // A recurring action starts its interval anew, or every run would begin with all of them at once.
+    const Action& action = plan_->faults[index];
+    const Duration delay = action.every ? draw_duration(world, *action.every, action.key, site_every) : Duration(0);
+    world.schedule_fault(world.now() + delay, code_of(DirectorEvent::fire, index));
+  }
+}
+
 /// The action's time or condition has triggered it: it fires now, or after its delay.
 void Faults::trigger(World& world, std::uint32_t index) {
   const Action& action = plan_->faults[index];
   ActionState& state = actions_[index];
   if (calm_ || state.exhausted) return;
+  if (postponed_) return postponed_->push_back(index);
   if (action.every) {
     const Duration next =
         world.now() + std::max(Duration(1), draw_duration(world, *action.every, action.key, site_every));

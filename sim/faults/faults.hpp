@@ -42,6 +42,10 @@ class Faults {
   // --- for the director
   /// Once, before the first node boots.
   void begin(World& world);
+  /// Until release(), actions that are due do not start. Call before begin().
+  void postpone() { postponed_.emplace(); }
+  /// Starts the postponed actions. Does nothing the second time.
+  void release(World& world);
   /// One of the director's events that are not about steps.
   void act(World& world, DirectorEvent event, std::uint32_t what, std::uint32_t unit);
   /// After each event of the director's: what is over leaves, and it may be quiet now.
@@ -171,6 +175,7 @@ class Faults {
   bool stays_since_now_ = false;      // the present event began a fault that is not awaited
   std::vector<std::uint64_t> acted_;  // by action: messages that rules which are over have met
   std::vector<std::uint32_t> down_;   // by node that is down: how many actions hold it there
+  std::optional<std::vector<std::uint32_t>> postponed_;  // the actions that became due during the setup
   bool calm_ = false;
   Duration moves_until_{};  // where the pace is "steps": a `run` lets time pass until then
 };

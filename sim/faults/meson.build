@@ -8,6 +8,7 @@ sim_faults_sources = files(
   'fault_verbs.cpp',
   'fault_watch.cpp',
   'faults.cpp',
+  'phase_follower.cpp',
   'plan_director.cpp',
   'scripts.cpp',
   'watched_questions.cpp',

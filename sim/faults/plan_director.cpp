@@ -31,6 +31,7 @@ void PlanDirector::begin(World& world) {
   for (const Question& each : plan_->questions) messages = messages || asks(each.when) || asks(each.judge_when);
   for (const Step& step : plan_->steps) messages = messages || asks(step.when) || asks(step.condition);
   if (messages) world.report_messages();
+  phases_.begin(world, *plan_, faults_);
   faults_.begin(world);
 }
 
@@ -87,6 +88,15 @@ void PlanDirector::after(World& world, const Happening& happening) {
     world.stop();
   questions_.watch(world, state, happening);
   written_.judge(world, state, happening, roles_differ);
+  if (phases_.after(world, *plan_, faults_)) {
+    settle(world);
+    world.stop();
+  }
+}
+
+void PlanDirector::settle(World& world) {
+  written_.judge(world, faults_.state(), {}, true);
+  PhaseFollower::settle(world, *plan_);
 }
 
 // Called after every event, where a dynamic_cast took a thirtieth of a run. UBSan's vptr check (tools/test --all)

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/faults/faults.hpp"
+#include "sim/faults/phase_follower.hpp"
 #include "sim/faults/watched_questions.hpp"
 #include "sim/faults/written_claims.hpp"
 #include "sim/plan/plan.hpp"
@@ -23,7 +24,7 @@ class PlanDirector final : public Director {
   void begin(World& world) override;
   void act(World& world, std::uint64_t code) override;
   void after(World& world, const Happening& happening) override;
-  void settle(World& world) override { written_.judge(world, faults_.state(), {}, true); }
+  void settle(World& world) override;
   [[nodiscard]] std::unique_ptr<Director> clone() const override { return std::make_unique<PlanDirector>(*this); }
 
   [[nodiscard]] const Faults& faults() const { return faults_; }
@@ -45,6 +46,7 @@ class PlanDirector final : public Director {
 
   std::shared_ptr<const Plan> plan_;
   Faults faults_;
+  PhaseFollower phases_;
   WatchedQuestions questions_;
   WrittenClaims written_;
   std::vector<std::uint64_t> held_;     // by node: a bit for each role that it holds

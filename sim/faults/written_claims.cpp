@@ -2,6 +2,7 @@
 #include "sim/faults/written_claims.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 #include <variant>
 
@@ -53,14 +54,22 @@ void WrittenClaims::judge(World& world, const RunState& run, const Director::Hap
     // A reachability property that was reached needs no further checks.
     if (claim.kind == WrittenClaim::Kind::sometimes && (state.holds || state.asleep)) continue;
     if (eventually) state.holds = state.coming.holds(world.quiet());
+    if (eventually && world.quiet_since() > world.now() && is_momentary(claim.condition) &&
+        evaluator.holds(claim.condition, happening))
+      state.too_early = world.now();
     if (eventually && (settled || world.quiet_since() > world.now())) continue;
     if (!eventually && of_roles_[i] && !roles_differ) continue;  // as at the event before
     const bool holds = evaluator.holds(claim.condition, happening);
     const auto fall = [&](NodeId node, const std::string& how) {
       const auto why = holds ? why_true : why_false;
+      const std::string reason =
+          state.too_early
+              ? fmt::format("it was true at {}, before the faults ended at {}, and only what follows counts",
+                            print_duration(std::chrono::floor<std::chrono::milliseconds>(*state.too_early)),
+                            print_duration(world.quiet_since()))
+              : why(world, *plan_, run, claim.condition, happening);
       world.fail({claim.id, node, world.now(), world.events(),
-                  fmt::format("{}{} ({})", how, text_of(claim.condition),
-                              why(world, *plan_, run, claim.condition, happening))});
+                  fmt::format("{}{} ({})", how, text_of(claim.condition), reason)});
     };
     if (eventually) {
       if (!state.coming.judge(holds, world.quiet(), world.now(), claim.within))

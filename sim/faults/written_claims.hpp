@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "sim/faults/evaluate.hpp"
@@ -17,7 +18,8 @@ class WrittenClaims {
     std::uint64_t checks = 0;
     bool holds = false;  ///< eventually: became true after faults stopped; settles: is true now; sometimes: reached
     ComingTrue coming{};
-    bool asleep = false;  ///< sometimes: cannot become true until a fault or an operation changes state
+    bool asleep = false;                  ///< sometimes: cannot become true until a fault or an operation changes state
+    std::optional<Duration> too_early{};  ///< eventually: when its event last happened while faults had not ended
   };
 
   explicit WrittenClaims(std::shared_ptr<const Plan> plan);

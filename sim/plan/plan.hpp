@@ -61,7 +61,8 @@ struct Plan : WorldSetup {
   /// `seed` is replaced: the questions are then still evaluated and reported, but they cannot fail the run.
   bool questions_optional = false;
   Duration duration{};
-  Duration calm{};  ///< faults end this long before the end
+  Duration calm{};      ///< faults end this long before the end
+  Duration overtime{};  ///< the part of `duration` and of `calm` that was added for final checks
   std::optional<Condition> stop;
 
   std::map<std::string, std::vector<NodeId>, std::less<>> sets;  ///< zones and groups

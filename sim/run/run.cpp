@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/measure/workload_measures.hpp"
 #include "sim/run/expectations.hpp"
@@ -39,6 +40,21 @@ void add_written_claims(const Plan& plan, const PlanDirector& director, std::vec
                       false,
                       director.written()[i].holds});
   }
+}
+
+/// Warnings are doubts about a pass, so no other outcome has them.
+void add_remarks(const Plan& plan, const World& world, RunResult& result) {
+  if (!world.setup().parts.remark) return;
+  world.setup().parts.remark(world, result.remarks);
+  if (const auto named = plan.system_setup.options.find(assertions_option); named != plan.system_setup.options.end())
+    for (const ClaimReport& claim : result.claims) {
+      if (!is_assertion(claim.info.name) || claim.info.kind != ClaimKind::always || claim.ignored || claim.checks > 0)
+        continue;
+      if (const std::string name(claim.info.name.substr(assertion_prefix.size()));
+          std::get<Texts>(named->second).contains(name))
+        result.remarks.warnings.push_back(fmt::format("the assertion \"{}\" was never evaluated", name));
+    }
+  if (result.cut_short || result.outcome != RunOutcome::pass) result.remarks.warnings.clear();
 }
 
 }  // namespace
@@ -114,6 +130,7 @@ RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
     if (measurement.kind == Measurement::Kind::counts) result.statistics[name] = measurement.total(Duration(0));
   for (const Type* type : faults.state().delivered) result.delivered.push_back(type->name);
   for (const FactCount& fact : faults.state().facts) result.observed.push_back(fact.type->name);
+  add_remarks(plan, world, result);
   result.events = world.events();
   result.simulated = world.now();
   result.digest = world.digest();

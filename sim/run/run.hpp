@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "algorithms/process/digest.hpp"
+#include "algorithms/process/remarks.hpp"
 #include "sim/measure/statistics.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/run/exercise_questions.hpp"
@@ -71,6 +72,7 @@ struct RunResult {
   bool interrupted = false;  ///< it was cut short from outside: nothing above tells of a whole run
   std::vector<std::string_view> delivered{};  ///< the types of messages of which one arrived
   std::vector<std::string_view> observed{};   ///< the types of facts of which there was one
+  Remarks remarks{};                          ///< of a run of unmodified binaries
 };
 
 /// How far a run goes.

@@ -110,16 +110,21 @@ class Cast {
   }
 
   /// By the names of those that run a command: {"n1..n3": "etcd ...", "web": "nginx ..."}.
-  void commanded_servers(const JsonValue& nodes) {
+  template <class Add>
+  void commanded(const JsonValue& nodes, Add&& add) {
     for (const JsonMember& member : nodes.members) {
       if (member.value.is(Kind::null)) continue;
       JsonValue written = member.key_value();
       for (const std::string& each : names_in(member.key)) {
         written.text = each;
         const auto name = read_.name(written, "a node name, or a range such as n1..n3");
-        if (name && add_name(written, Names::Kind::node, *name)) add_node(*name, true);
+        if (name && add_name(written, Names::Kind::node, *name)) add(*name);
       }
     }
+  }
+
+  void commanded_servers(const JsonValue& nodes) {
+    commanded(nodes, [&](const std::string& name) { add_node(name, true); });
     const bool is_empty =
         std::ranges::all_of(nodes.members, [](const JsonMember& member) { return member.value.is(Kind::null); });
     if (is_empty) read_.fail(nodes, "expected at least one node and its command");
@@ -169,7 +174,12 @@ class Cast {
         continue;
       }
       const auto most = static_cast<std::int64_t>(group.max);
-      if (value == nullptr || !named(*value, 0, most, add)) {
+      if (group.runs_commands) {
+        if (value == nullptr) continue;
+        if (!value->is(Kind::object)) read_.fail_expected(*value, "an object that maps names to command lines");
+        commanded(*value, add);
+        if (binding_.names.taken(group.name)) continue;  // a job may be called like its group
+      } else if (value == nullptr || !named(*value, 0, most, add)) {
         std::int64_t count = group.standard;
         if (value != nullptr)
           count = value->is(Kind::array) ? kStandIns : count_of_nodes(*value, 0, most).value_or(kStandIns);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "algorithms/process/enum_names.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
@@ -33,6 +34,11 @@ class ClaimsBinder {
     } else {
       select_standard();
     }
+    select_jobs();
+    if (const std::string all = binding_.system.name + ".assertions";
+        selected_.contains(all) && !left_out_.contains(all))
+      for (const Binding::KnownClaim& claim : binding_.claims)
+        if (is_assertion(claim.name)) selected_.insert(claim.name);
     for (const Binding::KnownClaim& claim : binding_.claims) {
       if (claim.name == linearizable_claim.name) {
         plan_.linearizable = selected_.count(claim.name) != 0 && left_out_.count(claim.name) == 0;
@@ -87,6 +93,16 @@ class ClaimsBinder {
     if (!only_zones) return;
     plan_.budget.kind = sim::Budget::Kind::nodes;
     plan_.budget.nodes = static_cast<std::uint32_t>(plan_.system_setup.servers.size());
+  }
+
+  /// Jobs are checked whatever the list says, unless it excludes them: a final check has no other purpose.
+  void select_jobs() {
+    const System& system = binding_.system;
+    const bool has_jobs = std::ranges::any_of(system.added, [&](const AddedNodes& group) {
+      return group.runs_commands && !plan_.system_setup.added_called(group.name).empty();
+    });
+    for (const Binding::KnownClaim& claim : binding_.claims)
+      if (has_jobs && claim.name.starts_with(system.name + ".jobs_")) selected_.insert(claim.name);
   }
 
   /// The bundle that is called like the system, or every claim.

@@ -135,7 +135,11 @@ class SystemBinder {
     everywhere("disk", disk_keys());
     everywhere("clock", clock_keys());
     per_node();
-    commands(system);
+    commands(given(system, "nodes"));
+    for (const AddedNodes& group : binding_.system.added)
+      if (group.runs_commands) commands(given(system, group.name));
+    declare_named_assertions(binding_);
+    add_time_for_final_checks(binding_);
     mutants();
     rare_paths();
     ask_the_system();
@@ -292,8 +296,7 @@ class SystemBinder {
   }
 
   /// Programs by the names of their nodes: what `per_node` could say of each.
-  void commands(const JsonValue& system) {
-    const JsonValue* nodes = given(system, "nodes");
+  void commands(const JsonValue* nodes) {
     if (nodes == nullptr || !nodes->is(Kind::object)) return;
     for (const JsonMember& member : nodes->members)
       for (const std::string& name : names_in(member.key))

@@ -71,6 +71,11 @@ void bind_cast(Binding& binding);
 void bind_system(Binding& binding);
 /// What `per_node` says is durable at a node's first boot: the values of `initial` by key.
 void bind_initial(const Binding& binding, sim::NodeSetup& node, const std::map<std::string, const JsonValue*>& values);
+/// Adds the assertions that "check" and "expect" name to the system's options, so that they are properties before any
+/// program has printed them.
+void declare_named_assertions(Binding& binding);
+/// Lengthens the run and its recovery period by the time that final checks may take.
+void add_time_for_final_checks(Binding& binding);
 void bind_network(Binding& binding);
 void bind_workloads(Binding& binding);
 void bind_faults(Binding& binding);

@@ -78,6 +78,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
     bind_frame(binding);
     bind_cast(binding);
     bind_system(binding);
+    binding.names.set_setup(binding.plan.system_setup);
     bind_network(binding);
     bind_workloads(binding);
     bind_faults(binding);

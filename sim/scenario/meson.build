@@ -7,6 +7,7 @@ scenario_sources = files(
   'bind_faults.cpp',
   'bind_frame.cpp',
   'bind_initial.cpp',
+  'bind_jobs.cpp',
   'bind_network.cpp',
   'bind_questions.cpp',
   'bind_steps.cpp',

@@ -414,6 +414,21 @@ class Names::Check {
     if (!names_.has_fault(id.text)) fail(id, fmt::format("no fault has the id \"{}\"", id.text), names_.faults_);
   }
 
+  /// That a field whose values the scenario defines, such as the name of a pattern, is compared with one of them.
+  void known_value(const Type& fact, const sim::FieldTest& test) {
+    const auto* const word = std::get_if<sim::Name>(&test.value);
+    const auto* const quoted = std::get_if<sim::Quoted>(&test.value);
+    const bool is_equality = test.comparison == sim::Comparison::equal || test.comparison == sim::Comparison::not_equal;
+    if (names_.setup_ == nullptr || names_.system_->fact_values == nullptr || !is_equality) return;
+    if (word == nullptr && quoted == nullptr) return;
+    const sim::Name& field = test.field.back();
+    const sim::Name value = word != nullptr ? *word : sim::Name{quoted->text, field.position};
+    const auto values = names_.system_->fact_values(*names_.setup_, fact, field.text);
+    if (!values || sim::contains(*values, value.text)) return;
+    fail(value, fmt::format("\"{}\" can never be \"{}\"", field.text, value.text), *values,
+         values->empty() ? "a name that \"system\" defines, but it defines none" : listed(*values));
+  }
+
   void atom(const sim::Atom& atom) {
     if (const auto* message = std::get_if<sim::MessageAtom>(&atom)) {
       messages(message->messages);
@@ -421,7 +436,10 @@ class Names::Check {
       if (!sim::contains(names_.facts_, fact->type.text))
         fail_listed(fact->type, fmt::format("unknown fact \"{}\"", fact->type.text), names_.facts_);
       for (const FactSpec& spec : names_.system_->facts)
-        if (spec.type->name == fact->type.text) field_tests(fact->tests, {&spec.type->shape()});
+        if (spec.type->name == fact->type.text) {
+          field_tests(fact->tests, {&spec.type->shape()});
+          for (const sim::FieldTest& test : fact->tests) known_value(*spec.type, test);
+        }
       if (fact->by) nodes(*fact->by);
     } else if (const auto* operation_atom = std::get_if<sim::OperationAtom>(&atom)) {
       operation(operation_atom->id);

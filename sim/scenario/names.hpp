@@ -32,6 +32,8 @@ class Names {
   void add_client(const std::string& name) { clients_.insert(name); }
   /// Of a node, or of all of a group: it is of those that the system adds, with paths of their own.
   void add_added(const std::string& name, const AddedNodes& added) { added_[name] = &added; }
+  /// From now on, the fields of facts are checked against System::fact_values. `setup` must outlive this object.
+  void set_setup(const SystemSetup& setup) { setup_ = &setup; }
   void add_operation(std::string id);
   void add_fault(std::string id);
   /// One that has statistics: no script.
@@ -58,6 +60,7 @@ class Names {
   class Check;
 
   const System* system_;
+  const SystemSetup* setup_ = nullptr;
   std::set<std::string, std::less<>> clients_;
   std::map<std::string, const AddedNodes*, std::less<>> added_;
   std::map<std::string, Kind, std::less<>> shared_;

@@ -290,6 +290,7 @@ class Schema {
   }
 
   static Json of(const AddedNodes& group) {
+    if (group.runs_commands) return {{"type", {"object", "null"}}};
     Json names = list_of(reference("name"));
     names["maxItems"] = group.max;
     return one_of(

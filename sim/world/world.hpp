@@ -209,6 +209,8 @@ class World final : public WorldView {
   /// Tells the node's machine, if it has one: a journal is harmed through disk().
   void begin_disk_fault(NodeId node, const DiskFault& fault);
   void end_disk_fault(NodeId node, std::uint64_t key);
+  /// Fires NodeMachine::disk_answers, if the node has a machine.
+  void wake_machine(NodeId node);
   [[nodiscard]] Disk& disk(NodeId node) { return nodes_[node.value].write().disk; }
   [[nodiscard]] Network& change_network() { return network_.write(); }
   // To a message on its way. REQUIRES: `event` is a delivery in pending().
@@ -318,8 +320,6 @@ class World final : public WorldView {
   /// Null: the node keeps a journal.
   [[nodiscard]] NodeMachine* machine_of(NodeId node) const;
   [[nodiscard]] bool handles_events_while_paused(NodeId node) const;
-  /// Fires NodeMachine::disk_answers, if the node has a machine.
-  void wake_machine(NodeId node);
   void crash_machine(NodeId node, Lose lose);
   /// A message has come to a node that is down.
   void lose_at_crashed(const Event& event);

@@ -41,6 +41,9 @@ class Arguments {
   void comma_list(const char* name, std::vector<std::string>& into, const char* about);
   /// An option with one value that may be given again and again.
   void repeatable(const char* name, std::vector<std::string>& into, const char* about);
+  /// One of `words`, which is appended to `into` after `prefix`. Declare it after any other option that sets `into`.
+  void shorthand(const char* name, std::vector<std::string>& into, const std::string& prefix,
+                 const std::vector<std::string>& words, const char* about);
   /// One of some words, each of which stands for a value.
   template <class Value>
   void choice(const char* name, Value& into, std::vector<std::pair<std::string, Value>> words, const char* about) {

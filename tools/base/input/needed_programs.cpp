@@ -144,12 +144,18 @@ std::string missing_program(std::string_view command) {
 std::vector<std::string> commands_of(const sim::Plan& plan) {
   std::vector<std::string> commands;
   if (!sim::backend_of(*plan.system).runs_binaries) return commands;
-  for (const NodeId server : plan.system_setup.servers) {
-    const OptionValues options = plan.system_setup.options_of(server);
+  std::vector<NodeId> nodes = plan.system_setup.servers;
+  for (const AddedNodes& group : plan.system->added)
+    if (group.runs_commands) std::ranges::copy(plan.system_setup.added_called(group.name), std::back_inserter(nodes));
+  for (const NodeId node : nodes) {
+    const OptionValues options = plan.system_setup.options_of(node);
     for (const char* name : {"run", "command"})
       if (const auto command = options.find(name); command != options.end())
         commands.push_back(std::get<std::string>(command->second));
   }
+  for (const char* name : {"prepare", "ready"})
+    if (const auto by_node = plan.system_setup.options.find(name); by_node != plan.system_setup.options.end())
+      for (const auto& [names, command] : std::get<Texts>(by_node->second)) commands.push_back(command);
   return commands;
 }
 

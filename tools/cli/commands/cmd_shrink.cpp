@@ -15,6 +15,7 @@
 #include "tools/base/input/picks_file.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/search/campaign/report.hpp"
 #include "tools/search/reports/report_json.hpp"
 #include "tools/search/shrink/failing_seed.hpp"
 #include "tools/search/shrink/shrink.hpp"
@@ -37,7 +38,8 @@ std::string default_output(const sim::Plan& plan, const Shrunk& shrunk, std::uin
   std::string stem = plan.file.substr(plan.file.rfind('/') + 1);
   stem = stem == "-" ? "shrunk" : stem.substr(0, stem.rfind(".json"));
   if (!plan.variant.empty()) stem += "-" + plan.variant;
-  const std::string cause = shrunk.claim.empty() ? "crash" : shrunk.claim.substr(shrunk.claim.rfind('.') + 1);
+  const std::string name = campaign::file_stem_of(shrunk.claim);
+  const std::string cause = shrunk.claim.empty() ? "crash" : name.substr(name.rfind('.') + 1);
   return fmt::format("{}-{}-{}.json", stem, cause, seed);
 }
 

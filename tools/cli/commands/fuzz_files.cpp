@@ -18,6 +18,7 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/search/campaign/earlier.hpp"
 #include "tools/search/executor/run_here.hpp"
+#include "tools/search/reports/program_log.hpp"
 #include "tools/search/runs/reproduction.hpp"
 #include "tools/teach/pages/sheet.hpp"
 #include "tools/teach/pages/web_page.hpp"
@@ -45,8 +46,8 @@ const campaign::Group* reusable_earlier_group(const campaign::Report* before, co
                     was.failure.claim == group.failure.claim && was.failure.events == group.failure.events;
   if (!same || was.reproduction.file.empty() || was.reproduction.cut_short) return nullptr;
   std::error_code failed;
-  for (const std::string& name :
-       {was.reproduction.file, was.reproduction.diagram, was.reproduction.picks, was.reproduction.page})
+  for (const std::string& name : {was.reproduction.file, was.reproduction.diagram, was.reproduction.picks,
+                                  was.reproduction.page, was.reproduction.log})
     if (!name.empty() && !fs::exists(folder / name, failed)) return nullptr;
   return &was;
 }
@@ -115,6 +116,7 @@ void FailureFiles::write_group(campaign::Group& group, bool has_web_page, Consol
     group.reproduction.picks = group.id + ".picks.json";
     write_whole(folder / group.reproduction.picks, *picks);
   }
+  keep_log(text, group, console);
   draw(text, group, console);
   // Otherwise `orrery why` takes minutes.
   const bool is_quick = sim::backend_of(*scenarios[group.scenario].system).can_fork;
@@ -150,6 +152,30 @@ std::optional<std::string> FailureFiles::minimized_text(campaign::Group& group) 
   group.reproduction.shrunk = made.at("text").is_string();
   if (!group.reproduction.shrunk) return std::nullopt;
   return made.at("text").get<std::string>();
+}
+
+/// Writes the log of the saved scenario's run, which is the run that the diagram shows.
+void FailureFiles::keep_log(const std::string& text, campaign::Group& group, Console& console) const {
+  if (!campaign::can_be_repeated(group) || !sim::backend_of(*scenarios[group.scenario].system).runs_binaries) return;
+  const std::string name = group.id + ".log";
+  WorkerLimits workers = limits.workers;
+  workers.time = diagram_time_limit;
+  const auto answer = outside(workers, diagram_grace_period, [&]() -> std::string {
+    const std::vector<scenario::Scenario> saved =
+        scenario::load_scenarios(group.reproduction.file, text, systems_of(console), extended_file);
+    const sim::Plan& plan = saved.front().plan;
+    std::string lines;
+    ProgramLog log(plan, [&](std::string_view line) { lines += line; });
+    if (group.reproduction.shrunk)
+      static_cast<void>(run_here(plan, spec_of(plan), &log));
+    else
+      rerun_here(plan, spec_of(plan, limits.strategy, {group.seed, group.mutations}),
+                 {group.digest, group.failure.events}, &log);
+    write_whole(folder / name, lines);
+    return {};
+  });
+  if (answer && answer->death) console.err << fmt::format("{}: {}: {}\n", program_name(), name, answer->death->how);
+  if (answer && !answer->death) group.reproduction.log = name;
 }
 
 void FailureFiles::draw(const std::string& text, campaign::Group& group, Console& console) const {

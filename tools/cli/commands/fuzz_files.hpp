@@ -41,6 +41,7 @@ struct FailureFiles {
   void write_found(campaign::Group& group, bool has_web_page, Console& console) const;
   [[nodiscard]] std::optional<std::string> minimized_text(campaign::Group& group) const;
   void draw(const std::string& text, campaign::Group& group, Console& console) const;
+  void keep_log(const std::string& text, campaign::Group& group, Console& console) const;
   void explain(const std::string& text, bool has_web_page, campaign::Group& group, Console& console) const;
 };
 

@@ -74,10 +74,10 @@ std::vector<std::string> Places::roots() const {
 }
 
 Folders::~Folders() {
-  if (!all_.empty()) remove_folder(all_);
+  if (creator_ == getpid()) remove_folder(all_);
 }
 
-Places Folders::of(const std::string& node) {
+const fs::path& Folders::create() {
   std::error_code failed;
   if (all_.empty()) {
     const fs::path base = access(in_memory, W_OK) == 0 ? in_memory : fs::temp_directory_path(failed);
@@ -87,13 +87,25 @@ Places Folders::of(const std::string& node) {
       throw NotAllowed(
           fmt::format("cannot create a directory for the programs in {}: {}", base.string(), std::strerror(errno)));
     all_ = name;
+    creator_ = getpid();
     in_use_ = Descriptor(open(all_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     flock(in_use_.get(), LOCK_EX | LOCK_NB);
   }
-  Places places{{"/node", (all_ / node).string()}, {}};
+  return all_;
+}
+
+void Folders::clear(const std::string& node) {
+  const Places places = of(node);
+  for (const std::string& root : places.roots()) remove_folder(root);
+  remove_folder(places.scratch());
+}
+
+Places Folders::of(const std::string& node, const std::string& home) {
+  std::error_code failed;
+  Places places{{"/node", (create() / home).string()}, {}, (create() / node).string()};
   for (const std::string& seen : std::vector<std::string>{"/tmp", "/var", fs::current_path(failed).string()})
     if (seen.size() > 1 && places.kept(seen).empty())
-      places.over.push_back({seen, fmt::format("{}.over{}", places.home.kept, places.over.size())});
+      places.over.push_back({seen, fmt::format("{}.over{}", places.own, places.over.size())});
   for (const std::string& root : places.roots()) fs::create_directories(root, failed);
   fs::create_directories(places.scratch(), failed);
   return places;

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include <sys/types.h>
+
 #include "tools/intercept/io/descriptor.hpp"
 
 namespace orrery::programs {
@@ -21,13 +23,14 @@ struct Place {
 struct Places {
   Place home;               ///< the initial working directory; the node sees the same path in every run
   std::vector<Place> over;  ///< overlays on the host's /tmp, /var and the directory where Orrery was started
+  std::string own{};        ///< what the host paths of its private directories begin with, if `home` is shared
 
   /// Translates a path that the program sees to its host path. Empty if it is outside the node's directories.
   [[nodiscard]] std::string kept(std::string_view seen) const;
   /// Translates a host path for use in messages: the path that the program sees, relative to `home` if inside it.
   [[nodiscard]] std::string name_of(std::string_view kept) const;
   /// A directory of the simulator's, which the node does not see.
-  [[nodiscard]] std::string scratch() const { return home.kept + ".scratch"; }
+  [[nodiscard]] std::string scratch() const { return (own.empty() ? home.kept : own) + ".scratch"; }
   /// The host paths of `home` and of all overlays.
   [[nodiscard]] std::vector<std::string> roots() const;
 };
@@ -43,11 +46,18 @@ class Folders {
   Folders& operator=(const Folders&) = delete;
   ~Folders();
   /// Returns the node's directories, creating them if needed. Files that the node wrote earlier are preserved.
-  [[nodiscard]] Places of(const std::string& node);
+  [[nodiscard]] Places of(const std::string& node) { return of(node, node); }
+  /// Nodes that are given the same `home` share their working directory.
+  [[nodiscard]] Places of(const std::string& node, const std::string& home);
+  /// Removes the node's directories.
+  void clear(const std::string& node);
+  /// Creates the temporary directory if needed, and returns it. Only the process that has created it removes it.
+  const std::filesystem::path& create();
 
  private:
   std::filesystem::path all_;
   Descriptor in_use_;
+  pid_t creator_ = 0;
 };
 
 }  // namespace orrery::programs

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
@@ -24,7 +25,10 @@ namespace {
 enum : std::size_t { runs_on, no_report, calls_known, one_leader, agree, comes_back, answers, no_deadlock };
 constexpr std::array<ClaimInfo, 8> infos{{
     {"programs.runs_on", ClaimKind::always, "no program exits on its own", {}},
-    {"programs.no_report", ClaimKind::always, "no program prints a panic or a sanitizer report", {}},
+    {"programs.no_report",
+     ClaimKind::always,
+     "no program prints a panic, an uncaught exception or a sanitizer report",
+     {}},
     {"programs.calls_known",
      ClaimKind::always,
      "no program makes a system call that the simulator does not support",
@@ -33,7 +37,7 @@ constexpr std::array<ClaimInfo, 8> infos{{
     {"programs.agree", ClaimKind::always, "log lines with the same index report the same value", {}},
     {"programs.comes_back", ClaimKind::eventually, "a restarted server listens on its port again",
      std::chrono::seconds(10)},
-    {"programs.answers", ClaimKind::eventually, "built-in clients that send requests receive responses again",
+    {answers_property, ClaimKind::eventually, "clients that send requests receive responses again",
      std::chrono::seconds(5)},
     {"programs.no_deadlock", ClaimKind::always, "no node has only threads that nothing can wake", {}},
 }};
@@ -56,19 +60,21 @@ const Node* program_at(const WorldView& world, NodeId node) {
 
 class ProgramsJudge final : public Judge {
  public:
-  explicit ProgramsJudge(const Config& config) : config_(&config) {}
+  ProgramsJudge(const Config& config, RunNotes* notes, ClientAnswers* clients)
+      : config_(&config), notes_(notes), clients_(clients) {}
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return infos; }
   [[nodiscard]] bool concerns(const Step& step) const override {
-    return step.after.get<Face>() != nullptr || step.kind == EventKind::arrival || step.kind == EventKind::start ||
-           step.kind == EventKind::fault ||
+    return clients_ != nullptr || step.after.get<Face>() != nullptr || step.kind == EventKind::arrival ||
+           step.kind == EventKind::start || step.kind == EventKind::fault ||
            std::any_of(step.effects.begin(), step.effects.end(),
                        [](const Effect& each) { return std::holds_alternative<Finish>(each); });
   }
   void judge(const Step& step, Verdicts& verdicts) override {
     const Node* const node = step.process.as<Node>();
-    if (node == nullptr || step.kind == EventKind::start || step.kind == EventKind::fault)
-      judge_answers(step, verdicts);
+    if (notes_ != nullptr && step.message != nullptr) notes_->add_packet(step.from, step.node, *step.message);
+    if (node == nullptr || step.kind == EventKind::start || step.kind == EventKind::fault) follow_operations(step);
+    judge_answers(step, verdicts);
     if (node == nullptr) return;
     const Face& face = *step.after.get<Face>();
     for (const Effect& effect : step.effects)
@@ -83,11 +89,12 @@ class ProgramsJudge final : public Judge {
     });
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ProgramsJudge>(*this); }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration) const override {
+  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override {
     for (const NodeId server : config_->servers)
       if (const Node* const program = program_at(world, server); program != nullptr && !program->deadlock().empty())
         return fmt::format("{} is deadlocked: {}", world.name(server), program->deadlock());
-    if (claim == answers) return why_no_answers(world);
+    if (claim == answers)
+      return built_in_answered_ == false || clients_ == nullptr ? why_no_answers(world) : clients_->why_not(world, now);
     for (const auto& [node, server] : servers_)
       if (const Node* const program = program_at(world, node); program != nullptr && server.is_awaited)
         return fmt::format("{} is not listening on port {} after its restart{}", world.name(node), server.port,
@@ -101,16 +108,33 @@ class ProgramsJudge final : public Judge {
     bool is_awaited = false;
   };
 
+  void blame(NodeId node, std::string_view line) {
+    if (notes_ != nullptr) notes_->blame(node, signature_of_line(line));
+  }
+
   void judge_fact(const Step& step, const Message& fact, Verdicts& verdicts) {
     const std::string_view name = step.world.name(step.node);
     const Node& node = *step.process.as<Node>();
     if (const auto* const ended = fact.as<Ended>())
       verdicts.check(runs_on, false, step.node, [&] {
-        return fmt::format("{} exited with status {}{}", name, ended->status, with_lines(ended->last));
+        blame(step.node, ended->reason);
+        const bool may_be_job = ended->status == 0 && !config_->talks;
+        return fmt::format(
+            "{} exited with status {}{}{}", name, ended->status,
+            may_be_job ? R"( (if it is meant to end, move it from "nodes" to "drivers", "setup" or "final"))" : "",
+            with_lines(ended->last));
+      });
+    if (const auto* const uncaught = fact.as<Uncaught>())
+      verdicts.check(no_report, false, step.node, [&] {
+        blame(step.node, uncaught->line);
+        return fmt::format("{} had an uncaught exception: {}{}", name, uncaught->line,
+                           uncaught->location.empty() ? "" : fmt::format(" ({})", uncaught->location));
       });
     if (const auto* const printed = fact.as<Printed>(); printed != nullptr && step.after.get<Face>()->runs)
       verdicts.check(no_report, !is_report(printed->line), step.node, [&] {
-        return fmt::format("{} printed \"{}\". Last output: {}", name, printed->line, node.last_lines());
+        blame(step.node, printed->line);
+        return fmt::format("{} printed \"{}\". Last output: {}", name, excerpt_of(printed->line, 1000),
+                           node.last_lines());
       });
     const auto* const deadlocked = fact.as<Deadlocked>();
     verdicts.check(no_deadlock, deadlocked == nullptr, step.node,
@@ -138,6 +162,7 @@ class ProgramsJudge final : public Judge {
     if (server.port == 0 || server.is_awaited) {
       const std::vector<std::uint16_t> ports = node.ports();
       if (server.port == 0 && !ports.empty()) server.port = ports.front();
+      if (clients_ != nullptr && server.port != 0) clients_->add_listener(step.node);
       if (std::find(ports.begin(), ports.end(), server.port) != ports.end()) server.is_awaited = false;
     }
     if (!any_restarted_) return verdicts.excuse(comes_back);
@@ -146,16 +171,30 @@ class ProgramsJudge final : public Judge {
                   }));
   }
 
-  void judge_answers(const Step& step, Verdicts& verdicts) {
+  void follow_operations(const Step& step) {
     const bool first = demand_.follow(
         step, [](const Message&) { return true; },
         [&](Outcome outcome) {
           ends_.add(outcome == Outcome::ok);
           any_answered_ = any_answered_ || outcome == Outcome::ok;
-          verdicts.hold(answers, any_answered_ && ends_.well());
+          built_in_answered_ = any_answered_ && ends_.well();
         });
-    if (first) verdicts.hold(answers, false);
-    if (!demand_.is_there(step.now) || (!ends_.well() && !is_in_reach(step))) verdicts.excuse(answers);
+    if (first) built_in_answered_ = false;
+    if (!demand_.is_there(step.now) || (!ends_.well() && !is_in_reach(step))) built_in_answered_.reset();
+  }
+
+  void judge_answers(const Step& step, Verdicts& verdicts) {
+    std::optional<bool> answered = built_in_answered_;
+    if (clients_ != nullptr) {
+      clients_->follow(step);
+      if (const std::optional<bool> programs = clients_->are_programs_answered(step.world, step.now))
+        answered = *programs && answered.value_or(true);
+    }
+    if (!answered)
+      verdicts.excuse(answers);
+    else if (answered != last_answered_)
+      verdicts.hold(answers, *answered);
+    last_answered_ = answered;
   }
 
   /// Whether the client can reach any server despite the faults.
@@ -181,6 +220,10 @@ class ProgramsJudge final : public Judge {
   }
 
   const Config* config_;
+  RunNotes* notes_;
+  ClientAnswers* clients_;
+  std::optional<bool> built_in_answered_;  // nothing: no answer is owed now
+  std::optional<bool> last_answered_;      // likewise, of all clients
   Demand demand_;
   LastOnes ends_;
   bool any_answered_ = false;
@@ -193,6 +236,8 @@ class ProgramsJudge final : public Judge {
 
 }  // namespace
 
-std::unique_ptr<Judge> make_judge(const Config& config) { return std::make_unique<ProgramsJudge>(config); }
+std::unique_ptr<Judge> make_judge(const Config& config, RunNotes* notes, ClientAnswers* clients) {
+  return std::make_unique<ProgramsJudge>(config, notes, clients);
+}
 
 }  // namespace orrery::programs

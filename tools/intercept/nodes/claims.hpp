@@ -4,11 +4,15 @@
 #include <memory>
 
 #include "algorithms/process/claim.hpp"
+#include "tools/intercept/checks/client_answers.hpp"
+#include "tools/intercept/checks/run_notes.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
 namespace orrery::programs {
 
-/// Creates the checker for these properties. `config` must outlive it.
-[[nodiscard]] std::unique_ptr<Judge> make_judge(const Config& config);
+/// Creates the checker for these properties. The arguments must outlive it. Without `clients`, only
+/// built-in clients count for `programs.answers`.
+[[nodiscard]] std::unique_ptr<Judge> make_judge(const Config& config, RunNotes* notes = nullptr,
+                                                ClientAnswers* clients = nullptr);
 
 }  // namespace orrery::programs

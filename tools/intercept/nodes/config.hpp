@@ -9,6 +9,7 @@
 
 #include "algorithms/process/options.hpp"
 #include "tools/intercept/fs/survival.hpp"
+#include "tools/intercept/jobs/node_plan.hpp"
 #include "tools/intercept/sandbox/sandbox.hpp"
 #include "tools/intercept/scheduler/thread_order.hpp"
 
@@ -45,18 +46,23 @@ struct Options {
   FileSystemKind file_system = FileSystemKind::ext4;
   ThreadStrategy threads = ThreadStrategy::random;
   PauseScope pause = PauseScope::process;
-  std::string user;  ///< a name, UID or UID:GID; empty: the user who runs Orrery
+  std::string user;                                ///< a name, UID or UID:GID; empty: the user who runs Orrery
+  Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
+  Texts assertions;                                ///< kinds, keyed by name
+  Duration final_timeout = std::chrono::seconds(30);
+  bool wait_for_setup = false;
 };
 
 struct Config {
   Options options;
   std::vector<NodeId> servers;
   std::vector<std::string> names;   ///< the names of all nodes
-  std::map<NodeId, Options> own{};  ///< each server's own options
+  std::map<NodeId, Options> own{};  ///< the options of each server and job
   std::uint32_t pct_depth = 0;      ///< if above 0, threads are scheduled by PCT, overriding `threads`
   bool talks = false;               ///< stdin and stdout carry protocol lines; only stderr is logged
   Limits limits{};
-  std::map<NodeId, UserIds> users{};  ///< the IDs for each server that sets the option `user`
+  std::map<NodeId, UserIds> users{};   ///< the IDs for each server that sets the option `user`
+  std::map<NodeId, NodePlan> plans{};  ///< for each server and job
 };
 
 }  // namespace orrery::programs

@@ -30,7 +30,8 @@ struct Logged {
   std::uint64_t number = 0;  ///< its first numeric capture group
   std::string index{};       ///< `index` and `value` are the capture groups with those names
   std::string value{};
-  ORRERY_DESCRIBE(Logged, what, number, index, value);
+  std::string line{};
+  ORRERY_DESCRIBE(Logged, what, number, index, value, line);
 };
 /// A program has printed an entry of a history.
 struct Operated {
@@ -58,8 +59,43 @@ struct LetsGo {
 /// A program exited on its own.
 struct Ended {
   std::int32_t status = 0;
-  std::string last;  ///< its last lines of output
-  ORRERY_DESCRIBE(Ended, status, last);
+  std::string last;      ///< its last lines of output
+  std::string reason{};  ///< the line that best says why
+  ORRERY_DESCRIBE(Ended, status, last, reason);
+};
+/// A job or a test command has started.
+struct JobStarted {
+  std::string job;
+  ORRERY_DESCRIBE(JobStarted, job);
+};
+struct JobEnded {
+  std::string job;
+  std::int32_t status = 0;
+  std::string last;  ///< these two as in Ended
+  std::string reason;
+  ORRERY_DESCRIBE(JobEnded, job, status, last, reason);
+};
+/// A server has been found to be ready.
+struct Ready {
+  std::string how;
+  ORRERY_DESCRIBE(Ready, how);
+};
+/// A program has evaluated or declared an assertion.
+struct Asserted {
+  enum class Kind : std::uint8_t { always, always_or_unreachable, sometimes, reachable, unreachable, malformed };
+  Kind kind{};
+  std::string name{};
+  bool holds = false;     ///< false for `unreachable`
+  bool evaluated = true;  ///< false: it is only declared, and `holds` means nothing
+  std::string details{};  ///< for `malformed`, what is wrong with it
+  std::string location{};
+  ORRERY_DESCRIBE(Asserted, kind, name, holds, evaluated, details, location);
+};
+/// A program has printed an uncaught exception, and its node did not exit because of it.
+struct Uncaught {
+  std::string line;  ///< its type and message
+  std::string location;
+  ORRERY_DESCRIBE(Uncaught, line, location);
 };
 /// An unsupported system call failed.
 struct UnknownCall {

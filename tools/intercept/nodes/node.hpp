@@ -3,25 +3,26 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "algorithms/process/process.hpp"
-#include "tools/intercept/clients/printed_operations.hpp"
+#include "tools/intercept/jobs/coordinator.hpp"
 #include "tools/intercept/nodes/config.hpp"
 #include "tools/intercept/nodes/facts.hpp"
-#include "tools/intercept/nodes/line_patterns.hpp"
 #include "tools/intercept/nodes/machine.hpp"
+#include "tools/intercept/nodes/node_output.hpp"
 
 namespace orrery::programs {
 
 class Node final : public Process {
  public:
-  /// All arguments must outlive the node.
-  Node(const Config& config, const std::vector<LinePattern>& patterns, Machine& machine)
-      : config_(config), patterns_(patterns), machine_(machine) {}
+  /// The arguments that are references must outlive the node.
+  Node(const Config& config, NodeOutput output, Machine& machine, Coordinator& coordinator)
+      : config_(config), machine_(machine), coordinator_(coordinator), output_(std::move(output)) {}
 
   void on_start(Context& context, const Durable& durable) override;
   void on_message(Context& context, NodeId from, const Message& message) override;
@@ -51,11 +52,13 @@ class Node final : public Process {
   /// What its threads wait for, if it is deadlocked; otherwise empty.
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
   /// Its most recent output, joined into one line.
-  [[nodiscard]] const std::string& last_lines() const { return last_; }
+  [[nodiscard]] const std::string& last_lines() const { return output_.tail().joined(); }
 
  private:
-  /// Creates the scenario's files in the node's directory, unless they exist.
-  void create_initial_files(NodeId self) const;
+  /// Starts the node's command.
+  void start(Context& context);
+  /// Kills it. Until a restart, the node then refuses connections.
+  void stop(Context& context);
   /// Delivers pending input to the program, and lets it run until it blocks.
   void turn(Context& context);
   /// Sends the pending packets.
@@ -65,20 +68,24 @@ class Node final : public Process {
   /// After the machine was paused, its programs run only once everything that arrived meanwhile has been delivered.
   void notice_stop(Monotonic now);
   void tell_facts(Context& context);
-  void tell_line(Context& context, const std::string& line);
-  void remember(const std::string& line);
+  // node_orders.cpp
+  void obey_orders(Context& context);
+  void report_ended_commands(Context& context);
+  void report_exit(Context& context, int status);
 
   const Config& config_;
-  const std::vector<LinePattern>& patterns_;
   Machine& machine_;
-  std::string last_;  // the last lines of output
+  Coordinator& coordinator_;
+  NodeOutput output_;
+  std::uint64_t seed_ = 0;
+  bool has_program_ = false;             // not while it waits for its start, or after stop()
+  std::map<CommandId, Order> commands_;  // those that run beside its own
   std::string deadlock_;
   Duration wall_ahead_{};                 // offset from the simulator's wall clock
   Monotonic wake_at_ = Monotonic::max();  // when the program wakes up for input that has arrived
   Monotonic not_before_{};                // the earliest that it may run after a pause
   Monotonic turn_at_ = Monotonic::max();  // when it runs next
   Face face_;
-  PrintedOperations operations_;
 };
 
 }  // namespace orrery::programs

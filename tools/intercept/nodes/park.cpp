@@ -12,6 +12,7 @@
 #include <pwd.h>
 
 #include "tools/intercept/clients/operations.hpp"
+#include "tools/intercept/jobs/preparation.hpp"
 #include "tools/intercept/nodes/system.hpp"
 
 namespace orrery::programs {
@@ -70,7 +71,10 @@ Config config_of(const SystemSetup& setup) {
   Config config{read_options<Options>(specs, setup.options), setup.servers, {}, {}, setup.pct_depth};
   check_requests(config.options);
   for (std::uint32_t i = 0; i < setup.node_count(); ++i) config.names.push_back(setup.name_of({i}));
-  for (const NodeId server : setup.servers) {
+  std::vector<NodeId> programs = setup.servers;
+  for (const auto& [group, kind] : job_groups)
+    std::ranges::copy(setup.added_called(group), std::back_inserter(programs));
+  for (const NodeId server : programs) {
     Options& own = config.own[server] = read_options<Options>(specs, setup.options_of(server));
     if (own.run.empty() && !setup.names.empty())
       throw OptionError("run", fmt::format("{} has no command", setup.name_of(server)));
@@ -78,6 +82,8 @@ Config config_of(const SystemSetup& setup) {
     check_files(own);
     if (!own.user.empty()) config.users[server] = ids_of_user(own.user);
   }
+  if (config.options.final_timeout <= Duration(0)) throw OptionError("final_timeout", "expected a time above 0s");
+  config.plans = node_plans(setup, config.own);
   return config;
 }
 
@@ -87,6 +93,8 @@ Park::Park(const SystemSetup& setup, bool talk, const Limits& limits)
     : config_(config_of(setup)), patterns_(patterns_of(config_.options)) {
   config_.talks = talk;
   config_.limits = limits;
+  if (std::ranges::any_of(config_.plans, [](const auto& each) { return !each.second.prepare.empty(); }))
+    open_preparation_cache();
 }
 
 Park::~Park() {
@@ -101,8 +109,11 @@ Machine* Park::machine(NodeId node) {
   // Lines for a program's stdin must wait while it is paused, so the whole machine is paused in that case. The kernel
   // of a paused process handles only packets.
   const PauseScope pause = config_.talks ? PauseScope::machine : options->second.pause;
-  return &machines_.try_emplace(node, options->second.file_system, pause, folders_.of(config_.names[node.value]))
-              .first->second;
+  const NodePlan& plan = config_.plans.at(node);
+  const std::string& name = config_.names[node.value];
+  const Places places = folders_.of(name, plan.kind == NodeKind::server ? name : "jobs.shared");
+  if (!plan.prepare.empty()) copy_prepared_files(config_, node, places.home.kept);
+  return &machines_.try_emplace(node, options->second.file_system, pause, places).first->second;
 }
 
 }  // namespace orrery::programs

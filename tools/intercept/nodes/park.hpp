@@ -20,16 +20,22 @@ class Park {
   ~Park();
 
   [[nodiscard]] const Config& config() const { return config_; }
+  [[nodiscard]] RunNotes& notes() { return notes_; }
+  [[nodiscard]] ClientAnswers& answers() { return answers_; }
+  [[nodiscard]] Coordinator& coordinator() { return coordinator_; }
   /// Null if the node does not run a program.
   [[nodiscard]] Machine* machine(NodeId node);
   /// REQUIRES: the node runs a program, and this Park outlives the returned Node.
   [[nodiscard]] std::unique_ptr<Node> boot(NodeId node) {
-    return std::make_unique<Node>(config_, patterns_, *machine(node));
+    return std::make_unique<Node>(config_, NodeOutput(config_, patterns_, notes_), *machine(node), coordinator_);
   }
 
  private:
   Config config_;
   std::vector<LinePattern> patterns_;
+  RunNotes notes_{config_};
+  ClientAnswers answers_{config_};
+  Coordinator coordinator_{config_, answers_};
   Processor processor_;
   Folders folders_;
   std::map<NodeId, Machine> machines_;  // destroyed first

@@ -10,6 +10,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/assertion_names.hpp"
+#include "tools/intercept/checks/assertion_checker.hpp"
+#include "tools/intercept/checks/job_checker.hpp"
 #include "tools/intercept/clients/client.hpp"
 #include "tools/intercept/clients/client_history.hpp"
 #include "tools/intercept/clients/operations.hpp"
@@ -24,6 +27,23 @@ std::vector<OptionSpec> option_specs() {
       option("run", &Options::run,
              "the command line of each node; {node} and {ip} expand to its name and address, {ip:n2} to another node's "
              "address, and {cwd} to the directory where orrery was started"),
+      option("prepare", &Options::prepare,
+             "a command line for each of these nodes that fills its directory before its first start; it runs once for "
+             "all seeds"),
+      option("ready", &Options::ready,
+             "a command line for each of these nodes that exits with status 0 once the node is ready; by default a "
+             "node is ready when it listens on a port, or after a second"),
+      option("waits_for", &Options::waits_for,
+             "for each of these nodes, the nodes that must be ready and the jobs that must have ended before it first "
+             "starts"),
+      option("final_timeout", &Options::final_timeout,
+             "how long the final checks may take, including the wait for nodes to be ready"),
+      option(std::string(assertions_option), &Options::assertions,
+             "assertions that programs have to evaluate in some run: maps each name to always, sometimes or reachable"),
+      option("test_commands", &Options::test_commands,
+             "for each of these nodes, a directory of Antithesis test templates to run in it"),
+      option("wait_for_setup", &Options::wait_for_setup,
+             "the setup lasts until a program sends the message antithesis_setup"),
       option("client", &Options::client, "the protocol that the built-in clients use"),
       option("requests", &Options::requests,
              "for the http client, the request for each operation name: METHOD PATH, then headers, an empty line and "
@@ -77,14 +97,25 @@ Parts bind(const SystemSetup& setup) {
   }
   Parts parts;
   parts.server = [park](NodeId node) { return park->boot(node); };
+  parts.added = parts.server;
+  parts.phases = {park, &park->coordinator()};
+  parts.remark = [park](const WorldView& world, Remarks& remarks) {
+    park->notes().remark(world, remarks);
+    for (const NodeId driver : park->coordinator().unfinished_drivers())
+      remarks.warnings.push_back(fmt::format(
+          "the driver {} did not end within \"duration\", so any checks at its end did not run", world.name(driver)));
+  };
   parts.machine = [park](NodeId node) { return park->machine(node); };
   parts.client = [config, clients = setup.clients](NodeId node) {
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();
     return std::make_unique<Client>(config, static_cast<std::uint32_t>(rank));
   };
-  parts.judges = [config, model] {
+  parts.judges = [park, config, model] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(make_judge(*config));
+    // Of several violations in one event the first is reported, and an assertion says the most.
+    judges.push_back(make_assertion_checker(config->options.assertions, park->notes()));
+    judges.push_back(make_judge(*config, &park->notes(), &park->answers()));
+    judges.push_back(make_job_checker(park->notes()));
     judges.push_back(make_history_judge(*model));
     return judges;
   };
@@ -105,6 +136,37 @@ std::string label_of_loss(const Message& fact) {
   return fmt::format("lost {}{}", what.substr(0, what.find(';')), more == 0 ? "" : fmt::format(", and {} more", more));
 }
 
+std::string label_of_assertion(const Message& fact) {
+  const Asserted& asserted = *fact.as<Asserted>();
+  const bool is_violated = asserted.evaluated && !asserted.holds && asserted.kind != Asserted::Kind::sometimes;
+  return is_violated && !asserted.name.empty() ? "violates " + asserted.name : "";
+}
+
+/// Test commands end too often to be drawn, unless they fail. Their names have a prefix that a node's can have too, but
+/// hardly does.
+std::string label_of_job_end(const Message& fact) {
+  const JobEnded& ended = *fact.as<JobEnded>();
+  const bool is_repeated = ended.job.starts_with("parallel_driver_") || ended.job.starts_with("serial_driver_") ||
+                           ended.job.starts_with("anytime_");
+  return is_repeated && ended.status == 0 ? "" : fmt::format("job ends with {}", ended.status);
+}
+
+std::optional<std::vector<std::string>> fact_values(const SystemSetup& setup, const Type& fact,
+                                                    std::string_view field) {
+  if (&fact != &type_of<Logged>() || field != "what") return std::nullopt;
+  std::vector<std::string> names;
+  for (const auto& [option, value] : setup.options)
+    if (option == "facts")
+      for (const auto& [name, pattern] : std::get<Texts>(value)) names.push_back(name);
+    else if (value_named<Role>(option))
+      names.push_back(option);
+  return names;
+}
+
+AddedNodes job_group(std::string name, std::string each, std::string about, const ProcessSpec& process) {
+  return {std::move(name), std::move(about), std::move(each), 0, 1000, {process}, {"turn"}, true};
+}
+
 System make_system() {
   System system;
   system.name = "programs";
@@ -112,6 +174,11 @@ System make_system() {
   system.options = option_specs();
   system.servers = {{&shape_of<Face>(), nullptr, {&type_of<Segment>(), &type_of<Datagram>()}}};
   system.clients = {{&shape_of<ClientFace>(), nullptr, {&type_of<Segment>(), &type_of<Datagram>()}}};
+  const ProcessSpec& program = system.servers.front();
+  system.added = {
+      job_group("setup", "job", "jobs that run one after another once the nodes are ready, before any fault", program),
+      job_group("drivers", "driver", "jobs that run during the faults, and may end", program),
+      job_group("final", "check", "jobs that run once the faults have healed; the run ends with them", program)};
   system.roles = {{"leader", RoleStyle::active, "reports that it is the leader", holds_role<Role::leader>},
                   {"candidate", RoleStyle::contending, "reports that it is a candidate", holds_role<Role::candidate>},
                   {"follower", RoleStyle::idle, "reports that it is not the leader", holds_role<Role::follower>}};
@@ -132,6 +199,12 @@ System make_system() {
                   {&type_of<RefusedCall>(), "makes an optional system call that is refused", not_drawn},
                   {&type_of<Deadlocked>(), "has only threads that nothing can wake",
                    [](const Message&) { return std::string("deadlocked"); }},
+                  {&type_of<Asserted>(), "evaluates or declares an assertion", label_of_assertion},
+                  {&type_of<Uncaught>(), "prints an uncaught exception, and does not exit because of it",
+                   [](const Message&) { return std::string("uncaught exception"); }},
+                  {&type_of<Ready>(), "is found to be ready", not_drawn},
+                  {&type_of<JobStarted>(), "starts as a job, or starts a test command", not_drawn},
+                  {&type_of<JobEnded>(), "ends as a job, or a test command of it ends", label_of_job_end},
                   {&type_of<Ended>(), "exits on its own",
                    [](const Message& fact) { return fmt::format("exits with {}", fact.as<Ended>()->status); }}};
   system.timers = {"turn"};
@@ -139,13 +212,15 @@ System make_system() {
   system.records = records();
   system.bundles = {{"programs",
                      {"programs.runs_on", "programs.no_report", "programs.calls_known", "programs.one_leader",
-                      "programs.agree", "programs.comes_back", "programs.answers", "programs.history"}}};
+                      "programs.agree", "programs.comes_back", "programs.answers", "programs.history",
+                      "programs.assertions", "programs.jobs_pass", "programs.jobs_finish"}}};
   system.operations = operations();
   system.workloads = workloads();
   system.history = history();
   system.result_text = result_text;
   system.bind = bind;
   system.showing = showing;
+  system.fact_values = fact_values;
   system.runs_programs = true;
   return system;
 }

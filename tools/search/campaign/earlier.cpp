@@ -89,8 +89,8 @@ std::optional<std::uint64_t> seeds_asked(const JournalHead& head) {
 std::set<std::string> files_of(const Report& report) {
   std::set<std::string> names;
   for (const auto& [id, group] : report.groups)
-    for (const std::string& name :
-         {group.reproduction.file, group.reproduction.diagram, group.reproduction.picks, group.reproduction.page})
+    for (const std::string& name : {group.reproduction.file, group.reproduction.diagram, group.reproduction.picks,
+                                    group.reproduction.page, group.reproduction.log})
       if (!name.empty() && fs::path(name).filename() == name) names.insert(name);
   return names;
 }

@@ -44,6 +44,8 @@ Case case_of(const Report& report, std::uint64_t scenario, std::string name) {
     result.text += fmt::format("{}{}\n  {} of {} seeds, for example seed {}\n  {}\n", group.known ? "known: " : "", id,
                                group.seeds, seeds_run_beside(report, group), group.seed, group.failure.evidence);
     for (const std::string& part : group.failure.trail) result.text += fmt::format("  - {}\n", part);
+    for (const Remarks::Output& output : group.failure.last_lines)
+      for (const std::string& line : output.lines) result.text += fmt::format("  {} | {}\n", output.node, line);
     if (!group.reproduction.file.empty()) result.text += fmt::format("  orrery run {}\n", group.reproduction.file);
     result.verdict = is_error(name) ? Verdict::errored : Verdict::failed;
   }
@@ -65,7 +67,9 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario) {
     Case one = case_of(report, scenario, name);
     const bool never = claim.kind == ClaimKind::sometimes ? claim.reached == 0 : claim.judged == 0;
     if (one.verdict == Verdict::passed && never) {
-      one.verdict = falls_short(Shortfall::Kind::sometimes, name) ? Verdict::failed : Verdict::skipped;
+      const bool is_owed =
+          falls_short(Shortfall::Kind::sometimes, name) || falls_short(Shortfall::Kind::assertion, name);
+      one.verdict = is_owed ? Verdict::failed : Verdict::skipped;
       one.message =
           fmt::format("never {} in {} seeds", claim.kind == ClaimKind::sometimes ? "reached" : "checked", tally.seeds);
     }
@@ -155,7 +159,11 @@ std::string suite_of(const Report& report, std::uint64_t scenario, const std::st
   property("mutants", fmt::format("{}", fmt::join(tally.mutants, ",")));
   text += "    </properties>\n";
   for (const Case& each : cases) text += element_of(each, tally, seconds / static_cast<double>(cases.size()));
-  return text + "    <system-out/>\n    <system-err/>\n  </testsuite>\n";
+  std::string warnings;
+  for (const auto& [warning, seeds] : tally.warnings)
+    warnings += fmt::format("warning, in {} of {} seeds: {}\n", seeds, tally.seeds, tools::escape_xml(warning));
+  return text + fmt::format("    <system-out/>\n    {}\n  </testsuite>\n",
+                            warnings.empty() ? "<system-err/>" : "<system-err>" + warnings + "</system-err>");
 }
 
 }  // namespace

@@ -35,6 +35,7 @@ bool is_message(const SignatureParts& way) { return way.event.starts_with(name_o
 bool look_alike(std::string_view claim, const std::vector<std::string>& given, const std::vector<std::string>& with) {
   if (given == with) return true;
   if (sim::contains(other_failures, claim)) return false;
+  if (quotes_output(given) && quotes_output(with)) return given.back() == with.back();
   const std::vector<std::string> a = without_mark(given);
   const std::vector<std::string> b = without_mark(with);
   const SignatureParts one = way_of(a);

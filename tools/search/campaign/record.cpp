@@ -19,6 +19,7 @@ void add_rare(const SeedRecord& record, Json& json) {
   if (!record.features.empty()) json["features"] = record.features;
   if (record.explored) json["explored"] = Json::array({record.explored->moments, record.explored->states});
   if (!record.found.empty()) json["found"] = record.found;
+  if (!record.warnings.empty()) json["warnings"] = record.warnings;
 }
 
 void read_rare(const Json& json, SeedRecord& record) {
@@ -32,6 +33,7 @@ void read_rare(const Json& json, SeedRecord& record) {
   if (json.contains("explored"))
     record.explored = {json.at("explored").at(0).get<std::uint64_t>(), json.at("explored").at(1).get<std::uint64_t>()};
   if (json.contains("found")) record.found = json.at("found").get<std::string>();
+  if (json.contains("warnings")) record.warnings = json.at("warnings").get<std::vector<std::string>>();
 }
 
 std::string_view json_reason(const Json::exception& error) {
@@ -40,15 +42,27 @@ std::string_view json_reason(const Json::exception& error) {
   return behind == std::string_view::npos ? text : text.substr(behind + 2);
 }
 
+Json json_of(const std::vector<Remarks::Output>& outputs) {
+  Json json = Json::object();
+  for (const Remarks::Output& each : outputs) json[each.node] = each.lines;
+  return json;
+}
+
 Json json_of(const Failure& failure) {
-  return {{"claim", failure.claim}, {"trail", failure.trail}, {"events", failure.events},
-          {"at_ns", failure.at_ns}, {"node", failure.node},   {"evidence", failure.evidence}};
+  Json json{{"claim", failure.claim}, {"trail", failure.trail}, {"events", failure.events},
+            {"at_ns", failure.at_ns}, {"node", failure.node},   {"evidence", failure.evidence}};
+  if (!failure.last_lines.empty()) json["last_lines"] = json_of(failure.last_lines);
+  return json;
 }
 
 Failure read_failure(const Json& json) {
-  return {json.at("claim").get<std::string>(),    json.at("trail").get<std::vector<std::string>>(),
-          json.at("events").get<std::uint64_t>(), json.at("at_ns").get<std::int64_t>(),
-          json.at("node").get<std::string>(),     json.at("evidence").get<std::string>()};
+  Failure failure{json.at("claim").get<std::string>(),    json.at("trail").get<std::vector<std::string>>(),
+                  json.at("events").get<std::uint64_t>(), json.at("at_ns").get<std::int64_t>(),
+                  json.at("node").get<std::string>(),     json.at("evidence").get<std::string>()};
+  if (json.contains("last_lines"))
+    for (const auto& [node, lines] : json.at("last_lines").items())
+      failure.last_lines.push_back({node, lines.get<std::vector<std::string>>()});
+  return failure;
 }
 
 Json json_of(const std::vector<sim::Mutation>& mutations) {

@@ -42,6 +42,7 @@ struct Failure {
   std::int64_t at_ns = 0;
   std::string node;  ///< by name; empty: none
   std::string evidence;
+  std::vector<Remarks::Output> last_lines{};  ///< of unmodified binaries
 };
 
 /// How much pct had to choose from.
@@ -91,6 +92,7 @@ struct SeedRecord {
   std::optional<Explored> explored{};
   /// The scenario that a search from a rare moment found: outcome, digest and failure are of its run. Empty: none.
   std::string found{};
+  std::vector<std::string> warnings{};  ///< see Remarks
 };
 
 [[nodiscard]] Json json_of(const std::vector<sim::Mutation>& mutations);
@@ -101,6 +103,8 @@ struct SeedRecord {
 /// Throws nlohmann::json::exception when the line is none of line_of().
 [[nodiscard]] SeedRecord read_record(std::string_view line);
 
+/// An object that maps each node to its lines.
+[[nodiscard]] Json json_of(const std::vector<Remarks::Output>& outputs);
 [[nodiscard]] Json json_of(const Failure& failure);
 [[nodiscard]] Failure read_failure(const Json& json);
 

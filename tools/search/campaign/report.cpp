@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/search/campaign/deeds.hpp"
@@ -63,7 +64,7 @@ bool comes_before(const FailedSeed& a, const FailedSeed& b) {
 }
 
 void add_claim(ClaimTally& tally, const SeedRecord::Claim& claim, const SeedRecord& record) {
-  tally.kind = claim.kind;
+  tally.kind = std::max(tally.kind, claim.kind);  // an assertion counts as `always` in seeds that never print it
   tally.checks += claim.checks;
   tally.judged += claim.checks > 0 && !claim.ignored ? 1 : 0;
   tally.ignored += claim.ignored ? 1 : 0;
@@ -106,7 +107,7 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
   into.digest.high += other.digest.high;
   for (const auto& [name, claim] : other.claims) {
     ClaimTally& own = into.claims[name];
-    own.kind = claim.kind;
+    own.kind = std::max(own.kind, claim.kind);
     own.checks += claim.checks;
     own.judged += claim.judged;
     own.reached += claim.reached;
@@ -115,6 +116,7 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
     take_least(own.first_reached, claim.first_reached);
   }
   for (const auto& [name, seeds] : other.deeds) into.deeds[name] += seeds;
+  for (const auto& [text, seeds] : other.warnings) into.warnings[text] += seeds;
   for (const auto& [id, fault] : other.faults) {
     FaultTally& own = into.faults[id];
     own.fired += fault.fired;
@@ -174,10 +176,24 @@ double pct_bound(const Choices& choices, std::uint32_t depth) {
               std::pow(static_cast<double>(choices.steps), static_cast<double>(depth - 1)));
 }
 
+std::string file_stem_of(const std::string& claim) {
+  if (!is_assertion(claim)) return claim;
+  constexpr std::size_t size_max = 60;
+  std::string stem;
+  for (const char c : claim.substr(0, size_max))
+    if (sim::is_letter(c) || sim::is_digit(c))
+      stem += c;
+    else if (!stem.ends_with('-'))
+      stem += '-';
+  if (stem.ends_with('-')) stem.pop_back();
+  return stem;
+}
+
 std::string group_of(const Failure& failure) {
-  std::uint64_t hash = name_hash(failure.claim);
+  const std::string stem = file_stem_of(failure.claim);
+  std::uint64_t hash = name_hash(stem);
   for (const std::string& part : failure.trail) hash = mix(hash, name_hash(part));
-  return fmt::format("{}-{:06x}", failure.claim, hash >> 40U);
+  return fmt::format("{}-{:06x}", stem, hash >> 40U);
 }
 
 void Report::add(const SeedRecord& record) {
@@ -200,6 +216,7 @@ void Report::add(const SeedRecord& record) {
   }
   std::size_t deed = 0;
   for (auto& [name, count] : tally.deeds) count += is_done(record.deeds, deed++) ? 1U : 0U;
+  for (const std::string& text : record.warnings) ++tally.warnings[text];
   add_shown(tally.shown, record);
   if (!record.failure) return;
   ++tally.failed;
@@ -293,7 +310,8 @@ std::vector<Shortfall> never_reached(const Report& report) {
   std::vector<Shortfall> never;
   for (std::size_t i = 0; i < report.scenarios.size(); ++i)
     for (const auto& [name, claim] : report.scenarios[i].claims)
-      if (claim.kind == ClaimKind::sometimes && claim.reached == 0 && claim.ignored < report.scenarios[i].seeds)
+      if (claim.kind == ClaimKind::sometimes && claim.reached == 0 && claim.ignored < report.scenarios[i].seeds &&
+          !(is_assertion(name) && claim.ignored > 0))
         never.push_back({i, Shortfall::Kind::sometimes, name});
   return never;
 }
@@ -305,7 +323,10 @@ std::vector<Shortfall> shortfalls(const Report& report) {
   for (const Shortfall& each : never_reached(report)) {
     const std::vector<std::string>& expects = report.scenarios[each.scenario].expects;
     const bool ends_early = !report.scenarios[each.scenario].violates.empty();
-    if ((report.require_sometimes && !ends_early) || sim::contains(expects, each.name)) all.push_back(each);
+    const bool any_passed =
+        report.scenarios[each.scenario].outcomes[static_cast<std::size_t>(sim::RunOutcome::pass)] > 0;
+    const bool is_required = report.require_sometimes || (is_assertion(each.name) && any_passed);
+    if ((is_required && !ends_early) || sim::contains(expects, each.name)) all.push_back(each);
   }
   for (std::size_t i = 0; i < report.scenarios.size(); ++i) {
     const ScenarioTally& scenario = report.scenarios[i];
@@ -318,6 +339,9 @@ std::vector<Shortfall> shortfalls(const Report& report) {
     if (scenario.outcomes[static_cast<std::size_t>(sim::RunOutcome::pass)] == 0) continue;
     for (const auto& [id, fault] : scenario.faults)
       if (fault.owed && fault.fired == 0 && fault.skipped == 0) all.push_back({i, Shortfall::Kind::fault, id});
+    for (const auto& [name, claim] : scenario.claims)
+      if (is_assertion(name) && claim.kind == ClaimKind::always && claim.judged == 0 && claim.ignored == 0)
+        all.push_back({i, Shortfall::Kind::assertion, name});
   }
   return all;
 }

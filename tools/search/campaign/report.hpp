@@ -72,9 +72,10 @@ struct ScenarioTally {
   Digest digest;  ///< the sum of what identifies each seed's run
   std::map<std::string, ClaimTally> claims;
   std::map<std::string, FaultTally> faults;
-  std::map<std::string, std::uint64_t> deeds{};  ///< each of deeds_of(), and in how many seeds it was done
-  std::optional<Choices> choices{};              ///< pct: the most of each that a run had
-  std::optional<Explored> explored{};            ///< nothing: no seed was to be searched from its rare moments
+  std::map<std::string, std::uint64_t> deeds{};     ///< each of deeds_of(), and in how many seeds it was done
+  std::optional<Choices> choices{};                 ///< pct: the most of each that a run had
+  std::optional<Explored> explored{};               ///< nothing: no seed was to be searched from its rare moments
+  std::map<std::string, std::uint64_t> warnings{};  ///< each of Remarks::warnings, and in how many seeds it was given
 
   /// FILE#variant [sweep].
   [[nodiscard]] std::string label() const;
@@ -98,6 +99,7 @@ struct Reproduction {
   std::string page{};      ///< as file: explains the failure; empty: none
   std::string decided{};   ///< which event decided it, in a sentence; likewise
   bool cut_short = false;  ///< somebody ended the campaign before all this was done
+  std::string log{};       ///< as file: the output of its unmodified binaries; empty: none
 };
 
 /// One way in which a mistake shows.
@@ -157,6 +159,9 @@ struct Report {
 /// a bug of that depth.
 [[nodiscard]] double pct_bound(const Choices& choices, std::uint32_t depth);
 
+/// The property's name as part of a file name. Only the name of an assertion needs changes.
+[[nodiscard]] std::string file_stem_of(const std::string& claim);
+
 /// The id of a failure's group, as long as its trail is the only one.
 [[nodiscard]] std::string group_of(const Failure& failure);
 
@@ -174,10 +179,11 @@ struct Shortfall {
     sometimes,  ///< a claim that some seed has to reach was reached by none, and that is required
     fault,      ///< a fault fired in no seed
     violation,  ///< no seed showed the violation that the scenario expects; `name`: of which claims
+    assertion,  ///< an assertion that has to be evaluated was evaluated in no seed
   } kind{};
   std::string name;
 };
-inline constexpr std::array<std::string_view, 3> shortfall_names{"sometimes", "fault", "violation"};
+inline constexpr std::array<std::string_view, 4> shortfall_names{"sometimes", "fault", "violation", "assertion"};
 constexpr std::span<const std::string_view> names_of(Shortfall::Kind) { return shortfall_names; }
 
 /// The sometimes claims that no seed reached, by scenario and name.

@@ -98,6 +98,7 @@ Json json_of(const ScenarioTally& scenario, std::uint32_t depth) {
             {"simulated_ns", scenario.simulated_ns},
             {"digest", to_string(scenario.digest)}};
   if (!scenario.deeds.empty()) json["deeds"] = scenario.deeds;
+  if (!scenario.warnings.empty()) json["warnings"] = scenario.warnings;
   if (!scenario.violates.empty()) {
     json["violates"] = scenario.violates;
     const auto& telling = scenario.shown.telling;
@@ -139,6 +140,7 @@ ScenarioTally read_scenario(const Json& json) {
     if (each.contains("reached_by")) scenario.reached_by[get<Text>(each, "name")] = get<Text>(each, "reached_by");
   }
   if (json.contains("deeds")) scenario.deeds = get<std::map<Text, Number>>(json, "deeds");
+  if (json.contains("warnings")) scenario.warnings = get<std::map<Text, Number>>(json, "warnings");
   if (json.contains("violates")) {
     const Json& shown = json.at("shown");
     scenario.violates = get<Texts>(json, "violates");
@@ -184,6 +186,7 @@ Json json_of(const Report& report, const Group& group) {
   json["shrinking"] = group.reproduction.shrinking;
   json["page"] = group.reproduction.page;
   json["decided"] = group.reproduction.decided;
+  if (!group.reproduction.log.empty()) json["log"] = group.reproduction.log;
   if (!group.found.empty()) json["found"] = group.found;
   if (group.reproduction.cut_short) json["cut_short"] = true;
   return json;
@@ -209,6 +212,7 @@ Group read_group(const Json& json) {
                         get_or<Text>(json, "picks", ""),   get<bool>(json, "shrunk"),
                         get<Text>(json, "shrinking"),      get_or<Text>(json, "page", ""),
                         get_or<Text>(json, "decided", ""), get_or<bool>(json, "cut_short", false)};
+  group.reproduction.log = get_or<Text>(json, "log", "");
   return group;
 }
 

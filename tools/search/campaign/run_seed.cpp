@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "tools/search/campaign/claim_needs.hpp"
 #include "tools/search/campaign/deeds.hpp"
 #include "tools/search/campaign/trail.hpp"
@@ -34,6 +35,7 @@ Failure failure_of(const sim::Plan& plan, const sim::RunResult& result, const si
   failure.events = result.events;
   failure.at_ns = result.simulated.count();
   failure.evidence = result.failure;
+  failure.last_lines = result.remarks.last_lines;
   switch (result.outcome) {
     case sim::RunOutcome::violation:
       failure.claim = result.violation->claim;
@@ -96,6 +98,7 @@ SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::R
   record.events = result.events;
   record.simulated_ns = result.simulated.count();
   record.digest = result.digest;
+  record.warnings = result.remarks.warnings;
   for (const sim::ClaimReport& claim : result.claims) {
     const bool counts = claim.info.kind == ClaimKind::sometimes || claim.info.kind == ClaimKind::eventually;
     // Nobody waits for what a feature does that is off.
@@ -134,6 +137,10 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
     const sim::RunResult again = tools::run_here(plan, spec, &observer).result;
     const bool is_same = tools::fingerprint_of(again) == tools::fingerprint_of(attempted.result);
     record.failure->trail = is_same ? observer.trail() : std::vector<std::string>{unrepeatable_trail};
+    if (is_same && !again.remarks.signature.empty()) {
+      if (is_assertion(record.failure->claim)) record.failure->trail.clear();  // its name says it all
+      record.failure->trail.push_back(std::string(output_mark) + again.remarks.signature);
+    }
   }
   return record;
 }

@@ -138,7 +138,8 @@ double chance_of_at_least(unsigned least, unsigned tries, double p) {
 void join_same_cause(const std::vector<scenario::Scenario>& scenarios, const CampaignLimits& limits, Report& report) {
   std::vector<std::string> ids;
   for (const auto& [id, group] : report.groups)
-    if (group.outcome == sim::RunOutcome::violation && can_be_repeated(group)) ids.push_back(id);
+    if (group.outcome == sim::RunOutcome::violation && can_be_repeated(group) && !quotes_output(group.failure.trail))
+      ids.push_back(id);
   if (ids.size() < 2) return;
   std::ranges::stable_sort(ids, [&](const std::string& a, const std::string& b) {
     return report.groups.at(a).seeds > report.groups.at(b).seeds;

@@ -21,6 +21,7 @@ constexpr std::string_view late_mark = " (late)";
 }  // namespace
 
 std::vector<std::string> without_mark(std::vector<std::string> trail) {
+  if (quotes_output(trail)) trail.pop_back();
   for (const std::string_view mark : {copy_mark, late_mark})
     if (const std::size_t found = trail.empty() ? std::string::npos : trail.back().find(mark);
         found != std::string::npos)

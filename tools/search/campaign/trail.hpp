@@ -18,7 +18,14 @@ namespace orrery::campaign {
 /// The role of every node that is not a server.
 inline constexpr std::string_view client_role = "client";
 
-/// The signature as older versions wrote it, without the "(copy)" or "(late)" mark on its last message.
+/// Begins the last part of a signature that quotes a program's output (Remarks::signature).
+inline constexpr std::string_view output_mark = "output: ";
+[[nodiscard]] inline bool quotes_output(const std::vector<std::string>& trail) {
+  return !trail.empty() && trail.back().starts_with(output_mark);
+}
+
+/// The signature as older versions wrote it: without a program's output, and without the "(copy)" or "(late)" mark on
+/// its last message.
 [[nodiscard]] std::vector<std::string> without_mark(std::vector<std::string> trail);
 
 /// Observes a run and computes its signature, which has at most two parts, in this order:

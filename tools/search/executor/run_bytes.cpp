@@ -37,12 +37,20 @@ struct ResultParts {
     auto& [question, options, right, explain, asked, judged] = x;
     return std::tie(question, options, right, explain, asked, judged);
   }
+  static auto of(Remarks::Output& x) {
+    auto& [node, lines] = x;
+    return std::tie(node, lines);
+  }
+  static auto of(Remarks& x) {
+    auto& [warnings, last_lines, signature] = x;
+    return std::tie(warnings, last_lines, signature);
+  }
   static auto of(sim::RunResult& x) {
     auto& [seed, outcome, as_expected, violation, failure, claims, faults, expectations, statistics, measurements,
-           operations, questions, events, simulated, digest, cut_short, interrupted, delivered, observed] = x;
+           operations, questions, events, simulated, digest, cut_short, interrupted, delivered, observed, remarks] = x;
     return std::tie(seed, outcome, as_expected, violation, failure, claims, faults, expectations, statistics,
                     measurements, operations, questions, events, simulated, digest, cut_short, interrupted, delivered,
-                    observed);
+                    observed, remarks);
   }
   static auto of(sim::Attempted& x) {
     auto& [result, pct, features] = x;

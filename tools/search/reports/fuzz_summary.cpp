@@ -7,11 +7,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "algorithms/process/types.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/search/reports/markdown.hpp"
+#include "tools/search/reports/program_log.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -132,9 +134,10 @@ void write_coverage_details(const campaign::ScenarioTally& scenario,
   for (const auto& [name, claim] : scenario.claims) {
     if (claim.kind == ClaimKind::sometimes && claim.ignored < scenario.seeds)
       line("sometimes", fmt::format("{:>7} of {} seeds  {}", claim.reached == 0 ? "NEVER" : grouped(claim.reached),
-                                    grouped(scenario.seeds), name));
+                                    grouped(scenario.seeds), visible(name)));
     else
-      line("property", fmt::format("{:>12} times in {} seeds  {}", grouped(claim.checks), grouped(claim.judged), name));
+      line("property",
+           fmt::format("{:>12} times in {} seeds  {}", grouped(claim.checks), grouped(claim.judged), visible(name)));
   }
   if (const auto never = names_where(scenario, is_unjudged); !never.empty())
     line("NOT CHECKED", fmt::format("{}", fmt::join(never, ", ")));
@@ -148,6 +151,24 @@ void write_coverage_details(const campaign::ScenarioTally& scenario,
   for (const std::string& deeds : never_done(scenario)) line("never seen", visible(deeds));
 }
 
+/// Says in how many seeds each assertion was evaluated or reached, the rarest first: a pass says nothing of the others.
+void write_assertions(const campaign::ScenarioTally& scenario,
+                      const std::function<void(std::string_view, std::string_view)>& line) {
+  constexpr std::size_t lines_max = 8;
+  std::vector<std::pair<std::uint64_t, std::string>> counts;
+  for (const auto& [name, claim] : scenario.claims) {
+    if (!is_assertion(name) || claim.ignored > 0) continue;
+    const bool is_reachability = claim.kind == ClaimKind::sometimes;
+    const std::uint64_t seeds = is_reachability ? claim.reached : claim.judged;
+    counts.emplace_back(
+        seeds, fmt::format("{}: {} in {} of {} seeds", visible(name.substr(assertion_prefix.size())),
+                           is_reachability ? "reached" : "evaluated", grouped(seeds), grouped(scenario.seeds)));
+  }
+  std::ranges::sort(counts);
+  for (std::size_t i = 0; i < std::min(counts.size(), lines_max); ++i) line("assertion", counts[i].second);
+  if (counts.size() > lines_max) line("", fmt::format("and {} more (see -v)", counts.size() - lines_max));
+}
+
 void write_scenario(std::string& text, const campaign::Report& report, std::uint64_t index, bool details) {
   const campaign::ScenarioTally& scenario = report.scenarios[index];
   const auto line = [&](std::string_view word, std::string_view what) {
@@ -158,6 +179,9 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
   line("run", fmt::format("{}, {}, {} simulated", counted(scenario.seeds, "seed"), counted(scenario.events, "event"),
                           print_duration(Duration(scenario.simulated_ns))));
   line("properties", fmt::format("checked {}", counted(checks_of(scenario), "time")));
+  if (!details) write_assertions(scenario, line);
+  for (const auto& [warning, seeds] : scenario.warnings)
+    line("WARNING", fmt::format("in {} of {} seeds: {}", grouped(seeds), grouped(scenario.seeds), visible(warning)));
   if (scenario.choices)
     line("pct", fmt::format("with at most n = {} causal chains, k = {} events and bug depth d = {}, each run finds a "
                             "bug of that depth with probability at least {:.3g} = 1/(n k^(d-1))",
@@ -177,9 +201,14 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
         "skipped",
         fmt::format("expectations on statistics that summarize all of the scenario's runs, which only `run` checks: {}",
                     fmt::join(scenario.not_judged, ", ")));
-  if (scenario.failed == 0)
-    line("confidence", fmt::format("95% that any remaining failure occurs in less than {} of seeds",
-                                   percent(campaign::share_ruled_out(scenario.seeds))));
+  if (scenario.failed > 0) return;
+  std::uint64_t telling = scenario.seeds;  // at most this many passes came without a warning
+  for (const auto& [warning, seeds] : scenario.warnings) telling = std::min(telling, scenario.seeds - seeds);
+  if (telling > 0)
+    line("confidence",
+         fmt::format("95% that any remaining failure occurs in less than {} of seeds{}",
+                     percent(campaign::share_ruled_out(telling)),
+                     telling < scenario.seeds ? ", not counting seeds with the most frequent warning" : ""));
 }
 
 /// Further lines stand below the first. Nothing in them is an order to a terminal.
@@ -194,19 +223,27 @@ std::string indented(std::string_view text) {
 
 void write_group(std::string& text, const campaign::Report& report, const campaign::Group& group,
                  const std::string& folder) {
-  text += fmt::format("{}{}{}, seed {}\n", group.known ? "known failure: " : "failure: ", group.failure.claim,
+  text += fmt::format("{}{}{}, seed {}\n", group.known ? "known failure: " : "failure: ", visible(group.failure.claim),
                       place_of(group.failure), group.seed);
   text += fmt::format("  {}\n", indented(group.failure.evidence));
+  std::string_view heading = "last lines";
+  for (const std::string& line : last_lines_text(group.failure.last_lines))
+    text += fmt::format("  {:<12}{}\n", std::exchange(heading, ""), line);
   text += fmt::format("  {:<12}{}\n", "group", group.id);
-  for (const std::string& part : group.failure.trail) text += fmt::format("  {:<12}{}\n", "signature", part);
+  for (const std::string& part : group.failure.trail) text += fmt::format("  {:<12}{}\n", "signature", visible(part));
   if (group.trails.size() > 1)
     text += fmt::format("  {:<12}and {} in the same group\n", "", counted(group.trails.size() - 1, "more signature"));
   text += fmt::format("  {:<12}{}\n", "seen in", findability(report, group));
   if (!group.reproduction.shrinking.empty())
     text += fmt::format("  {:<12}{}\n", "minimized", group.reproduction.shrinking);
   if (!group.reproduction.decided.empty()) text += fmt::format("  {:<12}{}\n", "why", group.reproduction.decided);
-  if (!group.reproduction.page.empty() && !folder.empty())
-    text += fmt::format("  {:<12}{}{}{}\n", "page", folder, folder.ends_with('/') ? "" : "/", group.reproduction.page);
+  const auto add_file = [&](std::string_view word, const std::string& file) {
+    if (!file.empty() && !folder.empty())
+      text += fmt::format("  {:<12}{}{}{}\n", word, folder, folder.ends_with('/') ? "" : "/", file);
+  };
+  add_file("page", group.reproduction.page);
+  add_file("log", group.reproduction.log);
+  if (!group.reproduction.log.empty()) add_file("diagram", group.reproduction.diagram);
   text += fmt::format("  {:<12}{}\n", "replay", replay_command(report, group, folder));
 }
 
@@ -215,10 +252,11 @@ std::string text_of(const campaign::Report& report, const campaign::Shortfall& s
   using Missing = campaign::Shortfall::Kind;
   const campaign::ScenarioTally& scenario = report.scenarios[shortfall.scenario];
   const char* const what = shortfall.kind == Missing::fault       ? "fired"
+                           : shortfall.kind == Missing::assertion ? "was evaluated"
                            : shortfall.kind == Missing::violation ? "was violated, as the scenario requires,"
                                                                   : "was reached";
-  std::string text = fmt::format("unexpected: {} {} in no seed of {}", shortfall.name, what, scenario.label());
-  if (shortfall.kind != Missing::sometimes) return text;
+  std::string text = fmt::format("unexpected: {} {} in no seed of {}", visible(shortfall.name), what, scenario.label());
+  if (shortfall.kind != Missing::sometimes || is_assertion(shortfall.name)) return text;
   const auto way = scenario.reached_by.find(shortfall.name);
   if (way != scenario.reached_by.end()) return text + "; to reach it: " + way->second;
   return text + fmt::format("; for details: {} describe {}", program_name(), shortfall.name);
@@ -319,6 +357,9 @@ std::string markdown_summary(const campaign::Report& report) {
                           : claim.reached == 0 ? "**never**"
                                                : grouped(claim.reached));
     }
+    for (const auto& [warning, seeds] : scenario.warnings)
+      text += fmt::format("\n**Warning**, in {} of {} seeds: {}.\n", grouped(seeds), grouped(scenario.seeds),
+                          markdown_text(warning));
     for (const std::string& deeds : never_done(scenario))
       text += fmt::format("\nNever seen in any seed: {}.\n", markdown_text(deeds));
     if (scenario.faults.empty()) continue;

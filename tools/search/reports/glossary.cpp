@@ -73,6 +73,9 @@ void add_added(Terms& terms, const System& system) {
     Term term{"node", group.name, system.name, group.about, {}};
     if (group.each.empty()) {
       term.details.emplace_back("how many", "always one");
+    } else if (group.runs_commands) {
+      term.details.emplace_back("how many", "none by default");
+      term.details.emplace_back("called", fmt::format("as in nodes; {} selects them all", group.name));
     } else {
       term.details.emplace_back("how many", fmt::format("0 to {}, {} by default", group.max, group.standard));
       term.details.emplace_back(

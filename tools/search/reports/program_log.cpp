@@ -1,6 +1,7 @@
 // Facts are read by field name, because this file is also part of builds that cannot run unmodified binaries.
 #include "tools/search/reports/program_log.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <optional>
@@ -10,6 +11,7 @@
 
 #include "sim/measure/path_value.hpp"
 #include "sim/world/world.hpp"
+#include "tools/base/console/text.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -19,11 +21,14 @@ struct Shown {
   std::string_view member;
   std::string_view before;
 };
-constexpr std::array<Shown, 6> shown_facts{{{"Printed", "line", ""},
+constexpr std::array<Shown, 9> shown_facts{{{"Printed", "line", ""},
                                             {"Reported", "body", "reports "},
                                             {"Syncing", "file", "syncs "},
                                             {"DiskLost", "what", "has lost "},
                                             {"UnknownCall", "call", "makes the unsupported system call "},
+                                            {"JobStarted", "job", "starts the job "},
+                                            {"JobEnded", "status", "ends a job with status "},
+                                            {"Ready", "how", "is ready: "},
                                             {"Ended", "status", "exits with status "}}};
 
 std::optional<std::string> text_in(const Message& message, std::string_view name) {
@@ -35,6 +40,16 @@ std::optional<std::string> text_in(const Message& message, std::string_view name
 }
 
 }  // namespace
+
+std::vector<std::string> last_lines_text(std::span<const Remarks::Output> outputs) {
+  std::size_t width = 0;
+  for (const Remarks::Output& output : outputs) width = std::max(width, output.node.size());
+  std::vector<std::string> text;
+  for (const Remarks::Output& output : outputs)
+    for (const std::string& line : output.lines)
+      text.push_back(fmt::format("{:<{}} | {}", output.node, width, visible(line)));
+  return text;
+}
 
 void ProgramLog::write(const sim::World& world, NodeId node, char mark, std::string_view text) const {
   const std::int64_t micros = world.now() / std::chrono::microseconds(1);

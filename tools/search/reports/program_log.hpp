@@ -3,13 +3,20 @@
 #pragma once
 
 #include <functional>
+#include <span>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "algorithms/process/remarks.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/world/observer.hpp"
 
 namespace orrery::tools {
+
+/// For a terminal: `node | line`, with the names padded to one width.
+[[nodiscard]] std::vector<std::string> last_lines_text(std::span<const Remarks::Output> outputs);
 
 class ProgramLog final : public sim::Observer {
  public:

@@ -8,6 +8,7 @@
 
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
+#include "tools/search/campaign/record.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -23,8 +24,10 @@ Json violation_json(const SeededViolation& found) {
   const sim::Violation& violation = found.violation;
   Json node;
   if (!found.node.empty()) node = found.node;
-  return {{"claim", violation.claim}, {"at_ns", violation.at.count()},  {"event", violation.event},
-          {"node", std::move(node)},  {"evidence", violation.evidence}, {"seed", found.seed}};
+  Json json{{"claim", violation.claim}, {"at_ns", violation.at.count()},  {"event", violation.event},
+            {"node", std::move(node)},  {"evidence", violation.evidence}, {"seed", found.seed}};
+  if (!found.last_lines.empty()) json["last_lines"] = campaign::json_of(found.last_lines);
+  return json;
 }
 
 Json claim_json(const ClaimResult& claim) {
@@ -114,6 +117,7 @@ Json result_json(const Reported& reported) {
   json["cut_short"] = result.cut_short;
   json["violations"] = list_of(result.violations, violation_json);
   json["failures"] = result.failures;
+  if (!result.warnings.empty()) json["warnings"] = result.warnings;
   json["claims"] = list_of(result.claims, claim_json);
   json["sometimes"] = sometimes_json(result);
   json["faults"] = list_of(result.faults, fault_json);

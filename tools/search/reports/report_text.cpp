@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <ostream>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -11,6 +12,7 @@
 
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/search/reports/program_log.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -139,13 +141,17 @@ void write_faults(Paragraph& paragraph, const PlanResult& result) {
 void write_violations(Console& console, Paragraph& paragraph, const PlanResult& result) {
   static constexpr std::size_t most = 3;
   for (std::size_t i = 0; i < std::min(most, result.violations.size()); ++i) {
-    const auto& [seed, violation, node] = result.violations[i];
-    std::string line = fmt::format("{} at {}, event {}", console.painted(Paint::strong, violation.claim),
+    const auto& [seed, violation, node, last_lines] = result.violations[i];
+    std::string line = fmt::format("{} at {}, event {}", console.painted(Paint::strong, visible(violation.claim)),
                                    print_duration(violation.at), violation.event);
     if (!node.empty()) line += fmt::format(", {}", node);
     if (result.runs > 1) line += fmt::format(", seed {}", seed);
     paragraph.line("violation", line);
     paragraph.deeper(visible(violation.evidence));
+    std::string_view heading = "last lines";
+    if (i == 0)
+      for (const std::string& printed : last_lines_text(last_lines))
+        paragraph.line(std::exchange(heading, ""), printed);
   }
   if (result.violations.size() > most) paragraph.deeper(fmt::format("and {} more", result.violations.size() - most));
   // A run keeps evidence only for its first violation, but one event can violate several properties.
@@ -170,6 +176,13 @@ void write_violations(Console& console, Paragraph& paragraph, const PlanResult& 
   }
 }
 
+void write_warnings(Console& console, Paragraph& paragraph, const PlanResult& result) {
+  for (const auto& [warning, runs] : result.warnings) {
+    const std::string where = result.runs > 1 ? fmt::format("in {} of {} runs: ", runs, result.runs) : "";
+    paragraph.line("WARNING", console.painted(Paint::bad, where + visible(warning)));
+  }
+}
+
 void write_expectations(Console& console, Paragraph& paragraph, const PlanResult& result) {
   for (const ExpectationResult& each : result.expectations) {
     if (each.ok && !each.published.empty()) {
@@ -190,8 +203,8 @@ void write_expectations(Console& console, Paragraph& paragraph, const PlanResult
 void write_details(Paragraph& paragraph, const PlanResult& result) {
   paragraph.line("digest", to_string(result.digest));
   for (const ClaimResult& claim : result.claims)
-    paragraph.line("property",
-                   fmt::format("{:<11} {:>12}  {}", status_text(claim.status), grouped(claim.checks), claim.name));
+    paragraph.line("property", fmt::format("{:<11} {:>12}  {}", status_text(claim.status), grouped(claim.checks),
+                                           visible(claim.name)));
   for (const auto& [id, outcome] : result.operations)
     paragraph.line("operation", visible(fmt::format("{}: {}", id, outcome)));
   for (const auto& [name, value] : result.statistics) {
@@ -209,6 +222,7 @@ void write_result(Console& console, const Reported& reported) {
   console.out << title(console, result) << '\n';
   Paragraph paragraph(console);
   write_violations(console, paragraph, result);
+  write_warnings(console, paragraph, result);
   write_expectations(console, paragraph, result);
   write_story(paragraph, reported.story);
   write_run(paragraph, result, console.verbosity > 0);

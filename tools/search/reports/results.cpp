@@ -42,10 +42,14 @@ void fold_claims(PlanResult& result, const sim::RunResult& run) {
   for (std::size_t i = 0; i < run.claims.size(); ++i) {
     const sim::ClaimReport& claim = run.claims[i];
     const ClaimStatus status = status_in(run, claim);
-    if (i == result.claims.size())
+    std::size_t place = i;  // differs between runs only if programs print assertions
+    if (i >= result.claims.size() || result.claims[i].name != claim.info.name)
+      place = static_cast<std::size_t>(std::ranges::find(result.claims, claim.info.name, &ClaimResult::name) -
+                                       result.claims.begin());
+    if (place == result.claims.size())
       result.claims.push_back({std::string(claim.info.name), claim.info.kind, 0, status, 0,
                                campaign::has_what_it_needs(*result.plan, claim.info.needs)});
-    ClaimResult& all = result.claims[i];
+    ClaimResult& all = result.claims[place];
     all.checks += claim.checks;
     all.status = joined(all.status, status);
     if (status == ClaimStatus::held || status == ClaimStatus::reached) ++all.runs_reached;
@@ -169,7 +173,8 @@ PlanResult combined(const sim::Plan& plan, const std::vector<SeededRun>& runs, s
       result.as_expected = false;
       result.telling_seed = run.seed;
     }
-    if (run.violation) result.violations.push_back({run.seed, *run.violation, violated_at});
+    if (run.violation) result.violations.push_back({run.seed, *run.violation, violated_at, run.remarks.last_lines});
+    for (const std::string& warning : run.remarks.warnings) ++result.warnings[warning];
     if (!run.failure.empty()) result.failures.push_back(fmt::format("seed {}: {}", run.seed, run.failure));
     fold_claims(result, run);
     fold_faults(result, run);

@@ -41,6 +41,7 @@ struct SeededViolation {
   std::uint64_t seed = 0;
   sim::Violation violation;
   std::string node;  ///< empty: none
+  std::vector<Remarks::Output> last_lines{};
 };
 
 /// An expectation over all runs: ok if it came true in each; else what the first run was where it did not.
@@ -60,7 +61,8 @@ struct PlanResult {
   std::uint32_t lost = 0;          ///< runs of which the process died: only where and how is known
   bool verified = false;           ///< each run was made twice and came out the same
   std::vector<SeededViolation> violations;
-  std::vector<std::string> failures;  ///< crash, hang, stuck: `seed 7: what happened`
+  std::vector<std::string> failures;                ///< crash, hang, stuck: `seed 7: what happened`
+  std::map<std::string, std::uint32_t> warnings{};  ///< each of Remarks::warnings, and in how many runs it was given
   std::vector<ClaimResult> claims;
   std::vector<sim::FaultReport> faults;  ///< counts are sums
   std::vector<ExpectationResult> expectations;

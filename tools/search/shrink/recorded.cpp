@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/search/executor/run_here.hpp"
 
@@ -135,6 +136,8 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials, Shrunk& repor
 
 void judge_alone(Recorded& recorded) {
   const std::string& claim = recorded.failure.claim;
+  // As a regression test, the file must also fail if the program never gets as far as the assertion.
+  if (is_assertion(claim)) return;
   Json only = claim;
   if (const auto check = recorded.document.find("check"); check != recorded.document.end())
     for (const Json& item : *check)

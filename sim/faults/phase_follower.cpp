@@ -1,0 +1,51 @@
+// An alarm is an event that does nothing, so that after() is called at that time.
+#include "sim/faults/phase_follower.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/faults/director_event.hpp"
+
+namespace orrery::sim {
+namespace {
+
+Duration end_of_test(const Plan& plan) { return plan.duration - plan.overtime; }
+
+void report_overdue(World& world, const Plan& plan, std::optional<Phases::Overdue> overdue) {
+  if (!overdue) return;
+  const bool is_ignored = std::ranges::any_of(
+      plan.claims, [&](const ClaimSetup& each) { return each.name == overdue->property && each.ignored; });
+  if (is_ignored) return;
+  world.fail(
+      {std::string(overdue->property), overdue->node, world.now(), world.events(), std::move(overdue->evidence)});
+}
+
+}  // namespace
+
+void PhaseFollower::begin(World& world, const Plan& plan, Faults& faults) {
+  Phases* const phases = world.setup().parts.phases.get();
+  if (phases == nullptr || !phases->is_active()) return;
+  phases_ = phases;
+  faults.postpone();
+  if (plan.duration != Duration::max()) world.schedule_fault(end_of_test(plan), code_of(DirectorEvent::alarm, 0));
+}
+
+bool PhaseFollower::after(World& world, const Plan& plan, Faults& faults) {
+  if (phases_ == nullptr || !all_have_booted(world)) return false;
+  Phases::Requests requests =
+      phases_->advance(world, {world.now(), faults.state().healed, world.now() >= end_of_test(plan)});
+  for (const NodeId node : requests.wake) world.wake_machine(node);
+  report_overdue(world, plan, std::move(requests.overdue));
+  if (!phases_->is_setting_up()) faults.release(world);
+  if (const Duration next = phases_->next_time(); std::exchange(alarm_, next) != next && next != Duration::max())
+    world.schedule_fault(std::max(next, world.now()), code_of(DirectorEvent::alarm, 0));
+  return phases_->is_over();
+}
+
+void PhaseFollower::settle(World& world, const Plan& plan) {
+  Phases* const phases = world.setup().parts.phases.get();
+  if (phases != nullptr && world.violation() == nullptr)
+    report_overdue(world, plan, phases->finish(world, world.now()));
+}
+
+}  // namespace orrery::sim

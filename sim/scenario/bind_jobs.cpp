@@ -1,0 +1,72 @@
+// What a scenario of unmodified binaries adds to a plan: time for its final checks, and the assertions that it names.
+#include <algorithm>
+#include <chrono>
+
+#include <fmt/format.h>
+
+#include "algorithms/process/assertion_names.hpp"
+#include "sim/scenario/binding.hpp"
+
+namespace orrery::scenario {
+namespace {
+
+const OptionSpec* option_called(const System& system, std::string_view name) {
+  const auto found = std::ranges::find(system.options, name, &OptionSpec::name);
+  return found == system.options.end() ? nullptr : &*found;
+}
+
+/// Calls `take` for a string, or for each string in a list.
+template <class Take>
+void for_each_string(const JsonValue* value, const Take& take) {
+  if (value == nullptr) return;
+  if (value->is(JsonValue::Kind::string)) take(std::string_view(value->text));
+  for (const JsonValue& item : value->items)
+    if (item.is(JsonValue::Kind::string)) take(std::string_view(item.text));
+}
+
+}  // namespace
+
+void declare_named_assertions(Binding& binding) {
+  if (option_called(binding.system, assertions_option) == nullptr) return;
+  const auto declare_as = [&](const char* kind) {
+    return [&binding, kind](std::string_view name) {
+      if (name.starts_with('!')) name.remove_prefix(1);
+      if (!is_assertion(name)) return;
+      OptionValue& known =
+          binding.plan.system_setup.options.try_emplace(std::string(assertions_option), Texts()).first->second;
+      std::get<Texts>(known).try_emplace(std::string(name.substr(assertion_prefix.size())), kind);
+    };
+  };
+  const auto declare_expected = [&](const JsonValue& expect) {
+    for_each_string(given(expect, "sometimes"), declare_as("sometimes"));
+    for_each_string(given(expect, "not_reached"), declare_as("sometimes"));
+    for_each_string(given(expect, "violates"), declare_as("always"));
+  };
+  if (const JsonValue* const expect = given(binding.root, "expect")) {
+    declare_expected(*expect);
+    std::ranges::for_each(expect->items, declare_expected);
+  }
+  for_each_string(given(binding.root, "check"), declare_as("always"));
+}
+
+void add_time_for_final_checks(Binding& binding) {
+  const OptionSpec* const timeout = option_called(binding.system, "final_timeout");
+  if (timeout == nullptr) return;
+  sim::Plan& plan = binding.plan;
+  const OptionValues& options = plan.system_setup.options;
+  const JsonValue& system = *given(binding.root, "system");
+  const JsonValue* const checks =
+      plan.system_setup.added_called("final").empty() ? given(system, "test_commands") : given(system, "final");
+  if (checks == nullptr) return;
+  if (given(binding.root, "stop") != nullptr || plan.duration == Duration::max())
+    return binding.read.fail(*checks, R"(final checks end the run, so it needs a "duration" and cannot have "stop")");
+  const auto written = options.find(timeout->name);
+  plan.overtime = std::get<Duration>(written == options.end() ? timeout->standard : written->second);
+  constexpr Duration longest = std::chrono::years(100);
+  if (plan.overtime > longest || plan.duration > longest)
+    return binding.read.fail(*checks, R"("duration" and "final_timeout" must each be less than 100 years)");
+  plan.duration += plan.overtime;
+  plan.calm += plan.overtime;
+}
+
+}  // namespace orrery::scenario

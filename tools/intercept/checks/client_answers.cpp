@@ -1,0 +1,158 @@
+// An ordinary node may wait for a long time on purpose, as a worker does in BLPOP, so only requests that it gives up or
+// that fail count against it. A driver's request also counts while it is open.
+#include "tools/intercept/checks/client_answers.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <variant>
+
+#include <fmt/format.h>
+
+#include "tools/intercept/checks/output_tail.hpp"
+#include "tools/intercept/nodes/facts.hpp"
+
+namespace orrery::programs {
+namespace {
+
+constexpr std::uint32_t failures_to_count = 3;
+/// A client that closes its connection sooner did not wait for an answer.
+constexpr Duration shortest_timeout = std::chrono::milliseconds(50);
+/// A client that has been idle for longer has stopped asking.
+constexpr Duration longest_pause = std::chrono::seconds(3);
+constexpr Duration longest_wait = std::chrono::seconds(5);
+
+bool is_server_error(std::string_view bytes) {
+  return bytes.starts_with("HTTP/1.1 5") || bytes.starts_with("HTTP/1.0 5");
+}
+
+}  // namespace
+
+bool ClientAnswers::is_driver(NodeId node) const {
+  return is_program(node) && config_.plans.at(node).kind == NodeKind::driver;
+}
+
+bool ClientAnswers::is_client(NodeId node) const {
+  return !is_program(node) || is_driver(node) ||
+         (config_.plans.at(node).kind == NodeKind::server && !listeners_.contains(node));
+}
+
+bool ClientAnswers::is_disturbed(const WorldView& world, NodeId client) const {
+  return std::ranges::any_of(config_.servers, [&](NodeId server) { return world.parted(client, server); });
+}
+
+void ClientAnswers::follow(const Step& step) {
+  if (!is_client(step.node)) return;
+  if (const auto* const segment = step.message != nullptr ? step.message->as<Segment>() : nullptr)
+    if (!segment->by_opener) received(step, *segment);
+  const auto asker = askers_.find(step.node);
+  if (asker != askers_.end() && step.kind == EventKind::start) asker->second.connections.clear();
+  for (const Effect& effect : step.effects)
+    if (const auto* const send = std::get_if<Send>(&effect))
+      if (const auto* const segment = send->message.as<Segment>(); segment != nullptr && segment->by_opener)
+        sent(step, send->to, *segment);
+  if (const Face* const face = step.after.get<Face>(); face != nullptr && askers_.contains(step.node))
+    askers_.at(step.node).runs = face->runs;
+}
+
+void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
+  Asker& asker = askers_[step.node];
+  const std::pair key{to, segment.number};
+  if (segment.kind == Segment::Kind::open && asker.connections.try_emplace(key, Request{step.now}).second)
+    asker.last_activity = step.now;
+  const auto found = asker.connections.find(key);
+  if (found == asker.connections.end()) return;
+  Request& request = found->second;
+  if (const std::uint64_t end = segment.first + segment.bytes.size();
+      !segment.bytes.empty() && end > request.stream_end) {
+    request = {step.now, end};
+    asker.last_activity = step.now;
+  }
+  const bool gives_up = segment.kind == Segment::Kind::reset || segment.ends;
+  if (!gives_up || (segment.ends && request.is_open && step.now - request.sent < shortest_timeout)) return;
+  if (request.is_open && step.now - request.sent >= shortest_timeout)
+    fail(step, fmt::format("{} did not answer", step.world.name(to)));
+  asker.connections.erase(found);
+}
+
+void ClientAnswers::received(const Step& step, const Segment& segment) {
+  Asker& asker = askers_[step.node];
+  const auto found = asker.connections.find({step.from, segment.number});
+  if (found == asker.connections.end()) return;
+  Request& request = found->second;
+  const std::string_view server = step.world.name(step.from);
+  if (segment.kind == Segment::Kind::opened && request.stream_end == 0) request.is_open = false;
+  // A server may also speak first, but the rest of an error page is no answer.
+  if (!segment.bytes.empty() && (std::exchange(request.is_open, false) || segment.first == 0)) {
+    if (is_server_error(segment.bytes)) {
+      fail(step, fmt::format("{} answered \"{}\"", server,
+                             excerpt_of(segment.bytes.substr(0, segment.bytes.find('\r')), 80)));
+    } else {
+      asker.was_answered = true;
+      asker.last_failed = false;
+      asker.failures = 0;
+      asker.last_activity = step.now;
+    }
+  }
+  if (segment.kind != Segment::Kind::reset && !segment.ends) return;
+  if (request.is_open && segment.kind == Segment::Kind::reset)
+    fail(step, fmt::format("{} {} the connection", server, request.stream_end == 0 ? "refused" : "reset"));
+  asker.connections.erase(found);
+}
+
+void ClientAnswers::fail(const Step& step, std::string reason) {
+  Asker& asker = askers_.at(step.node);
+  asker.last_failed = true;
+  asker.last_activity = step.now;
+  asker.reason = std::move(reason);
+  if (!is_disturbed(step.world, step.node) && asker.failures++ == 0) asker.first_failure = step.now;
+}
+
+std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const {
+  if (!asker.runs) return {};
+  if (is_driver(node))
+    for (const auto& [key, request] : asker.connections)
+      if (request.is_open && request.sent >= asker.last_activity)
+        return fmt::format("{} has been waiting for {} since {}", world.name(node), world.name(key.first),
+                           print_duration(request.sent));
+  if (!asker.last_failed || now - asker.last_activity > longest_pause) return {};
+  return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
+}
+
+std::optional<bool> ClientAnswers::are_programs_answered(const WorldView& world, Duration now) const {
+  std::optional<bool> all;
+  for (const auto& [node, asker] : askers_) {
+    if (!is_program(node) || !is_client(node) || !asker.was_answered || !asker.runs || is_disturbed(world, node))
+      continue;
+    if (!trouble_of(world, node, asker, now).empty()) return false;
+    if (!asker.last_failed && now - asker.last_activity <= longest_pause) all = true;
+  }
+  return all;
+}
+
+std::string ClientAnswers::why_not(const WorldView& world, Duration now) const {
+  for (const auto& [node, asker] : askers_)
+    if (is_program(node) && is_client(node) && asker.was_answered)
+      if (std::string trouble = trouble_of(world, node, asker, now); !trouble.empty()) return trouble;
+  return {};
+}
+
+std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& world, Duration now) const {
+  for (const auto& [node, asker] : askers_) {
+    if (asker.was_answered || !is_client(node)) continue;
+    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.first_failure >= std::chrono::seconds(1) &&
+                                                 now - asker.last_activity <= longest_pause);
+    if (asker.failures >= failures_to_count && kept_asking)
+      return {{answers_property, node,
+               fmt::format("{} never got an answer: {} requests failed while no fault was active; most recently, {}",
+                           world.name(node), asker.failures, asker.reason)}};
+    if (!is_driver(node) || is_disturbed(world, node)) continue;
+    for (const auto& [key, request] : asker.connections)
+      if (request.is_open && asker.runs && now - request.sent >= longest_wait)
+        return {{answers_property, node,
+                 fmt::format("{} never got an answer: it has been waiting for {} since {}", world.name(node),
+                             world.name(key.first), print_duration(request.sent))}};
+  }
+  return std::nullopt;
+}
+
+}  // namespace orrery::programs

@@ -1,0 +1,72 @@
+// Whether clients get answers, judged from TCP segments alone, so that a client can be any program.
+//
+// A client is a driver, a built-in client, or a node that has never listened on a port. It asks when it connects or
+// sends data on a connection that it opened. Any data that comes back is an answer, except an HTTP status of 5xx.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "algorithms/process/phases.hpp"
+#include "tools/intercept/net/segment.hpp"
+#include "tools/intercept/nodes/config.hpp"
+
+namespace orrery::programs {
+
+inline constexpr std::string_view answers_property = "programs.answers";
+
+class ClientAnswers {
+ public:
+  /// `config` must outlive it.
+  explicit ClientAnswers(const Config& config) : config_(config) {}
+
+  /// Call for every event of a node.
+  void follow(const Step& step);
+  /// The node has listened on a port, so it is no client unless it is a driver.
+  void add_listener(NodeId node) { listeners_.insert(node); }
+
+  /// Of the programs that were answered earlier and still ask: whether all got an answer to their last request. Nothing
+  /// if there is no such program, or if a fault excuses it.
+  [[nodiscard]] std::optional<bool> are_programs_answered(const WorldView& world, Duration now) const;
+  /// For evidence: the first program that is not answered; empty if there is none.
+  [[nodiscard]] std::string why_not(const WorldView& world, Duration now) const;
+  /// At the end of a run: a client that kept asking in the absence of faults, and never got a single answer.
+  [[nodiscard]] std::optional<Phases::Overdue> never_answered(const WorldView& world, Duration now) const;
+
+ private:
+  struct Request {
+    Duration sent{};
+    std::uint64_t stream_end = 0;  // how much the client has sent on the connection
+    bool is_open = true;           // it waits for an answer
+  };
+  struct Asker {
+    std::map<std::pair<NodeId, std::uint32_t>, Request> connections;  // by server and number
+    bool was_answered = false;
+    bool runs = true;
+    std::uint32_t failures = 0;  // since the last answer, not counting those during faults
+    bool last_failed = false;
+    Duration first_failure{};
+    Duration last_activity{};
+    std::string reason;  // of the last failure
+  };
+
+  [[nodiscard]] bool is_program(NodeId node) const { return config_.plans.contains(node); }
+  [[nodiscard]] bool is_driver(NodeId node) const;
+  [[nodiscard]] bool is_client(NodeId node) const;
+  [[nodiscard]] bool is_disturbed(const WorldView& world, NodeId client) const;
+  void sent(const Step& step, NodeId to, const Segment& segment);
+  void received(const Step& step, const Segment& segment);
+  void fail(const Step& step, std::string reason);
+  /// What is wrong with the program's requests now; empty if nothing is.
+  [[nodiscard]] std::string trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const;
+
+  const Config& config_;
+  std::map<NodeId, Asker> askers_;
+  std::set<NodeId> listeners_;
+};
+
+}  // namespace orrery::programs

@@ -1,0 +1,102 @@
+// Python prints the frames first and the exception last. Node.js and the JVM print the exception first.
+#include "tools/intercept/checks/exception_watch.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+
+#include "sim/language/words.hpp"
+#include "tools/intercept/checks/output_tail.hpp"
+
+namespace orrery::programs {
+namespace {
+
+constexpr std::size_t exception_size_max = 400;
+
+bool has_any_part(std::string_view line, std::initializer_list<std::string_view> parts) {
+  return std::ranges::any_of(parts, [&](std::string_view part) { return line.find(part) != std::string_view::npos; });
+}
+
+bool has_any_prefix(std::string_view line, std::initializer_list<std::string_view> prefixes) {
+  return std::ranges::any_of(prefixes, [&](std::string_view prefix) { return line.starts_with(prefix); });
+}
+
+bool is_indented(std::string_view line) { return line.starts_with(' ') || line.starts_with('\t'); }
+
+/// The headings of Flask, socketserver, gunicorn, Django, uvicorn and asyncio.
+bool is_framework_heading(std::string_view line) {
+  return has_any_part(line, {"Exception on /", "Exception occurred during processing of request",
+                             "Error handling request", "Internal Server Error: /", "Exception in ASGI application",
+                             "Task exception was never retrieved", "Exception in callback "});
+}
+
+/// The headings of threading and multiprocessing.
+bool is_death_heading(std::string_view line) {
+  return line.ends_with(':') && has_any_prefix(line, {"Exception in thread ", "Process "});
+}
+
+bool is_python_mistake(std::string_view line) {
+  return has_any_prefix(line, {"AttributeError", "IndexError", "KeyError", "NameError", "RecursionError", "TypeError",
+                               "UnboundLocalError", "ZeroDivisionError"});
+}
+
+}  // namespace
+
+void ExceptionWatch::add(std::string_view line) {
+  if (line.empty()) return;
+  add_python(line);
+  add_javascript_or_java(line);
+}
+
+void ExceptionWatch::add_python(std::string_view line) {
+  constexpr std::uint32_t heading_lines_max = 2;
+  if (line.ends_with("Traceback (most recent call last):")) {
+    if (lines_since_catcher_ > heading_lines_max) catcher_ = Catcher::unknown;
+    is_in_traceback_ = true;
+    frame_.clear();
+  } else if (is_in_traceback_ && line.starts_with("  File \"")) {
+    if (frame_.empty() && catcher_ == Catcher::unknown &&
+        has_any_part(line, {", in <module>", ", in _run_module_as_main"}))
+      catcher_ = Catcher::framework;  // the interpreter, or the script's outermost handler
+    frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
+  } else if (is_in_traceback_) {
+    if (!is_indented(line)) end_traceback(line);
+  } else if (has_any_prefix(line, {"During handling of the above exception", "The above exception was the direct"})) {
+    if (std::exchange(found_by_last_traceback_, false)) found_.reset();
+    catcher_ = last_catcher_;
+    lines_since_catcher_ = 0;
+  } else if (is_death_heading(line) || is_framework_heading(line)) {
+    catcher_ = is_death_heading(line) ? Catcher::nobody : Catcher::framework;
+    lines_since_catcher_ = 0;
+  } else {
+    ++lines_since_catcher_;
+  }
+}
+
+void ExceptionWatch::end_traceback(std::string_view line) {
+  is_in_traceback_ = false;
+  last_catcher_ = std::exchange(catcher_, Catcher::unknown);
+  const bool counts = last_catcher_ == Catcher::nobody || line.starts_with("AssertionError") ||
+                      (last_catcher_ == Catcher::framework && is_python_mistake(line));
+  found_by_last_traceback_ = counts && !found_;
+  if (found_by_last_traceback_) found_ = {excerpt_of(line, exception_size_max), frame_};
+}
+
+void ExceptionWatch::add_javascript_or_java(std::string_view line) {
+  if (!is_indented(line)) {
+    if (found_) return;
+    if (line.starts_with("Node.js v")) found_ = thrown_.text.empty() ? Exception{previous_, ""} : thrown_;
+    previous_ = excerpt_of(line, exception_size_max);
+    has_frame_ = false;
+    if (line.starts_with("Exception in thread \"")) found_ = thrown_ = {previous_, ""};
+    return;
+  }
+  const std::string_view frame = sim::trimmed(line);
+  if (!frame.starts_with("at ") || std::exchange(has_frame_, true)) return;
+  thrown_ = {previous_, excerpt_of(frame.substr(3), exception_size_max)};
+  // As Express and others log them. A failed fetch() is a TypeError too, so that type alone means nothing.
+  const bool is_mistake =
+      has_any_prefix(previous_, {"AssertionError", "ReferenceError: ", "TypeError: Cannot read prop"});
+  if (found_ ? found_->text == thrown_.text : is_mistake) found_ = thrown_;
+}
+
+}  // namespace orrery::programs

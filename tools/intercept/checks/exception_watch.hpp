@@ -1,0 +1,48 @@
+// Recognizes uncaught exceptions of Python, Node.js and the JVM in a program's output.
+//
+// Correct programs also log stack traces, most of all while faults are injected, and a web framework answers a timeout
+// in a handler with status 500. An exception of any type therefore counts only if the runtime says that it ended a
+// thread or a process. Otherwise it must be of a type that means a programming error.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace orrery::programs {
+
+class ExceptionWatch {
+ public:
+  struct Exception {
+    std::string text;      ///< its type and message
+    std::string location;  ///< where it was thrown; may be empty
+  };
+
+  void add(std::string_view line);
+  /// The first exception since the last take(). Later lines may still replace it with one that it has caused.
+  [[nodiscard]] const std::optional<Exception>& found() const { return found_; }
+  [[nodiscard]] std::optional<Exception> take() { return std::exchange(found_, std::nullopt); }
+
+ private:
+  /// Where the exception of a Python traceback ended up.
+  enum class Catcher : std::uint8_t { unknown, framework, nobody };
+
+  void add_python(std::string_view line);
+  void end_traceback(std::string_view line);
+  void add_javascript_or_java(std::string_view line);
+
+  std::optional<Exception> found_;
+  Catcher catcher_ = Catcher::unknown;
+  Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback
+  std::uint32_t lines_since_catcher_ = 0;
+  bool is_in_traceback_ = false;
+  bool found_by_last_traceback_ = false;
+  std::string frame_;     // the innermost one so far
+  std::string previous_;  // the last line that was not indented
+  Exception thrown_;      // the last such line that a frame followed
+  bool has_frame_ = false;
+};
+
+}  // namespace orrery::programs

@@ -1,0 +1,58 @@
+// Only data counts as talking: nodes that try to connect in vain exchange packets too.
+#include "tools/intercept/checks/run_notes.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "tools/intercept/net/segment.hpp"
+
+namespace orrery::programs {
+
+void RunNotes::add_packet(NodeId from, NodeId to, const Message& packet) {
+  const auto* const segment = packet.as<Segment>();
+  const auto* const datagram = packet.as<Datagram>();
+  const bool has_data = segment != nullptr ? !segment->bytes.empty() : datagram != nullptr && !datagram->unreachable;
+  if (has_data && from != to) talked_.insert({from, to});
+}
+
+void RunNotes::blame(NodeId node, std::string signature) {
+  if (blamed_ != no_node) return;
+  blamed_ = node;
+  signature_ = std::move(signature);
+}
+
+void RunNotes::warn_of_silence(const WorldView& world, Remarks& remarks) const {
+  constexpr std::string_view advice = "so network faults tested nothing; check the addresses and ports in the log";
+  if (world.node_count() < 2) return;
+  if (talked_.empty()) return remarks.warnings.push_back(fmt::format("the nodes exchanged no data, {}", advice));
+  std::vector<std::string_view> silent;
+  for (const auto& [node, plan] : config_.plans) {
+    const bool has_talked =
+        std::ranges::any_of(talked_, [id = node](const auto& each) { return each.first == id || each.second == id; });
+    if (!has_talked && (plan.kind == NodeKind::server || plan.kind == NodeKind::driver))
+      silent.push_back(world.name(node));
+  }
+  if (!silent.empty())
+    remarks.warnings.push_back(fmt::format("{} exchanged no data with any other node", fmt::join(silent, ", ")));
+  const auto is_server = [&](NodeId node) { return std::ranges::count(config_.servers, node) != 0; };
+  const bool is_cluster = config_.servers.size() > 1 && !config_.options.leader.empty();
+  if (is_cluster &&
+      std::ranges::none_of(talked_, [&](const auto& each) { return is_server(each.first) && is_server(each.second); }))
+    remarks.warnings.emplace_back("the servers exchanged no data with each other, so they did not form a cluster");
+}
+
+void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
+  constexpr std::size_t lines_of_blamed = 8;
+  constexpr std::size_t lines_of_others = 3;
+  remarks.warnings.assign(warnings_.begin(), warnings_.end());
+  warn_of_silence(world, remarks);
+  for (const auto& [node, tail] : output_)
+    if (std::vector<std::string> lines = tail.last(node == blamed_ ? lines_of_blamed : lines_of_others); !lines.empty())
+      remarks.last_lines.push_back({std::string(world.name(node)), std::move(lines)});
+  remarks.signature = signature_;
+}
+
+}  // namespace orrery::programs

@@ -1,0 +1,43 @@
+// Collects what the report of a run of programs says besides its verdict: last lines, and reasons to doubt a pass.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "algorithms/process/claim.hpp"
+#include "algorithms/process/remarks.hpp"
+#include "tools/intercept/checks/output_tail.hpp"
+#include "tools/intercept/nodes/config.hpp"
+
+namespace orrery::programs {
+
+class RunNotes {
+ public:
+  /// `config` must outlive it.
+  explicit RunNotes(const Config& config) : config_(config) {}
+
+  /// Lines are kept across restarts.
+  void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
+  /// A packet has arrived.
+  void add_packet(NodeId from, NodeId to, const Message& packet);
+  void warn(std::string warning) { warnings_.insert(std::move(warning)); }
+  /// Names the node that violates a property, and the failure's signature. Only the first call counts.
+  void blame(NodeId node, std::string signature);
+
+  void remark(const WorldView& world, Remarks& remarks) const;
+
+ private:
+  void warn_of_silence(const WorldView& world, Remarks& remarks) const;
+
+  const Config& config_;
+  std::map<NodeId, OutputTail> output_;
+  std::set<std::pair<NodeId, NodeId>> talked_;  // senders and receivers of data
+  std::set<std::string> warnings_;
+  NodeId blamed_ = no_node;
+  std::string signature_;
+};
+
+}  // namespace orrery::programs

@@ -1,0 +1,179 @@
+// A phase that is over hands on to the next within the same call, so no time passes between them.
+#include "tools/intercept/jobs/coordinator.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "tools/intercept/nodes/node.hpp"
+#include "tools/intercept/nodes/placeholders.hpp"
+
+namespace orrery::programs {
+
+Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : config_(config), answers_(answers) {
+  for (const auto& [node, plan] : config.plans) {
+    members_.emplace(node, Member{&plan, Readiness(node, filled_in(plan.ready, config, node))});
+    if (!plan.test_commands.empty())
+      tests_.add_directory(node, std::filesystem::absolute(filled_in(plan.test_commands, config, node)));
+    is_active_ = is_active_ || plan.kind != NodeKind::server || !plan.ready.empty() || !plan.waits_for.empty();
+    has_final_ = has_final_ || plan.kind == NodeKind::final;
+  }
+  awaits_setup_message_ = config.options.wait_for_setup;
+  has_final_ = has_final_ || !tests_.empty();
+  is_active_ = is_active_ || has_final_ || awaits_setup_message_;
+}
+
+bool Coordinator::boot(NodeId node, std::uint64_t seed) {
+  if (!std::exchange(has_seed_, true) && !tests_.empty()) tests_.choose_template(seed);
+  static_cast<void>(orders_.take(node));  // they were meant for its last start
+  tests_.lose_commands_of(node);
+  Member& member = members_.at(node);
+  member.readiness.restart();
+  const bool is_server = member.plan->kind == NodeKind::server;
+  if (is_server && (member.state == State::ended || member.plan->waits_for.empty())) member.state = State::running;
+  return member.state == State::running;
+}
+
+void Coordinator::ended(NodeId node) {
+  members_.at(node).state = State::ended;
+  tests_.lose_commands_of(node);
+}
+
+void Coordinator::command_ended(NodeId node, Ticket ticket, int status, const std::string& output) {
+  members_.at(node).readiness.command_ended(ticket, status, output);
+  tests_.command_ended(ticket);
+}
+
+bool Coordinator::is_done(NodeId node) const {
+  const Member& member = members_.at(node);
+  return member.state == State::ended || member.state == State::stopped || member.readiness.is_ready();
+}
+
+bool Coordinator::all_done(NodeKind kind) const {
+  return std::ranges::all_of(members_,
+                             [&](const auto& each) { return each.second.plan->kind != kind || is_done(each.first); });
+}
+
+void Coordinator::start_those_due(NodeKind kind) {
+  for (auto& [node, member] : members_) {
+    if (member.plan->kind != kind || member.state != State::waiting) continue;
+    // Only the setup waits for servers: later, a fault may have made them unready, and that is part of the test.
+    const bool is_due = std::ranges::all_of(member.plan->waits_for, [&](NodeId other) {
+      return is_done(other) || (phase_ != Phase::setup && members_.at(other).plan->kind == NodeKind::server);
+    });
+    if (!is_due) continue;
+    member.state = State::running;
+    orders_.add(node, {Order::Kind::start});
+  }
+}
+
+void Coordinator::poll_servers(const WorldView& world, Duration now) {
+  for (const NodeId server : config_.servers) {
+    Member& member = members_.at(server);
+    if (member.state != State::running || member.readiness.is_ready() || !world.up(server)) continue;
+    member.readiness.poll(now, !world.process(server).as<Node>()->ports().empty(), orders_);
+    next_poll_ = std::min(next_poll_, member.readiness.next_time());
+  }
+}
+
+bool Coordinator::run_setup(const WorldView& world, Duration now) {
+  poll_servers(world, now);
+  start_those_due(NodeKind::server);
+  start_those_due(NodeKind::setup);
+  return all_done(NodeKind::server) && all_done(NodeKind::setup) && !awaits_setup_message_ &&
+         (tests_.empty() || tests_.run_first(orders_));
+}
+
+bool Coordinator::run_test(const WorldView& world, const Progress& progress) {
+  start_those_due(NodeKind::driver);
+  const bool tests_are_done = tests_.empty() || (!progress.time_is_up && tests_.drive(world, progress.now, orders_));
+  return has_final_ && progress.faults_healed &&
+         (progress.time_is_up || (tests_are_done && all_done(NodeKind::driver)));
+}
+
+void Coordinator::begin_recovery(Duration now) {
+  deadline_ = now + config_.options.final_timeout;
+  for (auto& [node, member] : members_) {
+    member.readiness.doubt();
+    if (member.plan->kind != NodeKind::driver || member.state == State::ended) continue;
+    member.state = State::stopped;
+    orders_.add(node, {Order::Kind::stop});
+  }
+}
+
+bool Coordinator::run_recovery(const WorldView& world, Duration now) {
+  for (const NodeId server : config_.servers)
+    if (!world.up(server)) tests_.lose_commands_of(server);
+  const bool tests_are_done = tests_.empty() || tests_.wind_down(orders_);
+  poll_servers(world, now);
+  // A server that is down now stays down.
+  return tests_are_done &&
+         std::ranges::all_of(config_.servers, [&](NodeId server) { return is_done(server) || !world.up(server); });
+}
+
+bool Coordinator::run_final(const WorldView& world) {
+  start_those_due(NodeKind::final);
+  const bool tests_are_done = tests_.empty() || tests_.run_last(world, orders_);
+  return tests_are_done && all_done(NodeKind::final);
+}
+
+Phases::Requests Coordinator::advance(const WorldView& world, const Progress& progress) {
+  next_poll_ = Duration::max();
+  if (phase_ == Phase::setup && run_setup(world, progress.now)) phase_ = Phase::test;
+  if (phase_ == Phase::test && run_test(world, progress)) {
+    phase_ = Phase::recovery;
+    begin_recovery(progress.now);
+  }
+  if (phase_ == Phase::recovery && run_recovery(world, progress.now)) phase_ = Phase::final;
+  if (phase_ == Phase::final && run_final(world)) phase_ = Phase::over;
+  Requests requests{orders_.take_nodes_to_wake()};
+  if (phase_ == Phase::setup ? progress.time_is_up : phase_ != Phase::over && progress.now >= deadline_) {
+    requests.overdue = overdue(world);
+    phase_ = Phase::over;
+  }
+  return requests;
+}
+
+Duration Coordinator::next_time() const {
+  return std::min(
+      {deadline_, next_poll_, phase_ == Phase::test && !tests_.empty() ? tests_.next_time() : Duration::max()});
+}
+
+Phases::Overdue Coordinator::overdue(const WorldView& world) const {
+  const std::string what = phase_ == Phase::setup ? std::string("the setup had not finished at the end of the run")
+                                                  : fmt::format("the final checks did not finish within {}",
+                                                                print_duration(config_.options.final_timeout));
+  const auto because = [&](NodeId node, const std::string& reason) {
+    return Overdue{jobs_finish_property, node, fmt::format("{}: {}", what, reason)};
+  };
+  for (const auto& [node, member] : members_) {
+    const bool is_server = member.plan->kind == NodeKind::server;
+    if (member.state != State::running || is_done(node) || (is_server && (phase_ == Phase::final || !world.up(node))))
+      continue;
+    const Node& program = *world.process(node).as<Node>();
+    std::string reason = is_server ? "is not ready, because " + member.readiness.why_not() : "is still running";
+    if (!program.deadlock().empty()) reason += fmt::format(" (deadlocked: {})", program.deadlock());
+    if (!program.last_lines().empty()) reason += ". Last output: " + program.last_lines();
+    return because(node, fmt::format("{} {}", world.name(node), reason));
+  }
+  if (const std::vector<std::string> commands = tests_.running(); !commands.empty())
+    return because(no_node, fmt::format("{} did not end", fmt::join(commands, ", ")));
+  return because(no_node,
+                 awaits_setup_message_ ? "no program has reported that the setup is complete" : "they could not start");
+}
+
+std::optional<Phases::Overdue> Coordinator::finish(const WorldView& world, Duration now) {
+  if (is_active_ && phase_ != Phase::over && (has_final_ || phase_ == Phase::setup)) return overdue(world);
+  return answers_.never_answered(world, now);
+}
+
+std::vector<NodeId> Coordinator::unfinished_drivers() const {
+  std::vector<NodeId> drivers;
+  for (const auto& [node, member] : members_)
+    if (member.plan->kind == NodeKind::driver && member.state != State::ended) drivers.push_back(node);
+  return drivers;
+}
+
+}  // namespace orrery::programs

@@ -1,0 +1,88 @@
+// Takes a run of programs through its phases:
+//
+//   setup        servers start and become ready; setup jobs run. Faults are postponed.
+//   test         faults and drivers run, until the faults have healed and the drivers have ended or the time is up.
+//   recovery     servers become ready again.
+//   final        final checks run. The run ends with them.
+//
+// Without final checks the test lasts until the end of the run. Recovery and final together have one time limit.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "algorithms/process/phases.hpp"
+#include "tools/intercept/checks/client_answers.hpp"
+#include "tools/intercept/jobs/orders.hpp"
+#include "tools/intercept/jobs/readiness.hpp"
+#include "tools/intercept/jobs/test_commands.hpp"
+#include "tools/intercept/nodes/config.hpp"
+
+namespace orrery::programs {
+
+inline constexpr std::string_view jobs_finish_property = "programs.jobs_finish";
+
+class Coordinator final : public Phases {
+ public:
+  /// Both must outlive it. Throws OptionError.
+  Coordinator(const Config& config, const ClientAnswers& answers);
+
+  [[nodiscard]] bool is_active() const override { return is_active_; }
+  [[nodiscard]] Requests advance(const WorldView& world, const Progress& progress) override;
+  [[nodiscard]] Duration next_time() const override;
+  [[nodiscard]] bool is_setting_up() const override { return phase_ == Phase::setup; }
+  [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
+  [[nodiscard]] std::optional<Overdue> finish(const WorldView& world, Duration now) override;
+
+  // --- for nodes
+  /// The node has booted. Returns whether its command starts at once; otherwise it may get an order to start.
+  [[nodiscard]] bool boot(NodeId node, std::uint64_t seed);
+  [[nodiscard]] std::vector<Order> take_orders(NodeId node) { return orders_.take(node); }
+  /// The node's main command has exited.
+  void ended(NodeId node);
+  void command_ended(NodeId node, Ticket ticket, int status, const std::string& output);
+  /// A program has sent Antithesis' message that the setup is complete.
+  void complete_setup() { awaits_setup_message_ = false; }
+
+  /// The drivers that did not reach their end.
+  [[nodiscard]] std::vector<NodeId> unfinished_drivers() const;
+
+ private:
+  enum class Phase : std::uint8_t { setup, test, recovery, final, over };
+  enum class State : std::uint8_t { waiting, running, ended, stopped };
+  struct Member {
+    const NodePlan* plan;
+    Readiness readiness;
+    State state = State::waiting;
+  };
+
+  [[nodiscard]] bool is_done(NodeId node) const;
+  [[nodiscard]] bool all_done(NodeKind kind) const;
+  void start_those_due(NodeKind kind);
+  void poll_servers(const WorldView& world, Duration now);
+  [[nodiscard]] bool run_setup(const WorldView& world, Duration now);
+  [[nodiscard]] bool run_test(const WorldView& world, const Progress& progress);
+  void begin_recovery(Duration now);
+  [[nodiscard]] bool run_recovery(const WorldView& world, Duration now);
+  [[nodiscard]] bool run_final(const WorldView& world);
+  /// What keeps the current phase from ending.
+  [[nodiscard]] Overdue overdue(const WorldView& world) const;
+
+  const Config& config_;
+  const ClientAnswers& answers_;
+  std::map<NodeId, Member> members_;
+  TestCommands tests_;
+  Orders orders_;
+  Phase phase_ = Phase::setup;
+  bool is_active_ = false;
+  bool has_final_ = false;
+  bool has_seed_ = false;
+  bool awaits_setup_message_ = false;
+  Duration deadline_ = Duration::max();   // of the final checks
+  Duration next_poll_ = Duration::max();  // of a readiness check
+};
+
+}  // namespace orrery::programs

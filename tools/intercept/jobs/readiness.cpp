@@ -1,0 +1,66 @@
+// Without a check, a server is ready once it listens. One that does not, such as a worker, is ready after a second.
+#include "tools/intercept/jobs/readiness.hpp"
+
+#include <chrono>
+
+#include <fmt/format.h>
+
+namespace orrery::programs {
+namespace {
+
+constexpr Duration check_interval = std::chrono::milliseconds(100);
+constexpr Duration check_timeout = std::chrono::seconds(5);
+constexpr Duration time_to_listen = std::chrono::seconds(1);
+
+}  // namespace
+
+void Readiness::restart() {
+  is_ready_ = false;
+  next_.reset();
+  succeeded_.reset();
+  running_ = 0;
+}
+
+void Readiness::doubt() {
+  if (!check_.empty()) restart();
+}
+
+void Readiness::become_ready(std::string how, Orders& orders) {
+  is_ready_ = true;
+  orders.add(node_, {.kind = Order::Kind::announce_ready, .name = std::move(how)});
+}
+
+void Readiness::poll(Duration now, bool listens, Orders& orders) {
+  if (is_ready_) return;
+  if (check_.empty()) {
+    if (!next_) next_ = has_listened_ ? Duration::max() : now + time_to_listen;
+    has_listened_ = has_listened_ || listens;
+    if (listens || now >= *next_) become_ready(listens ? "it listens on a port" : "it has run for a second", orders);
+    return;
+  }
+  if (const std::optional<bool> succeeded = std::exchange(succeeded_, std::nullopt)) {
+    if (*succeeded) return become_ready("its check has succeeded", orders);
+    next_ = now + check_interval;
+  }
+  if (next_ && now < *next_) return;
+  if (running_ != 0) {
+    orders.add(node_, {Order::Kind::kill_command, running_});
+    last_result_ = fmt::format("did not end within {}", print_duration(check_timeout));
+  }
+  running_ = orders.run(node_, Order::Kind::run_check, check_);
+  next_ = now + check_timeout;
+}
+
+void Readiness::command_ended(Ticket ticket, int status, const std::string& output) {
+  if (ticket != running_) return;
+  running_ = 0;
+  succeeded_ = status == 0;
+  last_result_ = fmt::format("exited with status {}{}", status, output.empty() ? "" : ": " + output);
+}
+
+std::string Readiness::why_not() const {
+  if (check_.empty()) return "it does not listen on any port";
+  return fmt::format("its check `{}` {}", check_, last_result_.empty() ? "has not ended" : last_result_);
+}
+
+}  // namespace orrery::programs

@@ -1,0 +1,44 @@
+// Finds out when a server is ready: by its check if it has one, and otherwise by its ports.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "tools/intercept/jobs/orders.hpp"
+
+namespace orrery::programs {
+
+class Readiness {
+ public:
+  /// `check` is a command line, or empty.
+  Readiness(NodeId node, std::string check) : node_(node), check_(std::move(check)) {}
+
+  /// The server's command has started, or started again.
+  void restart();
+  /// Forgets that the check has succeeded, because faults may have changed that.
+  void doubt();
+  /// Call after every event while the answer is needed. `listens`: whether the server has a listening TCP socket.
+  void poll(Duration now, bool listens, Orders& orders);
+  void command_ended(Ticket ticket, int status, const std::string& output);
+
+  [[nodiscard]] bool is_ready() const { return is_ready_; }
+  /// When poll() has work to do; Duration::max() if only an event can change anything.
+  [[nodiscard]] Duration next_time() const { return is_ready_ || !next_ ? Duration::max() : *next_; }
+  /// For a message: why it does not count as ready.
+  [[nodiscard]] std::string why_not() const;
+
+ private:
+  void become_ready(std::string how, Orders& orders);
+
+  NodeId node_;
+  std::string check_;
+  bool is_ready_ = false;
+  bool has_listened_ = false;     // in any of its starts
+  std::optional<Duration> next_;  // nothing: poll() has not been called since the start or the last check
+  Ticket running_ = 0;
+  std::optional<bool> succeeded_;  // the result of a check that poll() has not seen yet
+  std::string last_result_;
+};
+
+}  // namespace orrery::programs

@@ -1,0 +1,58 @@
+// The part of Node that carries out the coordinator's orders, and reports how they ended.
+#include <utility>
+
+#include "sim/language/words.hpp"
+#include "tools/intercept/nodes/node.hpp"
+
+namespace orrery::programs {
+
+void Node::obey_orders(Context& context) {
+  for (Order& order : coordinator_.take_orders(context.self())) {
+    if (order.kind == Order::Kind::start) {
+      start(context);
+    } else if (order.kind == Order::Kind::announce_ready) {
+      context.observe(Ready{std::move(order.name)});
+    } else if (!face_.runs) {
+      continue;
+    } else if (order.kind == Order::Kind::stop) {
+      stop(context);
+    } else if (order.kind == Order::Kind::kill_command) {
+      std::erase_if(commands_, [&](const auto& each) {
+        if (each.second.ticket == order.ticket) machine_.program().kill_command(each.first);
+        return each.second.ticket == order.ticket;
+      });
+    } else {
+      const bool is_test = order.kind == Order::Kind::run_test;
+      if (is_test) context.observe(JobStarted{order.name});
+      const CommandId id =
+          machine_.program().start_command(order.line, is_test ? CommandOutput::log : CommandOutput::discard);
+      commands_[id] = std::move(order);
+    }
+  }
+}
+
+void Node::report_ended_commands(Context& context) {
+  for (const EndedCommand& ended : machine_.program().take_ended_commands()) {
+    const auto command = commands_.extract(ended.id);
+    if (!command) continue;
+    const Order& order = command.mapped();
+    OutputTail output;
+    for (const std::string_view line : sim::parts_of(ended.output, '\n')) output.add(line);
+    refuse_missing_program(config_.names[context.self().value], ended.status, output);
+    if (order.kind == Order::Kind::run_test)
+      context.observe(JobEnded{order.name, ended.status, output.joined(), output.last_message()});
+    coordinator_.command_ended(context.self(), order.ticket, ended.status, output.joined());
+  }
+}
+
+void Node::report_exit(Context& context, int status) {
+  const NodeId self = context.self();
+  std::string reason = output_.explain_exit(context, status);
+  if (config_.plans.at(self).kind == NodeKind::server)
+    context.observe(Ended{status, last_lines(), std::move(reason)});
+  else
+    context.observe(JobEnded{config_.names[self.value], status, last_lines(), std::move(reason)});
+  coordinator_.ended(self);
+}
+
+}  // namespace orrery::programs
