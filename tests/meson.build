@@ -144,6 +144,9 @@ test('isolation', python, args: [files('tools/intercept/isolation_test.py'), orr
 # File metadata and power failures as a node sees them.
 test('node-files', python, args: [files('tools/intercept/files_test.py'), orrery], suite: 'unit', timeout: test_time)
 
+# Packet captures, and the requests in diagrams, exports and `orrery why`.
+test('traffic', python, args: [files('tools/intercept/traffic_test.py'), orrery], suite: 'unit', timeout: test_time)
+
 golden_options = []
 if get_option('b_sanitize') != 'none'
   golden_options = ['--quick']

@@ -1,4 +1,6 @@
 runners += {'diagrams': [files(
+  '../traffic/decoders_test.cpp',
+  '../traffic/messages_test.cpp',
   'causality_test.cpp',
   'cdf_test.cpp',
   'crowded_labels_test.cpp',
@@ -11,6 +13,7 @@ runners += {'diagrams': [files(
   'metrics_test.cpp',
   'page_test.cpp',
   'render_test.cpp',
+  'requests_test.cpp',
   'ring_test.cpp',
   'space_time_test.cpp',
   'story_views_test.cpp',
