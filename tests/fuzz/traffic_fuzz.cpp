@@ -1,7 +1,7 @@
 // Fuzzes the protocol decoders: whatever two programs send each other, it is described by printable text.
 //
-// An input is a dialogue on one connection. The byte 0xFE ends a segment, and the byte after it says who sends the next:
-// the server if it is odd. The whole input is also decoded as a DNS message.
+// An input is a dialogue on one connection. The byte 0xFE ends a segment, and the byte after it says who sends the
+// next: the server if it is odd. The whole input is also decoded as a DNS message.
 #include <cstddef>
 #include <cstdint>
 #include <string>

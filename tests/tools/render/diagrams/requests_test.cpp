@@ -75,7 +75,7 @@ void check_legible(const Figure& figure) {
 
 TEST_CASE("an identifier in the evidence selects its requests, their fault and their log lines, long before the end") {
   const Figure figure = requests_figure(deposits(R"({"deposit": "d-17", "count": 2} at audit.py:12)"));
-  CHECK(texts_with(figure, "POST /deposits/") == 2);  // and the last call before the violation
+  CHECK(texts_with(figure, "POST /deposits/") == 2);    // and the last call before the violation
   CHECK(texts_with(figure, "RPUSH ledger d-17") == 3);  // sent, read after the pause, and sent again
   CHECK(texts_with(figure, "waits: db is paused") == 1);
   CHECK(texts_with(figure, "api gives up after 298 ms") == 1);
@@ -127,7 +127,8 @@ TEST_CASE("long payloads are wrapped or shortened, and keep their identifiers") 
   run.print(2 * ms, HandmadeRun::db, padding);
   run.violate(9 * ms, padding, "order-7 " + padding);
   const Figure figure = requests_figure(run);
-  CHECK(std::ranges::any_of(figure.labels, [](const PlacedLabel& each) { return mentions_any(each.text, {"order-7"}); }));
+  CHECK(
+      std::ranges::any_of(figure.labels, [](const PlacedLabel& each) { return mentions_any(each.text, {"order-7"}); }));
   check_legible(figure);
   check_legible(requests_figure(HandmadeRun()));
 }

@@ -43,7 +43,8 @@ std::string pg_message(std::string_view type, const std::string& body) {
 }
 
 std::string http2_frame(std::size_t type, std::size_t flags, std::size_t stream, const std::string& payload) {
-  return number_bytes(payload.size(), 3) + number_bytes(type, 1) + number_bytes(flags, 1) + number_bytes(stream, 4) + payload;
+  return number_bytes(payload.size(), 3) + number_bytes(type, 1) + number_bytes(flags, 1) + number_bytes(stream, 4) +
+         payload;
 }
 
 /// A literal header that is added to the dynamic table.
@@ -66,7 +67,8 @@ Dialogue http_dialogue() {
 Dialogue redis_dialogue() {
   return {{asks, resp_command({"CLIENT", "SETINFO", "LIB-NAME", "redis-py"})},
           {answers, "-ERR unknown subcommand\r\n"},
-          {asks, resp_command({"MULTI"}) + resp_command({"SET", "k", "a b"}) + resp_command({"INCR", "n"}) + "*1\r\n$4\r\nEX"},
+          {asks, resp_command({"MULTI"}) + resp_command({"SET", "k", "a b"}) + resp_command({"INCR", "n"}) +
+                     "*1\r\n$4\r\nEX"},
           {asks, "EC\r\n"},
           {answers, "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n:7\r\n"},
           {asks, resp_command({"EVALSHA", "c3f8721cbb97f72bc19e972846bd7aaf91901658", "1", "lock"})},
@@ -76,17 +78,18 @@ Dialogue redis_dialogue() {
 Dialogue postgres_dialogue() {
   const std::string ready = pg_message("Z", "I");
   const std::string bind = pg_message("B", "\0s\0\0\0\0\3\0\0\0\3ann\0\0\0\4\0\0\0\x2a\xff\xff\xff\xff\0\0"s);
-  return {{asks, pg_message("", number_bytes(80'877'103, 4))},
-          {answers, "N"},
-          {asks, pg_message("", "\0\3\0\0user\0u\0\0"s)},
-          {asks, pg_message("p", "secret\0"s)},
-          {answers, pg_message("R", "\0\0\0\0"s) + ready},
-          {asks, pg_message("Q", "SELECT n\n  FROM t\0"s)},
-          {answers, pg_message("T", "") + pg_message("D", "\0\1\0\0\0\00212"s) + pg_message("C", "SELECT 1\0"s) + ready},
-          {asks, pg_message("P", "s\0INSERT INTO t VALUES ($1, $2, $3)\0\0\0"s) + pg_message("S", "")},
-          {answers, pg_message("1", "") + ready},
-          {asks, bind + pg_message("E", "\0\0\0\0\0"s) + pg_message("S", "")},
-          {answers, pg_message("E", "SERROR\0C23505\0Mduplicate key\0\0"s) + ready}};
+  return {
+      {asks, pg_message("", number_bytes(80'877'103, 4))},
+      {answers, "N"},
+      {asks, pg_message("", "\0\3\0\0user\0u\0\0"s)},
+      {asks, pg_message("p", "secret\0"s)},
+      {answers, pg_message("R", "\0\0\0\0"s) + ready},
+      {asks, pg_message("Q", "SELECT n\n  FROM t\0"s)},
+      {answers, pg_message("T", "") + pg_message("D", "\0\1\0\0\0\00212"s) + pg_message("C", "SELECT 1\0"s) + ready},
+      {asks, pg_message("P", "s\0INSERT INTO t VALUES ($1, $2, $3)\0\0\0"s) + pg_message("S", "")},
+      {answers, pg_message("1", "") + ready},
+      {asks, bind + pg_message("E", "\0\0\0\0\0"s) + pg_message("S", "")},
+      {answers, pg_message("E", "SERROR\0C23505\0Mduplicate key\0\0"s) + ready}};
 }
 
 Dialogue grpc_dialogue() {
@@ -106,13 +109,17 @@ TEST_CASE("HTTP/1 is shown as method, target and body, or status and body") {
 }
 
 TEST_CASE("Redis is shown as commands and replies, without the client's greeting") {
-  CHECK(texts_of(redis_dialogue()) == Texts{R"(MULTI; SET k "a b"; INCR n)", "EXEC", "OK; QUEUED \xC3\x97" "2; [OK, 7]",
-                                            "EVALSHA c3f8721c\xE2\x80\xA6 1 lock", "!nil; {a: true}; READONLY replica"});
+  CHECK(texts_of(redis_dialogue()) == Texts{R"(MULTI; SET k "a b"; INCR n)", "EXEC",
+                                            "OK; QUEUED \xC3\x97"
+                                            "2; [OK, 7]",
+                                            "EVALSHA c3f8721c\xE2\x80\xA6 1 lock",
+                                            "!nil; {a: true}; READONLY replica"});
 }
 
 TEST_CASE("PostgreSQL is shown as SQL with its parameters, rows, command tags and errors, but no password") {
   CHECK(texts_of(postgres_dialogue()) == Texts{"SELECT n FROM t", "(12); SELECT 1",
-                                               "INSERT INTO t VALUES ('ann', 42, NULL)", "!ERROR 23505: duplicate key"});
+                                               "INSERT INTO t VALUES ('ann', 42, NULL)",
+                                               "!ERROR 23505: duplicate key"});
 }
 
 TEST_CASE("a gRPC method is known on later calls too, when HPACK only refers to it") {
@@ -132,14 +139,16 @@ TEST_CASE("DNS is shown as the question, or its answer") {
 TEST_CASE("an unknown protocol is shown as text or by its size") {
   CHECK(texts_of({{asks, "get k\r\n"}, {answers, "VALUE k\r\nEND\r\n"}, {asks, "\x16\3\1\0\xff"s}}) ==
         Texts{"get k", R"(VALUE k\r\nEND)", "5 bytes"});
-  CHECK(texts_of({{asks, resp_command({"PING"})}, {answers, "?\r\n"}, {answers, "+PONG\r\n"}}) == Texts{"PING", "?", "+PONG"});
+  CHECK(texts_of({{asks, resp_command({"PING"})}, {answers, "?\r\n"}, {answers, "+PONG\r\n"}}) ==
+        Texts{"PING", "?", "+PONG"});
   StreamReader reader;
   CHECK(reader.read(asks, "GET /cut", true).text == "GET /cut");
 }
 
 TEST_CASE("control characters, direction overrides and invalid UTF-8 are escaped") {
   CHECK(escaped("a\0\x1b\n\xff\xc0\xaf"s) == R"(a\x00\x1b\n\xff\xc0\xaf)");
-  CHECK(escaped(std::string{'\xe2', '\x80', '\xae'} + "\xed\xa0\x80\xef\xbf\xbf") == R"(\xe2\x80\xae\xed\xa0\x80\xef\xbf\xbf)");
+  CHECK(escaped(std::string{'\xe2', '\x80', '\xae'} + "\xed\xa0\x80\xef\xbf\xbf") ==
+        R"(\xe2\x80\xae\xed\xa0\x80\xef\xbf\xbf)");
   CHECK(escaped("caf\xc3\xa9 \xf0\x9f\x99\x82") == "caf\xc3\xa9 \xf0\x9f\x99\x82");
   CHECK(truncated("a\xc3\xa9", 2) == "a\xE2\x80\xA6");
 }
