@@ -53,12 +53,17 @@ std::string escape_dot(std::string_view text) {
   return out;
 }
 
+/// Graphviz expands escapes such as `\N` even in HTML-like labels.
+std::string with_doubled_backslashes(std::string_view text) {
+  std::string doubled;
+  for (const char c : text) doubled += c == '\\' ? "\\\\" : std::string(1, c);
+  return doubled;
+}
+
 /// Graphviz reads the escapes of a tooltip twice.
 std::string tooltip_attribute(std::string_view key, std::string_view tooltip) {
   if (tooltip.empty()) return {};
-  std::string once;
-  for (const char c : tooltip) once += c == '\\' ? "\\\\" : std::string(1, c);
-  return fmt::format(", {}=\"{}\"", key, escape_dot(once));
+  return fmt::format(", {}=\"{}\"", key, escape_dot(with_doubled_backslashes(tooltip)));
 }
 
 std::string box_attributes(const BoxStyle& style) {
@@ -182,7 +187,8 @@ void Canvas::text(Point where, std::string_view text, const TextStyle& style, st
         "<<TABLE BORDER=\"0\" CELLBORDER=\"0\" CELLPADDING=\"0\" CELLSPACING=\"0\" FIXEDSIZE=\"TRUE\" "
         "WIDTH=\"{0}\" HEIGHT=\"{1}\"><TR><TD ALIGN=\"{2}\" FIXEDSIZE=\"TRUE\" WIDTH=\"{0}\" "
         "HEIGHT=\"{1}\"><B>{3}</B></TD></TR></TABLE>>",
-        static_cast<int>(width), static_cast<int>(height), align, tools::escape_xml_line(text));
+        static_cast<int>(width), static_cast<int>(height), align,
+        tools::escape_xml_line(with_doubled_backslashes(text)));
   } else {
     const char* end = style.align == Align::left ? "\\l" : style.align == Align::right ? "\\r" : "";
     words += fmt::format("\"{}{}\"", escape_dot(text), end);

@@ -1,8 +1,8 @@
 // Redis' protocol, RESP2 and RESP3 (https://redis.io/docs/latest/develop/reference/protocol-spec/). Commands are
 // written as they are typed in redis-cli. Scripts and their hashes are shortened, so that the arguments stay visible.
+#include <algorithm>
 #include <array>
 #include <charconv>
-#include <optional>
 #include <vector>
 
 #include <fmt/format.h>
@@ -45,11 +45,15 @@ class RespReader {
 
   static void shorten_script(std::vector<std::string>& words) {
     constexpr std::size_t hash_size = 8;
-    constexpr std::size_t script_size = 48;
+    const auto first_line = [](const std::string& script) {
+      constexpr std::size_t size_min = 12;
+      constexpr std::size_t size_max = 64;
+      return truncated(script, std::min(script.find("\\n", size_min), size_max));
+    };
     const std::string& name = words.front();
     if (name == "EVALSHA" || name == "evalsha") words[1] = truncated(words[1], hash_size);
-    if (name == "EVAL" || name == "eval") words[1] = truncated(words[1], script_size);
-    if (name == "SCRIPT" || name == "script") words.back() = truncated(words.back(), script_size);
+    if (name == "EVAL" || name == "eval") words[1] = first_line(words[1]);
+    if (name == "SCRIPT" || name == "script") words.back() = first_line(words.back());
   }
 
   std::string_view line() {

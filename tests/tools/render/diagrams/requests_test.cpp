@@ -134,7 +134,8 @@ TEST_CASE("long payloads are wrapped or shortened, and keep their identifiers") 
 }
 
 TEST_CASE("identifiers are words with digits, then quoted words, then numbers, but never a source location") {
-  const std::vector<Words> classes = identifier_candidates(R"({"id":"t-17","who":"ann","sum":310} (app2/audit.py:12))");
+  const std::vector<Words> classes =
+      identifier_candidates(R"(at app2/audit.py:12: {"id":"t-17","who":"ann","sum":310})");
   CHECK(classes == std::vector<Words>{{"t-17"}, {"ann"}, {"310"}});
 }
 

@@ -19,11 +19,15 @@ constexpr std::size_t listed_identifiers_max = 12;
 constexpr TraceTime unanswered_time_max = 2'000'000'000;
 
 Instant readable_at(const Story& story, const traffic::Message& message) {
-  for (const StatusSpan& span : story.statuses)
-    if (span.node == message.to && span.status == NodeStatus::paused && span.from <= message.arrived.time &&
-        message.arrived.time < span.to)
-      return {span.to, message.arrived.event};
-  return message.arrived;
+  const auto covers = [&](NodeStatus status, TraceTime time) {
+    return std::ranges::find_if(story.statuses, [&](const StatusSpan& span) {
+      return span.node == message.to && span.status == status && span.from <= time && time < span.to;
+    });
+  };
+  const auto pause = covers(NodeStatus::paused, message.arrived.time);
+  if (pause == story.statuses.end()) return message.arrived;
+  const bool ends_in_crash = covers(NodeStatus::crashed, pause->to) != story.statuses.end();
+  return ends_in_crash ? Instant() : Instant{pause->to, message.arrived.event};
 }
 
 TraceTime median_latency(const std::vector<traffic::Message>& messages) {
@@ -34,15 +38,16 @@ TraceTime median_latency(const std::vector<traffic::Message>& messages) {
   return latencies.empty() ? 0 : latencies[latencies.size() / 2];
 }
 
-/// 1 if the words share an identifier with the call, -1 if they only have different ones of one kind, otherwise 0.
+/// The number of identifiers that the words share with the call, minus those of which the call has another one.
 int affinity(const Call& call, const std::vector<std::string_view>& words) {
   int result = 0;
   for (const std::string_view word : words) {
     if (!looks_like_identifier(word)) continue;
-    if (call.words.contains(word)) return 1;
     const std::string shape = without_digits(word);
-    if (std::ranges::any_of(call.words, [&](const std::string& own) { return without_digits(own) == shape; }))
-      result = -1;
+    if (call.words.contains(word))
+      ++result;
+    else if (std::ranges::any_of(call.words, [&](const std::string& own) { return without_digits(own) == shape; }))
+      --result;
   }
   return result;
 }
@@ -80,7 +85,8 @@ class CallGrouper {
     Call& own = calls_[*call];
     const Instant readable = activity_.readable[index];
     own.messages.push_back(index);
-    own.to = std::max(own.to, readable.happens() ? readable.time : message.sent.time);
+    if (message.kind != MessageKind::reset)
+      own.to = std::max(own.to, readable.happens() && !message.is_unread ? readable.time : message.sent.time);
     for (const std::string_view word : words) own.words.emplace(word);
     if (message.kind == MessageKind::request && readable.happens()) unanswered_[message.to].push_back(index);
   }

@@ -1,10 +1,12 @@
 // Calls are added in order of importance until the page is full. A retry loop or a poll makes many equal calls, of
-// which only the first two and the last are kept.
+// which only a few are kept.
 #include "tools/render/diagrams/requests/focus.hpp"
 
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -37,7 +39,7 @@ class FocusChooser {
     if (options_.from || options_.to) return choose_window(asked_window(options_, story_.end));
     if (suspicion_.final_call) add(*suspicion_.final_call);
     const Indices mentioning =
-        without_repeats(calls_where([&](std::size_t i) { return suspicion_.calls[i].match > 0; }));
+        without_retries(calls_where([&](std::size_t i) { return suspicion_.calls[i].match > 0; }));
     if (!mentioning.empty() && size_of(mentioning) <= room())
       add_identified(mentioning);
     else
@@ -69,25 +71,40 @@ class FocusChooser {
     return found;
   }
 
-  /// Everything that a reader sees of a call, except for its times.
+  /// Everything that a reader sees of a call, except for its times and losses.
   [[nodiscard]] std::string outline_of(std::size_t call) const {
     std::string outline;
     for (const std::size_t index : calls_[call].messages) {
       const traffic::Message& message = activity_.messages[index];
-      outline += fmt::format("{} {} {} {}\n", message.from, message.to, message.lost, message.text);
+      outline += fmt::format("{} {} {}\n", message.from, message.to, message.text);
     }
     return outline;
   }
 
-  [[nodiscard]] Indices without_repeats(const Indices& calls) const {
-    std::map<std::string, Indices> by_outline;
+  /// Whether one of its requests never reached the program that it was for.
+  [[nodiscard]] bool is_futile(std::size_t call) const {
+    const bool has_failed = std::ranges::any_of(calls_[call].messages,
+                                                [&](std::size_t index) { return activity_.messages[index].is_error; });
+    return std::ranges::any_of(calls_[call].messages, [&](std::size_t index) {
+      const traffic::Message& message = activity_.messages[index];
+      if (message.request != index) return false;
+      const bool connects = message.kind == traffic::Message::Kind::connect;
+      return connects ? has_failed : !activity_.readable[index].happens() || message.is_unread;
+    });
+  }
+
+  /// Of the calls with the same request, keeps the first that was futile, and of the others the first two and the last.
+  [[nodiscard]] Indices without_retries(const Indices& calls) const {
+    std::map<std::tuple<std::size_t, std::string_view, bool>, Indices> attempts;
     for (const std::size_t call : calls) {
-      Indices& equal = by_outline[outline_of(call)];
+      const bool futile = is_futile(call);
+      Indices& equal = attempts[{first_of(call).from, first_of(call).text, futile}];
+      if (futile && !equal.empty()) continue;
       equal.resize(std::min<std::size_t>(equal.size(), 2));
       equal.push_back(call);
     }
     Indices kept;
-    for (const auto& [outline, equal] : by_outline) kept.insert(kept.end(), equal.begin(), equal.end());
+    for (const auto& [request, equal] : attempts) kept.insert(kept.end(), equal.begin(), equal.end());
     std::ranges::sort(kept);
     return kept;
   }
@@ -103,11 +120,10 @@ class FocusChooser {
 
   /// Adds calls in this order until they have about `size` messages, but no call that equals two earlier ones.
   void add_some(const Indices& calls, std::size_t size) {
-    std::map<std::string, int> seen;
     std::size_t added = 0;
     for (const std::size_t call : calls) {
       if (added >= size) return;
-      if (++seen[outline_of(call)] > 2) continue;
+      if (!chosen_.contains(call) && ++outline_counts_[outline_of(call)] > 2) continue;
       if (!add(call)) return;
       added += calls_[call].messages.size();
     }
@@ -219,27 +235,39 @@ class FocusChooser {
     add_some(others_later, share);
   }
 
-  /// Adds the faults that hit a chosen call. Of the others, adds the nearest few that affect a node of a cause.
+  /// How far in time a fault is from the nearest cause that it affects.
+  [[nodiscard]] TraceTime distance_to_causes(const FaultSpan& fault) const {
+    TraceTime distance = kNever;
+    for (const std::size_t call : causes_)
+      if (affects(activity_, fault, calls_[call]))
+        distance =
+            std::min(distance, std::max({fault.from - calls_[call].to, calls_[call].from - fault.to, TraceTime{0}}));
+    return distance;
+  }
+
+  /// Adds the faults that hit a chosen call or overlap a cause. A crash or a clock step can do harm without touching
+  /// any message, so the nearest few of those are added too.
   void add_faults() {
-    constexpr std::size_t faults_max = 4;
+    constexpr std::size_t few_faults = 3;
     constexpr TraceTime distance_max = 1'000'000'000;
     for (const std::size_t call : chosen_)
-      if (suspicion_.calls[call].is_hit) focus_.faults.insert(*suspicion_.calls[call].fault);
+      if (const auto& fault = suspicion_.calls[call].fault; fault && suspicion_.calls[call].is_hit)
+        focus_.faults.insert(*fault);
     std::vector<std::pair<TraceTime, std::size_t>> by_distance;
     for (std::size_t i = 0; i < story_.fault_spans.size(); ++i) {
       const FaultSpan& fault = story_.fault_spans[i];
-      TraceTime distance = causes_.empty() ? story_.end - std::min(fault.to, story_.end) : kNever;
-      for (const std::size_t call : causes_)
-        if (affects(activity_, fault, calls_[call]))
-          distance =
-              std::min(distance, std::max({fault.from - calls_[call].to, calls_[call].from - fault.to, TraceTime{0}}));
+      const TraceTime distance = distance_to_causes(fault);
+      const bool is_lasting = fault.moment || crash_in(story_, fault) != nullptr;
       // Few faults usually means a minimized scenario, in which each of them matters.
-      if (distance <= distance_max || causes_.empty() || story_.fault_spans.size() <= faults_max)
-        by_distance.emplace_back(distance, i);
+      if (distance == 0 || story_.fault_spans.size() <= few_faults)
+        focus_.faults.insert(i);
+      else if (causes_.empty() || (is_lasting && distance != kNever))
+        by_distance.emplace_back(causes_.empty() ? story_.end - fault.from : distance, i);
     }
     std::ranges::sort(by_distance);
     for (const auto& [distance, fault] : by_distance)
-      if (focus_.faults.size() < faults_max || distance == 0) focus_.faults.insert(fault);
+      if (focus_.faults.empty() || (focus_.faults.size() < few_faults && (distance <= distance_max || causes_.empty())))
+        focus_.faults.insert(fault);
   }
 
   const Activity& activity_;
@@ -249,8 +277,9 @@ class FocusChooser {
   Indices nodes_;
   Suspicion suspicion_;
   Focus focus_;
-  std::set<std::size_t> chosen_;  // calls
-  Indices causes_;                // the chosen calls that probably caused the violation
+  std::set<std::size_t> chosen_;               // calls
+  std::map<std::string, int> outline_counts_;  // of the calls offered to add_some()
+  Indices causes_;                             // the chosen calls that probably caused the violation
 };
 
 }  // namespace

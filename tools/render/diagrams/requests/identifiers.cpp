@@ -21,6 +21,7 @@ std::size_t offset_in(std::string_view text, std::string_view word) {
 
 /// `audit.py:12`, with or without directories and punctuation around it.
 bool is_source_location(std::string_view field) {
+  if (field.ends_with(':')) field.remove_suffix(1);
   const std::size_t colon = field.rfind(':');
   const std::size_t dot = field.rfind('.', colon);
   return colon != std::string_view::npos && dot != std::string_view::npos && colon + 1 < field.size() &&

@@ -2,6 +2,8 @@
 #include "tools/render/diagrams/requests/output.hpp"
 
 #include <algorithm>
+#include <string_view>
+#include <utility>
 #include <variant>
 
 #include "tools/render/traffic/payload_text.hpp"
@@ -10,18 +12,18 @@ namespace orrery::diagrams::requests {
 
 std::vector<OutputLine> output_of(const TraceFile& trace) {
   std::vector<OutputLine> lines;
-  bool follows_json_line = false;
+  std::string_view parsed_as;  // the fact that would show that the last line was meant for Orrery
   for (const TraceRecord& record : trace.records) {
     const auto* const fact = std::get_if<FactObserved>(&record.what);
     if (fact == nullptr || !record.node) continue;
-    if (follows_json_line && (fact->type == "Operated" || fact->type == "Asserted")) lines.pop_back();
-    follows_json_line = false;
+    if (const std::string_view type = std::exchange(parsed_as, {}); !type.empty() && fact->type == type)
+      lines.pop_back();
     if (fact->type != "Printed") continue;
     std::string line = fact->body.member("line").value_or("");
     std::ranges::replace(line, '\t', ' ');
-    if (line.find_first_not_of(" \r") == std::string::npos || line.starts_with("{\"assert\"")) continue;
+    if (line.find_first_not_of(" \r") == std::string::npos) continue;
     lines.push_back({*record.node, {record.time, record.event}, traffic::escaped(line)});
-    follows_json_line = line.starts_with('{');
+    parsed_as = line.find("assert\"") == std::string::npos ? "Operated" : "Asserted";
   }
   return lines;
 }

@@ -242,6 +242,8 @@ std::vector<std::size_t> lanes_of(const std::vector<Row>& rows, const Story& sto
     if (nodes.size() == 1) add(nodes.front(), story.nodes.size());
   }
   std::ranges::stable_sort(lanes, {}, [&](std::size_t node) { return depths.at(node); });
+  // The client that comes first in time is drawn next to the servers, and a final check on the outside.
+  std::reverse(lanes.begin(), std::ranges::find_if(lanes, [&](std::size_t node) { return depths.at(node) > 0; }));
   return lanes;
 }
 

@@ -4,13 +4,16 @@
 #include "tools/render/diagrams/requests/rows.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 #include <variant>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
 #include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/requests/suspicion.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/traffic/payload_text.hpp"
 
@@ -19,6 +22,7 @@ namespace {
 
 constexpr std::size_t label_size_max = 170;
 constexpr std::size_t repeated_label_size_max = 60;
+constexpr std::size_t reminder_size_max = 36;
 constexpr std::size_t notes_max = 10;  // of each source
 constexpr std::uint64_t after_all_events = ~std::uint64_t{0};
 
@@ -43,6 +47,7 @@ class RowBuilder {
       rows_.push_back({Row::Kind::violation, {mark.time, after_all_events}, "", mark.node});
     std::erase_if(rows_, [&](const Row& row) { return is_excluded(row); });
     std::ranges::stable_sort(rows_, {}, [](const Row& row) { return std::pair(row.at, row.kind != Row::Kind::note); });
+    add_request_reminders();
     return with_gaps();
   }
 
@@ -68,6 +73,20 @@ class RowBuilder {
     return fmt::format("does not contain {}", fmt::join(focus_.identifiers, " or "));
   }
 
+  /// Names the request of each reply that does not directly follow it among the arrows between their two nodes.
+  void add_request_reminders() {
+    std::map<std::pair<std::size_t, std::size_t>, std::size_t> last_request;
+    for (Row& row : rows_) {
+      if (!row.to) continue;
+      const traffic::Message& message = activity_.messages[row.message];
+      const auto last = last_request.try_emplace(std::minmax(*row.from, *row.to), message.request).first;
+      if (std::exchange(last->second, message.request) == message.request) continue;
+      if (message.kind == traffic::Message::Kind::reply && message.request != row.message)
+        row.text += fmt::format("  (reply to {})",
+                                traffic::truncated(activity_.messages[message.request].text, reminder_size_max));
+    }
+  }
+
   void add_message(std::size_t index) {
     using Kind = traffic::Message::Kind;
     const traffic::Message& message = activity_.messages[index];
@@ -76,6 +95,7 @@ class RowBuilder {
     const traffic::Instant readable = activity_.readable[index];
     Row row{is_request ? Row::Kind::request : Row::Kind::reply, message.sent,
             excerpt(message.text, focus_.identifiers, label_size_max), message.from, message.to};
+    row.message = index;
     if (message.is_error) row.kind = Row::Kind::failure;
     row.is_muted = focus_.comparison.contains(index);
     const std::string unread = message.is_unread ? name(message.to) + " has closed the connection" : "";
@@ -118,7 +138,8 @@ class RowBuilder {
 
   void add_fault(std::size_t index) {
     const FaultSpan& fault = story_.fault_spans[index];
-    const std::string text = traffic::escaped(fault.text);
+    const std::string text =
+        sim::replaced(traffic::escaped(fault.text), "Segment[kind=data,by_opener=false]", "packets from servers");
     const bool ends = !fault.moment && fault.to != kNever;
     rows_.push_back({.kind = Row::Kind::fault_start,
                      .at = {fault.from, 0},
@@ -126,12 +147,16 @@ class RowBuilder {
                      .fault = index});
     if (ends && fault.to <= options_.to.value_or(kNever))
       rows_.push_back({.kind = Row::Kind::fault_end, .at = {fault.to, 0}, .text = "end of " + text, .fault = index});
-    for (const StatusSpan& span : story_.statuses)
-      if (span.from == fault.from && span.status == NodeStatus::crashed) add_last_sync(span);
+    if (const StatusSpan* const crash = crash_in(story_, fault)) add_last_sync(*crash);
   }
 
-  /// What a crash loses depends on the last fsync before it.
+  /// Whether a request before a crash survives it depends on the last fsync.
   void add_last_sync(const StatusSpan& crash) {
+    const auto precedes_crash = [&](std::size_t index) {
+      return activity_.messages[index].to == crash.node && activity_.messages[index].arrived.time <= crash.from &&
+             !focus_.comparison.contains(index);
+    };
+    if (std::ranges::none_of(focus_.messages, precedes_crash)) return;
     const TraceRecord* last = nullptr;
     for (const TraceRecord& record : activity_.recording->trace.records) {
       if (record.time > crash.from) break;
@@ -162,6 +187,7 @@ class RowBuilder {
     for (const OutputLine& line : activity_.output) {
       if (count == notes_max || line.at.time > options_.to.value_or(kNever)) break;
       if (line.at.time < options_.from.value_or(0) || line.text.starts_with(' ')) continue;
+      if (line.text.find(" HTTP/1.1\" ") != std::string::npos) continue;  // an access log repeats the arrows
       if (!story_.violations.empty() && line.at.event >= story_.violations.front().shown) break;
       if (focus_.identifiers.empty() ? !is_in_shown_call(line.node, line.at.time)
                                      : !mentions_any(line.text, focus_.identifiers))
@@ -169,6 +195,16 @@ class RowBuilder {
       add_note(line.node, line.at, "logs: " + line.text);
       ++count;
     }
+  }
+
+  /// A node reports what its disk has lost when it next runs.
+  [[nodiscard]] bool ends_shown_fault(const TraceRecord& record) const {
+    return std::ranges::any_of(focus_.faults, [&](std::size_t index) {
+      const FaultSpan& fault = story_.fault_spans[index];
+      const StatusSpan* const crash = crash_in(story_, fault);
+      return std::ranges::count(fault.nodes, record.node) > 0 &&
+             (crash == nullptr ? fault.to : crash->to) == record.time;
+    });
   }
 
   /// Adds role changes and facts, such as data that a disk has lost, if they closely follow a shown fault.
@@ -186,8 +222,10 @@ class RowBuilder {
     count = 0;
     for (const TraceRecord& record : activity_.recording->trace.records) {
       const auto* const fact = std::get_if<FactObserved>(&record.what);
-      if (fact == nullptr || !record.node || fact->label.empty() || !follows_fault(record.time)) continue;
-      if ((fact->type == "DiskLost" || fact->type == "Ended" || fact->type == "Deadlocked") && count++ < notes_max)
+      if (fact == nullptr || !record.node || fact->label.empty()) continue;
+      const bool is_exit = fact->type == "Ended" || fact->type == "Deadlocked";
+      const bool is_shown = is_exit ? follows_fault(record.time) : fact->type == "DiskLost" && ends_shown_fault(record);
+      if (is_shown && count++ < notes_max)
         add_note(*record.node, {record.time, record.event}, traffic::escaped(fact->label));
     }
   }
@@ -200,7 +238,7 @@ class RowBuilder {
     for (std::size_t i = 0; i < activity_.messages.size(); ++i)
       if (!focus_.messages.contains(i)) omitted.push_back(activity_.messages[i].sent.time);
     std::vector<Row> rows;
-    bool is_comparing = false;
+    bool has_heading = false;
     for (Row& row : rows_) {
       const TraceTime previous = rows.empty() ? row.at.time : rows.back().at.time;
       const auto count = std::ranges::lower_bound(omitted, row.at.time) - std::ranges::lower_bound(omitted, previous);
@@ -209,10 +247,8 @@ class RowBuilder {
         if (count > 0) text += fmt::format(", after {}", counted(static_cast<std::size_t>(count), "other message"));
         rows.push_back({Row::Kind::gap, row.at, std::move(text)});
       }
-      if (row.to && row.is_muted != std::exchange(is_comparing, row.is_muted))
-        rows.push_back(
-            {Row::Kind::heading, row.at,
-             row.is_muted ? "for comparison, an earlier request of the same kind" : "end of the comparison"});
+      if (row.is_muted && !std::exchange(has_heading, true))
+        rows.push_back({Row::Kind::heading, row.at, "in gray, for comparison: an earlier request of the same kind"});
       rows.push_back(std::move(row));
     }
     return rows;

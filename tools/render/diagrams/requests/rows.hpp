@@ -32,6 +32,7 @@ struct Row {
   std::string remark{};               ///< what went wrong with the message: `lost: partition`
   bool stops_short = false;           ///< the message does not arrive in this row
   bool is_muted = false;              ///< it is only there for comparison
+  std::size_t message = 0;            ///< for an arrow, an index into Activity::messages
   std::size_t fault = 0;              ///< for a fault's rows, an index into Story::fault_spans
 };
 

@@ -119,6 +119,14 @@ bool affects(const Activity& activity, const FaultSpan& fault, const Call& call)
          });
 }
 
+const StatusSpan* crash_in(const Story& story, const FaultSpan& fault) {
+  const auto found = std::ranges::find_if(story.statuses, [&](const StatusSpan& span) {
+    return span.status == NodeStatus::crashed && span.from == fault.from &&
+           std::ranges::count(fault.nodes, span.node) > 0;
+  });
+  return found == story.statuses.end() ? nullptr : &*found;
+}
+
 Suspicion suspicion_of(const Activity& activity) {
   Suspicion suspicion{{}, {}, std::vector<CallSuspicion>(activity.calls.size())};
   const std::vector<ViolationMark>& violations = activity.recording->story.violations;

@@ -29,4 +29,7 @@ struct Suspicion {
 /// Whether the fault is on a node that takes part in the call. A fault of the network affects every call.
 [[nodiscard]] bool affects(const Activity& activity, const FaultSpan& fault, const Call& call);
 
+/// The crash that the fault causes, or null.
+[[nodiscard]] const StatusSpan* crash_in(const Story& story, const FaultSpan& fault);
+
 }  // namespace orrery::diagrams::requests
