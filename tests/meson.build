@@ -141,6 +141,9 @@ endforeach
 # What a node sees of the host, and can change on it.
 test('isolation', python, args: [files('tools/intercept/isolation_test.py'), orrery], suite: 'unit', timeout: test_time)
 
+# The debugging shell, gdb, core files, the terminal of a node and its kept files.
+test('debugging', python, args: [files('tools/intercept/debugging_test.py'), orrery], suite: 'unit', timeout: test_time)
+
 # File metadata and power failures as a node sees them.
 test('node-files', python, args: [files('tools/intercept/files_test.py'), orrery], suite: 'unit', timeout: test_time)
 

@@ -8,6 +8,7 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/measure/workload_measures.hpp"
+#include "sim/run/end_observer.hpp"
 #include "sim/run/expectations.hpp"
 #include "sim/run/result_of.hpp"
 #include "sim/run/run_driver.hpp"
@@ -96,7 +97,9 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
     if (made) result.failure += fmt::format(" at {}, event {}", print_duration(made->now()), made->events());
   }
   if (!made) return result;  // a crash at the very first boot: there is no world to report on
-  return result_of(plan, *made, std::move(result));
+  result = result_of(plan, *made, std::move(result));
+  report_end(observer, *made);
+  return result;
 }
 
 RunResult result_of(const Plan& plan, const World& world, RunResult ending) {

@@ -22,9 +22,9 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/base/input/picks_file.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/cli/commands/debug_options.hpp"
 #include "tools/search/campaign/campaign.hpp"
 #include "tools/search/campaign/junit.hpp"
 #include "tools/search/executor/executor.hpp"
@@ -41,6 +41,7 @@ namespace {
 struct RunOptions {
   Selection selection;
   RunFiles::Paths files;
+  RunAids aids;
   std::string until;
   std::optional<std::uint64_t> events;  ///< a run with more events counts as a hang
   std::optional<std::uint64_t> runs;    ///< the maximum per scenario
@@ -124,6 +125,7 @@ struct RunSinks {
   RunFiles& files;
   campaign::Report& junit;
   SweepCollector* sweep;  ///< null unless the diagram is a chart of results
+  const std::vector<std::unique_ptr<Output>>& aids;
 };
 
 /// Makes all runs of a scenario, or as many as finish before an interrupt. Returns nothing if none did. `story` may be
@@ -134,6 +136,7 @@ std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, 
   const RunSpec spec = spec_from(options, plan);
   BatchOptions batch{sinks.files.outputs_for(scenario), options.verify, options.stop_at_first};
   if (story != nullptr) batch.outputs.push_back(story);
+  for (const std::unique_ptr<Output>& aid : sinks.aids) batch.outputs.push_back(aid.get());
   std::optional<StopAt> stop;
   if (options.stop_at) batch.outputs.push_back(&stop.emplace(*options.stop_at));
   const auto begin = std::chrono::steady_clock::now();
@@ -228,24 +231,11 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
   return results;
 }
 
-/// Loads the file of fault choices. The run uses the seed in that file.
-void take_picks(Console& console, RunOptions& options) {
-  if (options.picks_file.empty()) return;
-  if (options.strategy.kind != sim::StrategyKind::random)
-    throw BadInput("--picks FILE replays one specific run, so it cannot be used with --strategy");
-  options.picks = read_picks(options.picks_file, text_of(options.picks_file, console));
-  auto& seed = options.selection.overrides.seed;
-  if (seed && *seed != options.picks->seed)
-    throw BadInput(
-        fmt::format("--seed {}: {} was recorded with seed {}", *seed, options.picks_file, options.picks->seed));
-  seed = options.picks->seed;
-}
-
 int run_command(Console& console, RunOptions options) {
   static_cast<void>(limits_of(options));
   if (options.events == 0U) throw BadInput("--events 0: expected at least 1");
   static_cast<void>(process_limits(options, console));
-  take_picks(console, options);
+  options.picks = load_picks(console, options.picks_file, options.strategy, options.selection.overrides);
   std::vector<scenario::Scenario> loaded = load_all(options.selection, console);
   if (options.runs == 0U) throw BadInput("--runs 0: expected at least 1");
   if (options.runs) keep_first_runs(loaded, *options.runs);
@@ -262,12 +252,14 @@ int run_command(Console& console, RunOptions options) {
     check_diagram_path(std::exchange(paths.diagram, {}));
   }
   RunFiles files(paths, scenarios, options.selection.overrides);
+  const auto aids = outputs_of(options.aids, scenarios, options.verify || !paths.diagram.empty(), options.json);
   const InterruptWatch watch;
   if (!options.junit.empty()) check_place(options.junit);
   campaign::Report junit;
   junit.build = build_name();
   const std::string when = campaign::time_text(std::time(nullptr));
-  const std::vector<Reported> results = run_all(console, options, scenarios, {files, junit, sweep ? &*sweep : nullptr});
+  const std::vector<Reported> results =
+      run_all(console, options, scenarios, {files, junit, sweep ? &*sweep : nullptr, aids});
   for (const Reported& each : results) junit.wall_ns += each.result.wall_ns;
   if (!options.junit.empty()) write_whole(options.junit, campaign::junit_of(junit, when));
   const bool cut_short = InterruptWatch::interrupted();
@@ -319,6 +311,7 @@ Action add_run(Program& program) {
   command.option("--junit FILE", options->junit, "write the results as JUnit XML, for CI systems");
   command.option("--history FILE", options->files.history,
                  "write the history of client operations, for `orrery check`");
+  add_run_aids(command, options->aids);
   command.flag("--verify-determinism", options->verify, "run everything twice and compare the runs");
   command.flag("--in-process", options->in_process,
                "run in this process instead of a child process, for debuggers and core dumps");

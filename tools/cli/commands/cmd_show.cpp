@@ -3,18 +3,17 @@
 #include <ostream>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "algorithms/process/ensure.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/run_driver.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/moment.hpp"
 #include "tools/base/input/trace_file.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/cli/commands/debug_options.hpp"
 #include "tools/search/executor/outlive.hpp"
 #include "tools/search/executor/start_world.hpp"
 #include "tools/search/reports/world_view.hpp"
@@ -29,17 +28,6 @@ struct ShowOptions {
   std::string node;
   bool json = false;
 };
-
-NodeId node_called(const sim::Plan& plan, const std::string& name) {
-  std::vector<std::string> names;
-  for (const sim::NodeSetup& node : plan.nodes) {
-    if (node.name == name) return {static_cast<std::uint32_t>(names.size())};
-    names.push_back(node.name);
-  }
-  const std::string meant = did_you_mean(name, names);
-  throw BadInput(fmt::format("unknown node \"{}\"{}", name,
-                             meant.empty() ? fmt::format("; expected one of {}", fmt::join(names, ", ")) : meant));
-}
 
 /// Turns the crank up to the moment, or to the end of the run; says so if that comes first.
 void turn_to(const Moment& moment, const sim::Plan& plan, sim::World& world, Console& console) {

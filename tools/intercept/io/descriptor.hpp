@@ -1,6 +1,8 @@
 // A file descriptor of the simulator's own process, closed when its owner is destroyed.
 #pragma once
 
+#include <string_view>
+
 namespace orrery::programs {
 
 class Descriptor {
@@ -16,5 +18,8 @@ class Descriptor {
  private:
   int number_ = -1;
 };
+
+/// Waits until all of it is written. Returns false if the reader is gone.
+bool write_fully(int descriptor, std::string_view bytes);
 
 }  // namespace orrery::programs

@@ -28,6 +28,13 @@ bool Epoll::has_simulated_members() const {
   return std::ranges::any_of(members_, [](const Member& member) { return !member.owner.expired(); });
 }
 
+std::vector<File*> Epoll::simulated_members() const {
+  std::vector<File*> files;
+  for (const Member& member : members_)
+    if (!member.owner.expired()) files.push_back(member.file);
+  return files;
+}
+
 bool Epoll::watches(int number, const File& file) const {
   return std::ranges::any_of(members_, [&](const Member& member) {
     return member.number == number && member.file == &file && !member.owner.expired();

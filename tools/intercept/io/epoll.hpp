@@ -26,6 +26,7 @@ class Epoll final : public HostFile {
   [[nodiscard]] int control(int operation, int number, File& file, const epoll_event& event);
   [[nodiscard]] bool watches(int number, const File& file) const;
   [[nodiscard]] bool has_simulated_members() const;
+  [[nodiscard]] std::vector<File*> simulated_members() const;
   /// epoll_wait() without waiting.
   [[nodiscard]] std::vector<epoll_event> take_events(Kernel& kernel, Thread& thread, std::size_t count_max);
 

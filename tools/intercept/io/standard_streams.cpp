@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <climits>
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -20,20 +21,22 @@ namespace {
 
 class OutputStream final : public HostFile {
  public:
-  OutputStream(Descriptor duplicate, const struct stat& status, LineBuffer& lines)
-      : HostFile(std::move(duplicate), status), lines_(lines) {}
+  OutputStream(Descriptor duplicate, const struct stat& status, LineBuffer& lines, int echo = -1)
+      : HostFile(std::move(duplicate), status), lines_(lines), echo_(echo) {}
 
   Answer write(Kernel&, Thread& thread, const Transfer& transfer) override {
     if (transfer.is_socket_call || transfer.position) return by_kernel();  // which fails it
     const std::optional<std::string> bytes = transfer.gather(thread.memory(), 0, lines_.capacity());
     if (!bytes) return fails(EFAULT);
     lines_.add(*bytes);
+    if (echo_ >= 0) write_fully(echo_, *bytes);
     return returns(static_cast<std::int64_t>(transfer.size()));
   }
   [[nodiscard]] bool intercepts_data() const override { return true; }
 
  private:
   LineBuffer& lines_;
+  int echo_;
 };
 
 class CommandOutputStream final : public HostFile {
@@ -132,8 +135,9 @@ std::string CommandStream::end() {
   return tail_;
 }
 
-StandardStreams::StandardStreams(const Sandbox& sandbox)
+StandardStreams::StandardStreams(const Sandbox& sandbox, UserTerminal terminal)
     : sandbox_(sandbox),
+      terminal_(terminal),
       log_(sandbox.limits().output),
       protocol_(sandbox.limits().output),
       sdk_(sandbox.limits().output) {}
@@ -142,7 +146,8 @@ std::shared_ptr<File> StandardStreams::open(Descriptor& duplicate, const struct 
   if (is_sdk_output(duplicate, status)) return std::make_shared<SdkOutputFile>(std::move(duplicate), status, *this);
   if (!S_ISFIFO(status.st_mode)) return nullptr;
   const Sandbox::Pipes& pipes = sandbox_.pipes();
-  if (is_same_pipe(pipes.log, status)) return std::make_shared<OutputStream>(std::move(duplicate), status, log_);
+  if (is_same_pipe(pipes.log, status))
+    return std::make_shared<OutputStream>(std::move(duplicate), status, log_, terminal_.output);
   if (is_same_pipe(pipes.output, status))
     return std::make_shared<OutputStream>(std::move(duplicate), status, protocol_);
   if (is_same_pipe(pipes.input, status)) return std::make_shared<InputStream>(std::move(duplicate), status);
@@ -157,6 +162,20 @@ std::shared_ptr<CommandStream> StandardStreams::add_command_stream(bool is_logge
   auto stream = std::make_shared<CommandStream>(is_logged ? &log_ : nullptr);
   command_streams_.push_back(stream);
   return stream;
+}
+
+std::optional<Answer> StandardStreams::read_from_user(const Thread& thread, File& file,
+                                                      const Transfer& transfer) const {
+  const HostFile* const host =
+      terminal_.input >= 0 && thread.int_argument(0) == STDIN_FILENO ? file.as<HostFile>() : nullptr;
+  if (host == nullptr || host->description() != "/dev/null") return std::nullopt;
+  std::string bytes(std::min<std::uint64_t>(transfer.size(), PIPE_BUF), '\0');
+  ssize_t count = 0;
+  while ((count = ::read(terminal_.input, bytes.data(), bytes.size())) < 0 && errno == EINTR) {
+  }
+  if (count < 0) return fails(errno);
+  bytes.resize(static_cast<std::size_t>(count));
+  return transfer.scatter(thread.memory(), 0, bytes) ? returns(count) : fails(EFAULT);
 }
 
 Answer StandardStreams::write_to_sdk(const Thread& thread, const Transfer& transfer) {

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,6 +20,12 @@ namespace orrery::programs {
 
 class File;
 class Sandbox;
+
+/// The simulator's descriptors for a person who talks to a node; -1 if nobody does.
+struct UserTerminal {
+  int input = -1;   ///< what programs get when they read a standard input that is /dev/null
+  int output = -1;  ///< receives a copy of the log
+};
 
 /// Splits output into lines.
 class LineBuffer {
@@ -63,7 +70,7 @@ class CommandStream {
 class StandardStreams {
  public:
   /// `sandbox` must outlive it.
-  explicit StandardStreams(const Sandbox& sandbox);
+  StandardStreams(const Sandbox& sandbox, UserTerminal terminal);
 
   /// If `duplicate` is the program's end of one of the streams, takes it and returns its File. Otherwise returns null.
   [[nodiscard]] std::shared_ptr<File> open(Descriptor& duplicate, const struct stat& status);
@@ -71,6 +78,8 @@ class StandardStreams {
   /// open() recognizes the stream for as long as the caller keeps it.
   [[nodiscard]] std::shared_ptr<CommandStream> add_command_stream(bool is_logged);
 
+  /// If the user's terminal supplies this read of descriptor 0, waits for the user and completes the call.
+  [[nodiscard]] std::optional<Answer> read_from_user(const Thread& thread, File& file, const Transfer& transfer) const;
   /// Completes a write to the SDKs' output file, or one of their library.
   [[nodiscard]] Answer write_to_sdk(const Thread& thread, const Transfer& transfer);
 
@@ -90,6 +99,7 @@ class StandardStreams {
 
  private:
   const Sandbox& sandbox_;
+  UserTerminal terminal_;
   LineBuffer log_;
   LineBuffer protocol_;
   SdkMessages sdk_;

@@ -63,7 +63,17 @@ void Machine::start(const Command& command, Surroundings surroundings, Wall wall
   now_ = {};
   wall_ = wall;
   surroundings.boot_seed = boot_seed_;
+  surroundings.terminal = terminal_;
+  last_start_.emplace(command, surroundings);
   program_ = std::make_unique<Program>(std::move(surroundings), uptime_at_start_, *sandbox_, disk_);
+}
+
+void Machine::start_without_command(Wall wall) {
+  constexpr std::uint32_t beyond_earlier_connections = 1U << 30U;
+  auto [command, surroundings] = *last_start_;
+  surroundings.runs_command = false;
+  surroundings.first_connection += beyond_earlier_connections;
+  start(command, std::move(surroundings), wall);
 }
 
 std::vector<Endpoint> Machine::listeners() const {

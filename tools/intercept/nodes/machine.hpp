@@ -29,6 +29,12 @@ class Machine final : public NodeMachine {
 
   /// Starts the command, first booting the kernel if it is not running. `wall` is the time of day. Throws NotAllowed.
   void start(const Command& command, Surroundings surroundings, Wall wall);
+  /// For debugging a node that has crashed: starts as the last time, but with no process. REQUIRES: has_started().
+  void start_without_command(Wall wall);
+  /// Takes effect at the next start.
+  void connect_terminal(UserTerminal terminal) { terminal_ = terminal; }
+  [[nodiscard]] bool has_started() const { return last_start_.has_value(); }
+  [[nodiscard]] bool has_program() const { return program_ != nullptr; }
   [[nodiscard]] bool is_paused() const { return is_paused_; }
   /// Starts the shutdown. Only the destructor may be called afterwards.
   void begin_end() const {
@@ -54,6 +60,8 @@ class Machine final : public NodeMachine {
   PauseScope pause_;
   std::optional<Sandbox> sandbox_;
   std::unique_ptr<Program> program_;  // destroyed before `sandbox_` and `disk_`
+  std::optional<std::pair<Command, Surroundings>> last_start_;
+  UserTerminal terminal_;
   Monotonic now_{};
   Wall wall_{};  // the time of day at `now_`
   Duration uptime_at_start_{};

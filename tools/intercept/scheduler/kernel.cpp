@@ -11,7 +11,7 @@ Kernel::Kernel(Surroundings node, Sandbox& node_sandbox, NodeDisk& node_disk)
     : surroundings(std::move(node)),
       sandbox(node_sandbox),
       disk(node_disk),
-      streams(sandbox),
+      streams(sandbox, surroundings.terminal),
       network(surroundings.self, surroundings.names, surroundings.first_connection),
       files(sandbox.places().scratch()),
       file_calls(disk),

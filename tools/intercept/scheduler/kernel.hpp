@@ -33,6 +33,8 @@ struct Surroundings {
   ThreadOrder order{ThreadStrategy::in_turn, 0};
   std::uint32_t first_connection = 0;  ///< must differ from the connection numbers of earlier starts
   std::uint64_t boot_seed = 0;         ///< stays the same until the power fails
+  UserTerminal terminal{};
+  bool runs_command = true;  ///< otherwise it has no process until a further command is started
 };
 
 struct Kernel {

@@ -48,11 +48,6 @@ void route_parent_death_signals(Kernel& kernel) {
   }
 }
 
-bool is_shell(std::string_view name) {
-  static constexpr std::array<std::string_view, 4> shells{"sh", "dash", "bash", "ash"};
-  return std::ranges::find(shells, name) != shells.end() || name.ends_with(".sh");
-}
-
 /// Whether a main process that is exiting with status 0 leaves a server behind: it is a script that has started one in
 /// the background, or another process has moved to its own session as a daemon does.
 bool may_have_daemonized(const Kernel& kernel, const TracedProcess& main) {
@@ -64,10 +59,14 @@ bool may_have_daemonized(const Kernel& kernel, const TracedProcess& main) {
          });
 }
 
-/// As a shell reports it.
-int exit_code_of(int status) { return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status); }
-
 }  // namespace
+
+bool is_shell(std::string_view name) {
+  static constexpr std::array<std::string_view, 4> shells{"sh", "dash", "bash", "ash"};
+  return std::ranges::find(shells, name) != shells.end() || name.ends_with(".sh");
+}
+
+int exit_code_of(int status) { return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status); }
 
 void start_main_process(Kernel& kernel) { kernel.main_process = adopt_process(kernel, kernel.sandbox.spawn()).id; }
 
@@ -142,6 +141,7 @@ Thread& exec_with_threads(Kernel& kernel, Thread& thread) {
 void after_exec(Kernel& kernel, Thread& thread) {
   TracedProcess& process = *thread.process;
   ENSURE(process.threads.size() == 1);
+  if (kernel.processes.debugger != nullptr) kernel.processes.debugger->on_exec(process);
   process.memory = Memory(process.id);
   process.descriptors.clear();
   process.segv_action.reset();

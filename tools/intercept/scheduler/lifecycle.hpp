@@ -3,11 +3,18 @@
 // thread.
 #pragma once
 
+#include <string_view>
+
 #include "tools/intercept/scheduler/thread.hpp"
 
 namespace orrery::programs {
 
 struct Kernel;
+
+/// Whether a process of this name runs a shell script.
+[[nodiscard]] bool is_shell(std::string_view name);
+/// A status from wait(2) as a shell reports it.
+[[nodiscard]] int exit_code_of(int status);
 
 /// Starts the node's command. Throws NotAllowed.
 void start_main_process(Kernel& kernel);

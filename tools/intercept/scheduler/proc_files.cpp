@@ -80,7 +80,10 @@ std::vector<Mapping> mappings_of(pid_t process) {
     Mapping& mapping = mappings.emplace_back();
     mapping.begin = parse_unsigned(take_until(line, '-'), 16);
     mapping.end = parse_unsigned(take_until(line, ' '), 16);
-    mapping.is_shared = take_until(line, ' ').ends_with('s');
+    const std::string_view permissions = take_until(line, ' ');
+    mapping.is_readable = permissions.starts_with('r');
+    mapping.is_executable = permissions.find('x') != std::string_view::npos;
+    mapping.is_shared = permissions.ends_with('s');
     mapping.offset = parse_unsigned(take_until(line, ' '), 16);
     mapping.device = take_until(line, ' ');
     mapping.inode = parse_unsigned(take_until(line, ' '), 10);

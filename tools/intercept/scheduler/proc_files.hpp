@@ -45,6 +45,8 @@ struct Mapping {
   std::string device;
   std::uint64_t inode = 0;
   std::string path;  ///< or a name such as [vdso]; empty for anonymous memory
+  bool is_readable = false;
+  bool is_executable = false;
 };
 
 [[nodiscard]] std::vector<Mapping> mappings_of(pid_t process);

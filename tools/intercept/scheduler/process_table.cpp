@@ -53,6 +53,7 @@ int ProcessTable::reap(TracedProcess& process) {
     mark_gone(last);
     status = last.tracee.reap();
   }
+  if (debugger != nullptr) debugger->on_exit(process, status);
   return status;
 }
 

@@ -7,6 +7,7 @@
 
 #include <sys/types.h>
 
+#include "tools/intercept/scheduler/debugger.hpp"
 #include "tools/intercept/scheduler/thread.hpp"
 
 namespace orrery::programs {
@@ -36,6 +37,8 @@ class ProcessTable {
 
   void send_sigkill_to_all() const;
   void kill_all();
+
+  Debugger* debugger = nullptr;  ///< must outlive the processes
 
  private:
   std::vector<std::unique_ptr<TracedProcess>> processes_;

@@ -30,8 +30,11 @@ bool waits_for_outside(const Thread& thread) {
          std::ranges::any_of(wait.files, [](const Wait::Watch& each) { return each.file->has_outside_input(); });
 }
 
+}  // namespace
+
 std::string wait_of(const Thread& thread) {
   if (thread.process->is_stopped) return "is stopped by a signal";
+  if (thread.state == Thread::State::runnable) return "is runnable";
   if (thread.state == Thread::State::zombie) return "has exited";
   if (thread.state == Thread::State::spinning)
     return "spins at " + code_location(thread.process->id, thread.tracee.registers().rip);
@@ -46,12 +49,10 @@ std::string wait_of(const Thread& thread) {
   return fmt::format("waits in {}", call);
 }
 
-}  // namespace
-
 Program::Program(Surroundings surroundings, Duration uptime, Sandbox& sandbox, NodeDisk& disk)
     : kernel_(std::move(surroundings), sandbox, disk), uptime_at_start_(uptime) {
   kernel_.clock.now += uptime;
-  start_main_process(kernel_);
+  if (kernel_.surroundings.runs_command) start_main_process(kernel_);
 }
 
 Program::~Program() {
@@ -67,6 +68,10 @@ void Program::kill() {
 
 void Program::set_time_of_day(Monotonic now, Wall wall) {
   kernel_.clock.wall_offset = wall.time_since_epoch() - now.time_since_epoch() - uptime_at_start_;
+}
+
+Wall Program::time_of_day(Monotonic now) const {
+  return Wall(now.time_since_epoch() + uptime_at_start_ + kernel_.clock.wall_offset);
 }
 
 bool Program::is_finished() const {

@@ -11,6 +11,9 @@
 
 namespace orrery::programs {
 
+/// For messages: "waits in read for a pipe".
+[[nodiscard]] std::string wait_of(const Thread& thread);
+
 class Program {
  public:
   /// `uptime`: how long the node's kernel has been running. `sandbox` and `disk` must outlive it. Throws NotAllowed.
@@ -29,6 +32,7 @@ class Program {
   void run(Monotonic now, Wall wall, Picker& random);
   /// Takes note of a jump of the time of day, which may bring deadlines forward.
   void set_time_of_day(Monotonic now, Wall wall);
+  [[nodiscard]] Wall time_of_day(Monotonic now) const;
   /// When a thread can next run without any input; max if none can.
   [[nodiscard]] Monotonic next_time() const;
 
@@ -42,6 +46,8 @@ class Program {
   /// Kills the command and all of its descendants. It is not reported as ended.
   void kill_command(CommandId id) { kernel_.commands.kill(id); }
 
+  /// For debugging; a run needs only the other functions.
+  [[nodiscard]] Kernel& kernel() { return kernel_; }
   [[nodiscard]] Network& network() { return kernel_.network; }
   [[nodiscard]] StandardStreams& streams() { return kernel_.streams; }
   [[nodiscard]] FileCalls& file_calls() { return kernel_.file_calls; }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 
 #include <poll.h>
 
@@ -29,6 +30,11 @@ bool has_ready_file(Kernel& kernel, Thread& thread) {
   return std::ranges::any_of(thread.wait.files, [&](const Wait::Watch& watch) {
     return (watch.file->events(kernel, thread) & (watch.events | POLLERR | POLLHUP)) != 0;
   });
+}
+
+bool is_trap_of_debugger(const Kernel& kernel, Thread& thread) {
+  Debugger* const debugger = kernel.processes.debugger;
+  return debugger != nullptr && thread.tracee.signal() == SIGTRAP && debugger->take_trap(thread);
 }
 
 }  // namespace
@@ -212,16 +218,26 @@ bool Scheduler::serve(Thread& thread) {
   return true;
 }
 
-bool Scheduler::advance(Thread& thread) {
+Watchdog::Outcome Scheduler::execute(Thread& thread) {
   Tracee& tracee = thread.tracee;
-  ++changes_;
-  thread.process->vdso.publish(thread.memory(), kernel_.clock);
   const int signal = tracee.stop() == Tracee::Stop::signal ? tracee.signal() : 0;
-  if (kernel_.log.is_on())
+  if (const Debugger* const debugger = kernel_.processes.debugger; debugger != nullptr && debugger->is_stepping(thread))
+    tracee.resume_for_one_instruction(signal);
+  else if (kernel_.log.is_on())
     tracee.resume_to_boundary(signal);
   else
     tracee.resume(signal);
-  const Watchdog::Outcome outcome = tracee.wait() ? Watchdog::Outcome::stopped : watchdog_.supervise(kernel_, thread);
+  return tracee.wait() ? Watchdog::Outcome::stopped : watchdog_.supervise(kernel_, thread);
+}
+
+bool Scheduler::advance(Thread& thread) {
+  ++changes_;
+  thread.process->vdso.publish(thread.memory(), kernel_.clock);
+  Watchdog::Outcome outcome = execute(thread);
+  while (outcome == Watchdog::Outcome::stopped && is_trap_of_debugger(kernel_, thread)) {
+    thread.tracee.discard_signal();
+    outcome = execute(thread);
+  }
   kernel_.files.release_closed();
   if (outcome == Watchdog::Outcome::stopped) return handle_stop(thread);
   if (outcome == Watchdog::Outcome::spinning)
@@ -248,6 +264,7 @@ bool Scheduler::handle_stop(Thread& thread) {
         if (*then != Answer::Then::continues) requeue(thread, *then);
         return *then == Answer::Then::continues;
       }
+      if (kernel_.processes.debugger != nullptr) kernel_.processes.debugger->on_signal(thread);
       before_signal(kernel_, thread);
       return true;
     case Tracee::Stop::group_stop:

@@ -61,6 +61,7 @@ class Scheduler {
   /// Lets the thread execute until its next stop.
   bool advance(Thread& thread);
   bool handle_stop(Thread& thread);
+  [[nodiscard]] Watchdog::Outcome execute(Thread& thread);
   void begin_call(Thread& thread);
   void requeue(Thread& thread, Answer::Then then);
   void preempt_spinner(Thread& thread);

@@ -74,8 +74,13 @@ void Tracee::resume_to_boundary(int signal) {
   stop_ = Stop::running;
 }
 
+void Tracee::resume_for_one_instruction(int signal) {
+  ptrace(PTRACE_SINGLESTEP, id_, nullptr, long{signal});
+  stop_ = Stop::running;
+}
+
 void Tracee::step() {
-  ptrace(PTRACE_SINGLESTEP, id_, nullptr, nullptr);
+  resume_for_one_instruction(0);
   wait_forever();
   if (stop_ == Stop::signal && signal_ == SIGTRAP) stop_ = Stop::paused;
 }
@@ -250,6 +255,11 @@ bool Tracee::has_signal_of_timer(int timer, bool is_shared) const {
 bool Tracee::is_protection_fault() const {
   siginfo_t info{};
   return signal_ == SIGSEGV && ptrace(PTRACE_GETSIGINFO, id_, nullptr, &info) == 0 && info.si_code == SI_KERNEL;
+}
+
+bool Tracee::is_breakpoint_trap() const {
+  siginfo_t info{};
+  return signal_ == SIGTRAP && ptrace(PTRACE_GETSIGINFO, id_, nullptr, &info) == 0 && info.si_code == SI_KERNEL;
 }
 
 }  // namespace orrery::programs

@@ -62,6 +62,8 @@ class Tracee {
   void resume(int signal = 0);
   /// Also stops at every entry to and exit from a system call.
   void resume_to_boundary(int signal = 0);
+  /// Also stops with SIGTRAP after the next instruction.
+  void resume_for_one_instruction(int signal);
   /// Executes one instruction. The stop is `paused` unless something else has happened.
   void step();
   void request_pause() const;
@@ -100,6 +102,8 @@ class Tracee {
   [[nodiscard]] bool has_signal_of_timer(int timer, bool is_shared) const;
   /// Whether signal() comes from a general protection fault.
   [[nodiscard]] bool is_protection_fault() const;
+  /// Whether signal() comes from an INT3 instruction.
+  [[nodiscard]] bool is_breakpoint_trap() const;
 
  private:
   void note(int status);

@@ -90,7 +90,9 @@ Answer sys_read(Kernel& kernel, Thread& thread) {
   const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
   if (!file) return fails(EBADF);
   const Transfer transfer = transfer_of(thread);
-  return transfer.error != 0 ? fails(transfer.error) : file->read(kernel, thread, transfer);
+  if (transfer.error != 0) return fails(transfer.error);
+  if (const std::optional<Answer> typed = kernel.streams.read_from_user(thread, *file, transfer)) return *typed;
+  return file->read(kernel, thread, transfer);
 }
 
 Answer sys_write(Kernel& kernel, Thread& thread) {

@@ -4,11 +4,11 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/world/observer.hpp"
+#include "sim/run/end_observer.hpp"
 
 namespace orrery::tools {
 
-class ObserverList final : public sim::Observer {
+class ObserverList final : public sim::EndObserver {
  public:
   void add(sim::Observer& observer) { all_.push_back(&observer); }
   /// What to give to the world: null if the list is empty, because an unobserved run is faster.
@@ -48,6 +48,9 @@ class ObserverList final : public sim::Observer {
   }
   void on_note(const sim::World& world, std::string_view text) override {
     for (sim::Observer* each : all_) each->on_note(world, text);
+  }
+  void on_end(const sim::World& world) override {
+    for (sim::Observer* each : all_) sim::report_end(each, world);
   }
 
  private:

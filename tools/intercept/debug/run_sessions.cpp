@@ -1,0 +1,53 @@
+// The upper layer of an overlay holds what a node wrote, but also whiteouts, and the directories and files that
+// sandbox/layers.cpp has copied from the host. Only the first are kept.
+#include "tools/intercept/debug/run_sessions.hpp"
+
+#include "sim/world/world.hpp"
+#include "tools/intercept/scheduler/proc_files.hpp"
+
+namespace orrery::programs {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool is_copy_of_host_file(const fs::directory_entry& entry, const fs::path& on_host) {
+  std::error_code failed;
+  if (entry.is_symlink()) return fs::read_symlink(on_host, failed) == fs::read_symlink(entry);
+  return fs::file_size(on_host, failed) == entry.file_size() && content_of(on_host) == content_of(entry.path());
+}
+
+/// `is_overlay`: `place` lies over a directory of the host.
+void keep_directory(const Place& place, const fs::path& target, bool is_overlay) {
+  fs::permissions(place.kept, fs::perms::owner_all, fs::perm_options::add);
+  if (!is_overlay || !fs::exists(fs::symlink_status(place.seen))) fs::create_directories(target);
+  for (const fs::directory_entry& entry : fs::directory_iterator(place.kept)) {
+    const fs::path name = entry.path().filename();
+    const fs::file_status status = entry.symlink_status();
+    if (is_directory(status)) keep_directory({place.seen / name, entry.path()}, target / name, is_overlay);
+    if (!is_regular_file(status) && !is_symlink(status)) continue;
+    if (is_regular_file(status))  // readable, and without setuid
+      fs::permissions(entry, (status.permissions() & fs::perms::all) | fs::perms::owner_read);
+    if (is_overlay && is_copy_of_host_file(entry, place.seen / name)) continue;
+    fs::create_directories(target);
+    fs::copy(entry, target / name, fs::copy_options::copy_symlinks);
+  }
+}
+
+}  // namespace
+
+void TerminalSession::on_status(const sim::World& world, NodeId node, sim::Status, std::string_view) {
+  if (node == node_) machine_in(world, node_to_debug(world, node))->connect_terminal(terminal_);
+}
+
+void KeepFilesSession::on_end(const sim::World& world) {
+  for (NodeId node{0}; node.value < world.node_count(); ++node.value) {
+    const Machine* const machine = machine_in(world, node);
+    if (machine == nullptr) continue;
+    const Places& places = machine->places();
+    const fs::path root = directory_ / world.name(node);
+    keep_directory(places.home, root / fs::path(places.home.seen).relative_path(), false);
+    for (const Place& place : places.over) keep_directory(place, root / fs::path(place.seen).relative_path(), true);
+  }
+}
+
+}  // namespace orrery::programs
