@@ -127,11 +127,19 @@ class Debugging:
 
     def test_the_default_is_the_violation_and_its_node(self) -> None:
         self.scenario({"idle": "sleep infinity", "job": "sleep 2; echo left > behind; exit 3"})
+        self.assertIn("orrery shell run.json --seed 1 --node job", self.orrery("run", status=1).stdout)
         for words in [], ["--at", "9s"]:
             ran = self.orrery("shell", *words, "--", "sleep 1; cat behind")
             self.assertEqual(ran.stdout, "left\n")
             self.assertRegex(ran.stderr, r'job at 2.* "programs.runs_on" is violated\njob has exited with status 3')
         self.assertIn("wait forever", self.orrery("shell", "--", "sleep infinity", status=2).stderr)
+
+    def test_jobs_can_be_entered_once_they_have_started(self) -> None:
+        jobs = ["--set", 'system.drivers={"load": "echo left > behind; sleep 99"}',
+                "--set", 'system.final={"audit": "exit 1"}']
+        self.assertEqual(self.orrery("shell", *jobs, "--", "cat behind; python3 client.py").stdout, "left\nserved\n")
+        self.assertIn("load has been stopped", self.orrery("shell", *jobs, "--node", "load", "--", "cat behind").stderr)
+        self.assertIn("not started yet", self.orrery("shell", *jobs, "--node", "audit", "--at", "3s", status=2).stderr)
 
     def test_faults_stay_as_they_are_unless_healed(self) -> None:
         for fault, note in ("pause", "web is paused"), ("isolate", "app is partitioned from web"):
@@ -253,6 +261,7 @@ class Debugging:
 
     def test_a_breakpoint_gets_the_terminal(self) -> None:
         self.scenario({"n1": "exec python3 a"}, a=["import time", "total = 310", "breakpoint()", "time.sleep(99)"])
+        self.assertIn("terminal: orrery run run.json --seed 1 --terminal n1", self.orrery("run", status=1).stdout)
         self.assertIn("(Pdb) 311\n", self.orrery("run", "--terminal", "n1", typed="p total + 1\nc\n").stdout)
         pdb = self.terminal("run", "--terminal", "n1")
         pdb.type("", r"\(Pdb\) ")

@@ -104,7 +104,10 @@ void ShellSession::describe(const sim::World& world, NodeId node) const {
     const std::string_view name = world.name(other);
     const char* const files = other == node ? ": its files are here, but none of its processes" : "";
     if (!machine->has_program()) {
-      if (machine->has_started()) user_.note(fmt::format("{} has crashed{}", name, files));
+      if (!world.up(other) && world.setup().nodes[other.value].server)
+        user_.note(fmt::format("{} has crashed{}", name, files));
+      else if (other == node)
+        user_.note(fmt::format("{} has been stopped{}", name, files));
     } else if (const std::optional<int>& status = machine->program().exit_code()) {
       if (other == node || *status != 0)
         user_.note(fmt::format("{} has exited with status {}{}", name, *status, files));

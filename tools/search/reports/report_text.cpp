@@ -10,6 +10,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
+#include "sim/plan/backend.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/search/reports/program_log.hpp"
@@ -200,6 +202,26 @@ void write_expectations(Console& console, Paragraph& paragraph, const PlanResult
   }
 }
 
+/// For a violation by unmodified binaries: the command that gives a node the terminal if Python's debugger has quit for
+/// lack of one, and otherwise the command that opens a shell at the violation.
+void write_debugging_hint(Paragraph& paragraph, const Reported& reported) {
+  const PlanResult& result = reported.result;
+  if (result.as_expected || result.violations.empty() || !sim::backend_of(*result.plan->system).runs_binaries) return;
+  const SeededViolation& first = result.violations.front();
+  for (const auto& [node, lines] : first.last_lines)
+    if (std::ranges::any_of(lines, [](const std::string& line) { return line.ends_with("BdbQuit"); }))
+      return paragraph.line("to debug", fmt::format("breakpoint() needs a terminal: {} --terminal {}",
+                                                    reported.reproduce, shell_word(node)));
+  std::string command = reported.reproduce;
+  const std::size_t verb = command.find(" run ");
+  if (verb == std::string::npos || command.find(" --events ") != std::string::npos) return;
+  command = sim::replaced(command.replace(verb + 1, 3, "shell"), " --until ", " --at ");
+  const std::vector<sim::NodeSetup>& nodes = result.plan->nodes;
+  const bool has_program = first.violation.node != no_node && nodes[first.violation.node.value].kind() != "client";
+  paragraph.line("to debug",
+                 fmt::format("{} --node {}", command, shell_word(has_program ? first.node : nodes[0].name)));
+}
+
 void write_details(Paragraph& paragraph, const PlanResult& result) {
   paragraph.line("digest", to_string(result.digest));
   for (const ClaimResult& claim : result.claims)
@@ -239,6 +261,7 @@ void write_result(Console& console, const Reported& reported) {
     paragraph.line("mutants",
                    joined(result.plan->mutants, ", ") + " had no effect: the run is the same as with the correct code");
   if (!reported.draw.empty()) paragraph.line("to draw it", reported.draw);
+  write_debugging_hint(paragraph, reported);
 }
 
 void write_summary(Console& console, std::span<const Reported> results) {
