@@ -19,7 +19,8 @@ def always(name: str, holds: bool, **details: object) -> None:
     """Reports an invariant to Orrery, which ends the run if it does not hold."""
     caller = sys._getframe(1)
     location = f"{os.path.basename(caller.f_code.co_filename)}:{caller.f_lineno}"
-    print(json.dumps({"assert": "always", "name": name, "holds": holds, "details": details, "location": location}))
+    line = json.dumps({"assert": "always", "name": name, "holds": holds, "details": details, "location": location})
+    sys.stdout.write(line + "\n")  # in one piece, so that the lines of two threads cannot mix
 
 
 def attempt(host: str, method: str, path: str, body: object = None) -> Any:

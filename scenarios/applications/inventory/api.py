@@ -13,8 +13,9 @@ import web
 
 # BUG: without FOR UPDATE, the quantity can change before this transaction writes it.
 READ = "SELECT quantity FROM stock WHERE product = %s" + (" FOR UPDATE" if "FIXED" in os.environ else "")
-# The timeout releases the locks of a transaction whose client has vanished.
-DATABASE = "host=db user=postgres connect_timeout=2 options=-cidle_in_transaction_session_timeout=5s"
+# Each side must notice when the other has vanished: the server to release locks, and the client to stop waiting.
+DATABASE = """host=db user=postgres options=-cidle_in_transaction_session_timeout=5s
+    connect_timeout=2 keepalives_idle=1 keepalives_interval=1"""
 
 lock = threading.Lock()
 db: Any = None
