@@ -32,7 +32,7 @@ ORRERY = pathlib.Path(sys.argv[1]).resolve()
 OURS = sorted(path.name for path in (ROOT / ".github/workflows").iterdir())
 # Template -> the arguments with which orrery writes it, and where it then is.
 TEMPLATES = {
-    "tools/cli/templates/programs/ci.yml": ("new mine --programs 'n1=python3 store.py --port 6379'", "mine/ci.yml"),
+    "tools/cli/templates/programs/ci.yml": ("new mine --programs 'n1=python3 -m http.server 8000'", "mine/ci.yml"),
     "tools/cli/templates/project/test.yml": ("new --project mine", "mine/.github/workflows/test.yml"),
     "tools/teach/labs/kit/lecturers/classroom.yml": ("lab new hashing --for lecturers -o lab", "lab/classroom.yml"),
 }
@@ -44,7 +44,7 @@ RUN = {
     "stages.yml": {"Trust the checkout"},
     "test.yml": {"Trust the checkout", "Choose the base commit", "Build and run"},
     "web.yml": {"Trust the checkout", "Make the site for students"},
-    PROGRAMS: {"Run"},
+    PROGRAMS: {"Fuzz"},
     PROJECT: set(),
     CLASSROOM: {"Grade"},
 }
@@ -112,7 +112,6 @@ class WorkflowsTest(unittest.TestCase):
         """Returns a checkout in which orrery has written the template, and the path of that workflow."""
         checkout = self.checkout()
         (checkout / ".git").mkdir()
-        (checkout / "store.py").write_bytes((ROOT / "tests/data/programs/store.py").read_bytes())
         arguments, written = TEMPLATES[template]
         done = subprocess.run([ORRERY, *shlex.split(arguments)], cwd=checkout, capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stderr)
@@ -255,14 +254,17 @@ class WorkflowsTest(unittest.TestCase):
         checkout, path = self.generate(template)
         # Keep the step's temporary files inside this test's directory.
         workflow = yaml.safe_load(path.read_text().replace(" /tmp/", f" {checkout}/"))
-        job = JobRun(workflow, job_name, checkout / directory, {})
+        job = JobRun(workflow, job_name, checkout / directory, {"vars.ORRERY_SEEDS || '200'": 2})
         job.env["PATH"] = f"{checkout}/build/tools:/usr/bin:/bin"  # the container has only Debian's python3
         self.assertEqual(self.run_all(template, job), {})
         return job
 
-    def test_the_template_for_real_servers_runs_its_scenario(self):
+    def test_the_template_for_real_servers_fuzzes_its_scenario(self):
         needs.seccomp(ORRERY)
-        self.run_template(PROGRAMS, "run")
+        needs.program("curl", "/usr/bin")
+        job = self.run_template(PROGRAMS, "run")
+        job.upload(self.artifacts)
+        self.assertEqual(json.loads((self.artifacts / "orrery-out/report.json").read_text())["seeds_run"], 2)
 
     def test_the_classroom_template_reports_a_grade(self):
         needs.seccomp(ORRERY)

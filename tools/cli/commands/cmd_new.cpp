@@ -35,7 +35,7 @@ struct NewOptions {
   std::string project;
   std::string algorithm;
   std::string git;
-  std::vector<std::string> programs;
+  ProgramArguments servers;
 };
 
 /// The default is raft, or the first system in a testbed without raft.
@@ -113,7 +113,7 @@ int new_servers(Console& console, const NewOptions& options) {
   const std::string folder = options.output.empty() ? options.name : options.output;
   if (std::filesystem::exists(folder)) throw BadInput(fmt::format("{}: already exists and was not changed", folder));
   const std::filesystem::path here = std::filesystem::current_path();
-  const GivenPrograms given = given_programs(console.in, options.programs, here);
+  const GivenPrograms given = given_programs(console.in, options.servers, here);
   const ServersProject project = servers_project({options.name, folder, given.source, here}, given.nodes);
   for (const NewFile& file : project.files)
     if (file.path.ends_with(".json"))
@@ -124,7 +124,8 @@ int new_servers(Console& console, const NewOptions& options) {
   for (const ProgramNode& node : given.nodes.nodes)
     if (const std::string missing = missing_program(node.command); !missing.empty())
       console.err << fmt::format("note: {}: {}\n", node.names, missing);
-  console.err << fmt::format("wrote {0}; next: {1} run {0}\n", shell_word(folder), program_name());
+  console.err << fmt::format("wrote {0}; next: {1} fuzz {0}/scenario.json --seeds 1..50\n", shell_word(folder),
+                             program_name());
   return as_expected;
 }
 
@@ -140,10 +141,13 @@ int new_command(Console& console, const NewOptions& options) {
   if (asked != 1) throw BadInput("new: expected one of NAME, --project DIR and --algorithm NAME");
   if (!options.git.empty() && options.project.empty())
     throw BadInput("--git needs --project DIR: it says where that project fetches Orrery from");
+  const ProgramArguments& servers = options.servers;
+  if (servers.programs.empty() && !(servers.setup.empty() && servers.drivers.empty() && servers.final_checks.empty()))
+    throw BadInput("--setup, --driver and --final need --programs SERVERS: the servers that these jobs test");
   if (!options.project.empty()) return new_project(console, options);
   if (!options.algorithm.empty()) return new_algorithm(console, options);
   check_name(options);
-  if (!options.programs.empty()) return new_servers(console, options);
+  if (!options.servers.programs.empty()) return new_servers(console, options);
   const System& system = system_called(console, options.system);
   const std::string text = formatted("new", trace::line_of(scenario_json(options.name, system)));
   if (options.output == "-") {
@@ -175,10 +179,17 @@ Action add_new(Program& program) {
   command.option("--system KIND", options->system,
                  "a system from `orrery list systems` (default: raft if available, otherwise the first)");
   command.option("-o,--output FILE", options->output, "write to this file instead, or - for standard output");
-  if (is_orrery)
-    command.repeatable("--programs SERVERS", options->programs,
+  if (is_orrery) {
+    command.repeatable("--programs SERVERS", options->servers.programs,
                        "create a directory that tests your own servers, given a compose file or 'n1..n3=python3 "
                        "store.py --port 6379'");
+    command.repeatable("--setup JOB", options->servers.setup,
+                       "with --programs: a job that runs before any fault, given as NAME=COMMAND or as a service");
+    command.repeatable("--driver JOB", options->servers.drivers,
+                       "with --programs: a job that sends requests during the faults, such as 'load=python3 load.py'");
+    command.repeatable("--final JOB", options->servers.final_checks,
+                       "with --programs: a job that checks the result once the faults have healed");
+  }
   command.option("--project DIR", options->project,
                  "create a C++ project with a system, an invariant, a mutant, scenarios, tests and a CI workflow");
   command.option("--git ADDRESS", options->git, "with --project: the Git repository from which Meson fetches Orrery");

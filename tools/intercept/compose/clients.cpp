@@ -94,6 +94,17 @@ Server server_of(const ProgramNode& node) {
   return server;
 }
 
+/// Whether it is a known server that may lose acknowledged writes in a crash. Configuration files are not read.
+bool is_volatile(const Server& server) {
+  const auto is_set = [&server](std::string_view option, std::string_view value) {
+    const std::array words{option, value};
+    return !std::ranges::search(server.call, words).empty();
+  };
+  if (has_any(server.call, {"redis-server", "valkey-server"}))
+    return !is_set("--appendonly", "yes") || !is_set("--appendfsync", "always");
+  return has_any(server.call, {"memcached"});
+}
+
 struct StoreServer {
   Words names;
   std::string_view command;
@@ -119,9 +130,12 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
   Store& store = clients.store;
   std::vector<StoreServer> stores;
   for (const ProgramNode& node : nodes) {
+    if (node.is_job()) continue;
     const Server server = server_of(node);
-    if (has_any(server.call, {"--sentinel"})) continue;
-    if (server.protocol == nullptr) {
+    if (has_any(server.call, {"--sentinel", "redis-sentinel"})) {
+      store.has_sentinels = true;
+    } else if (server.protocol == nullptr) {
+      clients.others.insert(clients.others.end(), server.names.begin(), server.names.end());
       for (const std::string& name : server.names)
         if (server.port != 0) clients.listeners.push_back({name, server.port});
     } else if (has_any(server.call, {"--requirepass"})) {
@@ -140,6 +154,7 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
       const bool follows = has_any(server.call, {"--replicaof", "--slaveof"});
       Words& to = follows ? store.replicas : store.nodes;
       to.insert(to.end(), server.names.begin(), server.names.end());
+      store.is_volatile = store.is_volatile || (!follows && is_volatile(server));
       stores.push_back({server.names, node.command});
     }
   }

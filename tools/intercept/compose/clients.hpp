@@ -16,6 +16,8 @@ struct Store {
   std::vector<std::string> nodes;     ///< the nodes that clients contact
   std::vector<std::string> replicas;  ///< replicas of those nodes
   bool is_one = false;                ///< they hold the same data: all but one refer to another
+  bool is_volatile = false;           ///< one of `nodes` is not configured to sync each write, so a crash loses some
+  bool has_sentinels = false;         ///< a failover can lose acknowledged writes
 };
 
 /// A node that listens with some other protocol.
@@ -27,9 +29,11 @@ struct Listener {
 struct Clients {
   Store store;
   std::vector<Listener> listeners;
-  std::vector<LeftOut> left_out;  ///< stores that the built-in clients cannot use
+  std::vector<std::string> others;  ///< servers that are not part of any store: the application
+  std::vector<LeftOut> left_out;    ///< stores that the built-in clients cannot use
 };
 
+/// Looks only at servers, not at jobs.
 [[nodiscard]] Clients clients_for(const std::vector<ProgramNode>& nodes);
 
 }  // namespace orrery::tools

@@ -15,9 +15,8 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/cells.hpp"
-#include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
-#include "tools/intercept/compose/images.hpp"
+#include "tools/intercept/compose/job_services.hpp"
 #include "tools/intercept/compose/shell_words.hpp"
 
 namespace orrery::tools {
@@ -60,21 +59,54 @@ bool is_command(const std::string& given) {
   return given.find('=') != std::string::npos && !fs::exists(given, failed);
 }
 
-ProgramNode program_node_of(const std::string& given, const fs::path& here) {
+/// An option that takes `NAME=COMMAND`, for error messages.
+struct CommandOption {
+  std::string_view name;
+  std::string_view forms;
+};
+
+ProgramNode program_node_of(const std::string& given, const CommandOption& option, const fs::path& here) {
   const std::size_t equals = given.find('=');
   const std::string names(trimmed(std::string_view(given).substr(0, equals)));
   const std::string_view command = trimmed(std::string_view(given).substr(equals + 1));
-  if (names.empty() || command.empty()) throw BadInput(fmt::format("--programs '{}': expected {}", given, forms));
+  if (names.empty() || command.empty())
+    throw BadInput(fmt::format("{} '{}': expected {}", option.name, given, option.forms));
   for (const std::string& name : scenario::names_in(names))
     if (!scenario::is_name(name))
       throw BadInput(
-          fmt::format("--programs '{}': \"{}\" is not a valid node name: expected a letter followed by letters, digits "
+          fmt::format("{} '{}': \"{}\" is not a valid node name: expected a letter followed by letters, digits "
                       "and _; or {}",
-                      given, name, forms));
-  ProgramNode node{names, with_places(command, here)};
-  for (const std::vector<std::string>& call : calls_in(node.command))
-    node.ready = std::max(node.ready, seconds_to_answer(call));
-  return node;
+                      option.name, given, name, option.forms));
+  return {names, with_places(command, here)};
+}
+
+/// Removes the nodes that share a name with `node`. It inherits what they wait for.
+void make_room_for(ProgramNode& node, ProgramNodes& programs) {
+  const std::vector<std::string> names = scenario::names_in(node.names);
+  const auto is_one = [&names](const std::string& name) { return std::ranges::find(names, name) != names.end(); };
+  std::erase_if(programs.without_command, is_one);
+  std::erase_if(programs.nodes, [&](const ProgramNode& other) {
+    if (std::ranges::none_of(scenario::names_in(other.names), is_one)) return false;
+    std::ranges::remove_copy_if(other.waits_for, std::back_inserter(node.waits_for), is_one);
+    return true;
+  });
+}
+
+void add_given_jobs(const std::vector<std::string>& given, std::string_view option, ProgramNode::Role role,
+                    const fs::path& here, ProgramNodes& programs) {
+  constexpr std::string_view job_forms = "the name of a service, or a name and a command: 'load=python3 load.py'";
+  for (const std::string& each : given) {
+    if (each.find('=') != std::string::npos) {
+      ProgramNode job = program_node_of(each, {option, job_forms}, here);
+      job.role = role;
+      make_room_for(job, programs);
+      programs.nodes.push_back(std::move(job));
+    } else if (ProgramNode* const service = node_of_service(programs, each)) {
+      service->role = role;
+    } else {
+      throw BadInput(fmt::format("{} '{}': expected {}", option, each, job_forms));
+    }
+  }
 }
 
 /// The override file that `docker compose` would also read, such as `compose.override.yaml`.
@@ -93,14 +125,14 @@ std::string text_of_file(std::istream& in, const std::string& file) {
 
 }  // namespace
 
-GivenPrograms given_programs(std::istream& in, const std::vector<std::string>& given, const fs::path& here) {
+GivenPrograms given_programs(std::istream& in, const ProgramArguments& given, const fs::path& here) {
   GivenPrograms programs;
   std::vector<ProgramNode> commands;
   std::string file;  // the compose file, for error messages
-  for (const std::string& each : given) {
+  for (const std::string& each : given.programs) {
     if (each.empty()) throw BadInput(fmt::format("--programs: expected {}", forms));
     if (is_command(each)) {
-      commands.push_back(program_node_of(each, here));
+      commands.push_back(program_node_of(each, {"--programs", forms}, here));
       continue;
     }
     if (!file.empty())
@@ -118,20 +150,27 @@ GivenPrograms given_programs(std::istream& in, const std::vector<std::string>& g
     programs.nodes = nodes_of(std::move(compose), here);
   }
   std::vector<ProgramNode>& nodes = programs.nodes.nodes;
-  for (const ProgramNode& command : commands) {
-    const std::vector<std::string> names = scenario::names_in(command.names);
-    const auto is_one = [&names](const std::string& name) {
-      return std::find(names.begin(), names.end(), name) != names.end();
-    };
-    std::erase_if(programs.nodes.without_command, is_one);
-    std::erase_if(nodes, [&](const ProgramNode& node) {
-      const std::vector<std::string> others = scenario::names_in(node.names);
-      return std::any_of(others.begin(), others.end(), is_one);
-    });
+  const std::vector<std::string> tests = test_services(programs.nodes);
+  for (ProgramNode& command : commands) make_room_for(command, programs.nodes);
+  std::ranges::copy(commands, std::back_inserter(nodes));
+  add_given_jobs(given.setup, "--setup", ProgramNode::Role::setup, here, programs.nodes);
+  add_given_jobs(given.drivers, "--driver", ProgramNode::Role::driver, here, programs.nodes);
+  add_given_jobs(given.final_checks, "--final", ProgramNode::Role::final_check, here, programs.nodes);
+  for (const std::string& name : tests) {
+    ProgramNode* const node = node_of_service(programs.nodes, name);
+    if (node == nullptr || node->is_job() || std::ranges::count(commands, node->names, &ProgramNode::names) > 0)
+      continue;
+    node->role = ProgramNode::Role::driver;
+    programs.nodes.left_out.push_back(
+        {fmt::format("`{}`", name),
+         {},
+         "looks like a test, so it is a driver; if it is a server, move it from `drivers` to `nodes`"});
   }
-  std::move(commands.begin(), commands.end(), std::back_inserter(nodes));
+  settle_start_order(programs.nodes);
   const std::vector<std::string>& unknown = programs.nodes.without_command;
-  if (nodes.empty())
+  if (unknown.empty() && !nodes.empty() && std::ranges::all_of(nodes, &ProgramNode::is_job))
+    throw BadInput("--programs: every node is a job; expected at least one server");
+  if (std::ranges::all_of(nodes, &ProgramNode::is_job))
     throw BadInput(
         fmt::format("{}: the command of every service is defined only in its image, which Orrery does not read; give "
                     "one with --programs '{}=COMMAND'",

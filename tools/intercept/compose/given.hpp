@@ -1,4 +1,5 @@
 // Parses the arguments of --programs: Compose files, and nodes with their commands, such as `n1..n3=python3 store.py`.
+// Also parses those of --setup, --driver and --final, which are jobs.
 #pragma once
 
 #include <filesystem>
@@ -15,9 +16,17 @@ struct GivenPrograms {
   std::string source;  ///< the compose file; empty: there is none
 };
 
-/// All of them together: a node that is given with its command takes the place of a service of its name. `-` is a
-/// compose file on standard input. Throws BadInput and scenario::BadScenario.
-[[nodiscard]] GivenPrograms given_programs(std::istream& in, const std::vector<std::string>& given,
+/// The values of the command-line options.
+struct ProgramArguments {
+  std::vector<std::string> programs;
+  std::vector<std::string> setup{};  ///< like the next two: `NAME=COMMAND`, or the name of a service
+  std::vector<std::string> drivers{};
+  std::vector<std::string> final_checks{};
+};
+
+/// All of them together: a node or job that is given with its command takes the place of a service of its name. `-` is
+/// a compose file on standard input. Throws BadInput and scenario::BadScenario.
+[[nodiscard]] GivenPrograms given_programs(std::istream& in, const ProgramArguments& given,
                                            const std::filesystem::path& here);
 
 }  // namespace orrery::tools

@@ -6,6 +6,7 @@ compose_sources = files(
   'given.cpp',
   'image_files.cpp',
   'images.cpp',
+  'job_services.cpp',
   'left_out.cpp',
   'nodes.cpp',
   'service.cpp',

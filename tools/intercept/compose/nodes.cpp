@@ -87,34 +87,11 @@ class Nodes {
                                   {},
                                   fmt::format("renamed to `{}`, also in commands and environment variables", name)});
     }
-    find_starts();
     for (const Service& service : services_) add(service);
     return std::move(result_);
   }
 
  private:
-  [[nodiscard]] const Service* called(const std::string& name) const {
-    const auto found =
-        std::find_if(services_.begin(), services_.end(), [&](const Service& each) { return each.name == name; });
-    return found == services_.end() ? nullptr : &*found;
-  }
-
-  /// Starts each service once its dependencies should be ready. The dependencies have no cycle.
-  void find_starts() {
-    for (bool goes_on = true; std::exchange(goes_on, false);)
-      for (const Service& service : services_)
-        for (const Dependency& other : service.after) {
-          const Service* const first = called(other.service);
-          if (first == nullptr || starts_[service.name] >= ready_at(*first)) continue;
-          starts_[service.name] = ready_at(*first);
-          goes_on = true;
-        }
-  }
-
-  std::uint32_t ready_at(const Service& service) {
-    return starts_[service.name] + seconds_to_answer(words_of(service));
-  }
-
   /// Whether another service waits for this one to exit.
   [[nodiscard]] bool is_job(const Service& service) const {
     return std::any_of(services_.begin(), services_.end(), [&](const Service& each) {
@@ -133,8 +110,15 @@ class Nodes {
     std::vector<std::string> names{name};
     for (std::uint32_t i = 2; i <= service.replicas; ++i)
       names.push_back(name_for(fmt::format("{}_{}", name, i), taken_));
-    result_.nodes.push_back(
-        {fmt::format("{}", fmt::join(names, ", ")), command(service, words), service.ports, ready_at(service)});
+    ProgramNode node{fmt::format("{}", fmt::join(names, ", ")), command(service, words), service.ports};
+    for (const Dependency& other : service.after)
+      if (const auto known = names_.find(other.service); known != names_.end()) node.waits_for.push_back(known->second);
+    if (is_job(service)) node.role = ProgramNode::Role::setup;
+    node.restarts = service.restarts;
+    result_.nodes.push_back(std::move(node));
+    if (service.built_from) result_.sources.insert(*service.built_from);
+    for (const Mount& mount : service.mounts)
+      if (!mount.outside.empty()) result_.sources.insert(mount.outside);
   }
 
   /// Whether the program is a file that exists only in the image.
@@ -152,14 +136,13 @@ class Nodes {
     for (const std::string& word : words) call += " " + quoted_word(word, replacements);
 
     std::string before;
-    if (starts_[service.name] > 0) before = fmt::format("sleep {}; ", starts_[service.name]);
     for (const Mount& mount : service.mounts)
       if (mount.outside.empty() && call.find(own_place(mount.inside)) != std::string::npos)
         before += fmt::format("mkdir -p {}; ", own_place(mount.inside));
     if (const Image* const image = known_image(service.image);
         image != nullptr && words.front() == words_in(image->command).front())
       before += image_file(image->name, service, replacements);
-    return is_job(service) ? fmt::format("{}{} && exec sleep 1d", before, call.substr(1)) : before + "exec" + call;
+    return before + "exec" + call;
   }
 
   const fs::path& here_;
@@ -167,7 +150,6 @@ class Nodes {
   std::set<std::string> taken_;               // node names in use
   std::map<std::string, std::string> names_;  // the node name of each service
   std::vector<Replacement> renamed_;
-  std::map<std::string, std::uint32_t> starts_;  // each service's start time in seconds
   ProgramNodes result_;
 };
 

@@ -68,6 +68,8 @@ class ServiceReader {
     for (const char* key : {"ports", "expose"})
       for (const JsonValue* port : each_of(given(value_, key))) service_.ports.push_back(port_of(*port));
     if (const JsonValue* others = given(value_, "depends_on")) depends_on(*others);
+    const JsonValue* const restart = given(value_, "restart");
+    service_.restarts = restart != nullptr && !restart->text.empty() && restart->text != "no";
     replicas();
     return service_.replicas == 0 ? std::nullopt : std::optional(std::move(service_));
   }

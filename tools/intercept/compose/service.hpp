@@ -37,6 +37,7 @@ struct Service {
   std::vector<std::uint16_t> ports;  ///< container ports, not published ones
   std::vector<Dependency> after;
   std::uint32_t replicas = 1;
+  bool restarts = false;  ///< it has a restart policy, so it is meant to keep running
 };
 
 /// The settings of a Compose file that apply to all of its services.

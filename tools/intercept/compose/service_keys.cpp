@@ -30,7 +30,7 @@ constexpr std::array service_key_groups = std::to_array<Keys>({
     {"container_name domainname hostname links", "ignored: each node is named after its service"},
     {"dns dns_opt dns_search external_links extra_hosts mac_address network_mode networks",
      "all nodes share one network, which `faults` can partition and slow down"},
-    {"healthcheck", "a service starts a fixed time after the services that it depends on"},
+    {"healthcheck", "a node is ready once it listens on a TCP port; for another check, set `ready` in `system`"},
     {"restart", "a program that exits on its own is reported as a failure"},
     {"blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset "
      "device_cgroup_rules devices gpus mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable "

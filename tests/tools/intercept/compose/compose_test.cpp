@@ -46,15 +46,16 @@ TEST_CASE("a service becomes a command with its directory, environment and names
   const ProgramNodes programs = nodes_of(shop(), std::filesystem::current_path());
   REQUIRE(programs.nodes.size() == 4);
   CHECK(command_of(programs, "web") ==
-        "sleep 1; exec env -C '{cwd}/tests/data/compose/shop' PORT=8000 STORE=redis://cache_db:6379 'GREETING=it'\\''s "
+        "exec env -C '{cwd}/tests/data/compose/shop' PORT=8000 STORE=redis://cache_db:6379 'GREETING=it'\\''s "
         "the "
         "shop: {''node} costs $5' python3 web.py");
   CHECK(command_of(programs, "worker, worker_2") ==
-        "sleep 1; exec env -C '{cwd}/tests/data/compose/shop' GREETING=worker STORE=redis://cache_db:6379 python3 "
+        "exec env -C '{cwd}/tests/data/compose/shop' GREETING=worker STORE=redis://cache_db:6379 python3 "
         "worker.py "
         "--every 500");
-  CHECK(command_of(programs, "prepare") == "sh -c 'echo ready' && exec sleep 1d");
+  CHECK(command_of(programs, "prepare") == "exec sh -c 'echo ready'");
   CHECK(command_of(programs, "cache_db") == "exec redis-server --appendonly yes --protected-mode no");
+  CHECK(programs.nodes.front().waits_for == std::vector<std::string>{"cache_db", "prepare"});
   CHECK(is_told(programs.left_out, "`restart` (web, worker): "));
   CHECK(is_told(programs.left_out, "`build` (web): "));
   CHECK(is_told(programs.left_out, "`volumes` (worker): "));

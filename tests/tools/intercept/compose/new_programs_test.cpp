@@ -1,6 +1,7 @@
 // The output of `orrery new --programs` runs unchanged, and nothing is written if it would not run.
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
@@ -36,21 +37,21 @@ TEST_CASE("a store in Python becomes a project with a scenario, a README and a C
   CHECK(has(read_file(project + "/ci.yml").value(), "--security-opt seccomp=unconfined --cap-add SYS_PTRACE"));
 }
 
-TEST_CASE("a project with a store in Python passes, and loses in a crash what it kept in memory") {
+TEST_CASE("the generated faults find that a store keeps its data in memory, and without crashes it passes") {
   NEEDS(need::seccomp());
   const Folder folder;
   const std::string project = folder.at("mine");
   const Ran made =
       orrery({"new", "mine", "-o", project, "--programs", "n1=python3 tests/data/programs/store.py --port 6379"});
   REQUIRE_MESSAGE(made.status == 0, made.err);
-  const Ran ran = orrery({"run", project, "--json"});
+  const Ran crashed = orrery({"run", project});
+  CHECK(crashed.status == 1);
+  CHECK(has(crashed.out, "violates linearizable"));
+  const Ran ran = orrery({"run", project, "--json", "--set", "faults.kill=null", "--set", "faults.power=null"});
   CHECK_MESSAGE(ran.status == 0, ran.err);
   const Json result = Json::parse(ran.out).at("results").at(0);
   CHECK(result.at("stats").at("load.ops.ok") > 50);
-  CHECK(result.at("faults").at(0).at("fired") == 1);
-  const Ran crashed = orrery({"run", project, "--fault", R"({"at": "3s", "crash": "n1", "for": "500ms"})"});
-  CHECK(crashed.status == 1);
-  CHECK(has(crashed.out, "violates linearizable"));
+  for (const Json& fault : result.at("faults")) CHECK(fault.at("fired") > 0);
 }
 
 TEST_CASE("only properties that can hold are declared") {
@@ -67,6 +68,8 @@ TEST_CASE("only properties that can hold are declared") {
   const Json one = made({"n1=redis-server"});
   CHECK(one["check"] == Json{"programs", "linearizable"});
   CHECK(one["system"]["client"] == "redis");
+  CHECK_FALSE(has(one["faults"].dump(), "crash"));  // by default, Redis is not durable
+  CHECK(has(made({"n1=redis-server --appendonly yes --appendfsync always"})["faults"].dump(), "crash"));
   // Three that know nothing of each other are three stores.
   CHECK(made({"n1..n3=redis-server"})["check"] == Json{"programs"});
   const Json replicated =
@@ -74,18 +77,121 @@ TEST_CASE("only properties that can hold are declared") {
   CHECK(replicated["check"] == Json{"programs", "linearizable"});
   CHECK(replicated["system"]["client"] == "redis_primary");
   CHECK(replicated["system"]["port"] == 7000);
-  CHECK(replicated["faults"][0]["isolate"] == "r2");
+  CHECK(replicated["faults"][0]["isolate"] == "1 of servers");
+  const Json with_failover =
+      made({"r1=redis-server", "r2=redis-server --replicaof r1 6379", "s=redis-server s.conf --sentinel"});
+  CHECK(with_failover["faults"][0]["isolate"] == "1 of [r2]");
   const Json elected =
       made({"n1..n3=etcd --name {node} --initial-cluster "
             "n1=http://{ip:n1}:2380,n2=http://{ip:n2}:2380,n3=http://{ip:n3}:2380"});
-  CHECK(elected["faults"][0]["crash"] == "leader");
+  CHECK(elected["system"].contains("leader"));
   CHECK(elected["workload"][0]["from"] == "3s");
   const Json unknown = made({"a, b=sleep 100"});
-  CHECK(unknown["check"] == Json{"programs"});
+  CHECK_FALSE(has(unknown["check"].dump(), "linearizable"));
+  CHECK(unknown["budget"]["nodes"] == 2);
   CHECK_FALSE(unknown.contains("workload"));
   const Json web = made({"site=python3 -m http.server 8000 --bind 0.0.0.0"});
-  CHECK(has(web["system"]["nodes"]["visitor"], "http://site:8000/"));
+  CHECK(has(web["system"]["drivers"]["visitor"], "http://site:8000/"));
   CHECK_FALSE(made({"n1=redis-server --requirepass x"}).contains("workload"));
+}
+
+/// The application of the following tests: Redis, two web servers, a worker and a test.
+constexpr const char* shop_services = R"({"services": {
+  "redis": {"image": "redis", "command": "--appendonly yes --appendfsync always"},
+  "api1": {"command": "gunicorn -b 0.0.0.0:8000 api:app", "depends_on": ["redis"]},
+  "api2": {"command": "gunicorn -b 0.0.0.0:8000 api:app", "depends_on": ["redis"]},
+  "worker": {"command": "python worker.py", "depends_on": ["redis"]},
+  "buyer": {"command": "python buyer.py", "depends_on": ["api1", "api2"]}}})";
+
+/// The scenario that `new` generates for a Compose file and further arguments.
+Json generated_for(const std::string& services, const std::vector<std::string>& further = {}) {
+  const Folder folder;
+  std::vector<std::string> arguments{"new", "x", "-o", folder.at("x"), "--programs", "-"};
+  arguments.insert(arguments.end(), further.begin(), further.end());
+  const Ran ran = orrery(std::move(arguments), services);
+  REQUIRE_MESSAGE(ran.status == 0, ran.err);
+  return scenario_of(folder.at("x"));
+}
+
+TEST_CASE("an application is driven by its own test, and its database gets no load of its own") {
+  const Json scenario = generated_for(shop_services);
+  const Json& system = scenario["system"];
+  CHECK(system["drivers"] == Json{{"buyer", "exec python3 buyer.py"}});
+  CHECK(system["final"] == Json::object());
+  CHECK(system["waits_for"] == Json{{"api1, api2", "redis"}, {"worker", "redis"}});
+  CHECK_FALSE(scenario.contains("workload"));
+  CHECK_FALSE(has(system.dump(), "sleep"));
+}
+
+TEST_CASE("the example applications use the generated faults") {
+  const Json generated = generated_for(shop_services);
+  const Json shipped = Json::parse(read_file("scenarios/applications/_faults.json").value());
+  for (const char* key : {"duration", "calm", "faults", "check"}) CHECK(generated.at(key) == shipped.at(key));
+  CHECK_FALSE(generated.contains("network"));
+}
+
+TEST_CASE("a service that may be a server is not taken for a test") {
+  const auto is_driver = [](const std::string& name, const std::string& settings) {
+    const std::string services = R"({"services": {"web": {"command": "serve", "ports": [80]}, ")" + name +
+                                 R"(": {"command": "run")" + settings + "}}}";
+    return generated_for(services)["system"]["drivers"].contains(name);
+  };
+  CHECK(is_driver("x", R"(, "depends_on": ["web"])"));
+  CHECK(is_driver("x", R"(, "depends_on": ["web"], "restart": "no")"));
+  CHECK(is_driver("e2e_tests", ""));
+  CHECK_FALSE(is_driver("x", ""));
+  CHECK_FALSE(is_driver("attestation", ""));
+  CHECK_FALSE(is_driver("x", R"(, "depends_on": ["web"], "restart": "always")"));
+  CHECK_FALSE(is_driver("x", R"(, "depends_on": ["web"], "ports": [443])"));
+  CHECK(generated_for(shop_services, {"--programs", "buyer=serve"})["system"]["nodes"].contains("buyer"));
+}
+
+TEST_CASE("jobs are given as services or as commands") {
+  const Json system = generated_for(shop_services, {"--final", "buyer", "--setup", "schema=true", "--driver",
+                                                    "load1..load2=python3 tests/data/programs/store.py"})["system"];
+  CHECK(system["setup"] == Json{{"schema", "true"}});
+  CHECK(system["drivers"] == Json{{"load1..load2", "python3 '{cwd}/tests/data/programs/store.py'"}});
+  CHECK(system["final"] == Json{{"buyer", "exec python3 buyer.py"}});
+
+  const Folder folder;
+  const auto refused = [&](std::vector<std::string> arguments, std::string_view error) {
+    arguments.insert(arguments.begin(), {"new", "x", "-o", folder.at("x")});
+    const Ran ran = orrery(std::move(arguments));
+    CHECK(ran.status == 2);
+    CHECK_MESSAGE(has(ran.err, error), ran.err);
+  };
+  refused({"--driver", "a=true"}, "need --programs");
+  refused({"--programs", "n1=serve", "--driver", "python3 load.py"}, "--driver 'python3 load.py': expected the name");
+  refused({"--programs", "n1=serve", "--final", "audit="}, "--final 'audit=': expected");
+  refused({"--programs", "n1=serve", "--driver", "n1"}, "expected at least one server");
+}
+
+TEST_CASE("services that must complete become setup jobs, in the order of their dependencies") {
+  const Folder folder;
+  const std::string file = folder.write("c.json", R"({"services": {"db": {"image": "postgres"},
+      "fill": {"command": "fill", "depends_on": {"migrate": {"condition": "service_completed_successfully"}}},
+      "migrate": {"command": "migrate"},
+      "app": {"command": "serve", "depends_on": {"db": {}, "fill": {"condition": "service_completed_successfully"}}}}})");
+  REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--programs", file, "--setup", "last=true"}).status == 0);
+  const std::string text = read_file(folder.at("x/scenario.json")).value();
+  CHECK(has(text, R"("setup": {"migrate": "exec migrate", "fill": "exec fill", "last": "true"})"));
+  CHECK(has(text, R"("waits_for": {"app": "fill"})"));  // db was skipped
+}
+
+TEST_CASE("the CI job installs the application's dependencies and fuzzes") {
+  const Folder folder;
+  for (const char* file : {"api/requirements.txt", "web/package.json", "web/package-lock.json", "jobs/go.mod"})
+    static_cast<void>(folder.write(file, ""));
+  const std::string file = folder.write("c.json", R"({"services": {"redis": {"image": "redis"},
+      "api": {"build": "api", "command": "gunicorn api:app"}, "web": {"build": "./web/", "command": "node web.js"},
+      "jobs": {"command": "jobs", "volumes": ["./jobs:/src"]}}})");
+  REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--programs", file}).status == 0);
+  const std::string workflow = read_file(folder.at("x/ci.yml")).value();
+  CHECK(has(workflow, " curl golang-go nodejs npm python3-pip redis-server\n"));
+  CHECK(has(workflow, "/api && pip install --break-system-packages -r requirements.txt)\n"));
+  CHECK(has(workflow, "/web && npm ci)\n"));
+  CHECK(has(workflow, "/jobs && GOBIN=/usr/local/bin go install ./...)\n"));
+  CHECK(has(workflow, "orrery fuzz "));
 }
 
 TEST_CASE("a service that only its image can start is given a command beside the file") {

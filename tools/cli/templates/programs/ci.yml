@@ -1,4 +1,4 @@
-# Runs the scenario of @NAME@. Orrery is installed from the URL in the repository variable ORRERY_PACKAGE.
+# Fuzzes the scenario of @NAME@. Orrery is installed from the URL in the repository variable ORRERY_PACKAGE.
 name: @NAME@
 
 on:
@@ -19,7 +19,7 @@ jobs:
         --security-opt seccomp=unconfined --cap-add SYS_PTRACE
         --security-opt apparmor=unconfined --cap-add SYS_ADMIN
         --shm-size 4g
-    timeout-minutes: 15
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - name: Install the servers and Orrery
@@ -27,10 +27,19 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends @INSTALLED@
           curl -fsSL -o /tmp/orrery.deb "${PACKAGE:?the variable ORRERY_PACKAGE of this repository is not set}"
-          apt-get install -y /tmp/orrery.deb
+          apt-get install -y /tmp/orrery.deb@DEPENDENCIES@
         env:
           PACKAGE: ${{ vars.ORRERY_PACKAGE }}
-      - name: Run
-        run: |
-          orrery run @FOLDER@
         working-directory: @WHERE@
+      - name: Fuzz
+        run: |
+          orrery fuzz @FOLDER@/scenario.json --seeds "$SEEDS" --out orrery-out
+        env:
+          SEEDS: ${{ vars.ORRERY_SEEDS || '200' }}
+        working-directory: @WHERE@
+      - name: Keep the failures and their diagrams
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: orrery-out
+          path: @FOUND@

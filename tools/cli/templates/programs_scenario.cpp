@@ -1,0 +1,160 @@
+// Faults are injected for 10 seconds. scenarios/applications/_faults.json has the same ones, and its examples show
+// which bugs they find.
+#include "tools/cli/templates/programs_scenario.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/scenario/binding.hpp"
+#include "sim/trace/json_value.hpp"
+#include "tools/base/input/formatting.hpp"
+#include "tools/base/input/needed_programs.hpp"
+#include "tools/intercept/compose/images.hpp"
+
+namespace orrery::tools {
+namespace {
+
+using trace::Json;
+
+/// Whether the port is a conventional one for web servers.
+bool is_for_browsers(const Listener& listener) {
+  return listener.port == 80 || listener.port == 3000 || listener.port == 5000 || listener.port / 1000 == 8;
+}
+
+/// Requests each home page until some time after the faults have ended.
+std::string visitor_command(const std::vector<Listener>& web_servers) {
+  std::string calls;
+  for (const Listener& each : web_servers)
+    calls +=
+        fmt::format(" curl -sS -m 1 -o /dev/null -w '{0} %{{http_code}}\\n' http://{0}:{1}/;", each.node, each.port);
+  return fmt::format("for i in $(seq 40); do{} sleep 0.5; done", calls);
+}
+
+/// Gives neighbors that differ only in their names one entry: `"api1, api2"`.
+std::vector<ProgramNode> with_equal_nodes_merged(const std::vector<ProgramNode>& nodes) {
+  std::vector<ProgramNode> merged;
+  for (const ProgramNode& node : nodes) {
+    if (!merged.empty() && merged.back().command == node.command && merged.back().role == node.role &&
+        merged.back().waits_for == node.waits_for)
+      merged.back().names += ", " + node.names;
+    else
+      merged.push_back(node);
+  }
+  return merged;
+}
+
+Json commands_by_name(const ProgramsPlan& plan, ProgramNode::Role role) {
+  Json commands = Json::object();
+  for (const ProgramNode& node : plan.nodes)
+    if (node.role == role) commands[node.names] = node.command;
+  return commands;
+}
+
+Json programs_system(const ProgramsPlan& plan) {
+  using Role = ProgramNode::Role;
+  Json system = {{"kind", "programs"}, {"nodes", commands_by_name(plan, Role::server)}};
+  for (const ProgramNode& node : plan.nodes)
+    if (!node.waits_for.empty()) system["waits_for"][node.names] = fmt::format("{}", fmt::join(node.waits_for, ", "));
+  if (plan.has(Role::setup)) system["setup"] = commands_by_name(plan, Role::setup);
+  // For an application, empty objects show where its jobs belong.
+  if (!plan.loads_store) system["drivers"] = commands_by_name(plan, Role::driver);
+  if (!plan.loads_store || plan.has(Role::final_check)) system["final"] = commands_by_name(plan, Role::final_check);
+  if (!plan.loads_store) return system;
+
+  const Store& store = plan.clients.store;
+  system["client"] = store.replicas.empty() ? store.client : "redis_primary";
+  if (store.port != 0) system["port"] = store.port;
+  if (plan.checks_linearizability && store.client == "etcd" && store.nodes.size() > 2)
+    for (const char* role : {"leader", "candidate", "follower"})
+      system[role] = fmt::format("became {} at term (\\d+)", role);
+  return system;
+}
+
+Json store_workload(const ProgramsPlan& plan) {
+  std::uint32_t seconds = 1;
+  for (const ProgramNode& node : plan.nodes)
+    for (const std::vector<std::string>& call : calls_in(node.command))
+      seconds = std::max(seconds, seconds_to_answer(call));
+  return {{"id", "load"}, {"kind", "kv"}, {"clients", 3}, {"rate", "20/s"}, {"from", fmt::format("{}s", seconds)}};
+}
+
+Json random_faults(const ProgramsPlan& plan) {
+  const std::string victim =
+      plan.spares_primary ? fmt::format("1 of [{}]", fmt::join(plan.clients.store.replicas, ", ")) : "1 of servers";
+  Json faults = Json::array();
+  const auto add = [&faults](const char* id, const Json& action) {
+    // Unlike an exponential interval, this one makes every fault occur in every run.
+    faults.push_back({{"id", id}, {"every", "1s..7s"}});
+    faults.back().update(action);
+  };
+  add("partition", {{"isolate", victim}, {"for", "100ms..2s"}});
+  // TCP retransmits, so a reply can arrive after its timeout or after a later message. Because only some are lost, a
+  // request with several steps can fail at any of them.
+  if (!plan.spares_primary)
+    add("replies", {{"drop", "Segment[kind==data,by_opener==false]"}, {"share", 0.5}, {"for", "1s..3s"}});
+  add("pause", {{"pause", victim}, {"for", "100ms..2s"}});
+  if (plan.spares_primary || !plan.checks_linearizability || !plan.clients.store.is_volatile) {
+    add("kill", {{"crash", victim}, {"lose", "nothing"}, {"for", "100ms..1s"}});
+    add("power", {{"crash", victim}, {"for", "100ms..1s"}});
+  }
+  add("clock", {{"clock_jump", victim}, {"by", "-3s..3s"}});
+  return faults;
+}
+
+}  // namespace
+
+bool ProgramsPlan::has(ProgramNode::Role role) const { return std::ranges::count(nodes, role, &ProgramNode::role) > 0; }
+
+ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes) {
+  ProgramsPlan plan;
+  plan.nodes = with_equal_nodes_merged(nodes);
+  plan.clients = clients_for(nodes);
+  std::vector<std::string> taken;
+  for (const ProgramNode& node : nodes)
+    for (const std::string& name : scenario::names_in(node.names)) {
+      taken.push_back(name);
+      if (!node.is_job()) plan.servers.push_back(name);
+    }
+  const Store& store = plan.clients.store;
+  const bool has_driver = plan.has(ProgramNode::Role::driver);
+  plan.loads_store = !store.client.empty() && plan.clients.others.empty() && !has_driver;
+  plan.checks_linearizability = plan.loads_store && store.is_one;
+  plan.spares_primary = plan.checks_linearizability && store.has_sentinels && !store.replicas.empty();
+  if (!plan.clients.others.empty() || has_driver) plan.clients.left_out.clear();  // they are about the built-in clients
+
+  std::vector<Listener> web_servers = plan.clients.listeners;
+  std::erase_if(web_servers, [](const Listener& each) { return !is_for_browsers(each); });
+  if (!has_driver && !web_servers.empty()) {
+    plan.visitor = "visitor";
+    while (std::ranges::count(taken, plan.visitor) > 0) plan.visitor += '_';
+    plan.nodes.push_back({plan.visitor, visitor_command(web_servers), {}, {}, ProgramNode::Role::driver});
+  }
+  return plan;
+}
+
+std::string programs_scenario(const std::string& name, const ProgramsPlan& plan) {
+  Json json;
+  json["orrery"] = 1;
+  json["name"] = name;
+  // An application may have to wait until a lock or lease expires, commonly for 30 seconds. Idle time costs little.
+  json["duration"] = plan.loads_store ? "20s" : "60s";
+  json["calm"] = plan.loads_store ? "10s" : "50s";
+  json["system"] = programs_system(plan);
+  if (plan.loads_store) {
+    json["network"] = {{"latency", "0.2ms..2ms"}};
+    json["workload"] = Json::array({store_workload(plan)});
+  }
+  json["faults"] = random_faults(plan);
+  // By default a minority of the servers may be faulty at once, which of one or two is none.
+  if (plan.servers.size() < 3) json["budget"] = {{"nodes", plan.servers.size()}};
+  json["check"] = {"programs"};
+  if (plan.checks_linearizability) json["check"].push_back("linearizable");
+  if (!plan.loads_store) json["check"].push_back({{"claim", "programs.answers"}, {"within", "45s"}});
+  return formatted(name, trace::line_of(json));
+}
+
+}  // namespace orrery::tools

@@ -1,0 +1,30 @@
+// Generates the scenario of `orrery new --programs`: random faults, and only such properties as a correct system has.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/intercept/compose/clients.hpp"
+#include "tools/intercept/compose/nodes.hpp"
+
+namespace orrery::tools {
+
+/// The decisions behind the generated scenario and README.
+struct ProgramsPlan {
+  std::vector<ProgramNode> nodes;    ///< with the jobs, and with `visitor`
+  std::vector<std::string> servers;  ///< the names of those that are not jobs
+  Clients clients;
+  bool loads_store = false;             ///< there is only a store, so the built-in clients send it requests
+  bool checks_linearizability = false;  ///< and its servers hold the same data
+  bool spares_primary = false;          ///< and a failover would violate linearizability
+  std::string visitor;                  ///< the driver that stands in for the user's own; empty if there is none
+
+  [[nodiscard]] bool has(ProgramNode::Role role) const;
+};
+
+[[nodiscard]] ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes);
+
+/// The text of `scenario.json`.
+[[nodiscard]] std::string programs_scenario(const std::string& name, const ProgramsPlan& plan);
+
+}  // namespace orrery::tools
