@@ -129,6 +129,10 @@ test('servers', python, args: [files('tools/real/serve/servers_test.py'), orrery
 test('findings', python, args: [files('system/findings_test.py'), orrery], suite: 'unit', timeout: test_time)
 # The bugs of the example applications, from the generated faults.
 test('applications', python, args: [files('system/applications_test.py'), orrery], suite: 'unit', timeout: test_time)
+# Applications as nodes.
+foreach name : ['assertions', 'empty_passes', 'jobs']
+  test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
+endforeach
 # The network interfaces of a node.
 test('interfaces', python, args: [files('tools/intercept/interfaces_test.py'), orrery], suite: 'unit', timeout: test_time)
 

@@ -32,8 +32,9 @@ void PhaseFollower::begin(World& world, const Plan& plan, Faults& faults) {
 
 bool PhaseFollower::after(World& world, const Plan& plan, Faults& faults) {
   if (phases_ == nullptr || !all_have_booted(world)) return false;
-  Phases::Requests requests =
-      phases_->advance(world, {world.now(), faults.state().healed, world.now() >= end_of_test(plan)});
+  // A permanent fault never heals, but it has to have started.
+  const bool healed = faults.state().healed && std::ranges::all_of(faults.actions(), &Faults::ActionState::exhausted);
+  Phases::Requests requests = phases_->advance(world, {world.now(), healed, world.now() >= end_of_test(plan)});
   for (const NodeId node : requests.wake) world.wake_machine(node);
   report_overdue(world, plan, std::move(requests.overdue));
   if (!phases_->is_setting_up()) faults.release(world);

@@ -68,6 +68,13 @@ std::string shell_word(std::string_view word) {
 
 std::string visible(std::string_view text) { return scenario::without_controls(text); }
 
+std::string visible_lines(std::string_view text) {
+  std::string lines;
+  for (std::size_t end = 0; (end = text.find('\n')) != std::string_view::npos; text.remove_prefix(end + 1))
+    lines += visible(text.substr(0, end)) + '\n';
+  return lines + visible(text);
+}
+
 std::string did_you_mean(std::string_view given, std::span<const std::string> names) {
   const auto meant = sim::nearest(given, names);
   return meant ? fmt::format("; did you mean \"{}\"?", *meant) : std::string();

@@ -278,8 +278,8 @@ void run_campaign(const Prepared& prepared, campaign::Report& report, Console& c
         if (journal) journal->append(record, spent());
         if (!record.failure || is_told(*record.failure)) return;
         told.push_back(*record.failure);
-        progress.say(
-            fmt::format("seed {}: {} ({})", record.seed, record.failure->claim, campaign::group_of(*record.failure)));
+        progress.say(fmt::format("seed {}: {} ({})", record.seed, visible(record.failure->claim),
+                                 campaign::group_of(*record.failure)));
       },
       [&] { progress.show(campaign.standing()); });
   if (journal) journal->end(spent());
@@ -305,7 +305,8 @@ void write_end(const Prepared& prepared, const campaign::Report& report, Console
                         ? std::nullopt
                         : read_file(fs::path(prepared.options.out) / group->reproduction.file);
   console.out << '\n'
-              << console.painted(Paint::bad, group->failure.claim) << fmt::format(": {}\n", group->failure.evidence)
+              << console.painted(Paint::bad, visible(group->failure.claim))
+              << fmt::format(": {}\n", visible_lines(group->failure.evidence))
               << (kept ? *kept : scenario_of(prepared.scenarios, *group))
               << replay_command(report, *group, prepared.options.out) << '\n';
 }

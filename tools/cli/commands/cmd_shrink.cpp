@@ -44,7 +44,7 @@ std::string default_output(const sim::Plan& plan, const Shrunk& shrunk, std::uin
 }
 
 std::string what_fell(const Shrunk& shrunk) {
-  if (!shrunk.claim.empty()) return shrunk.claim + " is violated";
+  if (!shrunk.claim.empty()) return visible(shrunk.claim) + " is violated";
   if (shrunk.crash == hang) return "the run hangs";
   return shrunk.crash.empty() ? "the run fails" : shrunk.crash;
 }

@@ -109,13 +109,14 @@ void ClientAnswers::fail(const Step& step, std::string reason) {
 
 std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const {
   if (!asker.runs) return {};
+  if (asker.last_failed && now - asker.last_activity <= longest_pause)
+    return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
   if (is_driver(node))
     for (const auto& [key, request] : asker.connections)
       if (request.is_open && request.sent >= asker.last_activity)
         return fmt::format("{} has been waiting for {} since {}", world.name(node), world.name(key.first),
                            print_duration(request.sent));
-  if (!asker.last_failed || now - asker.last_activity > longest_pause) return {};
-  return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
+  return {};
 }
 
 std::optional<bool> ClientAnswers::are_programs_answered(const WorldView& world, Duration now) const {

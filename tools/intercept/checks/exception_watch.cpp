@@ -90,7 +90,7 @@ void ExceptionWatch::add_javascript_or_java(std::string_view line) {
     if (line.starts_with("Exception in thread \"")) found_ = thrown_ = {previous_, ""};
     return;
   }
-  const std::string_view frame = sim::trimmed(line);
+  const std::string_view frame = sim::trimmed(line, " \t");
   if (!frame.starts_with("at ") || std::exchange(has_frame_, true)) return;
   thrown_ = {previous_, excerpt_of(frame.substr(3), exception_size_max)};
   // As Express and others log them. A failed fetch() is a TypeError too, so that type alone means nothing.

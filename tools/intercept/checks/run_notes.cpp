@@ -49,6 +49,9 @@ void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
   constexpr std::size_t lines_of_others = 3;
   remarks.warnings.assign(warnings_.begin(), warnings_.end());
   warn_of_silence(world, remarks);
+  if (output_.empty() && !config_.options.facts.empty())
+    remarks.warnings.emplace_back(
+        R"(no program printed anything, so the patterns in "facts" checked nothing; a check that has to finish belongs in "final")");
   for (const auto& [node, tail] : output_)
     if (std::vector<std::string> lines = tail.last(node == blamed_ ? lines_of_blamed : lines_of_others); !lines.empty())
       remarks.last_lines.push_back({std::string(world.name(node)), std::move(lines)});
