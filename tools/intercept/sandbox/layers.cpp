@@ -47,7 +47,7 @@ std::vector<std::string> host_mount_points() {
 }
 
 /// Sorted, because the order of creation shows in directory listings.
-std::vector<std::filesystem::directory_entry> sorted_entries(const std::string& directory) {
+std::vector<std::filesystem::directory_entry> sorted_host_entries(const std::string& directory) {
   std::error_code failed;
   std::vector<std::filesystem::directory_entry> entries{std::filesystem::directory_iterator(directory, failed), {}};
   std::ranges::sort(entries);
@@ -70,7 +70,7 @@ bool mirror_directory(const Place& place) {
 }
 
 void mirror_subdirectories(const Place& place, int depth) {
-  for (const auto& entry : sorted_entries(place.seen)) {
+  for (const auto& entry : sorted_host_entries(place.seen)) {
     std::error_code failed;
     const Place below = place_below(place, entry.path().filename());
     if (entry.is_directory(failed) && mirror_directory(below) && depth > 1) mirror_subdirectories(below, depth - 1);
@@ -132,7 +132,7 @@ class LayerBuilder {
 
   bool split(const Place& place) {
     if (!tree_.bind(place.kept, place.seen, MountTree::Access::writable)) return false;
-    for (const auto& entry : sorted_entries(place.seen)) {
+    for (const auto& entry : sorted_host_entries(place.seen)) {
       const Place below = place_below(place, entry.path().filename());
       std::error_code failed;
       const std::filesystem::file_status status = entry.symlink_status(failed);
