@@ -5,6 +5,7 @@
 #include <vector>
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include "tests/support/needs.hpp"
 #include "tests/tools/intercept/driven_program.hpp"
@@ -33,7 +34,7 @@ Messages sent_by(const std::string& line, std::uint64_t seed = 1) {
 TEST_CASE("an object ends at its matching brace, whatever its strings contain") {
   for (const std::string object :
        {R"({})", R"({"a": {"b": [{}, {"c": 1}]}})", R"({"}\"{": "\\"})", "{\n \"a\":\n {}\n}"})
-    CHECK(split_bytewise(object + object + "\n" + object) == Messages{object, object, object});
+    CHECK(split_bytewise(fmt::format("{0}{0}\n{0}", object)) == Messages{object, object, object});
 }
 
 TEST_CASE("stray text and an object that breaks off do not swallow the next object") {

@@ -69,8 +69,10 @@ int run_parsed(std::vector<std::string> words, Console& console) {
   program.begin_group("Debugging commands");
   actions.emplace("play", add_play(program));
   actions.emplace("show", add_show(program));
-  if (has_shipped_systems) actions.emplace("shell", add_shell(program));
-  if (has_shipped_systems) actions.emplace("debug", add_debug(program));
+  if (has_shipped_systems || std::ranges::any_of(console.systems, &System::runs_programs)) {
+    actions.emplace("shell", add_shell(program));
+    actions.emplace("debug", add_debug(program));
+  }
   actions.emplace("diff", add_diff(program));
   program.begin_group("Further testing commands");
   actions.emplace("explore", add_explore(program));
