@@ -137,6 +137,10 @@ server.handle_request()"""
         self.passes(self.system(source % "ConnectionResetError()"))
         self.assertEqual(len(self.times("Traceback")), 1)
 
+    def test_one_just_before_the_final_checks_end(self) -> None:
+        system = self.system("import time; time.sleep(2); assert False")
+        self.violates("programs.no_report", {**system, "final": {"f": "sleep 1.05"}})
+
     def test_a_logged_exception_does_not_count(self) -> None:
         self.passes(
             self.system("import traceback\ndef f():\n  try: {}[1]\n  except KeyError: traceback.print_exc()\nf()")

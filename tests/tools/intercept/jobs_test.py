@@ -181,6 +181,7 @@ class TestCommands(ScenarioRuns):
             helper_a="exit 1",
         )
         self.passes(self.SYSTEM, faults=[{"at": "0s", "clock_jump": "n1", "by": "1s"}])
+        self.call("run", "s.json", "--verify-determinism", status=0)
         (first_end,) = self.times("end first_a")
         self.assertGreaterEqual(
             min(self.times("begin parallel") + self.times("begin anytime") + self.times("* clock")), first_end

@@ -116,7 +116,11 @@ bool Coordinator::run_recovery(const WorldView& world, Duration now) {
 bool Coordinator::run_final(const WorldView& world) {
   start_those_due(NodeKind::final);
   const bool tests_are_done = tests_.empty() || tests_.run_last(world, orders_);
-  return tests_are_done && all_done(NodeKind::final);
+  // A request of a final check may just have caused one.
+  const auto has_exception = [&](NodeId node) {
+    return world.up(node) && world.process(node).as<Node>()->has_pending_exception();
+  };
+  return tests_are_done && all_done(NodeKind::final) && std::ranges::none_of(config_.servers, has_exception);
 }
 
 Phases::Requests Coordinator::advance(const WorldView& world, const Progress& progress) {

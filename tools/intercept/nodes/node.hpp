@@ -51,6 +51,8 @@ class Node final : public Process {
   [[nodiscard]] bool is_reachable_at(std::uint16_t port) const;
   /// What its threads wait for, if it is deadlocked; otherwise empty.
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
+  /// Whether it has printed an uncaught exception that is not reported yet.
+  [[nodiscard]] bool has_pending_exception() const { return output_.exception_due() != Monotonic::max(); }
   /// Its most recent output, joined into one line.
   [[nodiscard]] const std::string& last_lines() const { return output_.tail().joined(); }
 
