@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/assertion_names.hpp"
 #include "algorithms/process/check_system.hpp"
 #include "sim/scenario/schema_object.hpp"
 
@@ -129,7 +130,8 @@ class Schema {
       case Value::workload_kind:
         return matching(kKindPattern);
       case Value::claim:
-        return name_of_family(claims_);
+        return one_of({Json{{"enum", claims_}}, matching("^" + strangers(claims_)),
+                       matching(fmt::format("^{}", assertion_prefix))});
       case Value::claims:
         return one_of({reference("claim"), matching("^ENSURE\\("), list_of(reference("claim"), false)});
       case Value::mutants:
@@ -195,7 +197,7 @@ class Schema {
         Json claim = Object().add(claim_keys()).closed();
         claim.update(any_required(std::vector<std::string_view>{"claim", "id"}));
         return list_of(
-            one_of({reference("claim"), matching(fmt::format("^!({})$", alternatives(claims_))),
+            one_of({reference("claim"), matching(fmt::format("^!({}|{}.*)$", alternatives(claims_), assertion_prefix)),
                     matching(fmt::format("^!{}", strangers(claims_))), std::move(claim), reference("instead")}));
       }
       case Value::expect: {
