@@ -98,7 +98,7 @@ Server server_of(const ProgramNode& node) {
 bool is_volatile(const Server& server) {
   const auto is_set = [&server](std::string_view option, std::string_view value) {
     const std::array words{option, value};
-    return !std::ranges::search(server.call, words).empty();
+    return std::search(server.call.begin(), server.call.end(), words.begin(), words.end()) != server.call.end();
   };
   if (has_any(server.call, {"redis-server", "valkey-server"}))
     return !is_set("--appendonly", "yes") || !is_set("--appendfsync", "always");

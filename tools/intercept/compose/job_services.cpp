@@ -58,13 +58,13 @@ void settle_start_order(ProgramNodes& programs) {
     for (const ProgramNode& node : nodes)
       for (const std::string& name : scenario::names_in(node.names))
         for (const std::string& other : node.waits_for) depths[name] = std::max(depths[name], depths[other] + 1);
-  const auto setup = std::ranges::stable_partition(
-      nodes, [](const ProgramNode& node) { return node.role != ProgramNode::Role::setup; });
-  // A job that was given only as a command has no dependencies, and runs after the services.
-  std::ranges::stable_sort(setup, {}, [&depths](const ProgramNode& job) {
-    const auto depth = depths.find(scenario::names_in(job.names).front());
-    return depth == depths.end() ? depths.size() : depth->second;
-  });
+  // Other nodes keep their order. A job that was given only as a command has no depth, and runs after the services.
+  const auto position = [&depths](const ProgramNode& node) -> std::size_t {
+    if (node.role != ProgramNode::Role::setup) return 0;
+    const auto depth = depths.find(scenario::names_in(node.names).front());
+    return 1 + (depth == depths.end() ? depths.size() : depth->second);
+  };
+  std::ranges::stable_sort(nodes, {}, position);
 
   std::set<std::string> awaitable;
   for (const ProgramNode& node : nodes)
