@@ -171,7 +171,8 @@ TEST_CASE("services that must complete become setup jobs, in the order of their 
   const std::string file = folder.write("c.json", R"({"services": {"db": {"image": "postgres"},
       "fill": {"command": "fill", "depends_on": {"migrate": {"condition": "service_completed_successfully"}}},
       "migrate": {"command": "migrate"},
-      "app": {"command": "serve", "depends_on": {"db": {}, "fill": {"condition": "service_completed_successfully"}}}}})");
+      "app": {"command": "serve",
+              "depends_on": {"db": {}, "fill": {"condition": "service_completed_successfully"}}}}})");
   REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--programs", file, "--setup", "last=true"}).status == 0);
   const std::string text = read_file(folder.at("x/scenario.json")).value();
   CHECK(has(text, R"("setup": {"migrate": "exec migrate", "fill": "exec fill", "last": "true"})"));
