@@ -78,7 +78,7 @@ TEST_CASE("an identifier in the evidence selects its requests, their fault and t
   CHECK(texts_with(figure, "POST /deposits/") == 2);    // and the last call before the violation
   CHECK(texts_with(figure, "RPUSH ledger d-17") == 3);  // sent, read after the pause, and sent again
   CHECK(texts_with(figure, "waits: db is paused") == 1);
-  CHECK(texts_with(figure, "api gives up after 298 ms") == 1);
+  CHECK(texts_with(figure, "api gives up on db after 298 ms") == 1);
   CHECK(texts_with(figure, "pause db, for") == 1);
   CHECK(texts_with(figure, "api logs: retrying d-17") == 1);
   CHECK(texts_with(figure, "each deposit counts once") == 1);
@@ -100,6 +100,24 @@ TEST_CASE("a request that skipped a step is shown next to a normal one") {
   CHECK(texts_with(figure, "for comparison") == 1);
   CHECK(texts_with(figure, "RPUSH ledger d-16") == 1);
   CHECK(texts_with(requests_figure(deposits("d-17 is there twice")), "for comparison") == 0);
+}
+
+TEST_CASE("a storm of retries is cut short, and each attempt keeps its own nested request") {
+  HandmadeRun run;
+  run.pause(0, 9'000 * ms, HandmadeRun::api);
+  for (std::uint64_t n = 0; n < 30; ++n) {
+    const HandmadeRun::Connection outer{HandmadeRun::client, HandmadeRun::api, n};
+    const HandmadeRun::Connection inner{HandmadeRun::api, HandmadeRun::db, n};
+    run.data(static_cast<TraceTime>(n) * 100 * ms, outer, true, traffic::tests::http_post("/locks/k-1"));
+    run.data(9'001 * ms, inner, true, traffic::tests::resp_command({"DEL", "k-1"}));
+    run.data(9'003 * ms, inner, false, ":1\r\n");
+    run.data(9'005 * ms, outer, false, traffic::tests::http_reply(200));
+  }
+  run.data(9'100 * ms, {HandmadeRun::client, HandmadeRun::api, 99}, true, traffic::tests::http_post("/audit"));
+  run.violate(9'200 * ms, "one release", "k-1");
+  const Figure figure = requests_figure(run);
+  CHECK(texts_with(figure, "the requests that mention k-1, without 27 retries") == 1);
+  CHECK(texts_with(figure, "13 of 121 messages") == 1);
 }
 
 TEST_CASE("a window, a set of nodes and a limit on messages override the choice") {

@@ -91,20 +91,37 @@ class CallGrouper {
     if (message.kind == MessageKind::request && readable.happens()) unanswered_[message.to].push_back(index);
   }
 
-  /// Among the requests that the sender is handling, prefers a shared identifier, and then the most recent activity.
+  /// Whether the node still waits for an earlier request that it made in this call.
+  [[nodiscard]] bool is_waiting(const Call& call, std::size_t node, TraceTime now) const {
+    std::optional<std::size_t> awaited;
+    for (const std::size_t index : call.messages) {
+      const traffic::Message& message = messages_[index];
+      if (message.request == index && message.from == node)
+        awaited = index;
+      else if (message.request == awaited && (message.from == node || activity_.readable[index].time <= now))
+        awaited.reset();
+    }
+    return awaited && messages_[*awaited].kind == MessageKind::request;
+  }
+
+  /// Among the requests that the sender is handling, prefers shared identifiers, then one that is not waiting, then the
+  /// most recent activity, and then the oldest.
   std::optional<std::size_t> enclosing_call(const traffic::Message& nested,
                                             const std::vector<std::string_view>& words) {
     const TraceTime now = nested.sent.time;
     std::vector<std::size_t>& open = unanswered_[nested.from];
     std::erase_if(open, [&](std::size_t request) { return handled_until_[request] < now; });
-    std::optional<std::tuple<int, TraceTime, std::size_t>> best;
+    std::optional<std::size_t> best;
+    std::tuple<int, bool, TraceTime> best_rank(0, false, -1);
     for (const std::size_t request : open) {
       if (activity_.readable[request].time > now) continue;
       const Call& call = calls_[call_of_[request]];
-      const std::tuple rank(affinity(call, words), std::min(call.to, now), call_of_[request]);
-      if (std::get<0>(rank) >= 0 && (!best || rank > *best)) best = rank;
+      const std::tuple rank(affinity(call, words), !is_waiting(call, nested.from, now), std::min(call.to, now));
+      if (rank <= best_rank) continue;
+      best = call_of_[request];
+      best_rank = rank;
     }
-    return best ? std::optional(std::get<2>(*best)) : std::nullopt;
+    return best;
   }
 
   const Activity& activity_;

@@ -38,10 +38,10 @@ class FocusChooser {
   Focus choose() {
     if (options_.from || options_.to) return choose_window(asked_window(options_, story_.end));
     if (suspicion_.final_call) add(*suspicion_.final_call);
-    const Indices mentioning =
-        without_retries(calls_where([&](std::size_t i) { return suspicion_.calls[i].match > 0; }));
-    if (!mentioning.empty() && size_of(mentioning) <= room())
-      add_identified(mentioning);
+    const Indices mentioning = calls_where([&](std::size_t i) { return suspicion_.calls[i].match > 0; });
+    const Indices kept = without_retries(mentioning);
+    if (!kept.empty() && size_of(kept) <= room())
+      add_identified(kept, mentioning.size() - kept.size());
     else
       add_suspicious();
     add_faults();
@@ -93,19 +93,17 @@ class FocusChooser {
     });
   }
 
-  /// Of the calls with the same request, keeps the first that was futile, and of the others the first two and the last.
+  /// Of the calls with the same request that a fault hit, keeps the first that was futile, and the first three of
+  /// the others.
   [[nodiscard]] Indices without_retries(const Indices& calls) const {
-    std::map<std::tuple<std::size_t, std::string_view, bool>, Indices> attempts;
+    std::map<std::tuple<std::size_t, std::string_view, bool>, int> attempts;
+    Indices kept;
     for (const std::size_t call : calls) {
       const bool futile = is_futile(call);
-      Indices& equal = attempts[{first_of(call).from, first_of(call).text, futile}];
-      if (futile && !equal.empty()) continue;
-      equal.resize(std::min<std::size_t>(equal.size(), 2));
-      equal.push_back(call);
+      int& count = attempts[{first_of(call).from, first_of(call).text, futile}];
+      if (count < (futile ? 1 : 3) || !suspicion_.calls[call].is_hit) kept.push_back(call);
+      ++count;
     }
-    Indices kept;
-    for (const auto& [request, equal] : attempts) kept.insert(kept.end(), equal.begin(), equal.end());
-    std::ranges::sort(kept);
     return kept;
   }
 
@@ -143,7 +141,7 @@ class FocusChooser {
     return std::move(focus_);
   }
 
-  void add_identified(const Indices& mentioning) {
+  void add_identified(const Indices& mentioning, std::size_t retries) {
     for (const std::size_t call : mentioning) {
       add(call);
       if (call != suspicion_.final_call) causes_.push_back(call);
@@ -151,6 +149,7 @@ class FocusChooser {
     for (const std::size_t call : causes_) add_repeats(call);
     if (!causes_.empty()) add_comparison(causes_.front());
     focus_.reason = fmt::format("the requests that mention {}", fmt::join(focus_.identifiers, " or "));
+    if (retries > 0) focus_.reason += fmt::format(", without {} {}", retries, retries == 1 ? "retry" : "retries");
   }
 
   void add_repeats(std::size_t call) {

@@ -106,16 +106,17 @@ bool mentions_any(std::string_view text, const Words& identifiers) {
 
 std::string excerpt(std::string_view text, const Words& identifiers, std::size_t size) {
   constexpr std::size_t context = 16;
-  constexpr std::size_t parts_max = 4;
+  constexpr std::size_t mentions_max = 5;
   if (text.size() <= size || !mentions_any(text, identifiers)) return traffic::truncated(text, size);
   std::vector<std::pair<std::size_t, std::size_t>> parts{{0, size / 3}};
+  std::size_t count = 0;
   for (const std::string_view word : words_in(text)) {
-    if (!identifiers.contains(word)) continue;
+    if (!identifiers.contains(word) || ++count > mentions_max) continue;
     const std::size_t begin = offset_in(text, word) - std::min(offset_in(text, word), context);
     const std::size_t end = offset_in(text, word) + word.size() + context;
-    if (begin <= parts.back().second && parts.back().second - parts.back().first < size)
+    if (begin <= parts.back().second)
       parts.back().second = std::max(parts.back().second, end);
-    else if (begin > parts.back().second && parts.size() < parts_max)
+    else
       parts.emplace_back(begin, end);
   }
   std::string shown;

@@ -207,7 +207,7 @@ class RowPainter {
 
   void paint_note_mark(const PlacedRow& placed) {
     const double x = x_.at(*placed.row->from);
-    if (placed.left > x)
+    if (placed.left > x + label_inset / 2)
       canvas_.shape("circle", {x, placed.y}, 5, {theme_.fact, theme_.fact}, "", {label_size, theme_.ink});
   }
 

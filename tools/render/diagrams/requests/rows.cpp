@@ -87,10 +87,20 @@ class RowBuilder {
     }
   }
 
+  /// Such a reset only answers a late reply, whose row already says that the connection is closed.
+  [[nodiscard]] bool follows_hang_up(const traffic::Message& reset) const {
+    return std::ranges::any_of(focus_.messages, [&](std::size_t index) {
+      const traffic::Message& other = activity_.messages[index];
+      return other.kind == traffic::Message::Kind::hang_up && other.request == reset.request &&
+             other.from == reset.from;
+    });
+  }
+
   void add_message(std::size_t index) {
     using Kind = traffic::Message::Kind;
     const traffic::Message& message = activity_.messages[index];
     if (message.kind == Kind::hang_up) return add_note(message.from, message.sent, hang_up_text(message));
+    if (message.kind == Kind::reset && follows_hang_up(message)) return;
     const bool is_request = message.request == index && message.kind != Kind::reply;
     const traffic::Instant readable = activity_.readable[index];
     Row row{is_request ? Row::Kind::request : Row::Kind::reply, message.sent,
@@ -114,7 +124,7 @@ class RowBuilder {
     row.at = readable;
     row.text = traffic::truncated(message.text, repeated_label_size_max);
     row.stops_short = false;
-    row.remark = fmt::format("{} {} after it was sent",
+    row.remark = fmt::format("{} {} late",
                              waits                  ? "read"
                              : message.lost.empty() ? "arrives"
                                                     : "resent by TCP, arrives",
@@ -126,9 +136,8 @@ class RowBuilder {
   [[nodiscard]] std::string hang_up_text(const traffic::Message& message) const {
     if (activity_.messages[message.request].from != message.from)
       return fmt::format("closes the connection from {} without replying", name(message.to));
-    return fmt::format("gives up after {} without a reply from {}, and closes the connection",
-                       rounded_duration(message.sent.time - activity_.messages[message.request].sent.time),
-                       name(message.to));
+    return fmt::format("gives up on {} after {} and closes the connection", name(message.to),
+                       rounded_duration(message.sent.time - activity_.messages[message.request].sent.time));
   }
 
   [[nodiscard]] std::string loss_remark(const traffic::Message& message) const {

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -36,24 +38,33 @@ std::optional<std::size_t> last_call_of(const Activity& activity, const Violatio
   return last;
 }
 
-/// Uses the first class of candidates that some call mentions, other than the final one. A word that most calls
+/// Counts retries as one.
+std::size_t distinct_requests(const Activity& activity, const std::vector<std::size_t>& calls) {
+  std::set<std::string_view> texts;
+  for (const std::size_t call : calls) texts.insert(activity.messages[activity.calls[call].messages.front()].text);
+  return texts.size();
+}
+
+/// Uses the first class of candidates that some call mentions, other than the final one. A word that most requests
 /// mention identifies nothing. If some words are rare, common ones are dropped.
 void match_identifiers(const Activity& activity, const ViolationMark& violation, Suspicion& suspicion) {
-  constexpr std::size_t few_calls = 8;
-  const std::size_t total = activity.calls.size();
+  constexpr std::size_t few_requests = 8;
+  std::vector<std::size_t> all(activity.calls.size());
+  std::iota(all.begin(), all.end(), 0);
+  const std::size_t total = distinct_requests(activity, all);
   for (const Words& candidates : identifier_candidates(evidence_with_output(activity, violation))) {
     std::map<std::string, std::vector<std::size_t>> mentions;
-    for (std::size_t i = 0; i < total; ++i)
-      for (const std::string& word : activity.calls[i].words)
-        if (i != suspicion.final_call && candidates.contains(word)) mentions[word].push_back(i);
+    for (const std::size_t call : all)
+      for (const std::string& word : activity.calls[call].words)
+        if (call != suspicion.final_call && candidates.contains(word)) mentions[word].push_back(call);
     std::size_t fewest = total;
-    for (const auto& [word, calls] : mentions) fewest = std::min(fewest, calls.size());
-    const std::size_t limit = std::max(few_calls, fewest <= few_calls ? total / 4 : total / 2);
+    for (const auto& [word, calls] : mentions) fewest = std::min(fewest, distinct_requests(activity, calls));
+    const std::size_t limit = std::max(few_requests, fewest <= few_requests ? total / 4 : total / 2);
     for (const auto& [word, calls] : mentions) {
-      if (calls.size() > limit || node_called(activity.recording->story.nodes, word)) continue;
+      const std::size_t count = distinct_requests(activity, calls);
+      if (count > limit || node_called(activity.recording->story.nodes, word)) continue;
       suspicion.identifiers.insert(word);
-      for (const std::size_t call : calls)
-        suspicion.calls[call].match += 1 / std::sqrt(static_cast<double>(calls.size()));
+      for (const std::size_t call : calls) suspicion.calls[call].match += 1 / std::sqrt(static_cast<double>(count));
     }
     if (!suspicion.identifiers.empty()) return;
   }
