@@ -22,7 +22,8 @@ struct Decoded {
   /// Pairs replies with requests: a reply belongs to the last request whose number is not greater.
   std::uint64_t request = 0;
   bool is_error = false;
-  bool is_handshake = false;  ///< part of setting up the session, which is only shown if it goes wrong
+  bool is_handshake = false;    ///< part of setting up the session, which is only shown if it goes wrong
+  bool is_unsolicited = false;  ///< sent by the server, but not as a reply
 };
 
 class Decoder {

@@ -173,6 +173,10 @@ class ConnectionReader {
       answered_ = Instant();
       return;
     }
+    if (decoded.is_unsolicited) {
+      append(std::move(message), std::nullopt);
+      return;
+    }
     const auto later = requests_.upper_bound(decoded.request);
     answered_ = std::min(answered_, message.arrived);
     has_replied_to_ = last_request_;

@@ -31,7 +31,8 @@ struct Message {
   std::string lost{};  ///< why its first transmission was lost; empty if it was not
   bool is_error = false;
   bool is_unread = false;  ///< the receiver had closed or lost the connection when it arrived
-  /// The index of the request or connection attempt that it belongs to. For those, their own index.
+  /// The index of the request or connection attempt that it belongs to. For those, and for a message that a server
+  /// sends on its own, their own index.
   std::size_t request = 0;
   std::uint64_t packet = 0;                       ///< the ID of the packet that first carried its last byte
   std::optional<std::uint64_t> retransmission{};  ///< the ID of the packet that delivered it, if that is another one

@@ -84,8 +84,7 @@ class RespReader {
     if (rest_.size() < size + 2) fail(Decoded::Status::incomplete);
     if (!is_ok()) return {};
     const std::string_view data = rest_.substr(0, size);
-    // The snapshot that a replica receives has no line ending.
-    rest_.remove_prefix(after(rest_, size).starts_with("\r\n") ? size + 2 : size);
+    rest_.remove_prefix(size + 2);
     const std::string text = text_or_size(data);
     const bool is_plain = !text.empty() && (text.starts_with('{') || text.find(' ') == std::string::npos);
     return is_plain ? text : fmt::format("\"{}\"", text);
@@ -104,7 +103,7 @@ class RespReader {
   std::string value(std::size_t depth) {
     if (depth > resp_depth_max) fail(Decoded::Status::malformed);
     const std::string_view header = line();
-    if (!is_ok() || header.empty()) return {};  // a primary sends empty lines while it prepares a snapshot
+    if (!is_ok() || header.empty()) return {};
     const auto is_one_of = [&](std::string_view types) { return types.find(header.front()) != std::string_view::npos; };
     has_error_ = has_error_ || is_one_of("-!");
     if (is_one_of("+-:,(")) return escaped(header.substr(1));
@@ -124,10 +123,12 @@ class RespReader {
 class RedisDecoder final : public Decoder {
  public:
   Decoded next(Side side, std::string_view bytes) override {
+    if (side == Side::server && is_replicating_) return next_to_replica(bytes);
     RespReader reader(bytes);
     Decoded decoded = side == Side::client ? reader.command() : reader.reply();
     if (decoded.status != Decoded::Status::complete) return decoded;
     decoded.request = ++counts_.at(static_cast<std::size_t>(side));
+    if (side == Side::client && decoded.text.starts_with("PSYNC ")) is_replicating_ = true;
     // Client libraries introduce themselves first, and older servers reply with an error.
     const bool is_greeting = decoded.text.starts_with("CLIENT SETINFO ") || decoded.text.starts_with("HELLO ");
     if (side == Side::client && is_greeting && decoded.request == greetings_ + 1) ++greetings_;
@@ -137,6 +138,16 @@ class RedisDecoder final : public Decoder {
   }
 
  private:
+  /// A replica receives a snapshot, which is not decoded, and then the commands that its primary executes.
+  static Decoded next_to_replica(std::string_view bytes) {
+    Decoded decoded = bytes.starts_with('*') ? RespReader(bytes).command() : Decoded{Decoded::Status::malformed};
+    if (decoded.status == Decoded::Status::malformed)
+      decoded = {Decoded::Status::complete, bytes.size(), text_or_size(bytes)};
+    decoded.is_unsolicited = true;
+    return decoded;
+  }
+
+  bool is_replicating_ = false;
   std::array<std::uint64_t, 2> counts_{};  // by side
   std::uint64_t greetings_ = 0;
 };

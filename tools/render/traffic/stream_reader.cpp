@@ -68,6 +68,7 @@ Decoded StreamReader::read(Side side, std::string_view bytes, bool is_last) {
     all.size += decoded.size;
     if (decoded.text.empty()) continue;
     if (texts.empty()) all.request = decoded.request;
+    all.is_unsolicited = decoded.is_unsolicited;
     all.is_error = all.is_error || decoded.is_error;
     if (decoded.is_handshake)
       append_part(handshake, "; ", decoded.text);

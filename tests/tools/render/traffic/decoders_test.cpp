@@ -116,6 +116,12 @@ TEST_CASE("Redis is shown as commands and replies, without the client's greeting
                                             "!nil; {a: true}; READONLY replica"});
 }
 
+TEST_CASE("the commands that a Redis primary replicates are decoded after its snapshot") {
+  CHECK(texts_of({{asks, resp_command({"PSYNC", "?", "-1"})},
+                  {answers, "$EOF:1\r\n\xff\xfa\xfb"},
+                  {answers, resp_command({"SET", "k", "1"})}}) == Texts{"PSYNC ? -1", "11 bytes", "SET k 1"});
+}
+
 TEST_CASE("PostgreSQL is shown as SQL with its parameters, rows, command tags and errors, but no password") {
   CHECK(texts_of(postgres_dialogue()) == Texts{"SELECT n FROM t", "(12); SELECT 1",
                                                "INSERT INTO t VALUES ('ann', 42, NULL)",

@@ -12,7 +12,9 @@ namespace {
 using traffic::Instant;
 using MessageKind = traffic::Message::Kind;
 
-/// A stream or a subscription never ends, so it is split into calls of at most this many messages.
+/// A reply takes at most this long, in nanoseconds. Later parts belong to a stream, and start calls of their own.
+constexpr TraceTime reply_time_max = 20'000'000;
+/// A longer call is split, so that its parts fit on a page.
 constexpr std::size_t call_size_max = 24;
 constexpr std::size_t listed_identifiers_max = 12;
 /// A request without any reply counts as being handled for this long, in nanoseconds.
@@ -74,12 +76,15 @@ class CallGrouper {
     const traffic::Message& message = messages_[index];
     std::vector<std::string_view> words = words_in(message.text);
     if (std::cmp_greater(std::ranges::count_if(words, looks_like_identifier), listed_identifiers_max)) words.clear();
-    std::optional<std::size_t> call =
-        message.request == index ? enclosing_call(message, words) : std::optional(call_of_[message.request]);
+    const bool is_streamed =
+        message.kind == MessageKind::reply && message.sent.time - reply_time_max > handled_until_[message.request];
+    std::optional<std::size_t> call = message.request == index || is_streamed
+                                          ? enclosing_call(message, words)
+                                          : std::optional(call_of_[message.request]);
     if (!call || calls_[*call].messages.size() == call_size_max) {
       call = calls_.size();
       calls_.push_back({{}, message.sent.time, message.sent.time, {}});
-      if (message.request != index) call_of_[message.request] = *call;
+      if (message.request != index && !is_streamed) call_of_[message.request] = *call;
     }
     call_of_.push_back(*call);
     Call& own = calls_[*call];

@@ -178,6 +178,13 @@ class RowBuilder {
              fmt::format("starts its last fsync before the crash{}{}", file.empty() ? "" : ": ", file));
   }
 
+  [[nodiscard]] bool follows_fault(TraceTime time) const {
+    constexpr TraceTime aftermath = 2'000'000'000;
+    return time <= options_.to.value_or(kNever) && std::ranges::any_of(focus_.faults, [&](std::size_t index) {
+             return story_.fault_spans[index].from <= time && time - aftermath <= story_.fault_spans[index].to;
+           });
+  }
+
   /// Whether the node was busy with a shown call at this time.
   [[nodiscard]] bool is_in_shown_call(std::size_t node, TraceTime time) const {
     const auto is_shown = [&](std::size_t index) {
@@ -189,7 +196,7 @@ class RowBuilder {
     });
   }
 
-  /// Adds lines that mention an identifier, or if there are no identifiers, those printed during the shown calls. What
+  /// Adds lines that mention an identifier, or if there are no identifiers, those of a shown call after a fault. What
   /// was printed with the violation appears below the diagram instead.
   void add_output() {
     std::size_t count = 0;
@@ -198,7 +205,7 @@ class RowBuilder {
       if (line.at.time < options_.from.value_or(0) || line.text.starts_with(' ')) continue;
       if (line.text.find(" HTTP/1.1\" ") != std::string::npos) continue;  // an access log repeats the arrows
       if (!story_.violations.empty() && line.at.event >= story_.violations.front().shown) break;
-      if (focus_.identifiers.empty() ? !is_in_shown_call(line.node, line.at.time)
+      if (focus_.identifiers.empty() ? !follows_fault(line.at.time) || !is_in_shown_call(line.node, line.at.time)
                                      : !mentions_any(line.text, focus_.identifiers))
         continue;
       add_note(line.node, line.at, "logs: " + line.text);
@@ -218,12 +225,6 @@ class RowBuilder {
 
   /// Adds role changes and facts, such as data that a disk has lost, if they closely follow a shown fault.
   void add_facts() {
-    constexpr TraceTime aftermath = 2'000'000'000;
-    const auto follows_fault = [&](TraceTime time) {
-      return time <= options_.to.value_or(kNever) && std::ranges::any_of(focus_.faults, [&](std::size_t index) {
-               return story_.fault_spans[index].from <= time && time - aftermath <= story_.fault_spans[index].to;
-             });
-    };
     std::size_t count = 0;
     for (const FaceMark& mark : story_.faces)
       if (mark.role_changed && mark.style == RoleStyle::active && follows_fault(mark.time) && count++ < notes_max)
