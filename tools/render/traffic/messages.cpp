@@ -148,16 +148,15 @@ class ConnectionReader {
     if (!bytes.empty() && stream.lost.empty()) stream.lost = packet.lost;
     stream.sent += bytes.size();
     if (!bytes.empty() || is_last) {
-      Decoded decoded = reader_.read(packet.is_from_client ? Side::client : Side::server, bytes, is_last);
+      const Decoded decoded = reader_.read(packet.is_from_client ? Side::client : Side::server, bytes, is_last);
       stream.decoded += decoded.size;
-      const bool is_consumed = decoded.size > 0;
-      if (!decoded.text.empty()) add_message(packet, stream, std::move(decoded));
-      if (is_consumed) stream.lost.clear();
+      if (!decoded.text.empty()) add_message(packet, stream, decoded);
+      if (decoded.size > 0) stream.lost.clear();
     }
     if (is_new_fin) add_fin(packet, stream);
   }
 
-  void add_message(const Packet& packet, const SentStream& stream, Decoded decoded) {
+  void add_message(const Packet& packet, const SentStream& stream, const Decoded& decoded) {
     if (decoded.is_handshake && stream.lost.empty()) return;
     const bool is_request = packet.is_from_client;
     Message message = message_in(packet, is_request ? Message::Kind::request : Message::Kind::reply, decoded.text);

@@ -22,7 +22,7 @@ struct Instant {
   std::uint64_t event = 0;
 
   [[nodiscard]] bool happens() const { return time != std::numeric_limits<TraceTime>::max(); }
-  auto operator<=>(const Instant&) const = default;
+  auto operator<=>(const Instant&) const = default;  // NOLINT(modernize-use-nullptr)
 };
 
 /// Identifies a TCP connection.
@@ -30,7 +30,7 @@ struct ConnectionKey {
   std::size_t client = 0;
   std::size_t server = 0;
   std::uint64_t number = 0;
-  auto operator<=>(const ConnectionKey&) const = default;
+  auto operator<=>(const ConnectionKey&) const = default;  // NOLINT(modernize-use-nullptr)
 };
 
 struct Packet {

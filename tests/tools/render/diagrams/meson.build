@@ -1,6 +1,4 @@
 runners += {'diagrams': [files(
-  '../traffic/decoders_test.cpp',
-  '../traffic/messages_test.cpp',
   'causality_test.cpp',
   'cdf_test.cpp',
   'crowded_labels_test.cpp',

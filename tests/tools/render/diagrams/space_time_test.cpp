@@ -140,7 +140,7 @@ TEST_CASE("words of a trace cannot break out of the DOT text") {
   trace.header.scenario = "a <b> & \"c\" \\ d";
   trace.header.nodes[0].name = "x\"];evil";
   const std::string dot = tests::dot_of("space-time", trace);
-  CHECK(dot.find("a &lt;b&gt; &amp; \"c\" \\ d") != std::string::npos);
+  CHECK(dot.find("a &lt;b&gt; &amp; \"c\" \\\\ d") != std::string::npos);
   CHECK(dot.find("x\\\"];evil") != std::string::npos);
 }
 

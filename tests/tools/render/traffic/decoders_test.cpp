@@ -109,9 +109,7 @@ TEST_CASE("HTTP/1 is shown as method, target and body, or status and body") {
 }
 
 TEST_CASE("Redis is shown as commands and replies, without the client's greeting") {
-  CHECK(texts_of(redis_dialogue()) == Texts{R"(MULTI; SET k "a b"; INCR n)", "EXEC",
-                                            "OK; QUEUED \xC3\x97"
-                                            "2; [OK, 7]",
+  CHECK(texts_of(redis_dialogue()) == Texts{R"(MULTI; SET k "a b"; INCR n)", "EXEC", "OK; QUEUED \u00D72; [OK, 7]",
                                             "EVALSHA c3f8721c\xE2\x80\xA6 1 lock",
                                             "!nil; {a: true}; READONLY replica"});
 }

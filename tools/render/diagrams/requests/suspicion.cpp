@@ -154,6 +154,8 @@ Suspicion suspicion_of(const Activity& activity) {
     if (call.match > 0) call.score += match_weight * call.match / best_match;
     if (!call.repeats.empty()) call.score += repeat_weight;
     if (call.fault) call.score += call.is_hit ? hit_weight : adjacent_weight;
+    const traffic::Message& first = activity.messages[activity.calls[i].messages.front()];
+    if (first.kind != traffic::Message::Kind::request) call.score /= 2;  // a part of a stream, or a failed connection
     // The first call that a fault hits is the one that it caught halfway, so those of one fault are rated alike.
     const Story& story = activity.recording->story;
     const TraceTime time = call.fault ? story.fault_spans[*call.fault].from : activity.calls[i].from;

@@ -1,0 +1,4 @@
+runners += {'decoders': [files(
+  'decoders_test.cpp',
+  'messages_test.cpp',
+), [tools_dep]]}
