@@ -182,7 +182,12 @@ std::vector<Figure> draw_past(const Recording& recording, const ViewOptions& opt
   if (mark.shown == mark.event) cone.known_until[cone.node] = std::max(cone.known_until[cone.node], mark.time);
   // A claim about the whole run is broken by what its node may know nothing of.
   std::string about = fmt::format("what {} knew at the violation", story.nodes[cone.node].name);
-  const std::vector<Witness> witnesses = witnesses_of(story, mark, cone);
+  std::vector<Witness> witnesses = witnesses_of(story, mark, cone);
+  std::erase_if(witnesses, [&](const Witness& witness) {  // a job that has only booted has no causal past
+    return std::ranges::none_of(recording.trace.records, [&](const TraceRecord& record) {
+      return record.event <= witness.event && record.node == witness.node && !record.clock.empty();
+    });
+  });
   for (const Witness& witness : witnesses) {
     Cone seen = cone_of(recording.trace, story, witness.event, witness.node);
     seen.known_until[witness.node] = std::max(seen.known_until[witness.node], witness.time);
