@@ -34,8 +34,9 @@ constexpr std::array<std::string_view, 6> always_kept{"orrery", "name", "system"
 /// Kept for liveness failures. Without these, a deadline could be missed that was never promised, or for work that was
 /// never requested.
 constexpr std::array<std::string_view, 5> kept_for_eventually{"calm", "budget", "duration", "for", "workload"};
-/// Removing these shortens the file but lengthens its run, which is too slow with unmodified binaries.
-constexpr std::array<std::string_view, 2> kept_for_programs{"until", "clients"};
+/// Removing these shortens the file but lengthens its run, which is too slow with unmodified binaries. A fault
+/// without an end also buries the failure in retries.
+constexpr std::array<std::string_view, 3> kept_for_programs{"until", "clients", "for"};
 
 /// Each candidate is also tried with other seeds. If a change shifts the random choices, another seed may restore the
 /// failure.
