@@ -49,8 +49,8 @@ class Explainer {
       for (const WalkStep field : {std::string_view("line"), std::string_view("last")})
         if (PathValue text;
             find_value([&](Visitor& visitor) { fact.type().visit(fact.value(), visitor); }, {&field, 1}, text) &&
-            !text_of(text).empty())
-          return fmt::format("{} printed \"{}\"", world_.name(happening.node), text_of(text));
+            !sim::text_of(text).empty())
+          return fmt::format("{} printed \"{}\"", world_.name(happening.node), sim::text_of(text));
     }
     return {};
   }

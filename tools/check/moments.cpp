@@ -88,31 +88,31 @@ std::optional<std::int64_t> date_of(std::string_view text) {
   return seconds * 1'000'000'000 + below;
 }
 
-Moment moment_in(std::string_view text) {
-  if (const auto whole = sim::number_in<std::int64_t>(text)) return {Moment::Kind::whole, *whole, 0};
+Timestamp moment_in(std::string_view text) {
+  if (const auto whole = sim::number_in<std::int64_t>(text)) return {Timestamp::Kind::whole, *whole, 0};
   if (const auto fraction = sim::number_in<double>(text); fraction && std::isfinite(*fraction))
-    return {Moment::Kind::fraction, 0, *fraction};
-  if (const auto date = date_of(text)) return {Moment::Kind::date, *date, 0};
+    return {Timestamp::Kind::fraction, 0, *fraction};
+  if (const auto date = date_of(text)) return {Timestamp::Kind::date, *date, 0};
   return {};
 }
 
 }  // namespace
 
-Moment moment_of(const history::Values& values, history::ValueId value) {
+Timestamp moment_of(const history::Values& values, history::ValueId value) {
   const ValueKind kind = values.kind(value);
-  if (kind == ValueKind::integer) return {Moment::Kind::whole, values.number(value), 0};
+  if (kind == ValueKind::integer) return {Timestamp::Kind::whole, values.number(value), 0};
   if (kind != ValueKind::text && kind != ValueKind::word) return {};
   return moment_in(values.text_of(value));
 }
 
-void Clock::see(const Moment& moment) {
-  has_dates_ = has_dates_ || moment.kind == Moment::Kind::date;
-  if (moment.kind != Moment::Kind::whole && moment.kind != Moment::Kind::fraction) return;
-  if (moment.kind == Moment::Kind::whole && moment.whole == never_returned) return;
+void Clock::see(const Timestamp& moment) {
+  has_dates_ = has_dates_ || moment.kind == Timestamp::Kind::date;
+  if (moment.kind != Timestamp::Kind::whole && moment.kind != Timestamp::Kind::fraction) return;
+  if (moment.kind == Timestamp::Kind::whole && moment.whole == never_returned) return;
   has_numbers_ = true;
-  has_fractions_ = has_fractions_ || moment.kind == Moment::Kind::fraction;
+  has_fractions_ = has_fractions_ || moment.kind == Timestamp::Kind::fraction;
   const double size =
-      std::abs(moment.kind == Moment::Kind::whole ? static_cast<double>(moment.whole) : moment.fraction);
+      std::abs(moment.kind == Timestamp::Kind::whole ? static_cast<double>(moment.whole) : moment.fraction);
   if (size > largest_) largest_ = size;
 }
 
@@ -122,14 +122,14 @@ double Clock::factor() const {
   return factor;
 }
 
-Duration Clock::at(const Moment& moment) const {
-  if (moment.kind == Moment::Kind::none) return history::no_time;
-  if (moment.kind == Moment::Kind::date) return Duration(moment.whole);
-  if (moment.kind == Moment::Kind::whole && moment.whole == never_returned) return Duration::max();
+Duration Clock::at(const Timestamp& moment) const {
+  if (moment.kind == Timestamp::Kind::none) return history::no_time;
+  if (moment.kind == Timestamp::Kind::date) return Duration(moment.whole);
+  if (moment.kind == Timestamp::Kind::whole && moment.whole == never_returned) return Duration::max();
   const double own = factor();
-  if (moment.kind == Moment::Kind::whole && !has_fractions_)
+  if (moment.kind == Timestamp::Kind::whole && !has_fractions_)
     return Duration(moment.whole * static_cast<std::int64_t>(own));
-  const double number = moment.kind == Moment::Kind::whole ? static_cast<double>(moment.whole) : moment.fraction;
+  const double number = moment.kind == Timestamp::Kind::whole ? static_cast<double>(moment.whole) : moment.fraction;
   return Duration(static_cast<std::int64_t>(std::clamp(number * own, -most_nanoseconds, most_nanoseconds)));
 }
 

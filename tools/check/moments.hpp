@@ -10,14 +10,14 @@
 namespace orrery::tools {
 
 /// One time, before its unit is known.
-struct Moment {
+struct Timestamp {
   enum class Kind : std::uint8_t { none, whole, fraction, date };
   Kind kind = Kind::none;
   std::int64_t whole = 0;  ///< of a date: nanoseconds since 1970
   double fraction = 0;
 };
 /// Parses a timestamp. `kind` is none if the value is not a time.
-[[nodiscard]] Moment moment_of(const history::Values& values, history::ValueId value);
+[[nodiscard]] Timestamp moment_of(const history::Values& values, history::ValueId value);
 
 /// The times of one file.
 class Clock {
@@ -28,11 +28,11 @@ class Clock {
   explicit Clock(std::int64_t unit) : unit_(unit) {}
 
   /// Call this for every timestamp before converting any.
-  void see(const Moment& moment);
+  void see(const Timestamp& moment);
   /// Whether it has seen dates and numbers, which can't be compared.
   [[nodiscard]] bool is_mixed() const { return has_dates_ && has_numbers_; }
   /// history::no_time for none; Duration::max() for the largest number, which stands for "never".
-  [[nodiscard]] Duration at(const Moment& moment) const;
+  [[nodiscard]] Duration at(const Timestamp& moment) const;
 
  private:
   [[nodiscard]] double factor() const;

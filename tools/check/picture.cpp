@@ -53,8 +53,8 @@ class Picturing {
       if (each.returned != history::never && each.returned <= own_.at)
         events_.push_back({each.returned, each.ended_at, each.end_line});
     }
-    std::ranges::sort(events_, [](const Moment& a, const Moment& b) { return a.position < b.position; });
-    for (const Moment& each : events_) {
+    std::ranges::sort(events_, [](const Timestamp& a, const Timestamp& b) { return a.position < b.position; });
+    for (const Timestamp& each : events_) {
       std::string tick;
       if (each.time != history::no_time)
         tick = diagrams::time_text(each.time.count());
@@ -65,7 +65,7 @@ class Picturing {
   }
   [[nodiscard]] double column_of(Position position) const {
     const auto at = std::lower_bound(events_.begin(), events_.end(), position,
-                                     [](const Moment& each, Position wanted) { return each.position < wanted; });
+                                     [](const Timestamp& each, Position wanted) { return each.position < wanted; });
     const auto column = static_cast<double>(at - events_.begin());
     return at != events_.end() && at->position == position ? column : column - 0.5;
   }
@@ -131,7 +131,7 @@ class Picturing {
     return text.size() <= longest ? text : text.substr(0, 16) + " ... " + text.substr(text.size() - 24);
   }
 
-  struct Moment {
+  struct Timestamp {
     Position position;
     Duration time;
     std::uint64_t line;
@@ -139,7 +139,7 @@ class Picturing {
   const History& history_;
   const Explanation& own_;
   HistoryPicture picture_;
-  std::vector<Moment> events_;
+  std::vector<Timestamp> events_;
   std::map<std::uint32_t, std::size_t> lanes_;
 };
 

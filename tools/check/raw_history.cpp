@@ -32,7 +32,7 @@ const std::vector<std::string>& essential_names() {
 }
 
 bool is_time(const Values& values, ValueId value) {
-  return value != absent && moment_of(values, value).kind != Moment::Kind::none;
+  return value != absent && moment_of(values, value).kind != Timestamp::Kind::none;
 }
 
 /// Recognizes the values that harnesses write to mean "no error".
