@@ -169,7 +169,8 @@ class Merger {
     if (append) return append_to(target, step, child, source);
     if (value.is(Kind::null)) return remove(target, step, child, source);
     if (top && step == "expect") return put(target, step, child, source, value);
-    const bool are_whole = step == "files" || (top && holds_whole_values(step));  // the name of a file has dots
+    const bool has_dotted_names = step == "files" || step == "needs" || step == "assertions";
+    const bool are_whole = has_dotted_names || (top && holds_whole_values(step));
     if (are_whole && value.is(Kind::object)) {
       JsonValue merged = child != nullptr && child->is(Kind::object) ? *child : empty_like(value, Kind::object);
       for (const JsonMember& whole : value.members) {

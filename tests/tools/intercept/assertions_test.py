@@ -74,6 +74,11 @@ class Assertions(ScenarioRuns):
         self.passes(system, expect={"violates": "assert: a"})
         self.passes(node(printed("reachable", "r")), expect={"sometimes": "assert: r"})
 
+    def test_names_and_needed_files_may_have_dots(self) -> None:
+        (self.directory / "lib.so").touch()
+        names = {"assertions": {"v1.2 starts": "reachable"}, "needs": {str(self.directory / "lib.so"): "libc6"}}
+        self.passes({**node(printed("reachable", "v1.2 starts")), **names}, expect={"sometimes": "assert: v1.2 starts"})
+
     def test_a_mistake_in_an_assertion_is_no_pass(self) -> None:
         for line, message in (
             (printed("alwyas", "a", holds=False), "to be always"),
@@ -157,6 +162,7 @@ class Failures(ScenarioRuns):
         self.assertRegex(group["failure"]["last_lines"]["db"][0], "saved . t17")
         self.assertRegex(group["file"], r"^assert-no-b-money-b-is-lost-2J-\w{6}\.json$")
         self.assertTrue(group["shrunk"])
+        self.assertIn(f"orrery shell out/{group['file']} --node", text)
         self.assertIn(b"saved \xff t17", (self.directory / "out" / group["log"]).read_bytes())
         failure = ET.parse(self.directory / "out" / "junit.xml").find(".//failure")
         self.assertIn('{"id":"t17"}', failure.get("message"))

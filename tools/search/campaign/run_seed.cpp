@@ -138,7 +138,10 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
     const bool is_same = tools::fingerprint_of(again) == tools::fingerprint_of(attempted.result);
     record.failure->trail = is_same ? observer.trail() : std::vector<std::string>{unrepeatable_trail};
     if (is_same && !again.remarks.signature.empty()) {
-      if (is_assertion(record.failure->claim)) record.failure->trail.clear();  // its name says it all
+      // The event in which a job fails or an assertion is printed says nothing about the cause.
+      const NodeId node = again.violation->node;
+      if (is_assertion(record.failure->claim) || (node != no_node && !plan.nodes[node.value].server))
+        record.failure->trail.clear();
       record.failure->trail.push_back(std::string(output_mark) + again.remarks.signature);
     }
   }

@@ -244,7 +244,15 @@ void write_group(std::string& text, const campaign::Report& report, const campai
   add_file("page", group.reproduction.page);
   add_file("log", group.reproduction.log);
   if (!group.reproduction.log.empty()) add_file("diagram", group.reproduction.diagram);
-  text += fmt::format("  {:<12}{}\n", "replay", replay_command(report, group, folder));
+  const std::string replay = replay_command(report, group, folder);
+  text += fmt::format("  {:<12}{}\n", "replay", replay);
+  if (group.reproduction.log.empty() || folder.empty()) return;
+  if (const std::string run = program_name() + " run "; replay.starts_with(run))
+    text += fmt::format("  {:<12}{} shell {} --node NODE [--at TIME]\n", "debug", program_name(),
+                        replay.substr(run.size()));
+  if (group.reproduction.shrunk)
+    text += fmt::format("  {:<12}these files show the minimized run, whose times and details differ from those above\n",
+                        "");
 }
 
 /// What only the whole campaign shows, and for a claim that was not reached what leads there.

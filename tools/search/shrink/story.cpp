@@ -32,7 +32,8 @@ class ShrunkRunSummarizer final : public trace::Recorder {
  public:
   ShrunkRunSummarizer(const sim::Plan& plan, sim::TrialProgress& progress, std::uint64_t last = 0)
       : Recorder(plan, {}, [this](const auto& record) { turns_.add(record); }, {.detail = trace::Detail::causes}),
-        turns_(trace::header_of(plan, {}), {.facts = sim::backend_of(*plan.system).runs_binaries, .traffic = true}),
+        runs_binaries_(sim::backend_of(*plan.system).runs_binaries),
+        turns_(trace::header_of(plan, {}), {.facts = runs_binaries_, .traffic = true}),
         mark_(progress, last),
         last_(last) {}
 
@@ -65,18 +66,19 @@ class ShrunkRunSummarizer final : public trace::Recorder {
   }
 
  private:
-  [[nodiscard]] static bool is_told(const Turn& turn) {
+  [[nodiscard]] bool is_told(const Turn& turn) const {
     switch (turn.kind) {
       case Turn::Kind::role:
         return turn.style && !(turn.first && turn.style == trace::RoleStyle::idle);
       case Turn::Kind::status:
         return turn.text != name_of(sim::Status::paused);
       case Turn::Kind::fault:
-        return !turn.ends && !shows_by_itself(turn.text);
+        return !turn.ends && (!shows_by_itself(turn.text) || (runs_binaries_ && turn.text == "drop"));
       case Turn::Kind::note:
       case Turn::Kind::violation:
         return false;
       case Turn::Kind::message:
+        return !runs_binaries_;  // one fault loses dozens of TCP segments
       case Turn::Kind::request:
       case Turn::Kind::fact:
         break;
@@ -94,6 +96,7 @@ class ShrunkRunSummarizer final : public trace::Recorder {
     return told;
   }
 
+  bool runs_binaries_;
   trace::Turns turns_;
   sim::TrialMark mark_;
   std::uint64_t last_;
