@@ -68,7 +68,8 @@ bool has_packets(const trace::TraceHeader& header) {
   const auto declares = [&](std::string_view type) {
     return std::ranges::find(header.messages, type, &trace::TraceMessageType::type) != header.messages.end();
   };
-  return declares("Segment") && declares("Datagram");
+  // Maelstrom tests and labs declare packets too, but their nodes talk in messages of other types.
+  return header.messages.size() == 2 && declares("Segment") && declares("Datagram");
 }
 
 std::optional<Packet> packet_sent_in(const trace::TraceRecord& record) {

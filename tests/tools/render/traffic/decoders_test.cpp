@@ -158,15 +158,19 @@ TEST_CASE("control characters, direction overrides and invalid UTF-8 are escaped
 }
 
 TEST_CASE("a dialogue with any one byte changed still gives printable text") {
+  std::size_t checked = 0;
   for (const Dialogue& dialogue : {http_dialogue(), redis_dialogue(), postgres_dialogue(), grpc_dialogue()})
     for (std::size_t turn = 0; turn < dialogue.size(); ++turn)
       for (std::size_t at = 0; at < dialogue[turn].second.size(); ++at)
         for (const char byte : {'\0', '\n', '9', '\xff'}) {
           Dialogue changed = dialogue;
           changed[turn].second[at] = byte;
-          for (const std::string& text : texts_of(changed))
+          for (const std::string& text : texts_of(changed)) {
             if (escaped(text) != text || trace::as_utf8(text) != text) FAIL(escaped(text));
+            ++checked;
+          }
         }
+  CHECK(checked > 1000);
 }
 
 }  // namespace orrery::traffic::tests
