@@ -4,13 +4,13 @@ Usage: empty_passes_test.py ORRERY
 """
 
 import pathlib
-import shutil
 import subprocess
 import sys
 
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
+import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
 
@@ -42,8 +42,7 @@ while True:
 class PythonPrograms(ScenarioRuns):
     def setUp(self) -> None:
         super().setUp()
-        if not pathlib.Path(PYTHON).exists():
-            self.skipTest("needs Debian's python3")
+        needs.file(PYTHON)
 
 
 class Answers(PythonPrograms):
@@ -152,8 +151,7 @@ server.handle_request()"""
         self.violates("programs.no_report", self.system("assert False"))
 
     def test_node_js(self) -> None:
-        if not shutil.which("node"):
-            self.skipTest("needs node")
+        needs.program("node")
         for source in (
             "setTimeout(() => { throw new Error('job done twice') }, 5)",
             "Promise.reject(new Error('job done twice'))",
@@ -163,8 +161,7 @@ server.handle_request()"""
         self.passes(self.system("console.error(new TypeError('fetch failed'))", "node a.js", "a.js"))
 
     def test_the_jvm(self) -> None:
-        if not shutil.which("javac"):
-            self.skipTest("needs javac")
+        needs.program("javac")
         (self.directory / "A.java").write_text(
             "class A { public static void main(String[] a) { new Exception().printStackTrace();"
             ' new Thread(() -> { throw new IllegalStateException("twice"); }).start(); } }'
