@@ -151,12 +151,14 @@ class Traffic(unittest.TestCase):
         self.assertTrue(report["last_lines"]["client"][-1].startswith(line))
         self.assertIn("in reply to `RPUSH l", report["moments"][-1]["request"])
         self.assertIn("client.py:12", report["evidence"])
+        self.assertTrue(any("POST /a k17" in each["text"] for each in report["requests"]), report["requests"])
         self.assertNotIn("Segment", report["said"])
         self.assertIn(line, html.unescape(self.read("why.html")))
         self.assertNotIn("<script>x", self.read("why.html"))
         text = self.orrery("why", "s.json", "--no-shrink")
         self.assertIn("in reply to `RPUSH l", text)
         self.assertIn(f"client  {line}", text)
+        self.assertRegex(text, r"client -> \w+: POST /a k17")
         self.assertNotIn("\x1b", text)
 
 

@@ -76,8 +76,8 @@ bool is_shrinker_output(const scenario::Scenario& scenario) {
 }
 
 void write_words(Console& console, const sim::Plan& plan, const sim::Decision& decision) {
-  console.out << console.painted(Paint::bad, decision.claim.empty() ? "crash" : decision.claim)
-              << fmt::format(": {}\n{}\n\n", decision.evidence, sentence_of(plan, decision));
+  console.out << console.painted(Paint::bad, decision.claim.empty() ? "crash" : visible(decision.claim))
+              << fmt::format(": {}\n{}\n\n", visible_lines(decision.evidence), sentence_of(plan, decision));
   console.out << fmt::format("fraction of reruns that fail, out of {} reruns from each {}\n", decision.futures,
                              plan.steps.empty() ? "point in time" : "step");
   for (const DecisionRow& row : rows_of(plan, decision)) {
@@ -96,6 +96,13 @@ void write_story(Console& console, const sim::Plan& plan, std::uint64_t seed, co
     console.out << fmt::format("{:>10}  {}\n", diagrams::time_text(line.at.count()), visible(line.text));
 }
 
+void write_requests(Console& console, const diagrams::Recording& recording) {
+  const ChosenRequests chosen = requests_behind_violation(recording);
+  if (!chosen.lines.empty()) console.out << '\n' << visible(chosen.reason) << '\n';
+  for (const ChosenRequests::Line& line : chosen.lines)
+    console.out << fmt::format("{:>10}  {}\n", diagrams::time_text(line.sent), line.text);
+}
+
 void write_last_output(Console& console, const diagrams::Recording& recording) {
   const std::vector<NodeOutput> outputs = last_output(recording);
   if (!outputs.empty()) console.out << "\nlast lines of output\n";
@@ -110,6 +117,9 @@ void add_requests_json(Json& report, const sim::Plan& plan, const sim::Decision&
   for (std::size_t i = 0; i < requests.size(); ++i)
     if (!requests[i].empty()) report["moments"][i]["request"] = requests[i];
   report["said"] = sentence_of(plan, with_requests(decision, recording));
+  report["requests"] = Json::array();
+  for (const ChosenRequests::Line& line : requests_behind_violation(recording).lines)
+    report["requests"].push_back({{"at_ns", line.sent}, {"text", line.text}});
   report["last_lines"] = Json::object();
   for (const NodeOutput& output : last_output(recording)) report["last_lines"][output.node] = output.lines;
 }
@@ -146,6 +156,7 @@ int explain(Console& console, const WhyOptions& options, const scenario::Scenari
   } else {
     write_words(console, plan, recording ? with_requests(*decision, *recording) : *decision);
     if (!sim::backend_of(*plan.system).can_fork) write_story(console, plan, looked->seed, *decision);
+    if (recording) write_requests(console, *recording);
     if (recording) write_last_output(console, *recording);
   }
   if (!decision) return finding;

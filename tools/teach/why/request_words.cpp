@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/render/diagrams/requests/focus.hpp"
 #include "tools/render/diagrams/requests/output.hpp"
 #include "tools/render/traffic/messages.hpp"
 #include "tools/render/traffic/payload_text.hpp"
@@ -65,6 +66,26 @@ sim::Decision with_requests(sim::Decision decision, const diagrams::Recording& r
   for (std::size_t i = 0; i < texts.size(); ++i)
     if (!texts[i].empty()) decision.moments[i].what = std::move(texts[i]);
   return decision;
+}
+
+ChosenRequests requests_behind_violation(const diagrams::Recording& recording) {
+  constexpr std::size_t size_max = 100;
+  const diagrams::requests::Activity activity = diagrams::requests::activity_of(recording);
+  const diagrams::requests::Focus focus = diagrams::requests::focus_of(activity, {});
+  ChosenRequests chosen{focus.reason, {}};
+  for (const std::size_t index : focus.messages) {
+    const traffic::Message& message = activity.messages[index];
+    const bool is_hang_up = message.kind == traffic::Message::Kind::hang_up;
+    std::string_view fate;
+    if (!is_hang_up && activity.is_held_up(index)) fate = message.arrived.happens() ? " (delayed)" : " (lost)";
+    if (!is_hang_up && message.is_unread) fate = " (arrives after the connection is closed)";
+    chosen.lines.push_back(
+        {message.sent.time,
+         fmt::format("{} -> {}: {}{}", recording.story.nodes[message.from].name, recording.story.nodes[message.to].name,
+                     is_hang_up ? "gives up and closes the connection" : traffic::truncated(message.text, size_max),
+                     fate)});
+  }
+  return chosen;
 }
 
 std::vector<NodeOutput> last_output(const diagrams::Recording& recording) {

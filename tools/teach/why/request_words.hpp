@@ -18,6 +18,19 @@ namespace orrery::tools {
 /// The decision with those texts in place of its own.
 [[nodiscard]] sim::Decision with_requests(sim::Decision decision, const diagrams::Recording& recording);
 
+struct ChosenRequests {
+  struct Line {
+    trace::TraceTime sent = 0;
+    std::string text;  ///< such as `redis -> api: 10 (lost)`
+  };
+  std::string reason;  ///< why these were chosen
+  std::vector<Line> lines;
+};
+
+/// The messages that the diagram of the violation shows. Reruns say nothing about the cause of a failure that is
+/// certain from the start, as a minimized one is, but these usually do.
+[[nodiscard]] ChosenRequests requests_behind_violation(const diagrams::Recording& recording);
+
 struct NodeOutput {
   std::string node;
   std::vector<std::string> lines;  ///< printable UTF-8
