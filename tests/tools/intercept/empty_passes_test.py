@@ -25,6 +25,8 @@ with socket.create_server(("", 80)) as listener:
         status = b"200" if time.monotonic() - began < float(sys.argv[1]) else sys.argv[2].encode()
         if status == b"hang":
             held.append(client)
+        elif status == b"close":
+            client.close()
         else:
             client.sendall(b"HTTP/1.1 %s X\\r\\nContent-Length: 0\\r\\nConnection: close\\r\\n\\r\\n" % status)
             client.close()"""
@@ -80,6 +82,17 @@ class Answers(PythonPrograms):
             for server, client, reason in (("0 500", "80 1", "HTTP/1.1 500"), ("0 200", "81 1", "refused")):
                 violation = self.violates("programs.answers", self.system(server, client, group), duration="3s")
                 self.assertIn(reason, violation["evidence"])
+
+    def test_a_server_that_only_closes_connections(self) -> None:
+        violation = self.violates("programs.answers", self.system("0 close"), duration="3s")
+        self.assertIn("closed the connection without an answer", violation["evidence"])
+
+    def test_a_client_that_waits_for_a_port_and_expects_no_answer(self) -> None:
+        for server in ("0 close", "0 hang"):
+            system = self.system(server)
+            system["nodes"]["web"] = f"sleep 3; {system['nodes']['web']}"
+            system["files"]["client.py"] = CLIENT.replace("connection.recv(999)", "pass")
+            self.passes(system)
 
     def test_built_in_clients_that_get_only_errors(self) -> None:
         system = {

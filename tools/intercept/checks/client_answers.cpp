@@ -67,10 +67,11 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
     request = {step.now, end};
     asker.last_activity = step.now;
   }
-  const bool gives_up = segment.kind == Segment::Kind::reset || segment.ends;
-  if (!gives_up || (segment.ends && request.is_open && step.now - request.sent < shortest_timeout)) return;
-  if (request.is_open && step.now - request.sent >= shortest_timeout)
-    fail(step, fmt::format("{} did not answer", step.world.name(to)));
+  if (segment.kind != Segment::Kind::reset && !segment.ends) return;
+  const bool has_waited = step.now - request.sent >= shortest_timeout;
+  request.is_one_way = request.is_one_way || (segment.ends && request.is_open && !has_waited);
+  if (request.is_one_way) return;  // an answer may still come
+  if (request.is_open && has_waited) fail(step, fmt::format("{} did not answer", step.world.name(to)));
   asker.connections.erase(found);
 }
 
@@ -80,7 +81,13 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   if (found == asker.connections.end()) return;
   Request& request = found->second;
   const std::string_view server = step.world.name(step.from);
-  if (segment.kind == Segment::Kind::opened && request.stream_end == 0) request.is_open = false;
+  if (segment.kind == Segment::Kind::opened && request.stream_end == 0) {
+    request.is_open = false;
+    if (std::exchange(asker.was_refused, false)) {  // it may only have been waiting for the port
+      asker.last_failed = false;
+      asker.failures = 0;
+    }
+  }
   // A server may also speak first, but the rest of an error page is no answer.
   if (!segment.bytes.empty() && (std::exchange(request.is_open, false) || segment.first == 0)) {
     if (is_server_error(segment.bytes)) {
@@ -94,14 +101,19 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
     }
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
-  if (request.is_open && segment.kind == Segment::Kind::reset)
-    fail(step, fmt::format("{} {} the connection", server, request.stream_end == 0 ? "refused" : "reset"));
+  if (request.is_open && !request.is_one_way) {
+    const bool is_refusal = request.stream_end == 0;
+    fail(step, fmt::format("{} {}", server,
+                           is_refusal ? "refused the connection" : "closed the connection without an answer"));
+    asker.was_refused = is_refusal;
+  }
   asker.connections.erase(found);
 }
 
 void ClientAnswers::fail(const Step& step, std::string reason) {
   Asker& asker = askers_.at(step.node);
   asker.last_failed = true;
+  asker.was_refused = false;
   asker.last_activity = step.now;
   asker.reason = std::move(reason);
   if (!is_disturbed(step.world, step.node) && asker.failures++ == 0) asker.first_failure = step.now;
@@ -113,7 +125,7 @@ std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const
     return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
   if (is_driver(node))
     for (const auto& [key, request] : asker.connections)
-      if (request.is_open && request.sent >= asker.last_activity)
+      if (request.is_open && !request.is_one_way && request.sent >= asker.last_activity)
         return fmt::format("{} has been waiting for {} since {}", world.name(node), world.name(key.first),
                            print_duration(request.sent));
   return {};
@@ -148,7 +160,7 @@ std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& wo
                            world.name(node), asker.failures, asker.reason)}};
     if (!is_driver(node) || is_disturbed(world, node)) continue;
     for (const auto& [key, request] : asker.connections)
-      if (request.is_open && asker.runs && now - request.sent >= longest_wait)
+      if (request.is_open && !request.is_one_way && asker.runs && now - request.sent >= longest_wait)
         return {{answers_property, node,
                  fmt::format("{} never got an answer: it has been waiting for {} since {}", world.name(node),
                              world.name(key.first), print_duration(request.sent))}};

@@ -42,6 +42,7 @@ class ClientAnswers {
     Duration sent{};
     std::uint64_t stream_end = 0;  // how much the client has sent on the connection
     bool is_open = true;           // it waits for an answer
+    bool is_one_way = false;       // the client closed its side right after sending
   };
   struct Asker {
     std::map<std::pair<NodeId, std::uint32_t>, Request> connections;  // by server and number
@@ -49,6 +50,7 @@ class ClientAnswers {
     bool runs = true;
     std::uint32_t failures = 0;  // since the last answer, not counting those during faults
     bool last_failed = false;
+    bool was_refused = false;  // the last failure was that of a connection attempt
     Duration first_failure{};
     Duration last_activity{};
     std::string reason;  // of the last failure
