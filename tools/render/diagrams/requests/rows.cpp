@@ -148,7 +148,7 @@ class RowBuilder {
   void add_fault(std::size_t index) {
     const FaultSpan& fault = story_.fault_spans[index];
     const std::string text =
-        sim::replaced(traffic::escaped(fault.text), "Segment[kind=data,by_opener=false]", "packets from servers");
+        sim::replaced(traffic::escaped(fault.text), "Segment[kind=data,by_opener=false]", "replies");
     const bool ends = !fault.moment && fault.to != kNever;
     rows_.push_back({.kind = Row::Kind::fault_start,
                      .at = {fault.from, 0},
