@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
+#include <set>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -72,6 +73,12 @@ struct Stage {
   std::string name;
   Service says;
   Variables variables{false};
+  /// Those that every image has, and those that instructions have created.
+  std::set<fs::path> directories{"/", "/etc", "/home", "/opt", "/root", "/srv", "/tmp", "/usr/bin", "/usr/local/bin"};
+
+  void add_directory(fs::path path) {
+    while (directories.insert(path).second) path = path.parent_path();
+  }
 };
 
 void set_variables(const std::string& text, Stage& stage) {
@@ -103,9 +110,12 @@ void copy(const std::string& text, const fs::path& context, Stage& stage) {
     const fs::path outside = context / words[i];
     std::error_code failed;
     if (!fs::exists(outside, failed)) continue;  // a glob pattern or a URL
-    const bool into = !fs::is_directory(outside, failed) && words.back().find_last_of("/.") + 1 == words.back().size();
-    const fs::path to = inside(stage, words.back());
-    stage.says.mounts.push_back({(into ? to / outside.filename() : to).string(), outside});
+    fs::path to = inside(stage, words.back());
+    const bool is_directory = fs::is_directory(outside, failed);
+    const bool names_directory = words.back().find_last_of("/.") + 1 == words.back().size();
+    if (!is_directory && (names_directory || stage.directories.contains(to))) to /= outside.filename();
+    stage.add_directory(is_directory ? to : to.parent_path());
+    stage.says.mounts.push_back({to.string(), outside});
   }
 }
 
@@ -118,6 +128,7 @@ void take(const Instruction& instruction, const fs::path& context, Stage& stage)
     stage.says.entrypoint = command_of(written);
   } else if (name == "WORKDIR") {
     stage.says.working_dir = inside(stage, text()).string();
+    stage.add_directory(stage.says.working_dir);
   } else if (name == "ENV") {
     set_variables(text(), stage);
   } else if (name == "ARG") {

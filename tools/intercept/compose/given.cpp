@@ -168,6 +168,12 @@ GivenPrograms given_programs(std::istream& in, const ProgramArguments& given, co
   }
   settle_start_order(programs.nodes);
   const std::vector<std::string>& unknown = programs.nodes.without_command;
+  for (const std::string& name : unknown)
+    if (const auto unread = programs.nodes.unread_variables.find(name); unread != programs.nodes.unread_variables.end())
+      throw BadInput(
+          fmt::format("{}: {} is configured through {}, which only the scripts in its image read; give the "
+                      "equivalent command with --programs '{}=COMMAND'",
+                      file, name, fmt::join(unread->second, ", "), name));
   if (unknown.empty() && !nodes.empty() && std::ranges::all_of(nodes, &ProgramNode::is_job))
     throw BadInput("--programs: every node is a job; expected at least one server");
   if (std::ranges::all_of(nodes, &ProgramNode::is_job))

@@ -14,16 +14,16 @@ namespace fs = std::filesystem;
 
 constexpr std::array images = std::to_array<Image>({
     {"etcd", "etcd", ""},
-    {"memcached", "memcached", "-u root"},
-    {"nginx", "nginx", "-p . -c nginx.conf -e stderr -g 'daemon off;'"},
+    {"memcached", "memcached", "-u root", false, "MEMCACHED_"},
+    {"nginx", "nginx", "-p . -c nginx.conf -e stderr -g 'daemon off;'", false, "NGINX_"},
     {"node", "node", "", true},
     {"python", "python3", "", true},
-    {"redis", "redis-server", "--protected-mode no"},
-    {"valkey", "valkey-server", "--protected-mode no"},
+    {"redis", "redis-server", "--protected-mode no", false, "REDIS_"},
+    {"valkey", "valkey-server", "--protected-mode no", false, "VALKEY_"},
     {"zookeeper",
      "java -XX:-UsePerfData -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.server.quorum.QuorumPeerMain "
      "zoo.cfg",
-     ""},
+     "", false, "ZOO_"},
 });
 
 std::string last_component(const fs::path& path) { return path.filename().string(); }
@@ -50,7 +50,7 @@ std::vector<std::string> words_of(const Service& service) {
   const bool are_options = !words.empty() && (words.front().starts_with('-') || words.front().ends_with(".conf"));
   if (image != nullptr && !has_program && (are_options || (words.empty() && !image->is_interpreter)))
     words.insert(words.begin(), usual.begin(), usual.end());
-  if (words.empty()) return words;
+  if (words.empty() || words.front().starts_with('-')) return {};  // options for an entry point that is not known
   std::string& program = words.front();
   // The image's path to the program does not exist on this machine.
   if (program.starts_with('/') && !fs::exists(program) &&
@@ -62,6 +62,16 @@ std::vector<std::string> words_of(const Service& service) {
       std::find(words.begin(), words.end(), options.front()) == words.end())
     words.insert(words.end(), options.begin(), options.end());
   return words;
+}
+
+std::vector<std::string> variables_for_entry_point(const Service& service) {
+  const Image* const image = known_image(service.image);
+  if (image == nullptr || service.entrypoint || service.command) return {};
+  if (image->bitnami_prefix.empty() || service.image.find("bitnami") == std::string::npos) return {};
+  std::vector<std::string> names;
+  for (const auto& [name, value] : service.environment)
+    if (name.starts_with(image->bitnami_prefix)) names.push_back(name);
+  return names;
 }
 
 std::uint32_t seconds_to_answer(const std::vector<std::string>& call) {

@@ -103,7 +103,9 @@ class Nodes {
   void add(const Service& service) {
     const std::string& name = names_[service.name];
     const std::vector<std::string> words = words_of(service);
-    if (words.empty() || is_in_image(words.front(), service)) {
+    const std::vector<std::string> unread = variables_for_entry_point(service);
+    if (!unread.empty()) result_.unread_variables[name] = unread;
+    if (words.empty() || !unread.empty() || is_in_image(words.front(), service)) {
       result_.without_command.push_back(name);
       return;
     }
@@ -129,7 +131,11 @@ class Nodes {
 
   std::string command(const Service& service, const std::vector<std::string>& words) {
     const auto [replacements, folder] = surroundings_of(service, renamed_, here_);
-    std::string call = folder.empty() ? "" : " -C " + folder;
+    std::string configuration;  // it is written to the node's directory, so the server has to start there
+    if (const Image* const image = known_image(service.image);
+        image != nullptr && words.front() == words_in(image->command).front())
+      configuration = image_file(image->name, service, replacements);
+    std::string call = folder.empty() || !configuration.empty() ? "" : " -C " + folder;
     for (const auto& [name, value] : service.environment)
       call += " " + quoted_word(fmt::format("{}={}", name, value), replacements);
     if (!call.empty()) call = " env" + call;
@@ -139,10 +145,7 @@ class Nodes {
     for (const Mount& mount : service.mounts)
       if (mount.outside.empty() && call.find(own_place(mount.inside)) != std::string::npos)
         before += fmt::format("mkdir -p {}; ", own_place(mount.inside));
-    if (const Image* const image = known_image(service.image);
-        image != nullptr && words.front() == words_in(image->command).front())
-      before += image_file(image->name, service, replacements);
-    return before + "exec" + call;
+    return before + configuration + "exec" + call;
   }
 
   const fs::path& here_;

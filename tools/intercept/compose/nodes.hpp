@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -29,6 +30,9 @@ struct ProgramNodes {
   std::vector<LeftOut> left_out;
   std::vector<std::string> without_command{};  ///< nodes that are missing: what they run is in their images
   std::set<std::filesystem::path> sources{};   ///< the directories that services are built from or have mounted
+  /// For those of `without_command` that would behave differently outside their image: the variables that only it
+  /// reads.
+  std::map<std::string, std::vector<std::string>> unread_variables{};
 };
 
 /// `here`: the directory that `{cwd}` will stand for.

@@ -43,6 +43,14 @@ CMD ["python", "app.py", "/srv/app/x"]
 )") == "exec env -C '{cwd}/src' 'A=x y' B= C=1 'OLD=some text' python3 app.py '{cwd}/src'/x");
 }
 
+TEST_CASE("a file that is copied to an existing directory does not take that directory's place") {
+  const Folder folder;
+  folder.write("requirements.txt", "");
+  for (const std::string directory : {"/srv", "/app"})
+    CHECK(command_of(folder, "FROM x\nWORKDIR " + directory + "\nCOPY requirements.txt " + directory + "\nCOPY . " +
+                                 directory + "\nCMD python3 main.py") == "exec env -C '{cwd}' python3 main.py");
+}
+
 TEST_CASE("a shell is used for commands that need one") {
   const Folder folder;
   CHECK(command_of(folder, "FROM x\nCMD flask run --port 80") == "exec env -C '{cwd}' flask run --port 80");

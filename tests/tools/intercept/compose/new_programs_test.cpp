@@ -1,6 +1,7 @@
 // The output of `orrery new --programs` runs unchanged, and nothing is written if it would not run.
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <doctest/doctest.h>
@@ -12,6 +13,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/needed_programs.hpp"
+#include "tools/intercept/compose/yaml.hpp"
 
 namespace orrery::tools::new_programs_test {
 namespace {
@@ -211,6 +213,38 @@ TEST_CASE("a service that only its image can start is given a command beside the
   const Ran other = orrery({"new", "x", "-o", folder.at("c"), "--programs", file, "--programs", "cache=sleep 8"});
   CHECK_MESSAGE(other.status == 0, other.err);
   CHECK(scenario_of(folder.at("c"))["system"]["nodes"] == Json{{"cache", "sleep 8"}});
+}
+
+need::Need yaml_support() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
+
+Ran new_from_case(const Folder& folder, const std::string& name) {
+  return orrery({"new", "x", "-o", folder.at(name), "--programs", "tests/data/compose/" + name + "/compose.yml"});
+}
+
+TEST_CASE("a service that cannot be imitated is refused, with what to do about it") {
+  NEEDS(yaml_support());
+  const Folder folder;
+  for (const auto& [name, message] : {std::pair{"flags", "--programs 'db=COMMAND'"},
+                                      {"bitnami-replica", "first is configured through REDIS_REPLICATION_MODE"},
+                                      {"bitnami-zookeeper", "z1 is configured through ZOO_SERVER_ID, ZOO_SERVERS"}}) {
+    const Ran made = new_from_case(folder, name);
+    CHECK(made.status == 2);
+    CHECK_MESSAGE(has(made.err, message), made.err);
+  }
+}
+
+TEST_CASE("imported services pass if they work, and only then") {
+  NEEDS(yaml_support());
+  NEEDS(need::seccomp());
+  NEEDS(need::program("nginx"));
+  NEEDS(need::program("curl"));
+  const Folder folder;
+  for (const auto& [name, status] : {std::pair{"copy-file", 0}, {"nginx-built", 0}, {"all-500", 1}, {"missing", 2}}) {
+    const Ran made = new_from_case(folder, name);
+    REQUIRE_MESSAGE(made.status == 0, made.err);
+    const Ran ran = orrery({"run", folder.at(name)});
+    CHECK_MESSAGE(ran.status == status, name, ran.out, ran.err);
+  }
 }
 
 TEST_CASE("nothing is overwritten, and nothing is half written") {
