@@ -77,6 +77,12 @@ bool passes_value(const PathValue& value, std::string_view text, std::string_vie
   return text == trimmed(test);
 }
 
+/// Whether a recurring fault that had no effect may well have one with another seed. Programs send when they like, so a
+/// rule for their packets can be in force without meeting one. A campaign still reports a fault that never fires.
+bool missed_by_chance(const Plan& plan, const FaultReport& fault) {
+  return fault.recurs && (fault.skipped > 0 || (fault.started && plan.system->runs_programs));
+}
+
 /// Of an operation: how it ends is not known yet.
 bool is_open(std::string_view actual) { return actual == "open" || actual == "not invoked"; }
 
@@ -113,7 +119,7 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
                            result.outcome == RunOutcome::crash;
   if (!ended_early)  // such a run owes no faults
     for (const FaultReport& fault : result.faults)
-      if (fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !(fault.recurs && fault.skipped > 0))
+      if (fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !missed_by_chance(plan, fault))
         reports.push_back({"fault " + fault.id, "fires", "never fired", false});
   // With another seed, a correct system may be in a state that no option describes.
   const bool needs_answers = !ended_early && !plan.questions_optional && result.seed == plan.seed;
