@@ -46,9 +46,9 @@ CMD ["python", "app.py", "/srv/app/x"]
 TEST_CASE("a file that is copied to an existing directory does not take that directory's place") {
   const Folder folder;
   folder.write("requirements.txt", "");
-  for (const std::string directory : {"/srv", "/app"})
-    CHECK(command_of(folder, "FROM x\nWORKDIR " + directory + "\nCOPY requirements.txt " + directory + "\nCOPY . " +
-                                 directory + "\nCMD python3 main.py") == "exec env -C '{cwd}' python3 main.py");
+  for (const char* dockerfile : {"FROM x\nCOPY requirements.txt /srv\nCOPY . /srv\nWORKDIR /srv\nCMD python3 main.py",
+                                 "FROM x\nWORKDIR /app\nCOPY requirements.txt /app\nCOPY . /app\nCMD python3 main.py"})
+    CHECK(command_of(folder, dockerfile) == "exec env -C '{cwd}' python3 main.py");
 }
 
 TEST_CASE("a shell is used for commands that need one") {

@@ -243,7 +243,7 @@ TEST_CASE("imported services pass if they work, and only then") {
     const Ran made = new_from_case(folder, name);
     REQUIRE_MESSAGE(made.status == 0, made.err);
     const Ran ran = orrery({"run", folder.at(name)});
-    CHECK_MESSAGE(ran.status == status, std::string(name), ran.out, ran.err);
+    CHECK_MESSAGE(ran.status == status, ran.out, ran.err);
   }
 }
 
