@@ -52,6 +52,9 @@ class NodeMachine {
   virtual void set_paused(bool /*paused*/) {}
   /// Whether a paused node's process still gets its messages and timers, to do the kernel's part of the work.
   [[nodiscard]] virtual bool handles_events_while_paused() const { return false; }
+  /// An operator stops the node's program gracefully, or starts it again. Such faults nest.
+  virtual void set_terminated(bool /*terminated*/) {}
+  [[nodiscard]] virtual bool is_terminated() const { return false; }
 };
 
 }  // namespace orrery

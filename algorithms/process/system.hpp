@@ -305,6 +305,9 @@ struct System {
   /// a null pointer: it can have any.
   std::optional<std::vector<std::string>> (*fact_values)(const SystemSetup& setup, const Type& fact,
                                                          std::string_view field) = nullptr;
+  /// Fetches and unpacks the container images of this setup, and returns the digest of each by its name. Called before
+  /// runs start, so that parallel seeds do not repeat the work. Null: it has no images.
+  Texts (*load_images)(const SystemSetup& setup) = nullptr;
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

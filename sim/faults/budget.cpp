@@ -50,7 +50,7 @@ bool within_budget(const World& world, const Plan& plan, const Harm& harm) {
   const auto harmed = [&](NodeId node) {
     const bool booted = world.node(node).boot > 0;  // before the run nobody is down
     return (booted && world.node(node).status != Status::up) || world.node(node).disk.damaged() ||
-           world.node(node).disk.lying || world.node(node).disk.full ||
+           world.is_terminated(node) || world.node(node).disk.lying || world.node(node).disk.full ||
            (world.node(node).disk.blocks && world.node(node).disk.stalls > 0) || contains(harm.nodes, node);
   };
   const auto passes = [&](NodeId from, NodeId to) {

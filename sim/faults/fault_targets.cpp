@@ -24,6 +24,7 @@ bool harms_nodes(const Plan& plan, Verb verb) {
       return std::ranges::any_of(plan.nodes, [](const NodeSetup& node) { return node.disk_blocks; });
     case Verb::crash:
     case Verb::pause:
+    case Verb::terminate:
     case Verb::replace:
     case Verb::isolate:
     case Verb::disk_rot:

@@ -203,6 +203,9 @@ void Faults::apply(World& world, Instance& instance, std::uint32_t unit) {
       world.pause(node);
       remember_boot();
       break;
+    case Verb::terminate:
+      world.set_terminated(node, true);
+      break;
     case Verb::slow:
       world.set_slowness(node, action.factor);
       break;
@@ -275,6 +278,9 @@ void Faults::undo(World& world, Instance& instance, std::uint32_t unit) {
       break;
     case Verb::pause:
       if (same_boot()) world.resume(node);
+      break;
+    case Verb::terminate:
+      world.set_terminated(node, false);
       break;
     case Verb::slow:
       world.set_slowness(node, 1000);

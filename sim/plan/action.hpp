@@ -51,6 +51,7 @@ enum class Verb : std::uint8_t {
   load,
   op,
   disk_error,
+  terminate,
 };
 
 /// How a partition divides the nodes.

@@ -302,6 +302,8 @@ class ActionBinder {
       read_.fail(element_,
                  fmt::format(
                      "disk_error applies only to unmodified binaries: {}; use disk_full to fail its next append", why));
+    else if (spec.verb == Verb::terminate)
+      read_.fail(element_, "terminate applies only to unmodified binaries; use crash to stop this node");
     else if (path != nullptr)
       read_.fail(*path, fmt::format("\"path\" applies only to unmodified binaries: {}", why));
   }

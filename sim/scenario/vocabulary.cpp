@@ -272,6 +272,8 @@ constexpr std::array kVerbs = std::to_array<VerbSpec>({
     {Verb::op, Whom::operation, false, "client to timeout expect", "", "makes a client invoke an operation"},
     {Verb::disk_error, Whom::nodes, true, "calls records path", "",
      "makes the disk return I/O errors to an unmodified binary"},
+    {Verb::terminate, Whom::nodes, true, "", "",
+     "stops an unmodified binary gracefully with its stop signal, and starts it again when the fault ends"},
 });
 constexpr std::array kAction = std::to_array<Keyword>({
     {"id", Value::name, "a name for the action; its random choices are derived from this name"},

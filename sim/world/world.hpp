@@ -197,6 +197,9 @@ class World final : public WorldView {
   /// Pauses nest. `why` is for those who watch.
   void pause(NodeId node, std::string_view why = {});
   void resume(NodeId node);
+  /// Begins or ends the graceful stop of a node that has a machine.
+  void set_terminated(NodeId node, bool terminated);
+  [[nodiscard]] bool is_terminated(NodeId node) const;
   /// Replaces a node by a fresh one with an empty disk.
   void replace(NodeId node);
   void set_slowness(NodeId node, std::uint32_t thousandths) { nodes_[node.value].write().slowness = thousandths; }

@@ -119,6 +119,16 @@ void World::wake_machine(NodeId id) {
   if (node.status == Status::up || node.status == Status::paused) set_timer(id, node, NodeMachine::disk_answers, {});
 }
 
+void World::set_terminated(NodeId id, bool terminated) {
+  if (NodeMachine* const machine = machine_of(id)) machine->set_terminated(terminated);
+  wake_machine(id);
+}
+
+bool World::is_terminated(NodeId id) const {
+  const NodeMachine* const machine = machine_of(id);
+  return machine != nullptr && machine->is_terminated();
+}
+
 void World::jump_wall(NodeId id, Duration by) {
   nodes_[id.value].write().clock.jump_wall(by);
   wake_machine(id);

@@ -12,6 +12,7 @@ input_sources = files(
   'picks_file.cpp',
   'plain_text.cpp',
   'program_versions.cpp',
+  'shell_words.cpp',
   'shipped.cpp',
   'strategy_words.cpp',
   'targets.cpp',

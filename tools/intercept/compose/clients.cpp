@@ -13,7 +13,7 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
 #include "tools/base/input/needed_programs.hpp"
-#include "tools/intercept/compose/shell_words.hpp"
+#include "tools/base/input/shell_words.hpp"
 
 namespace orrery::tools {
 namespace {

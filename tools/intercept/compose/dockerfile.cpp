@@ -14,7 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/base/input/cells.hpp"
-#include "tools/intercept/compose/shell_words.hpp"
+#include "tools/base/input/shell_words.hpp"
 
 namespace orrery::tools {
 namespace {

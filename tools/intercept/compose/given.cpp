@@ -16,8 +16,8 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/cells.hpp"
 #include "tools/base/input/plain_text.hpp"
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/job_services.hpp"
-#include "tools/intercept/compose/shell_words.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -4,8 +4,8 @@
 #include <span>
 #include <string>
 
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/service.hpp"
-#include "tools/intercept/compose/shell_words.hpp"
 
 namespace orrery::tools {
 

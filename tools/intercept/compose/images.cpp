@@ -5,7 +5,7 @@
 #include <array>
 #include <filesystem>
 
-#include "tools/intercept/compose/shell_words.hpp"
+#include "tools/base/input/shell_words.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -11,7 +11,6 @@ compose_sources = files(
   'nodes.cpp',
   'service.cpp',
   'service_keys.cpp',
-  'shell_words.cpp',
   'values.cpp',
   'variables.cpp',
   yaml_dep.found() ? 'yaml.cpp' : 'no_yaml.cpp',

@@ -13,9 +13,9 @@
 
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/vocabulary.hpp"
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/image_files.hpp"
 #include "tools/intercept/compose/images.hpp"
-#include "tools/intercept/compose/shell_words.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -10,9 +10,9 @@
 #include "sim/language/nearest.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tools/base/input/plain_text.hpp"
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/dockerfile.hpp"
 #include "tools/intercept/compose/service_keys.hpp"
-#include "tools/intercept/compose/shell_words.hpp"
 #include "tools/intercept/compose/values.hpp"
 
 namespace orrery::tools {

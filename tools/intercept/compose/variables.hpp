@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/intercept/compose/shell_words.hpp"
+#include "tools/base/input/shell_words.hpp"
 
 namespace orrery::tools {
 

@@ -30,6 +30,9 @@ enum class PauseScope : std::uint8_t {
   machine   ///< like a suspended virtual machine
 };
 
+/// Whether a server that exits on its own is started again.
+enum class RestartPolicy : std::uint8_t { no, on_failure, always };
+
 struct Options {
   std::string run;
   Protocol client = Protocol::redis;
@@ -51,6 +54,16 @@ struct Options {
   Texts assertions;                                ///< kinds, keyed by name
   Duration final_timeout = std::chrono::seconds(30);
   bool wait_for_setup = false;
+  Texts images, aliases;  ///< keyed by lists of nodes
+  Texts environment;
+  std::string hostname;  ///< empty: the node's name
+  RestartPolicy restart = RestartPolicy::no;
+  std::string stop_signal;  ///< empty: the image's, or SIGTERM
+  Duration stop_timeout = std::chrono::seconds(10);
+  // Only for a node with an image:
+  std::string entrypoint, workdir;  ///< empty: the image's
+  Texts volumes;                    ///< sources, keyed by the path in the node
+  bool init = false;
 };
 
 struct Config {

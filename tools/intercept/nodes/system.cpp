@@ -27,6 +27,23 @@ std::vector<OptionSpec> option_specs() {
       option("run", &Options::run,
              "the command line of each node; {node} and {ip} expand to its name and address, {ip:n2} to another node's "
              "address, and {cwd} to the directory where orrery was started"),
+      option("images", &Options::images,
+             "a container image for each of these nodes: the path of an OCI layout, an archive or a directory, or a "
+             "reference such as postgres:16"),
+      option("entrypoint", &Options::entrypoint, "replaces the entry point of the node's image; '' means none"),
+      option("workdir", &Options::workdir, "replaces the working directory of the node's image"),
+      option("volumes", &Options::volumes,
+             "maps paths in the node's image to a volume's name, a path on this machine, or tmpfs; :ro at the end "
+             "makes it read-only"),
+      option("init", &Options::init, "PID 1 is an init process, not the command of the node's image"),
+      option("environment", &Options::environment, "environment variables of the node's commands"),
+      option("hostname", &Options::hostname, "the node's host name; by default its name"),
+      option("aliases", &Options::aliases,
+             "for each of these nodes, further host names that resolve to it, separated by commas"),
+      option("restart", &Options::restart, "when a server that exits on its own is started again"),
+      option("stop_signal", &Options::stop_signal,
+             "the signal that the fault terminate sends; by default the image's, or SIGTERM"),
+      option("stop_timeout", &Options::stop_timeout, "how long after that signal the node's processes are killed"),
       option("prepare", &Options::prepare,
              "a command line for each of these nodes that fills its directory before its first start; it runs once for "
              "all seeds"),

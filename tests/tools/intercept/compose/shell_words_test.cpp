@@ -1,5 +1,5 @@
 // Arguments reach the program unchanged through the shell, even if they contain shell metacharacters.
-#include "tools/intercept/compose/shell_words.hpp"
+#include "tools/base/input/shell_words.hpp"
 
 #include <array>
 #include <cstdio>

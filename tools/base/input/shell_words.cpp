@@ -1,5 +1,5 @@
 // A word is quoted in pieces; the shell joins adjacent pieces into one word.
-#include "tools/intercept/compose/shell_words.hpp"
+#include "tools/base/input/shell_words.hpp"
 
 #include <algorithm>
 #include <array>
