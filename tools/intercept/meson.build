@@ -43,6 +43,7 @@ programs_sources = files(
   'fs/sdk_library_path.cpp',
   'fs/seen_paths.cpp',
   'fs/status_calls.cpp',
+  'images/engines.cpp',
   'images/image.cpp',
   'io/descriptor.cpp',
   'io/descriptor_table.cpp',
