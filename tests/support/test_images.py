@@ -28,7 +28,7 @@ OCI = "application/vnd.oci.image"
 PASSWD = """\
 root:x:0:0:root:/root:/bin/sh
 postgres:x:999:999::/var/lib/postgresql:/bin/sh
-app:x:1000:1000::/home/app:/bin/sh
+app:x:1000:1000::/app:/bin/sh
 nobody:x:65534:65534::/nonexistent:/bin/false
 """
 GROUP = """\
@@ -95,7 +95,7 @@ def busybox():
     applets = subprocess.run([program, "--list"], capture_output=True, text=True, check=True).stdout.split()
     return [
         *map(directory, "/bin /dev /etc /home /proc /run /sys /usr /usr/bin /usr/local /usr/local/bin /var".split()),
-        directory("/home/app", owner=(1000, 1000)),
+        directory("/app", owner=(1000, 1000)),
         directory("/root", 0o700),
         directory("/tmp", 0o1777),
         symlink("/var/run", "/run"),
