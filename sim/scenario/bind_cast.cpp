@@ -96,8 +96,11 @@ class Cast {
   void servers() {
     const JsonValue* system = given(binding_.root, "system");
     const JsonValue* nodes = system->is(Kind::object) ? given(*system, "nodes") : nullptr;
+    const JsonValue* images = system->is(Kind::object) && runs_commands() ? given(*system, "images") : nullptr;
+    const bool has_commands = nodes != nullptr && nodes->is(Kind::object) && runs_commands();
+    if (has_commands || (nodes == nullptr && images != nullptr && images->is(Kind::object)))
+      return commanded_servers(*system, nodes, images);
     if (nodes == nullptr) return numbered_servers(*system, binding_.system.default_nodes);
-    if (nodes->is(Kind::object) && runs_commands()) return commanded_servers(*nodes);
     if (named(*nodes, 1, kMostNodes, [&](const std::string& name) { add_node(name, true); })) return;
     // A wrong number is one error, and not one more for each place that names a node.
     if (nodes->is(Kind::array)) return numbered_servers(*nodes, kStandIns);
@@ -111,11 +114,12 @@ class Cast {
 
   /// By the names of those that run a command: {"n1..n3": "etcd ...", "web": "nginx ..."}.
   template <class Add>
-  void commanded(const JsonValue& nodes, Add&& add) {
+  void commanded(const JsonValue& nodes, Add&& add, const std::vector<std::string>& skipped = {}) {
     for (const JsonMember& member : nodes.members) {
       if (member.value.is(Kind::null)) continue;
       JsonValue written = member.key_value();
       for (const std::string& each : names_in(member.key)) {
+        if (std::ranges::count(skipped, each) != 0) continue;
         written.text = each;
         const auto name = read_.name(written, "a node name, or a range such as n1..n3");
         if (name && add_name(written, Names::Kind::node, *name)) add(*name);
@@ -123,11 +127,20 @@ class Cast {
     }
   }
 
-  void commanded_servers(const JsonValue& nodes) {
-    commanded(nodes, [&](const std::string& name) { add_node(name, true); });
-    const bool is_empty =
-        std::ranges::all_of(nodes.members, [](const JsonMember& member) { return member.value.is(Kind::null); });
-    if (is_empty) read_.fail(nodes, "expected at least one node and its command");
+  /// A name in `images` that has no command line anywhere is a server too. One of the two pointers may be null.
+  void commanded_servers(const JsonValue& system, const JsonValue* nodes, const JsonValue* images) {
+    const auto add = [&](const std::string& name) { add_node(name, true); };
+    std::vector<const JsonValue*> lists{nodes};
+    for (const AddedNodes& group : binding_.system.added) lists.push_back(given(system, group.name));
+    std::vector<std::string> listed;
+    for (const JsonValue* const list : lists)
+      for (std::size_t i = 0; list != nullptr && i < list->members.size(); ++i)
+        if (const JsonMember& member = list->members[i]; !member.value.is(Kind::null))
+          std::ranges::copy(names_in(member.key), std::back_inserter(listed));
+    if (nodes != nullptr) commanded(*nodes, add);
+    if (images != nullptr) commanded(*images, add, listed);
+    if (binding_.plan.system_setup.servers.empty() && read_.errors().errors().empty())
+      read_.fail(nodes != nullptr ? *nodes : *images, "expected at least one node and its command");
   }
 
   /// A list of names of nodes. False: it is none, or there are too many or too few.

@@ -153,7 +153,7 @@ void offer_keys(Words& words, const std::string& where, std::span<const Keyword>
 Words language() {
   Words words;
   for (const VerbSpec& spec : verb_specs()) {
-    if (spec.verb == sim::Verb::disk_error) continue;  // it and `path` are for programs, which keep files
+    if (spec.verb == sim::Verb::disk_error || spec.verb == sim::Verb::terminate) continue;  // like `path`, for programs
     const std::string verb(orrery::name_of(spec.verb));
     words.insert(verb);
     for (const Keyword& parameter : action_parameters())

@@ -64,6 +64,22 @@ bool mentions(const sim::Plan& plan, const std::string& keyword) {
   return label_of(plan).find(keyword) != std::string::npos || plan.name.find(keyword) != std::string::npos;
 }
 
+/// Loads the container images of the selected scenarios, and notes if a saved run used other binaries.
+void prepare_programs(const Target& target, const std::vector<scenario::Scenario>& scenarios,
+                      const std::string& keyword, Console& console) {
+  bool is_first = true;
+  for (const scenario::Scenario& each : scenarios) {
+    if (!mentions(each.plan, keyword)) continue;
+    try {
+      if (each.system->load_images != nullptr) each.system->load_images(each.plan.system_setup);
+    } catch (const BadInput& bad) {
+      throw BadInput(fmt::format("{}: {}", target.file, bad.what()));
+    }
+    if (const std::string others = std::exchange(is_first, false) ? other_versions(each) : ""; !others.empty())
+      console.err << fmt::format("note: {}: {}\n", target.file, others);
+  }
+}
+
 }  // namespace
 
 std::string text_of(const std::string& file, Console& console) {
@@ -163,8 +179,6 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   for (const scenario::Scenario& each : scenarios)
     if (const std::string missing = missing_program(each.plan); !missing.empty())
       throw BadInput(fmt::format("{}: {}", target.file, missing));
-  if (const std::string others = scenarios.empty() ? "" : other_versions(scenarios.front()); !others.empty())
-    console.err << fmt::format("note: {}: {}\n", target.file, others);
   std::vector<std::string> told;
   for (const scenario::Scenario& each : scenarios)
     for (const scenario::ScenarioError& warning : each.warnings) {
@@ -190,6 +204,7 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
   for (const Target& target : targets_of(selection.targets, console)) {
     try {
       std::vector<scenario::Scenario> found = load_target(target, selection.overrides, console);
+      prepare_programs(target, found, selection.keyword, console);
       std::move(found.begin(), found.end(), std::back_inserter(all));
     } catch (const scenario::BadScenario& bad) {
       // A bad command-line override fails in every file, so report it once.

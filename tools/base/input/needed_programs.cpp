@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/plan/backend.hpp"
+#include "sim/scenario/binding.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -147,7 +148,13 @@ std::vector<std::string> commands_of(const sim::Plan& plan) {
   std::vector<NodeId> nodes = plan.system_setup.servers;
   for (const AddedNodes& group : plan.system->added)
     if (group.runs_commands) std::ranges::copy(plan.system_setup.added_called(group.name), std::back_inserter(nodes));
+  std::vector<std::string> in_images;
+  if (const auto images = plan.system_setup.options.find("images"); images != plan.system_setup.options.end())
+    for (const auto& [names, image] : std::get<Texts>(images->second))
+      std::ranges::copy(scenario::names_in(names), std::back_inserter(in_images));
+  const auto has_image = [&](const std::string& name) { return std::ranges::count(in_images, name) != 0; };
   for (const NodeId node : nodes) {
+    if (has_image(plan.system_setup.name_of(node))) continue;
     const OptionValues options = plan.system_setup.options_of(node);
     for (const char* name : {"run", "command"})
       if (const auto command = options.find(name); command != options.end())
@@ -155,7 +162,8 @@ std::vector<std::string> commands_of(const sim::Plan& plan) {
   }
   for (const char* name : {"prepare", "ready"})
     if (const auto by_node = plan.system_setup.options.find(name); by_node != plan.system_setup.options.end())
-      for (const auto& [names, command] : std::get<Texts>(by_node->second)) commands.push_back(command);
+      for (const auto& [names, command] : std::get<Texts>(by_node->second))
+        if (!std::ranges::all_of(scenario::names_in(names), has_image)) commands.push_back(command);
   return commands;
 }
 

@@ -13,7 +13,7 @@ namespace orrery::tools {
 /// drops variable assignments, `exec` and `env`. Removes quotes but expands nothing.
 [[nodiscard]] std::vector<std::vector<std::string>> calls_in(std::string_view command);
 
-/// The command lines of the plan's nodes. Empty if it runs no unmodified binaries.
+/// The command lines of the plan's nodes, except those in container images. Empty if it runs no unmodified binaries.
 [[nodiscard]] std::vector<std::string> commands_of(const sim::Plan& plan);
 /// Splits a path list such as `a.jar:b.jar`.
 [[nodiscard]] std::vector<std::string> parts_of_path_list(std::string_view list);

@@ -86,6 +86,9 @@ std::map<std::string, std::string> versions_of(const sim::Plan& plan) {
     for (const std::vector<std::string>& call : calls_in(command))
       for (const std::string& word : call)
         for (const std::string& part : parts_of_path_list(word)) add_word(part, &word == &call.front(), versions);
+  if (plan.system->load_images != nullptr)
+    for (const auto& [source, digest] : plan.system->load_images(plan.system_setup))
+      versions["image " + source] = digest;
   return versions;
 }
 

@@ -9,7 +9,8 @@
 namespace orrery::tools {
 
 /// The programs and files that the plan's command lines name, each as `NAME: VERSION`. Known servers report their
-/// version, and anything else gets a digest of its bytes. Empty if the plan runs no unmodified binaries.
+/// version, and anything else gets a digest of its bytes. Container images are listed as `image NAME: DIGEST`. Empty if
+/// the plan runs no unmodified binaries.
 [[nodiscard]] std::vector<std::string> program_versions(const sim::Plan& plan);
 
 /// A message if the versions in `origin.programs` differ from the installed ones; otherwise empty.

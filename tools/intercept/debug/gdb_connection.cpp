@@ -31,7 +31,7 @@ namespace {
 /// Where the host has a file that the node sees.
 std::string host_path_of(const Places& places, const std::string& seen) {
   const std::string kept = places.kept(seen);
-  return access(kept.c_str(), F_OK) == 0 ? kept : seen;
+  return access(kept.c_str(), F_OK) == 0 ? kept : places.original(seen);
 }
 
 /// The host directories of the mapped files that only the node has.
@@ -60,7 +60,7 @@ GdbConnection::GdbConnection(const UserStreams& user, const Places& places, cons
   std::vector<std::string> words{"gdb", "-q",
                                  host_path_of(places, link_target(fmt::format("/proc/{}/exe", process.id)))};
   for (const std::string& setting :
-       {std::string("set sysroot"),
+       {fmt::format("set sysroot {}", places.image ? places.image->root : ""),
         fmt::format("set solib-search-path {}", fmt::join(own_library_directories(places, process), ":")),
         std::string("set remotetimeout 600")})
     words.insert(words.end(), {"-iex", setting});

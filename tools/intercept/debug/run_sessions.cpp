@@ -16,18 +16,18 @@ bool is_copy_of_host_file(const fs::directory_entry& entry, const fs::path& on_h
   return fs::file_size(on_host, failed) == entry.file_size() && content_of(on_host) == content_of(entry.path());
 }
 
-/// `is_overlay`: `place` lies over a directory of the host.
-void keep_directory(const Place& place, const fs::path& target, bool is_overlay) {
+void keep_directory(const Place& place, const fs::path& target) {
+  const bool is_overlay = !place.lower.empty();
   fs::permissions(place.kept, fs::perms::owner_all, fs::perm_options::add);
-  if (!is_overlay || !fs::exists(fs::symlink_status(place.seen))) fs::create_directories(target);
+  if (!is_overlay || !fs::exists(fs::symlink_status(place.lower))) fs::create_directories(target);
   for (const fs::directory_entry& entry : fs::directory_iterator(place.kept)) {
     const fs::path name = entry.path().filename();
     const fs::file_status status = entry.symlink_status();
-    if (is_directory(status)) keep_directory({place.seen / name, entry.path()}, target / name, is_overlay);
+    if (is_directory(status)) keep_directory({{}, entry.path(), is_overlay ? place.lower / name : ""}, target / name);
     if (!is_regular_file(status) && !is_symlink(status)) continue;
     if (is_regular_file(status))  // readable, and without setuid
       fs::permissions(entry, (status.permissions() & fs::perms::all) | fs::perms::owner_read);
-    if (is_overlay && is_copy_of_host_file(entry, place.seen / name)) continue;
+    if (is_overlay && is_copy_of_host_file(entry, place.lower / name)) continue;
     fs::create_directories(target);
     fs::copy(entry, target / name, fs::copy_options::copy_symlinks);
   }
@@ -45,8 +45,9 @@ void KeepFilesSession::on_end(const sim::World& world) {
     if (machine == nullptr) continue;
     const Places& places = machine->places();
     const fs::path root = directory_ / world.name(node);
-    keep_directory(places.home, root / fs::path(places.home.seen).relative_path(), false);
-    for (const Place& place : places.over) keep_directory(place, root / fs::path(place.seen).relative_path(), true);
+    keep_directory(places.home, root / fs::path(places.home.seen).relative_path());
+    for (const Place& place : places.over)
+      if (fs::is_directory(place.kept)) keep_directory(place, root / fs::path(place.seen).relative_path());
   }
 }
 

@@ -69,7 +69,8 @@ std::string directory_record(bool is_64, ino_t inode, off_t next, mode_t mode, c
 }
 
 std::string path_of_entry(const std::string& directory, const std::string& name) {
-  if (is_dot_entry(name)) return name == "." ? directory : folder_of(directory);
+  if (name == ".") return directory;
+  if (name == "..") return directory.rfind('/') == 0 ? "/" : folder_of(directory);
   return (directory == "/" ? "" : directory) + "/" + name;
 }
 
@@ -86,7 +87,8 @@ Answer sys_getdents(Kernel& kernel, Thread& thread) {
   std::vector<std::string>& names = kernel.file_calls.listing_of(file);
   if (position == 0 || names.empty()) {
     if (const int error = read_listing(directory, names)) return fails(error);
-    if (path == "/tmp") hide_host_entries(directory, kernel.disk.files.places().kept(path), names);
+    if (path == "/tmp" && !kernel.sandbox.places().image)
+      hide_host_entries(directory, kernel.disk.files.places().kept(path), names);
   }
   std::string records;
   for (; position < std::ssize(names); ++position) {

@@ -8,6 +8,8 @@
 
 #include <sys/sysmacros.h>
 
+#include "tools/intercept/fs/dirty_names.hpp"
+
 namespace orrery::programs {
 namespace {
 
@@ -35,9 +37,10 @@ void FileStatus::keep_host_time(FileId id, const struct stat& status) {
   if (S_ISREG(status.st_mode)) times_.try_emplace(id, all_at(status.st_mtim));
 }
 
-FileId FileStatus::add_in_overlay(const std::string& path, dev_t device, bool is_new) {
+FileId FileStatus::add_in_overlay(const std::string& path, bool is_new) {
+  const dev_t device = makedev(disk_major, static_cast<unsigned>(places_.place_of(path) - places_.over.data()) + 1);
   const std::optional<struct stat> upper = status_on_host(places_.kept(path));
-  const std::optional<struct stat> lower = status_on_host(path);
+  const std::optional<struct stat> lower = status_on_host(places_.original(path));
   std::optional<FileId> known;
   if (!is_new && upper) known = inodes_.find(host_id_of(*upper));
   if (!is_new && !known && lower) known = inodes_.find(host_id_of(*lower));
@@ -48,21 +51,40 @@ FileId FileStatus::add_in_overlay(const std::string& path, dev_t device, bool is
     inodes_.assign(host_id_of(*lower), id);
     keep_host_time(id, *lower);
   }
+  add_owner(id, path);
   return id;
+}
+
+void FileStatus::add_owner(FileId id, const std::string& path) {
+  if (!places_.image || path.empty() || owners_.contains(id)) return;
+  const Place* const place = is_within(path, places_.home.seen) ? &places_.home : places_.place_of(path);
+  const std::optional<struct stat> upper = status_on_host(places_.kept(path));
+  if (upper && (place->is_shared || place == &places_.home)) {
+    owners_[id] = &(*places_.shared_owners)[host_id_of(*upper)];
+    return;
+  }
+  FileOwner found = owner_in_image(*places_.image, places_.original(path));
+  // A file that a power failure has restored, or a socket, belongs to the owner of its directory.
+  if (upper && path != place->seen && path != "/" && !status_on_host(places_.original(path))) {
+    const std::string directory = folder_of(path);
+    const FileOwner& parent = *owners_.at(add_in_overlay(directory.empty() ? "/" : directory, false));
+    found = {parent.user, parent.group};
+  }
+  owners_[id] = &private_owners_.emplace_back(found);
 }
 
 FileId FileStatus::add(const HostStatus& file, bool is_new) {
   const std::string path = file.path();
-  const auto overlay =
-      std::ranges::find_if(places_.over, [&](const Place& each) { return is_within(path, each.seen); });
+  const Place* const overlay = places_.place_of(path);
   const bool is_at_home = is_within(path, places_.home.seen) || is_within(path, places_.home.kept);
   FileId id;
-  if (overlay != places_.over.end() && !is_at_home) {
-    id = add_in_overlay(path, makedev(disk_major, static_cast<unsigned>(overlay - places_.over.begin()) + 1), is_new);
+  if (overlay != nullptr && !overlay->kept.empty() && !is_at_home) {
+    id = add_in_overlay(path, is_new);
   } else {
     id = inodes_.allocate(inodes_.device_of(file.status.st_dev));
-    const std::optional<struct stat> same = is_at_home ? std::nullopt : status_on_host(path);
+    const std::optional<struct stat> same = is_at_home ? std::nullopt : status_on_host(places_.original(path));
     if (same && host_id_of(*same) == host_id_of(file.status)) keep_host_time(id, *same);
+    add_owner(id, path);
   }
   inodes_.assign(host_id_of(file.status), id);
   return id;
@@ -80,6 +102,14 @@ FileTimes& FileStatus::times(const HostStatus& file, Duration now) {
   return times_.try_emplace(id, all_at(to_timespec(is_recent ? now : first_day))).first->second;
 }
 
+FileOwner* FileStatus::owner(const HostStatus& file, const Credentials& observer) {
+  if (!places_.image) return nullptr;
+  FileOwner*& found = owners_[identify(file)];
+  if (found == nullptr)
+    found = &private_owners_.emplace_back(FileOwner{observer.user.file_system, observer.group.file_system});
+  return found;
+}
+
 void FileStatus::note_created(const HostStatus& file, Duration now) {
   times_[add(file, true)] = all_at(to_timespec(now));
 }
@@ -89,10 +119,15 @@ void FileStatus::note_modified(const HostStatus& file, Duration now) {
   stamps.modified = stamps.changed = to_timespec(now);
 }
 
-struct stat FileStatus::seen_by_node(const HostStatus& file, Duration now) {
+struct stat FileStatus::seen_by_node(const HostStatus& file, Duration now, const Credentials& observer) {
   struct stat status = file.status;
   const FileId id = identify(file);
   const FileTimes& stamps = times(file, now);
+  if (const FileOwner* const simulated = owner(file, observer)) {
+    status.st_uid = simulated->user;
+    status.st_gid = simulated->group;
+    if (simulated->permissions) status.st_mode = (status.st_mode & S_IFMT) | *simulated->permissions;
+  }
   status.st_dev = id.device;
   status.st_ino = id.inode;
   status.st_atim = stamps.accessed;

@@ -1,15 +1,17 @@
 // What stat() reports to a node. The host kernel supplies the type, size, owner and permissions of a file. Its numbers
-// and timestamps are the simulator's.
+// and timestamps are the simulator's, and in a container image so is its owner.
 #pragma once
 
 #include <cstdint>
 #include <ctime>
+#include <deque>
 #include <functional>
 #include <map>
 #include <string>
 
 #include <sys/stat.h>
 
+#include "tools/intercept/containers/credentials.hpp"
 #include "tools/intercept/fs/folders.hpp"
 #include "tools/intercept/fs/inode_numbers.hpp"
 #include "tools/intercept/scheduler/clock.hpp"
@@ -42,7 +44,10 @@ class FileStatus {
 
   [[nodiscard]] FileId identify(const HostStatus& file);
   [[nodiscard]] FileTimes& times(const HostStatus& file, Duration now);
-  [[nodiscard]] struct stat seen_by_node(const HostStatus& file, Duration now);
+  [[nodiscard]] struct stat seen_by_node(const HostStatus& file, Duration now, const Credentials& observer);
+
+  /// Null unless the node has an image. A file that is seen for the first time and has no name belongs to `observer`.
+  [[nodiscard]] FileOwner* owner(const HostStatus& file, const Credentials& observer);
 
   void note_created(const HostStatus& file, Duration now);
   /// Its content changes.
@@ -52,13 +57,17 @@ class FileStatus {
 
  private:
   FileId add(const HostStatus& file, bool is_new);
-  FileId add_in_overlay(const std::string& path, dev_t device, bool is_new);
+  FileId add_in_overlay(const std::string& path, bool is_new);
+  /// Finds the owner of a file that is seen for the first time.
+  void add_owner(FileId id, const std::string& path);
   /// The file belongs to the host, and the node has not changed it.
   void keep_host_time(FileId id, const struct stat& status);
 
   Places places_;
   InodeNumbers& inodes_;
   std::map<FileId, FileTimes> times_;
+  std::map<FileId, FileOwner*> owners_;  // into `private_owners_` or Places::shared_owners
+  std::deque<FileOwner> private_owners_;
 };
 
 }  // namespace orrery::programs

@@ -51,25 +51,36 @@ bool is_within(std::string_view path, std::string_view folder) {
   return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
 }
 
+const Place* Places::place_of(std::string_view seen) const {
+  const auto found = std::ranges::find_if(over, [&](const Place& place) { return is_within(seen, place.seen); });
+  return seen.empty() || found == over.end() ? nullptr : &*found;
+}
+
 std::string Places::kept(std::string_view seen) const {
-  if (is_within(seen, home.kept)) return std::string(seen);  // the node has no mounts of its own
-  if (is_within(seen, home.seen)) return home.kept + std::string(seen.substr(home.seen.size()));
-  for (const Place& place : over)
-    if (is_within(seen, place.seen)) return place.kept + std::string(seen.substr(place.seen.size()));
-  return {};
+  if (!image && is_within(seen, home.kept)) return std::string(seen);  // the node has no mounts of its own
+  const Place* const place = is_within(seen, home.seen) ? &home : place_of(seen);
+  return place == nullptr || place->kept.empty() ? "" : place->kept + std::string(seen.substr(place->seen.size()));
+}
+
+std::string Places::original(const std::string& seen) const {
+  if (!image) return seen;
+  const Place* const place = place_of(seen);
+  return place == nullptr || place->lower.empty() ? "" : place->lower + seen.substr(place->seen.size());
 }
 
 std::string Places::name_of(std::string_view kept) const {
   if (kept == home.kept) return ".";
   if (is_within(kept, home.kept)) return std::string(kept.substr(home.kept.size() + 1));
   for (const Place& place : over)
-    if (is_within(kept, place.kept)) return place.seen + std::string(kept.substr(place.kept.size()));
+    if (!place.kept.empty() && is_within(kept, place.kept))
+      return place.seen + std::string(kept.substr(place.kept.size()));
   return {};
 }
 
 std::vector<std::string> Places::roots() const {
   std::vector<std::string> all{home.kept};
-  for (const Place& place : over) all.push_back(place.kept);
+  for (const Place& place : over)
+    if (!place.kept.empty() && !place.is_read_only) all.push_back(place.kept);
   return all;
 }
 
@@ -95,19 +106,27 @@ const fs::path& Folders::create() {
 }
 
 void Folders::clear(const std::string& node) {
-  const Places places = of(node);
-  for (const std::string& root : places.roots()) remove_folder(root);
-  remove_folder(places.scratch());
+  for (const fs::directory_entry& each : fs::directory_iterator(create())) {
+    const std::string name = each.path().filename();
+    if (name == node || name == node + ".scratch" || name.starts_with(node + ".over")) remove_folder(each.path());
+  }
+}
+
+Places Folders::without_overlays(const std::string& node, const std::string& home) {
+  std::error_code failed;
+  Places places{{"/node", (create() / home).string()}, {}, (create() / node).string(), nullptr, shared_owners_};
+  fs::create_directories(places.home.kept, failed);
+  fs::create_directories(places.scratch(), failed);
+  return places;
 }
 
 Places Folders::of(const std::string& node, const std::string& home) {
   std::error_code failed;
-  Places places{{"/node", (create() / home).string()}, {}, (create() / node).string()};
+  Places places = without_overlays(node, home);
   for (const std::string& seen : std::vector<std::string>{"/tmp", "/var", fs::current_path(failed).string()})
     if (seen.size() > 1 && places.kept(seen).empty())
-      places.over.push_back({seen, fmt::format("{}.over{}", places.own, places.over.size())});
-  for (const std::string& root : places.roots()) fs::create_directories(root, failed);
-  fs::create_directories(places.scratch(), failed);
+      places.over.push_back({seen, fmt::format("{}.over{}", places.own, places.over.size()), seen});
+  for (const Place& place : places.over) fs::create_directories(place.kept, failed);
   return places;
 }
 

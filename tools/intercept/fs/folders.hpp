@@ -3,12 +3,14 @@
 #pragma once
 
 #include <filesystem>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include <sys/types.h>
 
+#include "tools/intercept/fs/file_owner.hpp"
 #include "tools/intercept/io/descriptor.hpp"
 
 namespace orrery::programs {
@@ -16,15 +18,26 @@ namespace orrery::programs {
 /// A path mapping: what a program writes under the directory `seen` is stored in the host directory `kept`.
 struct Place {
   std::string seen;
-  std::string kept;
+  std::string kept{};   ///< empty: it is in memory, and not on the node's disk
+  std::string lower{};  ///< for an overlay, the host directory that shows through
+  bool is_read_only = false;
+  bool is_shared = false;  ///< other nodes see the same files
 };
 
 /// All directories that one node may write to.
 struct Places {
-  Place home;               ///< the initial working directory; the node sees the same path in every run
-  std::vector<Place> over;  ///< overlays on the host's /tmp, /var and the directory where Orrery was started
-  std::string own{};        ///< what the host paths of its private directories begin with, if `home` is shared
+  Place home;  ///< the initial working directory; the node sees the same path in every run
+  /// Overlays on the host's /tmp, /var and the directory where Orrery was started. With an image: its volumes, and last
+  /// its root, which is seen as "". The first one that contains a path applies.
+  std::vector<Place> over;
+  std::string own{};  ///< what the host paths of its private directories begin with, if `home` is shared
+  std::shared_ptr<const ContainerImage> image{};  ///< null: the node sees the host's files
+  std::shared_ptr<SharedOwners> shared_owners{};
 
+  /// The member of `over` that applies to a path; null if there is none.
+  [[nodiscard]] const Place* place_of(std::string_view seen) const;
+  /// Where the host has a file that the node sees and has not changed.
+  [[nodiscard]] std::string original(const std::string& seen) const;
   /// Translates a path that the program sees to its host path. Empty if it is outside the node's directories.
   [[nodiscard]] std::string kept(std::string_view seen) const;
   /// Translates a host path for use in messages: the path that the program sees, relative to `home` if inside it.
@@ -49,6 +62,8 @@ class Folders {
   [[nodiscard]] Places of(const std::string& node) { return of(node, node); }
   /// Nodes that are given the same `home` share their working directory.
   [[nodiscard]] Places of(const std::string& node, const std::string& home);
+  /// Likewise, but with nothing in Places::over.
+  [[nodiscard]] Places without_overlays(const std::string& node, const std::string& home);
   /// Removes the node's directories.
   void clear(const std::string& node);
   /// Creates the temporary directory if needed, and returns it. Only the process that has created it removes it.
@@ -58,6 +73,7 @@ class Folders {
   std::filesystem::path all_;
   Descriptor in_use_;
   pid_t creator_ = 0;
+  std::shared_ptr<SharedOwners> shared_owners_ = std::make_shared<SharedOwners>();
 };
 
 }  // namespace orrery::programs

@@ -26,6 +26,20 @@ FileTimes* times_of_entry(Kernel& kernel, const ResolvedPath& entry) {
   return entry.file.is_open() ? &kernel.disk.status.times(host_status(entry.file.get()), kernel.clock.wall()) : nullptr;
 }
 
+/// In a container image, sets the simulated owner of a new file. A setgid directory passes on its group.
+void give_to_creator(Kernel& kernel, const Thread& thread, const ResolvedPath& entry, const HostStatus& file) {
+  const Credentials& creator = thread.credentials;
+  FileOwner* const owner = kernel.disk.status.owner(file, creator);
+  if (owner == nullptr) return;
+  *owner = {creator.user.file_system, creator.group.file_system};
+  const Descriptor directory = open_as_seen_by(thread, folder_of(entry.path) + "/");
+  const struct stat parent =
+      kernel.disk.status.seen_by_node(host_status(directory.get()), kernel.clock.wall(), creator);
+  if ((parent.st_mode & S_ISGID) == 0) return;
+  owner->group = parent.st_gid;
+  if (S_ISDIR(file.status.st_mode)) owner->permissions = (file.status.st_mode & ALLPERMS) | S_ISGID;
+}
+
 /// Executes a call that fills a vacant entry. `is_link`: with a file that exists already.
 Answer create_entry(Kernel& kernel, Thread& thread, const PathArgument& argument, const ResolvedPath& entry,
                     bool is_link) {
@@ -40,10 +54,12 @@ Answer create_entry(Kernel& kernel, Thread& thread, const PathArgument& argument
   note_entry_changed(kernel, thread, entry);
   const ResolvedPath created = resolve(thread, argument);
   const HostStatus file = host_status(created.file.get());
-  if (is_link)
+  if (is_link) {
     kernel.disk.status.note_changed(file, kernel.clock.wall());
-  else
+  } else {
     kernel.disk.status.note_created(file, kernel.clock.wall());
+    give_to_creator(kernel, thread, entry, file);
+  }
   return returns(result);
 }
 
@@ -76,11 +92,17 @@ Answer sys_open(Kernel& kernel, Thread& thread) {
   if ((flags & (O_PATH | O_DIRECTORY)) != 0) return by_kernel();
   if ((flags & O_ACCMODE) == O_RDONLY) {
     const std::string path = thread.memory().text(argument.path);
-    if (const std::optional<std::string> content = substitute_content(kernel, path))
+    if (const std::optional<std::string> content = substitute_content(kernel, thread, path))
       return returns(FileRegistry::install_copy(thread, path.substr(path.rfind('/') + 1), *content, flags));
   }
   return (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) == O_RDONLY ? by_kernel()
                                                                : open_for_writing(kernel, thread, argument, flags);
+}
+
+/// Scripts in images switch users with `chroot --userspec=USER /`, which leaves the root as it is.
+Answer sys_chroot(Kernel& kernel, Thread& thread) {
+  if (resolve(thread, path_argument(thread, 0, false, true)).path == "/") return returns(0);
+  return kernel.unsupported(thread, "chroot", ENOSYS);
 }
 
 /// mkdir, mknod and their *at() forms.

@@ -65,8 +65,10 @@ ResolvedPath resolve(const Thread& thread, const PathArgument& argument) {
     return resolved(std::move(file));
   if (errno != ENOENT || (argument.follows && open_from(root, path, O_NOFOLLOW).is_open())) return {};
   const std::size_t slash = path.rfind('/');
-  const Descriptor directory = open_from(root, path.substr(0, slash), O_DIRECTORY);
-  return directory.is_open() ? ResolvedPath{path_in_node(directory.get()) + path.substr(slash)} : ResolvedPath{};
+  const Descriptor directory = open_from(root, path.substr(0, slash + 1), O_DIRECTORY);
+  if (!directory.is_open()) return {};
+  const std::string parent = path_in_node(directory.get());
+  return {(parent == "/" ? "" : parent) + path.substr(slash)};
 }
 
 HostStatus host_status(int descriptor) {

@@ -29,6 +29,8 @@ struct stat from_statx(const struct statx& extended) {
   status.st_dev = makedev(extended.stx_dev_major, extended.stx_dev_minor);
   status.st_ino = extended.stx_ino;
   status.st_mode = extended.stx_mode;
+  status.st_uid = extended.stx_uid;
+  status.st_gid = extended.stx_gid;
   status.st_nlink = extended.stx_nlink;
   status.st_size = static_cast<off_t>(extended.stx_size);
   status.st_blksize = extended.stx_blksize;
@@ -47,9 +49,9 @@ struct statx to_statx(const struct statx& host, const struct stat& status, const
   extended.stx_attributes = host.stx_attributes & STATX_ATTR_MOUNT_ROOT;
   extended.stx_attributes_mask = STATX_ATTR_MOUNT_ROOT;
   extended.stx_nlink = static_cast<std::uint32_t>(status.st_nlink);
-  extended.stx_uid = host.stx_uid;
-  extended.stx_gid = host.stx_gid;
-  extended.stx_mode = host.stx_mode;
+  extended.stx_uid = status.st_uid;
+  extended.stx_gid = status.st_gid;
+  extended.stx_mode = static_cast<std::uint16_t>(status.st_mode);
   extended.stx_ino = status.st_ino;
   extended.stx_size = static_cast<std::uint64_t>(status.st_size);
   extended.stx_blocks = static_cast<std::uint64_t>(status.st_blocks);
@@ -117,6 +119,33 @@ Answer set_attribute(Kernel& kernel, Thread& thread, const PathArgument& target)
   return returns(result);
 }
 
+/// chown() in a container image. The host's file stays as it is, which also spares overlayfs from copying it up.
+Answer change_simulated_owner(Kernel& kernel, Thread& thread, const PathArgument& target, std::size_t user_index) {
+  const std::optional<HostStatus> file = stat_in_thread(thread, target);
+  const Place* const place = file ? kernel.sandbox.places().place_of(file->path()) : nullptr;
+  if (!file) {
+    SyscallRequest probe = thread.call.request;  // for the right errno
+    probe.arguments.at(user_index) = probe.arguments.at(user_index + 1) = IdSet::unchanged;
+    return returns(thread.tracee.execute(probe));
+  }
+  if (place != nullptr && place->is_read_only) return fails(EROFS);
+  const Credentials& own = thread.credentials;
+  FileOwner& owner = *kernel.disk.status.owner(*file, own);
+  const auto or_else = [&](std::size_t index, std::uint32_t old) {
+    const auto id = static_cast<std::uint32_t>(thread.argument(index));
+    return id == IdSet::unchanged ? old : id;
+  };
+  const uid_t user = or_else(user_index, owner.user);
+  const gid_t group = or_else(user_index + 1, owner.group);
+  const bool is_owners_right =
+      owner.user == own.user.file_system && user == owner.user && (group == owner.group || own.is_in_group(group));
+  if (!own.is_privileged() && !is_owners_right) return fails(EPERM);
+  owner.user = user;
+  owner.group = group;
+  kernel.disk.status.note_changed(*file, kernel.clock.wall());
+  return returns(0);
+}
+
 }  // namespace
 
 /// stat, lstat, fstat and newfstatat.
@@ -128,8 +157,8 @@ Answer sys_stat(Kernel& kernel, Thread& thread) {
   const std::uint64_t buffer = thread.argument(is_at ? 2 : 1);
   const std::int64_t result = thread.execute();
   if (const auto host = result == 0 ? thread.memory().get<struct stat>(buffer) : std::nullopt)
-    thread.memory().put(buffer,
-                        kernel.disk.status.seen_by_node(host_status(thread, target, *host), kernel.clock.wall()));
+    thread.memory().put(buffer, kernel.disk.status.seen_by_node(host_status(thread, target, *host), kernel.clock.wall(),
+                                                                thread.credentials));
   return returns(result);
 }
 
@@ -141,7 +170,7 @@ Answer sys_statx(Kernel& kernel, Thread& thread) {
   if (!host) return returns(result);
   const PathArgument target = path_argument(thread, 0, true, follows_links(thread.argument(2)));
   const HostStatus file = host_status(thread, target, from_statx(*host));
-  const struct stat status = kernel.disk.status.seen_by_node(file, kernel.clock.wall());
+  const struct stat status = kernel.disk.status.seen_by_node(file, kernel.clock.wall(), thread.credentials);
   thread.memory().put(thread.argument(4), to_statx(*host, status, kernel.disk.status.times(file, kernel.clock.wall())));
   return returns(0);
 }
@@ -197,16 +226,31 @@ Answer sys_utime(Kernel& kernel, Thread& thread) {
 
 /// chmod, fchmod and fchmodat.
 Answer sys_chmod(Kernel& kernel, Thread& thread) {
-  if (thread.number() == SYS_fchmod) return set_attribute(kernel, thread, {thread.int_argument(0)});
-  return set_attribute(kernel, thread, path_argument(thread, 0, thread.number() != SYS_chmod, true));
+  const bool is_at = thread.number() == SYS_fchmodat;
+  const PathArgument target =
+      thread.number() == SYS_fchmod ? PathArgument{thread.int_argument(0)} : path_argument(thread, 0, is_at, true);
+  const std::optional<HostStatus> file = kernel.sandbox.places().image ? stat_in_thread(thread, target) : std::nullopt;
+  if (!file) return set_attribute(kernel, thread, target);
+  FileOwner& owner = *kernel.disk.status.owner(*file, thread.credentials);
+  if (!thread.credentials.is_privileged() && owner.user != thread.credentials.user.file_system) return fails(EPERM);
+  // The simulator must remain able to roll the host's file back, also when it is not root.
+  std::uint64_t& mode = thread.call.request.arguments.at(is_at ? 2 : 1);
+  const std::uint64_t wanted = mode;
+  mode = (mode & ~std::uint64_t{S_ISUID | S_ISGID}) | (S_ISDIR(file->status.st_mode) ? S_IRWXU : S_IRUSR | S_IWUSR);
+  const Answer answer = set_attribute(kernel, thread, target);
+  mode = wanted;
+  if (answer.value == 0) owner.permissions = static_cast<mode_t>(wanted & ALLPERMS);
+  return answer;
 }
 
 /// chown, lchown, fchown and fchownat.
 Answer sys_chown(Kernel& kernel, Thread& thread) {
-  if (thread.number() == SYS_fchown) return set_attribute(kernel, thread, {thread.int_argument(0)});
   const bool is_at = thread.number() == SYS_fchownat;
   const bool follows = is_at ? follows_links(thread.argument(4)) : thread.number() == SYS_chown;
-  return set_attribute(kernel, thread, path_argument(thread, 0, is_at, follows));
+  const PathArgument target =
+      thread.number() == SYS_fchown ? PathArgument{thread.int_argument(0)} : path_argument(thread, 0, is_at, follows);
+  return kernel.sandbox.places().image ? change_simulated_owner(kernel, thread, target, is_at ? 2 : 1)
+                                       : set_attribute(kernel, thread, target);
 }
 
 }  // namespace orrery::programs

@@ -7,22 +7,41 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/nodes/node.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
 namespace orrery::programs {
+namespace {
+
+/// The option `ready` may say "none" to disable the health check of an image.
+std::string ready_command(const Config& config, NodeId node) {
+  const std::string& line = config.plans.at(node).ready;
+  return line == "none" ? "" : filled_in(line, config, node);
+}
+
+}  // namespace
 
 Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : config_(config), answers_(answers) {
   for (const auto& [node, plan] : config.plans) {
-    members_.emplace(node, Member{&plan, Readiness(node, filled_in(plan.ready, config, node))});
+    members_.emplace(node, Member{&plan, Readiness(node, ready_command(config, node))});
     if (!plan.test_commands.empty())
       tests_.add_directory(node, std::filesystem::absolute(filled_in(plan.test_commands, config, node)));
-    is_active_ = is_active_ || plan.kind != NodeKind::server || !plan.ready.empty() || !plan.waits_for.empty();
+    is_active_ = is_active_ || plan.kind != NodeKind::server || !plan.ready.empty() || !plan.waits_for.empty() ||
+                 !plan.image.empty() || config.own.at(node).restart != RestartPolicy::no;
     has_final_ = has_final_ || plan.kind == NodeKind::final;
   }
   awaits_setup_message_ = config.options.wait_for_setup;
   has_final_ = has_final_ || !tests_.empty();
   is_active_ = is_active_ || has_final_ || awaits_setup_message_;
+}
+
+void Coordinator::use_container(NodeId node, const Container& container) {
+  std::string check = ready_command(config_, node);
+  if (config_.plans.at(node).ready.empty())
+    for (const std::string& word : container.image->config.health_check)
+      check.append(check.empty() ? "" : " ").append(word.empty() ? "''" : tools::quoted_word(word));
+  members_.at(node).readiness = Readiness(node, std::move(check), container.will_listen);
 }
 
 bool Coordinator::boot(NodeId node, std::uint64_t seed) {
@@ -32,12 +51,21 @@ bool Coordinator::boot(NodeId node, std::uint64_t seed) {
   Member& member = members_.at(node);
   member.readiness.restart();
   const bool is_server = member.plan->kind == NodeKind::server;
-  if (is_server && (member.state == State::ended || member.plan->waits_for.empty())) member.state = State::running;
+  if (member.state == State::restarting ||
+      (is_server && (member.state == State::ended || member.plan->waits_for.empty())))
+    member.state = State::running;
   return member.state == State::running;
 }
 
 void Coordinator::ended(NodeId node) {
   members_.at(node).state = State::ended;
+  tests_.lose_commands_of(node);
+}
+
+void Coordinator::will_restart(NodeId node) {
+  Member& member = members_.at(node);
+  if (member.state == State::running) member.state = State::restarting;
+  member.readiness.restart();
   tests_.lose_commands_of(node);
 }
 
@@ -73,7 +101,10 @@ void Coordinator::poll_servers(const WorldView& world, Duration now) {
   for (const NodeId server : config_.servers) {
     Member& member = members_.at(server);
     if (member.state != State::running || member.readiness.is_ready() || !world.up(server)) continue;
-    member.readiness.poll(now, !world.process(server).as<Node>()->ports().empty(), orders_);
+    const Node& node = *world.process(server).as<Node>();
+    const bool listens = std::ranges::any_of(
+        node.ports(), [&](std::uint16_t port) { return member.plan->image.empty() || node.is_reachable_at(port); });
+    member.readiness.poll(now, listens, orders_);
     next_poll_ = std::min(next_poll_, member.readiness.next_time());
   }
 }
@@ -109,8 +140,9 @@ bool Coordinator::run_recovery(const WorldView& world, Duration now) {
   const bool tests_are_done = tests_.empty() || tests_.wind_down(orders_);
   poll_servers(world, now);
   // A server that is down now stays down.
-  return tests_are_done &&
-         std::ranges::all_of(config_.servers, [&](NodeId server) { return is_done(server) || !world.up(server); });
+  return tests_are_done && std::ranges::all_of(config_.servers, [&](NodeId server) {
+           return is_done(server) || !world.up(server) || world.process(server).as<Node>()->is_terminated();
+         });
 }
 
 bool Coordinator::run_final(const WorldView& world) {
@@ -154,10 +186,11 @@ Phases::Overdue Coordinator::overdue(const WorldView& world) const {
   };
   for (const auto& [node, member] : members_) {
     const bool is_server = member.plan->kind == NodeKind::server;
-    if (member.state != State::running || is_done(node) || (is_server && (phase_ == Phase::final || !world.up(node))))
+    if (member.state == State::waiting || is_done(node) || (is_server && (phase_ == Phase::final || !world.up(node))))
       continue;
     const Node& program = *world.process(node).as<Node>();
     std::string reason = is_server ? "is not ready, because " + member.readiness.why_not() : "is still running";
+    if (is_server && program.restarts() > 0) reason = fmt::format("is not ready after {} restarts", program.restarts());
     if (!program.deadlock().empty()) reason += fmt::format(" (deadlocked: {})", program.deadlock());
     if (!program.last_lines().empty()) reason += ". Last output: " + program.last_lines();
     return because(node, fmt::format("{} {}", world.name(node), reason));

@@ -37,12 +37,17 @@ class Coordinator final : public Phases {
   [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
   [[nodiscard]] std::optional<Overdue> finish(const WorldView& world, Duration now) override;
 
+  /// The node's image has been loaded. Call before the node boots.
+  void use_container(NodeId node, const Container& container);
+
   // --- for nodes
   /// The node has booted. Returns whether its command starts at once; otherwise it may get an order to start.
   [[nodiscard]] bool boot(NodeId node, std::uint64_t seed);
   [[nodiscard]] std::vector<Order> take_orders(NodeId node) { return orders_.take(node); }
   /// The node's main command has exited.
   void ended(NodeId node);
+  /// The node's main command is being stopped or has exited, and boot() will follow.
+  void will_restart(NodeId node);
   void command_ended(NodeId node, Ticket ticket, int status, const std::string& output);
   /// A program has sent Antithesis' message that the setup is complete.
   void complete_setup() { awaits_setup_message_ = false; }
@@ -52,7 +57,7 @@ class Coordinator final : public Phases {
 
  private:
   enum class Phase : std::uint8_t { setup, test, recovery, final, over };
-  enum class State : std::uint8_t { waiting, running, ended, stopped };
+  enum class State : std::uint8_t { waiting, running, restarting, ended, stopped };
   struct Member {
     const NodePlan* plan;
     Readiness readiness;

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/intercept/nodes/config.hpp"
@@ -91,6 +92,12 @@ NodePlans node_plans(const SystemSetup& setup, const std::map<NodeId, Options>& 
     plan.prepare = value_for(setup, plans, "prepare", options.prepare, node);
     plan.ready = value_for(setup, plans, "ready", options.ready, node);
     plan.test_commands = value_for(setup, plans, "test_commands", options.test_commands, node);
+    plan.image = value_for(setup, plans, "images", options.images, node);
+    if (constexpr std::string_view here = "{cwd}/"; plan.image.starts_with(here))
+      plan.image.replace(0, here.size(), "./");
+    for (const auto& [list, aliases] : options.aliases)  // a node may share some with others, and have its own too
+      if (std::ranges::count(nodes_listed(setup, plans, "aliases", list), node) != 0)
+        plan.aliases.append(sim::replaced(aliases, "\n", ",")).append(",");
     if (const std::string list = value_for(setup, plans, "waits_for", options.waits_for, node); !list.empty())
       plan.waits_for = nodes_listed(setup, plans, "waits_for", list);
     if (plan.kind != NodeKind::server && !(plan.ready + plan.test_commands).empty())

@@ -1,4 +1,5 @@
-// When each node starts, and what is run in it besides its command.
+// What the options that are keyed by node names say about each node: when it starts, its image, and what is run in it
+// besides its command.
 #pragma once
 
 #include <array>
@@ -29,6 +30,8 @@ struct NodePlan {
   std::string test_commands{};  ///< a directory; empty: none
   /// It first starts when these servers are ready and these jobs have ended. There are no cycles.
   std::vector<NodeId> waits_for{};
+  std::string image{};    ///< a path or a reference; empty: none
+  std::string aliases{};  ///< separated by commas
 };
 
 /// `own` has the options of every node that runs a program. Throws OptionError.

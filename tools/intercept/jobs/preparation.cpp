@@ -39,7 +39,7 @@ void run_preparation(const Config& config, NodeId node, const Places& places) {
   create_initial_files(config, node, places.home.kept);
   Machine machine(config.own.at(node).file_system, PauseScope::process, places);
   machine.equip(Spread(), 0);
-  machine.start(command_of(config, node, line, places), {name, node, config.names, name_hash(name)}, Wall());
+  machine.start(command_of(config, node, line, places), surroundings_of(config, node, name_hash(name)), Wall());
   Program& program = machine.program();
   DefaultChoices choices;
   OutputTail output;
@@ -87,7 +87,9 @@ void copy_prepared_files(const Config& config, NodeId node, const std::string& h
   const Options& options = config.own.at(node);
   std::uint64_t key = name_hash(fmt::format("{} {} {}", node.value, fmt::join(config.names, " "), options.user));
   key = mix(mix(key, name_hash(config.plans.at(node).prepare)), static_cast<std::uint64_t>(options.file_system));
-  for (const auto& [file, text] : options.files) key = mix(mix(key, name_hash(file)), name_hash(text));
+  for (const Texts* const texts : {&options.files, &options.environment, &options.volumes})
+    for (const auto& [name, text] : *texts) key = mix(mix(key, name_hash(name)), name_hash(text));
+  key = mix(key, name_hash(config.plans.at(node).image));
   const std::string entry = fmt::format("{:016x}", key);
   const std::string base = (preparation_cache().create() / entry).string();
   const Descriptor lock(open((base + ".lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
@@ -95,7 +97,7 @@ void copy_prepared_files(const Config& config, NodeId node, const std::string& h
   }
   if (!std::filesystem::exists(base + ".done")) {
     preparation_cache().clear(entry);
-    run_preparation(config, node, preparation_cache().of(entry));
+    run_preparation(config, node, places_of(config, node, preparation_cache(), entry, entry));
     const std::ofstream marker(base + ".done");
   }
   flock(lock.get(), LOCK_UN);

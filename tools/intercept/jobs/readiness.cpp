@@ -1,4 +1,7 @@
 // Without a check, a server is ready once it listens. One that does not, such as a worker, is ready after a second.
+//
+// Database images first run a temporary server, which other nodes cannot reach but which passes the usual health check.
+// The check of such a node therefore begins only when its port is open.
 #include "tools/intercept/jobs/readiness.hpp"
 
 #include <chrono>
@@ -11,12 +14,14 @@ namespace {
 constexpr Duration check_interval = std::chrono::milliseconds(100);
 constexpr Duration check_timeout = std::chrono::seconds(5);
 constexpr Duration time_to_listen = std::chrono::seconds(1);
+constexpr Duration time_to_open_exposed_port = std::chrono::seconds(5);
 
 }  // namespace
 
 void Readiness::restart() {
   is_ready_ = false;
   next_.reset();
+  port_deadline_.reset();
   succeeded_.reset();
   running_ = 0;
 }
@@ -32,6 +37,12 @@ void Readiness::become_ready(std::string how, Orders& orders) {
 
 void Readiness::poll(Duration now, bool listens, Orders& orders) {
   if (is_ready_) return;
+  if (will_listen_ && !listens) {
+    if (!port_deadline_) port_deadline_ = now + time_to_open_exposed_port;
+    if (now < *port_deadline_) return;
+    will_listen_ = false;
+  }
+  port_deadline_.reset();
   if (check_.empty()) {
     if (!next_) next_ = has_listened_ ? Duration::max() : now + time_to_listen;
     has_listened_ = has_listened_ || listens;
@@ -51,6 +62,10 @@ void Readiness::poll(Duration now, bool listens, Orders& orders) {
   next_ = now + check_timeout;
 }
 
+Duration Readiness::next_time() const {
+  return is_ready_ ? Duration::max() : port_deadline_.value_or(next_.value_or(Duration::max()));
+}
+
 void Readiness::command_ended(Ticket ticket, int status, const std::string& output) {
   if (ticket != running_) return;
   running_ = 0;
@@ -59,7 +74,7 @@ void Readiness::command_ended(Ticket ticket, int status, const std::string& outp
 }
 
 std::string Readiness::why_not() const {
-  if (check_.empty()) return "it does not listen on any port";
+  if (check_.empty() || port_deadline_) return "it does not listen on any port";
   return fmt::format("its check `{}` {}", check_, last_result_.empty() ? "has not ended" : last_result_);
 }
 

@@ -11,8 +11,9 @@ namespace orrery::programs {
 
 class Readiness {
  public:
-  /// `check` is a command line, or empty.
-  Readiness(NodeId node, std::string check) : node_(node), check_(std::move(check)) {}
+  /// `check` is a command line, or empty. `will_listen`: the server is known to open a port in the end.
+  Readiness(NodeId node, std::string check, bool will_listen = false)
+      : node_(node), check_(std::move(check)), will_listen_(will_listen) {}
 
   /// The server's command has started, or started again.
   void restart();
@@ -24,7 +25,7 @@ class Readiness {
 
   [[nodiscard]] bool is_ready() const { return is_ready_; }
   /// When poll() has work to do; Duration::max() if only an event can change anything.
-  [[nodiscard]] Duration next_time() const { return is_ready_ || !next_ ? Duration::max() : *next_; }
+  [[nodiscard]] Duration next_time() const;
   /// For a message: why it does not count as ready.
   [[nodiscard]] std::string why_not() const;
 
@@ -33,6 +34,8 @@ class Readiness {
 
   NodeId node_;
   std::string check_;
+  bool will_listen_;
+  std::optional<Duration> port_deadline_;  // until when the check waits for the port
   bool is_ready_ = false;
   bool has_listened_ = false;     // in any of its starts
   std::optional<Duration> next_;  // nothing: poll() has not been called since the start or the last check

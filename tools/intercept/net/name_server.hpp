@@ -7,11 +7,20 @@
 #include <string_view>
 #include <vector>
 
+#include "algorithms/process/types.hpp"
+
 namespace orrery::programs {
 
 inline constexpr std::uint16_t name_server_port = 53;
 
+/// A further host name of a node. Several nodes may have the same.
+struct HostAlias {
+  std::string name;
+  NodeId node;
+};
+
 /// `names`: of all nodes. Returns an empty string if the query is malformed.
-[[nodiscard]] std::string answer_of_name_server(std::string_view question, const std::vector<std::string>& names);
+[[nodiscard]] std::string answer_of_name_server(std::string_view question, const std::vector<std::string>& names,
+                                                const std::vector<HostAlias>& aliases);
 
 }  // namespace orrery::programs

@@ -145,7 +145,7 @@ void Network::send_datagram(const Endpoint& source, const Endpoint& destination,
   if (node != self_) {
     packets_.push_back({node, Message::of(Datagram{destination.port, source.port, std::move(bytes)})});
   } else if (destination.port == name_server_port && receiver_for(source, destination) == nullptr) {
-    if (const std::string answer = answer_of_name_server(bytes, names_); !answer.empty())
+    if (const std::string answer = answer_of_name_server(bytes, names_, aliases_); !answer.empty())
       deliver_datagram(destination, source, {}, answer);
   } else if (!deliver_datagram(source, destination, header, bytes)) {
     report_unreachable(source, destination, bytes);

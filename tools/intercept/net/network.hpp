@@ -13,6 +13,7 @@
 
 #include "algorithms/process/message.hpp"
 #include "tools/intercept/net/inet_socket.hpp"
+#include "tools/intercept/net/name_server.hpp"
 #include "tools/intercept/net/tcp.hpp"
 
 namespace orrery::programs {
@@ -34,8 +35,8 @@ class Network {
   };
 
   /// `names`: of all nodes.
-  Network(NodeId self, std::vector<std::string> names, std::uint32_t first_connection)
-      : self_(self), names_(std::move(names)), tcp_(self, first_connection) {}
+  Network(NodeId self, std::vector<std::string> names, std::vector<HostAlias> aliases, std::uint32_t first_connection)
+      : self_(self), names_(std::move(names)), aliases_(std::move(aliases)), tcp_(self, first_connection) {}
   Network(const Network&) = delete;
   Network& operator=(const Network&) = delete;
 
@@ -93,6 +94,7 @@ class Network {
 
   NodeId self_;
   std::vector<std::string> names_;
+  std::vector<HostAlias> aliases_;
   Tcp tcp_;
   Monotonic now_{};
   std::vector<InetSocket*> sockets_;

@@ -10,10 +10,12 @@
 #include <sys/socket.h>
 #include <sys/statvfs.h>
 #include <sys/un.h>
+#include <unistd.h>
 
 #include "tools/intercept/fs/seen_paths.hpp"
 #include "tools/intercept/net/addresses.hpp"
 #include "tools/intercept/scheduler/kernel.hpp"
+#include "tools/intercept/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 
@@ -54,6 +56,24 @@ void autobind_if_connected(Kernel& kernel, Thread& thread, const HostFile& socke
   socklen_t size = sizeof peer;
   if (!socket.is_stream_socket() && getpeername(socket.descriptor(), &peer, &size) == 0)
     autobind_for_credentials(kernel, thread, socket);
+}
+
+bool is_connected_to_other_node(const Kernel& kernel, const HostFile& socket) {
+  ucred peer{};
+  socklen_t size = sizeof peer;
+  if (getsockopt(socket.descriptor(), SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0 || peer.pid == 0) return false;
+  // The process that called listen() may have exited since, as the parent of a daemon does.
+  return kernel.processes.find_by_host_id(peer.pid) == nullptr && ProcStatus(peer.pid).id("TracerPid") == getpid();
+}
+
+Answer simulated_peer_credentials(const Kernel& kernel, Thread& thread) {
+  const std::int64_t result = thread.execute();
+  const bool is_whole = result == 0 && thread.memory().get<socklen_t>(thread.argument(4)) == sizeof(ucred);
+  const std::optional<ucred> real = is_whole ? thread.memory().get<ucred>(thread.argument(3)) : std::nullopt;
+  if (const Thread* const peer = real ? kernel.processes.find(real->pid) : nullptr)
+    thread.memory().put(thread.argument(3),
+                        ucred{real->pid, peer->credentials.user.effective, peer->credentials.group.effective});
+  return returns(result);
 }
 
 }  // namespace orrery::programs

@@ -20,4 +20,10 @@ void autobind_for_credentials(Kernel& kernel, Thread& thread, const HostFile& so
 /// saves a check in every write().
 void autobind_if_connected(Kernel& kernel, Thread& thread, const HostFile& socket);
 
+/// Whether a socket has reached another node's, through a shared directory. The simulator would not see that traffic.
+[[nodiscard]] bool is_connected_to_other_node(const Kernel& kernel, const HostFile& socket);
+
+/// Completes getsockopt(SO_PEERCRED) in a container image, with the peer's present IDs.
+[[nodiscard]] Answer simulated_peer_credentials(const Kernel& kernel, Thread& thread);
+
 }  // namespace orrery::programs

@@ -158,7 +158,11 @@ class ProgramsJudge final : public Judge {
 
   void judge_return(const Step& step, const Node& node, Verdicts& verdicts) {
     Server& server = servers_[step.node];
-    if (step.kind == EventKind::start && server.port != 0) server.is_awaited = any_restarted_ = true;
+    const bool has_restarted =
+        step.kind == EventKind::start || std::ranges::any_of(step.effects, [](const Effect& each) {
+          return std::holds_alternative<Observe>(each) && std::get<Observe>(each).fact.as<Restarted>() != nullptr;
+        });
+    if (has_restarted && server.port != 0) server.is_awaited = any_restarted_ = true;
     if (server.port == 0 || server.is_awaited) {
       const std::vector<std::uint16_t> ports = node.ports();
       if (server.port == 0 && !ports.empty()) server.port = ports.front();

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -74,8 +75,10 @@ struct Config {
   std::uint32_t pct_depth = 0;      ///< if above 0, threads are scheduled by PCT, overriding `threads`
   bool talks = false;               ///< stdin and stdout carry protocol lines; only stderr is logged
   Limits limits{};
-  std::map<NodeId, UserIds> users{};   ///< the IDs for each server that sets the option `user`
+  std::map<NodeId, UserIds> users{};   ///< the IDs for each server that sets `user` and has no image
   std::map<NodeId, NodePlan> plans{};  ///< for each server and job
+  /// For each node with an image, from the time when its machine is created.
+  std::map<NodeId, std::shared_ptr<const Container>> containers{};
 };
 
 }  // namespace orrery::programs

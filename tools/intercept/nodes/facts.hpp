@@ -63,6 +63,17 @@ struct Ended {
   std::string reason{};  ///< the line that best says why
   ORRERY_DESCRIBE(Ended, status, last, reason);
 };
+/// A program has exited because of the fault `terminate`, or has a restart policy.
+struct Stopped {
+  std::int32_t status = 0;
+  std::string reason;  ///< as in Ended
+  ORRERY_DESCRIBE(Stopped, status, reason);
+};
+/// Such a program starts again.
+struct Restarted {
+  std::uint32_t count = 0;  ///< since the node's last crash
+  ORRERY_DESCRIBE(Restarted, count);
+};
 /// A job or a test command has started.
 struct JobStarted {
   std::string job;

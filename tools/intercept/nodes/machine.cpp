@@ -62,6 +62,14 @@ void Machine::start(const Command& command, Surroundings surroundings, Wall wall
   }
   now_ = {};
   wall_ = wall;
+  restart(command, std::move(surroundings));
+}
+
+void Machine::restart(const Command& command, Surroundings surroundings) {
+  if (program_) {
+    program_.reset();
+    disk_.files.end_programs();
+  }
   surroundings.boot_seed = boot_seed_;
   surroundings.terminal = terminal_;
   last_start_.emplace(command, surroundings);

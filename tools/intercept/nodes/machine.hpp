@@ -26,9 +26,13 @@ class Machine final : public NodeMachine {
   [[nodiscard]] Message answer(const Message& message) const override;
   void set_paused(bool paused) override { is_paused_ = paused; }
   [[nodiscard]] bool handles_events_while_paused() const override { return pause_ == PauseScope::process; }
+  void set_terminated(bool terminated) override { terminations_ += terminated ? 1 : -1; }
+  [[nodiscard]] bool is_terminated() const override { return terminations_ > 0; }
 
   /// Starts the command, first booting the kernel if it is not running. `wall` is the time of day. Throws NotAllowed.
   void start(const Command& command, Surroundings surroundings, Wall wall);
+  /// Starts the command again although the node has not crashed, so its clock goes on. REQUIRES: the kernel is running.
+  void restart(const Command& command, Surroundings surroundings);
   /// For debugging a node that has crashed: starts as the last time, but with no process. REQUIRES: has_started().
   void start_without_command(Wall wall);
   /// Takes effect at the next start.
@@ -68,6 +72,7 @@ class Machine final : public NodeMachine {
   std::uint64_t boot_seed_ = 0;
   bool has_power_ = true;
   bool is_paused_ = false;
+  int terminations_ = 0;
   std::vector<std::string> losses_;
 };
 

@@ -42,17 +42,29 @@ void Node::on_start(Context& context, const Durable&) {
 
 void Node::start(Context& context) {
   const NodeId self = context.self();
+  if (machine_.is_terminated()) {
+    restart_at_ = context.now();
+    return coordinator_.will_restart(self);
+  }
+  const bool is_first = !std::exchange(started_at_, context.now());
   // Identical clocks would give identical seeds to programs that seed their generator from the time.
-  wall_ahead_ = first_day + Duration(static_cast<std::int64_t>(seed_ % 1'000'000));
+  if (is_first) wall_ahead_ = first_day + Duration(static_cast<std::int64_t>(seed_ % 1'000'000));
   const auto boot = static_cast<std::uint32_t>(context.wall().time_since_epoch() / std::chrono::milliseconds(1));
   const Options& options = config_.own.at(self);
   constexpr std::uint32_t usual_depth = 3;
-  const ThreadOrder order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth)
-                                                  : ThreadOrder(options.threads, usual_depth);
+  Surroundings surroundings = surroundings_of(config_, self, seed_);
+  surroundings.order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth)
+                                             : ThreadOrder(options.threads, usual_depth);
+  surroundings.first_connection = boot * connections_a_millisecond;
   create_initial_files(config_, self, machine_.places().home.kept);
   const std::string& name = config_.names[self.value];
-  machine_.start(command_of(config_, self, filled_in(options.run, config_, self), machine_.places()),
-                 {name, self, config_.names, seed_, order, boot * connections_a_millisecond}, context.wall());
+  const std::string line = config_.containers.contains(self) ? "" : filled_in(options.run, config_, self);
+  const Command command = command_of(config_, self, line, machine_.places());
+  if (is_first)
+    machine_.start(command, std::move(surroundings), context.wall());
+  else
+    machine_.restart(command, std::move(surroundings));
+  deadlock_.clear();
   has_program_ = true;
   face_ = {true, Role::none, {}};
   if (config_.plans.at(self).kind != NodeKind::server) context.observe(JobStarted{name});
@@ -91,7 +103,10 @@ void Node::tell(Context& context, std::string_view line) {
 
 void Node::on_timer(Context& context, TimerId) {
   const Monotonic now = context.now();
-  if (!machine_.is_paused()) obey_orders(context);
+  if (!machine_.is_paused()) {
+    obey_orders(context);
+    supervise(context);
+  }
   if (!has_program_) return;
   if (output_.exception_due() <= now) output_.report_exception(context);
   notice_stop(now);
@@ -129,8 +144,8 @@ void Node::wait(Context& context) {
   Program& program = machine_.program();
   turn_at_ = machine_.is_paused() ? Monotonic::max()
                                   : std::max({std::min(wake_at_, program.next_time()), not_before_, context.now()});
-  const Monotonic next =
-      std::min({turn_at_, program.network().next_time(), machine_.next_time(), output_.exception_due()});
+  const Monotonic next = std::min(
+      {turn_at_, program.network().next_time(), machine_.next_time(), output_.exception_due(), next_supervision()});
   if (next == Monotonic::max())
     context.cancel_timer(next_turn);
   else

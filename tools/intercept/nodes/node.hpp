@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,6 +54,9 @@ class Node final : public Process {
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
   /// Whether it has printed an uncaught exception that is not reported yet.
   [[nodiscard]] bool has_pending_exception() const { return output_.exception_due() != Monotonic::max(); }
+  [[nodiscard]] bool is_terminated() const { return machine_.is_terminated(); }
+  /// How often its command has been started again since the node's last crash.
+  [[nodiscard]] std::uint32_t restarts() const { return restarts_; }
   /// Its most recent output, joined into one line.
   [[nodiscard]] const std::string& last_lines() const { return output_.tail().joined(); }
 
@@ -74,6 +78,12 @@ class Node final : public Process {
   void obey_orders(Context& context);
   void report_ended_commands(Context& context);
   void report_exit(Context& context, int status);
+  // node_restarts.cpp
+  /// Signals, kills or restarts the command if that is due.
+  void supervise(Context& context);
+  /// The command has exited. Returns whether it will be started again.
+  [[nodiscard]] bool plan_restart(Context& context, int status, const std::string& reason);
+  [[nodiscard]] Monotonic next_supervision() const;
 
   const Config& config_;
   Machine& machine_;
@@ -87,6 +97,11 @@ class Node final : public Process {
   Monotonic wake_at_ = Monotonic::max();  // when the program wakes up for input that has arrived
   Monotonic not_before_{};                // the earliest that it may run after a pause
   Monotonic turn_at_ = Monotonic::max();  // when it runs next
+  std::optional<Monotonic> started_at_;   // when its command last started
+  Monotonic kill_at_ = Monotonic::max();  // after its stop signal
+  Monotonic restart_at_ = Monotonic::max();
+  Duration restart_delay_{};
+  std::uint32_t restarts_ = 0;
   Face face_;
 };
 

@@ -48,6 +48,7 @@ void Node::report_ended_commands(Context& context) {
 void Node::report_exit(Context& context, int status) {
   const NodeId self = context.self();
   std::string reason = output_.explain_exit(context, status);
+  if (plan_restart(context, status, reason)) return;
   if (config_.plans.at(self).kind == NodeKind::server)
     context.observe(Ended{status, last_lines(), std::move(reason)});
   else

@@ -32,6 +32,9 @@ class NodeOutput {
   /// a program that is not installed.
   [[nodiscard]] std::string explain_exit(Context& context, int status);
 
+  /// Adds a warning to the report of the run.
+  void warn(std::string warning) { notes_.warn(std::move(warning)); }
+
   [[nodiscard]] const OutputTail& tail() const { return tail_; }
 
  private:

@@ -12,7 +12,10 @@
 #include <pwd.h>
 
 #include "tools/intercept/clients/operations.hpp"
+#include "tools/intercept/containers/volumes.hpp"
 #include "tools/intercept/jobs/preparation.hpp"
+#include "tools/intercept/nodes/placeholders.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
 #include "tools/intercept/nodes/system.hpp"
 
 namespace orrery::programs {
@@ -31,10 +34,10 @@ void check_requests(const Options& options) {
                       fmt::format("expected a JSON pointer such as /{}, found {}", options.answer, options.answer));
 }
 
-void check_files(const Options& options) {
+void check_files(const Options& options, bool has_image) {
   for (const auto& [name, text] : options.files) {
     const std::filesystem::path path = std::filesystem::path(name).lexically_normal();
-    if (!path.has_filename() || path.is_absolute() || *path.begin() == ".." || path == ".")
+    if (!path.has_filename() || (path.is_absolute() && !has_image) || *path.begin() == ".." || path == ".")
       throw OptionError(
           "files",
           fmt::format("expected the name of a file in the node's directory, such as conf/my.conf, found \"{}\"", name));
@@ -76,18 +79,35 @@ Config config_of(const SystemSetup& setup) {
     std::ranges::copy(setup.added_called(group), std::back_inserter(programs));
   for (const NodeId server : programs) {
     Options& own = config.own[server] = read_options<Options>(specs, setup.options_of(server));
-    if (own.run.empty() && !setup.names.empty())
-      throw OptionError("run", fmt::format("{} has no command", setup.name_of(server)));
     own.files.insert(config.options.files.begin(), config.options.files.end());
-    check_files(own);
-    if (!own.user.empty()) config.users[server] = ids_of_user(own.user);
+    own.environment.insert(config.options.environment.begin(), config.options.environment.end());
   }
   if (config.options.final_timeout <= Duration(0)) throw OptionError("final_timeout", "expected a time above 0s");
   config.plans = node_plans(setup, config.own);
+  for (const auto& [node, own] : config.own) {
+    const bool has_image = !config.plans.at(node).image.empty();
+    if (own.run.empty() && !has_image && !setup.names.empty())
+      throw OptionError("run", fmt::format("{} has no command", setup.name_of(node)));
+    check_files(own, has_image);
+    check_service_options(config, node);
+    check_container_options(config, node);
+    if (!own.user.empty() && !has_image) config.users[node] = ids_of_user(own.user);
+  }
   return config;
 }
 
 }  // namespace
+
+Texts load_images(const SystemSetup& setup) {
+  const Config config = config_of(setup);
+  Texts digests;
+  for (const auto& [node, plan] : config.plans) {
+    if (plan.image.empty()) continue;
+    check_volume_sources(config, node);
+    digests[plan.image] = container_of(config, node).image->digest;
+  }
+  return digests;
+}
 
 Park::Park(const SystemSetup& setup, bool talk, const Limits& limits)
     : config_(config_of(setup)), patterns_(patterns_of(config_.options)) {
@@ -111,7 +131,12 @@ Machine* Park::machine(NodeId node) {
   const PauseScope pause = config_.talks ? PauseScope::machine : options->second.pause;
   const NodePlan& plan = config_.plans.at(node);
   const std::string& name = config_.names[node.value];
-  const Places places = folders_.of(name, plan.kind == NodeKind::server ? name : "jobs.shared");
+  if (!plan.image.empty()) {
+    const auto container = std::make_shared<const Container>(container_of(config_, node));
+    config_.containers[node] = container;
+    coordinator_.use_container(node, *container);
+  }
+  const Places places = places_of(config_, node, folders_, name, plan.kind == NodeKind::server ? name : "jobs.shared");
   if (!plan.prepare.empty()) copy_prepared_files(config_, node, places.home.kept);
   return &machines_.try_emplace(node, options->second.file_system, pause, places).first->second;
 }

@@ -11,6 +11,9 @@
 
 namespace orrery::programs {
 
+/// See System::load_images. Throws tools::BadInput.
+[[nodiscard]] Texts load_images(const SystemSetup& setup);
+
 class Park {
  public:
   /// `talk` sets Config::talks. Throws OptionError.

@@ -1,6 +1,7 @@
 // Commands and files get the same placeholders.
 #include "tools/intercept/nodes/placeholders.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -10,23 +11,30 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "tools/intercept/containers/volumes.hpp"
 #include "tools/intercept/net/addresses.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 namespace {
 
-/// Programs inherit PATH, but nothing else of Orrery's environment.
-const std::vector<std::string>& environment() {
+/// Programs inherit PATH, but nothing else of Orrery's environment. Those in an image inherit nothing.
+std::vector<std::string> environment_of(const Config& config, NodeId self, const Container* container) {
   static const char* const path = std::getenv("PATH");
-  static const std::vector<std::string> words{fmt::format("PATH={}", path == nullptr ? "/usr/bin:/bin" : path),
-                                              "LANG=C.UTF-8",
-                                              "TZ=UTC",
-                                              "PYTHONHASHSEED=0",
-                                              "PYTHONDONTWRITEBYTECODE=1",
-                                              "PYTHONUNBUFFERED=1",
-                                              "OPENSSL_ia32cap=~0x4000000000000000:~0x40000",  // no RDRAND, RDSEED
-                                              "GODEBUG=asyncpreemptoff=1"};  // no signals between threads
-  return words;
+  std::vector<std::string> variables{fmt::format("PATH={}", path == nullptr ? "/usr/bin:/bin" : path), "LANG=C.UTF-8",
+                                     "TZ=UTC"};
+  if (container != nullptr) variables.clear();
+  variables.insert(variables.end(), {"PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1", "PYTHONUNBUFFERED=1",
+                                     "OPENSSL_ia32cap=~0x4000000000000000:~0x40000",  // no RDRAND, RDSEED
+                                     "GODEBUG="});
+  if (container != nullptr)
+    for (const std::string& variable : container->environment) set_variable(variables, variable);
+  for (const auto& [name, value] : config.own.at(self).environment)
+    set_variable(variables, fmt::format("{}={}", name, value));
+  for (std::string& variable : variables)  // no signals between threads
+    if (variable.starts_with("GODEBUG="))
+      variable += variable.ends_with('=') ? "asyncpreemptoff=1" : ",asyncpreemptoff=1";
+  return variables;
 }
 
 }  // namespace
@@ -40,20 +48,53 @@ std::string filled_in(std::string text, const Config& config, NodeId self) {
   return text;
 }
 
+const std::string& host_name_of(const Config& config, NodeId self) {
+  const std::string& given = config.own.at(self).hostname;
+  return given.empty() ? config.names[self.value] : given;
+}
+
+void set_variable(std::vector<std::string>& environment, const std::string& variable) {
+  const std::string name = variable.substr(0, variable.find('=')) + "=";
+  const auto found = std::ranges::find_if(environment, [&](const std::string& each) { return each.starts_with(name); });
+  if (found == environment.end())
+    environment.push_back(variable);
+  else
+    *found = variable;
+}
+
+Places places_of(const Config& config, NodeId self, Folders& folders, const std::string& name,
+                 const std::string& home) {
+  return config.containers.contains(self) ? container_places(config, self, folders, name, home)
+                                          : folders.of(name, home);
+}
+
+Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t seed) {
+  return {.name = config.names[self.value],
+          .self = self,
+          .names = config.names,
+          .seed = seed,
+          .host_name = host_name_of(config, self),
+          .aliases = host_aliases(config)};
+}
+
 Command command_of(const Config& config, NodeId self, std::string line, const Places& places) {
   const auto user = config.users.find(self);
+  const auto found = config.containers.find(self);
+  const std::shared_ptr<const Container> container = found == config.containers.end() ? nullptr : found->second;
   return {std::move(line),
           places,
-          environment(),
+          environment_of(config, self, container.get()),
           config.talks,
           config.limits,
           user == config.users.end() ? std::nullopt : std::optional(user->second),
-          config.names[self.value],
-          address_of(self)};
+          host_name_of(config, self),
+          address_of(self),
+          container};
 }
 
 void create_initial_files(const Config& config, NodeId self, const std::string& home) {
   for (const auto& [file, text] : config.own.at(self).files) {
+    if (file.starts_with('/')) continue;  // it is mounted in the node's image
     const std::filesystem::path path = std::filesystem::path(home) / file;
     std::error_code failed;
     if (std::filesystem::exists(path, failed)) continue;  // the node may have modified it

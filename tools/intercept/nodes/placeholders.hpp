@@ -1,14 +1,28 @@
 // Turns what a scenario says about a node into its command and its first files.
 #pragma once
 
+#include <cstdint>
 #include <string>
+#include <vector>
 
 #include "tools/intercept/nodes/config.hpp"
+#include "tools/intercept/scheduler/kernel.hpp"
 
 namespace orrery::programs {
 
 /// Expands `{node}`, `{ip}`, `{ip:n2}` (another node's address) and `{cwd}` (the directory where Orrery was started).
 [[nodiscard]] std::string filled_in(std::string text, const Config& config, NodeId self);
+
+[[nodiscard]] const std::string& host_name_of(const Config& config, NodeId self);
+
+/// Replaces the variable of the same name, or appends it. `variable` is NAME=VALUE.
+void set_variable(std::vector<std::string>& environment, const std::string& variable);
+
+/// Creates the node's directories; see Folders::of(). Throws tools::BadInput.
+[[nodiscard]] Places places_of(const Config& config, NodeId self, Folders& folders, const std::string& name,
+                               const std::string& home);
+
+[[nodiscard]] Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t seed);
 
 /// `line` with the node's environment, user and limits.
 [[nodiscard]] Command command_of(const Config& config, NodeId self, std::string line, const Places& places);

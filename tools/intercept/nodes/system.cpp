@@ -222,6 +222,10 @@ System make_system() {
                   {&type_of<Ready>(), "is found to be ready", not_drawn},
                   {&type_of<JobStarted>(), "starts as a job, or starts a test command", not_drawn},
                   {&type_of<JobEnded>(), "ends as a job, or a test command of it ends", label_of_job_end},
+                  {&type_of<Stopped>(), "exits, and will be started again",
+                   [](const Message& fact) { return fmt::format("exits with {}", fact.as<Stopped>()->status); }},
+                  {&type_of<Restarted>(), "is started again, after a graceful stop or by its restart policy",
+                   [](const Message&) { return std::string("starts again"); }},
                   {&type_of<Ended>(), "exits on its own",
                    [](const Message& fact) { return fmt::format("exits with {}", fact.as<Ended>()->status); }}};
   system.timers = {"turn"};
@@ -238,6 +242,7 @@ System make_system() {
   system.bind = bind;
   system.showing = showing;
   system.fact_values = fact_values;
+  system.load_images = load_images;
   system.runs_programs = true;
   return system;
 }

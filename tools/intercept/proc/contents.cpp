@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/intercept/fs/seen_paths.hpp"
 #include "tools/intercept/net/proc_net.hpp"
 #include "tools/intercept/proc/identifiers.hpp"
 #include "tools/intercept/proc/machine_files.hpp"
@@ -34,6 +35,7 @@ pid_t take_id_directory(std::string_view& path) {
 std::string hosts_file(const Surroundings& node) {
   std::string hosts = "127.0.0.1 localhost\n";
   for (std::uint32_t i = 0; i < node.names.size(); ++i) hosts += fmt::format("{} {}\n", address_of({i}), node.names[i]);
+  for (const HostAlias& alias : node.aliases) hosts += fmt::format("{} {}\n", address_of(alias.node), alias.name);
   return hosts + "::1 ip6-localhost ip6-loopback\n";
 }
 
@@ -49,14 +51,16 @@ std::optional<std::string> proc_content(Kernel& kernel, Thread& reader, std::str
   return process_file_content(kernel, reader, {id, is_task, path, file});
 }
 
-std::optional<std::string> substitute_content(const Kernel& kernel, const std::string& path) {
+std::optional<std::string> substitute_content(const Kernel& kernel, const Thread& thread, const std::string& path) {
   const Surroundings& node = kernel.surroundings;
-  if (path == "/etc/hostname") return node.name + "\n";
+  if (path == "/etc/hostname") return node.host_name + "\n";
   if (path == "/etc/resolv.conf") return fmt::format("nameserver {}\n", address_of(node.self));
   if (path == "/etc/hosts") return hosts_file(node);
   if (path == "/etc/machine-id" || path == "/var/lib/dbus/machine-id") return machine_id(node.name) + "\n";
-  if (path.ends_with("/libstdc++.so.6")) return libstdcxx_without_rdrand(path);
-  return std::nullopt;
+  if (!path.ends_with("/libstdc++.so.6")) return std::nullopt;
+  const Places& places = kernel.sandbox.places();
+  return libstdcxx_without_rdrand(places.image ? places.original(path_in_node(open_as_seen_by(thread, path).get()))
+                                               : path);
 }
 
 }  // namespace orrery::programs

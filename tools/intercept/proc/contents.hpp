@@ -19,6 +19,7 @@ struct Kernel;
 [[nodiscard]] std::optional<std::string> proc_content(Kernel& kernel, Thread& reader, std::string_view path, int file);
 
 /// What a program reads in place of the host's file at an absolute path; nothing if it reads the host's.
-[[nodiscard]] std::optional<std::string> substitute_content(const Kernel& kernel, const std::string& path);
+[[nodiscard]] std::optional<std::string> substitute_content(const Kernel& kernel, const Thread& thread,
+                                                            const std::string& path);
 
 }  // namespace orrery::programs

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <iterator>
+#include <ranges>
 #include <sstream>
 #include <vector>
 
@@ -50,6 +51,7 @@ struct TaskSummary {
   int nice = 0;
   std::uint64_t virtual_bytes = 0;
   std::uint64_t resident_bytes = 0;
+  const Credentials* credentials = nullptr;  ///< null: those that the host kernel reports
 };
 
 constexpr TaskSummary init_summary{.state = "S (sleeping)",
@@ -64,15 +66,15 @@ std::string_view task_state(const Thread& thread, const Thread& reader) {
 }
 
 TaskSummary summarize_task(const Kernel& kernel, const Thread& reader, const ProcessFile& file) {
-  if (file.id == 1) return init_summary;
   const Thread* const thread = kernel.processes.find(file.id);
-  if (thread == nullptr) return {};
+  if (thread == nullptr) return file.id == 1 ? init_summary : TaskSummary{};
   return {task_state(*thread, reader),
           thread->process->started,
           file.is_task ? thread->cpu_time : thread->process->cpu_time,
           thread->nice,
           machine_model::virtual_bytes,
-          machine_model::resident_bytes};
+          machine_model::resident_bytes,
+          kernel.sandbox.places().image ? &thread->credentials : nullptr};
 }
 
 std::string task_stat(const std::string& real, const TaskSummary& task) {
@@ -94,11 +96,19 @@ std::string task_statm(const TaskSummary& task) {
   return fmt::format("{} {} 0 0 0 {} 0\n", task.virtual_bytes / machine_model::page_bytes, resident, resident);
 }
 
+std::string credential_fields(const Credentials& own) {
+  const auto line = [](const IdSet& ids) {
+    return fmt::format("{}\t{}\t{}\t{}", ids.real, ids.effective, ids.saved, ids.file_system);
+  };
+  return fmt::format("Uid:\t{}\nGid:\t{}\nGroups:\t{} \n", line(own.user), line(own.group), fmt::join(own.groups, " "));
+}
+
 std::string task_status(const std::string& real, const TaskSummary& task) {
   std::string text = copy_fields(real, {"Name", "Umask"}) + fmt::format("State:\t{}\n", task.state);
   text += copy_fields(real, {"Tgid"}) + "Ngid:\t0\n" + copy_fields(real, {"Pid", "PPid"}) + "TracerPid:\t0\n";
-  text += copy_fields(real, {"Uid", "Gid"}) + "FDSize:\t256\n";
-  text += copy_fields(real, {"Groups", "NStgid", "NSpid", "NSpgid", "NSsid"});
+  const std::string ids = task.credentials == nullptr ? real : credential_fields(*task.credentials);
+  text += copy_fields(ids, {"Uid", "Gid"}) + "FDSize:\t256\n" + copy_fields(ids, {"Groups"});
+  text += copy_fields(real, {"NStgid", "NSpid", "NSpgid", "NSsid"});
   const auto add_sizes = [&](std::uint64_t bytes, std::initializer_list<std::string_view> names) {
     for (const std::string_view name : names) text += fmt::format("{}:\t{:>8} kB\n", name, bytes / 1024);
   };
@@ -122,23 +132,30 @@ std::string task_fdinfo(const std::string& real) {
   return copy_fields(real, {"pos", "flags"}) + "mnt_id:\t1\n" + copy_fields(real, {"eventfd-count", "sigmask", "Pid"});
 }
 
-/// The mounts of node_mounts.cpp, as if the writable directories were parts of one disk.
-std::string mount_table(bool is_mountinfo) {
+/// The mounts of node_mounts.cpp or image_mounts.cpp, as if the writable directories were parts of one disk.
+std::string mount_table(const Places& places, bool is_mountinfo) {
   struct Mount {
     std::string_view device, root, path, access, type, source;
   };
-  constexpr auto mounts = std::to_array<Mount>({
-      {"254:0", "/", "/", "ro", "ext4", "/dev/vda"},
+  std::vector<Mount> mounts{
+      {"254:0", "/", "/", places.image ? "rw" : "ro", "ext4", "/dev/vda"},
       {"0:2", "/", "/dev/shm", "rw", "tmpfs", "tmpfs"},
       {"0:3", "/", "/dev/pts", "rw", "devpts", "devpts"},
       {"0:4", "/", "/proc", "rw", "proc", "proc"},
       {"0:4", "/sys", "/proc/sys", "ro", "proc", "proc"},
       {"0:5", "/", "/sys", "ro", "sysfs", "sysfs"},
-      {"0:6", "/", "/run", "rw", "tmpfs", "tmpfs"},
-      {"254:0", "/tmp", "/tmp", "rw", "ext4", "/dev/vda"},
-      {"254:0", "/var", "/var", "rw", "ext4", "/dev/vda"},
-      {"254:0", "/node", "/node", "rw", "ext4", "/dev/vda"},
-  });
+  };
+  const auto add_disk = [&](std::string_view path, std::string_view access) {
+    mounts.push_back({"254:0", path, path, access, "ext4", "/dev/vda"});
+  };
+  if (places.image) {
+    for (const Place& place : places.over | std::views::reverse)
+      if (!place.seen.empty() && !place.kept.empty()) add_disk(place.seen, place.is_read_only ? "ro" : "rw");
+  } else {
+    mounts.push_back({"0:6", "/", "/run", "rw", "tmpfs", "tmpfs"});
+    for (const char* const path : {"/tmp", "/var"}) add_disk(path, "rw");
+  }
+  add_disk(places.home.seen, "rw");
   std::string text;
   for (int id = 1; const Mount& each : mounts)
     text += is_mountinfo ? fmt::format("{} 1 {} {} {} {},relatime - {} {} rw\n", id++, each.device, each.root,
@@ -192,7 +209,7 @@ std::optional<std::string> process_file_content(const Kernel& kernel, const Thre
   if (name == "schedstat") return fmt::format("{} 0 0\n", task.cpu_time.count());
   if (name == "io")
     return "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0\n";
-  if (name == "mounts" || name == "mountinfo") return mount_table(name == "mountinfo");
+  if (name == "mounts" || name == "mountinfo") return mount_table(kernel.sandbox.places(), name == "mountinfo");
   if (name == "cgroup") return "0::/\n";
   if (name == "cpuset") return "/\n";
   if (file.name == "attr/current") return "unconfined\n";  // as with AppArmor; an empty label crashes `ss -p`
@@ -200,7 +217,7 @@ std::optional<std::string> process_file_content(const Kernel& kernel, const Thre
   if (name == "wchan") return "0";
   if (name == "loginuid" || name == "sessionid") return "4294967295";
   if (name == "uid_map" || name == "gid_map") return "         0          0 4294967295\n";
-  if (file.id == 1) return init_content(name);
+  if (file.id == 1 && kernel.processes.find(1) == nullptr) return init_content(name);
   if (std::ranges::count(deterministic_process_files, name) != 0) return std::nullopt;
   if (std::ranges::count(filtered_process_files, name) != 0) return filtered_content(name, file.descriptor, task);
   return "";

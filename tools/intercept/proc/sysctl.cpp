@@ -96,7 +96,7 @@ constexpr auto fixed_sysctls = std::to_array<Sysctl>({
 }  // namespace
 
 std::string sysctl_content(const Kernel& kernel, Thread& reader, std::string_view name) {
-  if (name == "kernel/hostname") return kernel.surroundings.name + "\n";
+  if (name == "kernel/hostname") return kernel.surroundings.host_name + "\n";
   if (name == "kernel/random/boot_id") return uuid_from(kernel.surroundings.boot_seed) + "\n";
   if (name == "kernel/random/uuid") return uuid_from(kernel.random_bits(*reader.process)) + "\n";
   const auto* const found = std::ranges::find(fixed_sysctls, name, &Sysctl::name);

@@ -64,13 +64,14 @@ std::vector<std::string> environment_of_build() {
   dup2(output, STDERR_FILENO);
   syscall(SYS_close_range, STDERR_FILENO + 1, ~0U, 0);
   if (is_confined) mount_proc(MS_RDONLY);
-  const ShellCommand shell(command, environment_of_build());
+  const Invocation shell = Invocation::of_shell(command, environment_of_build());
   // Limits come last: under a sanitizer this process already exceeds them, and could no longer allocate.
   const rlimit memory{memory_to_build, memory_to_build};
   const rlimit file{largest_file, largest_file};
   setrlimit(RLIMIT_DATA, &memory);
   setrlimit(RLIMIT_FSIZE, &file);
-  shell.exec();
+  static_cast<void>(shell.exec());
+  _exit(127);
 }
 
 /// Keeps the start of the output. Returns whether the pipe was closed before the time limit.

@@ -40,6 +40,14 @@ bool set_read_only(const std::string& path, bool read_only, unsigned flags) {
   return syscall(SYS_mount_setattr, AT_FDCWD, path.c_str(), flags, &change, sizeof change) == 0;
 }
 
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  pointers.reserve(texts.size() + 1);
+  for (std::string& text : texts) pointers.push_back(text.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
 }  // namespace
 
 pid_t fork_into(int namespaces, const std::optional<UserIds>& inside) {
@@ -61,8 +69,8 @@ bool unshare_mounts() {
 
 bool make_mounts_private() { return mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0; }
 
-bool make_read_only_except(const std::vector<std::string>& writable) {
-  bool done = set_read_only("/", true, AT_RECURSIVE);
+bool make_read_only_except(const std::vector<std::string>& writable, const std::string& top) {
+  bool done = set_read_only(top, true, AT_RECURSIVE);
   for (const std::string& path : writable) done = set_read_only(path, false, 0) && done;
   return done;
 }
@@ -75,16 +83,24 @@ bool cover_with_tmpfs(const char* path, unsigned long flags) {
   return mount("none", path, "tmpfs", flags | MS_NOSUID | MS_NODEV, "size=1g,nr_inodes=100k") == 0 || errno == ENOENT;
 }
 
-ShellCommand::ShellCommand(std::string line, std::vector<std::string> environment)
-    : line_(std::move(line)), environment_(std::move(environment)) {
-  pointers_.reserve(environment_.size() + 1);
-  for (std::string& variable : environment_) pointers_.push_back(variable.data());
-  pointers_.push_back(nullptr);
+Invocation::Invocation(std::string program, std::vector<std::string> arguments, std::vector<std::string> environment)
+    : program_(std::move(program)),
+      arguments_(std::move(arguments)),
+      environment_(std::move(environment)),
+      argument_pointers_(pointers_to(arguments_)),
+      environment_pointers_(pointers_to(environment_)) {}
+
+Invocation::Invocation(const std::vector<std::string>& arguments, std::vector<std::string> environment)
+    : Invocation(arguments.front(), arguments, std::move(environment)) {}
+
+Invocation Invocation::of_shell(const std::string& line, std::vector<std::string> environment) {
+  return {"/bin/sh", {"sh", "-c", line}, std::move(environment)};
 }
 
-void ShellCommand::exec() const {
-  execle("/bin/sh", "sh", "-c", line_.c_str(), nullptr, pointers_.data());
-  _exit(127);
+int Invocation::exec() const {
+  environ = const_cast<char**>(environment_pointers_.data());
+  execvp(program_.c_str(), argument_pointers_.data());
+  return errno;
 }
 
 }  // namespace orrery::programs

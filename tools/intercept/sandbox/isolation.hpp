@@ -27,27 +27,36 @@ struct UserIds {
 
 /// From now on, mounts of this namespace reach no other.
 [[nodiscard]] bool make_mounts_private();
-/// Makes every mount read-only except those at `writable`.
-bool make_read_only_except(const std::vector<std::string>& writable);
+/// Makes every mount at and below `top` read-only, except those at `writable`.
+bool make_read_only_except(const std::vector<std::string>& writable, const std::string& top = "/");
 /// Mounts a /proc that shows this PID namespace.
 void mount_proc(unsigned long flags = 0);
 /// Hides a directory under an empty one. A directory that does not exist counts as hidden.
 [[nodiscard]] bool cover_with_tmpfs(const char* path, unsigned long flags);
 
-/// The arguments of `sh -c`. They are built ahead, because memory limits and the system-call filter come before exec().
-class ShellCommand {
+/// The arguments of a program. They are built ahead, because memory limits and the system-call filter come before
+/// exec().
+class Invocation {
  public:
-  ShellCommand(std::string line, std::vector<std::string> environment);
-  ShellCommand(const ShellCommand&) = delete;
-  ShellCommand& operator=(const ShellCommand&) = delete;
+  Invocation(const std::vector<std::string>& arguments, std::vector<std::string> environment);
+  Invocation(const Invocation&) = delete;
+  Invocation& operator=(const Invocation&) = delete;
 
-  /// Replaces this process, or exits with status 127. Allocates nothing.
-  [[noreturn]] void exec() const;
+  /// Runs `sh -c line`.
+  [[nodiscard]] static Invocation of_shell(const std::string& line, std::vector<std::string> environment);
+
+  /// Replaces this process with the program, which is looked up in the PATH of its own environment. Returns an errno if
+  /// that fails. Allocates nothing.
+  [[nodiscard]] int exec() const;
 
  private:
-  std::string line_;
+  Invocation(std::string program, std::vector<std::string> arguments, std::vector<std::string> environment);
+
+  std::string program_;
+  std::vector<std::string> arguments_;
   std::vector<std::string> environment_;
-  std::vector<char*> pointers_;  // into `environment_`
+  std::vector<char*> argument_pointers_;
+  std::vector<char*> environment_pointers_;
 };
 
 }  // namespace orrery::programs

@@ -55,7 +55,7 @@ std::vector<std::filesystem::directory_entry> sorted_host_entries(const std::str
 }
 
 Place place_below(const Place& parent, const std::filesystem::path& name) {
-  return {parent.seen / name, parent.kept / name};
+  return {parent.seen / name, parent.kept / name, parent.lower / name};
 }
 
 /// Creates the upper directory with the permissions of the lower. Returns false if that is not a readable directory.
@@ -125,9 +125,7 @@ class LayerBuilder {
     const std::string work = fmt::format("{}/{}", work_, overlays_++);
     mkdir(work.c_str(), 0700);
     return tree_.mount_new("overlay", place.seen, 0,
-                           fmt::format("lowerdir={},upperdir={},workdir={}{}", escaped_for_overlay(place.seen),
-                                       escaped_for_overlay(place.kept), escaped_for_overlay(work),
-                                       in_user_namespace_ ? ",userxattr" : ""));
+                           overlay_options(place, work) + (in_user_namespace_ ? ",userxattr" : ""));
   }
 
   bool split(const Place& place) {
@@ -159,6 +157,11 @@ class LayerBuilder {
 };
 
 }  // namespace
+
+std::string overlay_options(const Place& place, const std::string& work) {
+  return fmt::format("lowerdir={},upperdir={},workdir={}", escaped_for_overlay(place.lower),
+                     escaped_for_overlay(place.kept), escaped_for_overlay(work));
+}
 
 void add_writable_layers(MountTree& tree, const Places& places, bool in_user_namespace) {
   LayerBuilder builder(tree, places, in_user_namespace);

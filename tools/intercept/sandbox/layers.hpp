@@ -2,6 +2,8 @@
 // changes go to a directory of its own.
 #pragma once
 
+#include <string>
+
 #include "tools/intercept/fs/folders.hpp"
 #include "tools/intercept/sandbox/mount_tree.hpp"
 
@@ -9,5 +11,8 @@ namespace orrery::programs {
 
 /// Mounts `places.over`. A directory that has to remain read-only is reported on standard error.
 void add_writable_layers(MountTree& tree, const Places& places, bool in_user_namespace);
+
+/// The layers of an overlayfs mount for `place`. `work` is an empty directory beside the upper one.
+[[nodiscard]] std::string overlay_options(const Place& place, const std::string& work);
 
 }  // namespace orrery::programs

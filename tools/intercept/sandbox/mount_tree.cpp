@@ -1,6 +1,7 @@
 // Existing entries are never modified, since they may be the host's, seen through a bind mount that is still writable.
 #include "tools/intercept/sandbox/mount_tree.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include <fcntl.h>
@@ -55,8 +56,14 @@ bool MountTree::cover(const std::string& path, const std::string& replacement) c
   return syscall(SYS_move_mount, copy.get(), "", AT_FDCWD, at(path).c_str(), MOVE_MOUNT_F_EMPTY_PATH) == 0;
 }
 
+bool MountTree::is_writable(const std::string& path) const { return std::ranges::count(writable_, path) != 0; }
+
+bool MountTree::become_root() const {
+  return chdir(root_.c_str()) == 0 && mount(".", "/", nullptr, MS_MOVE, nullptr) == 0 && chroot(".") == 0;
+}
+
 bool MountTree::enter() const {
-  if (chdir(root_.c_str()) != 0 || mount(".", "/", nullptr, MS_MOVE, nullptr) != 0 || chroot(".") != 0) return false;
+  if (!become_root()) return false;
   make_read_only_except(writable_);
   return true;
 }

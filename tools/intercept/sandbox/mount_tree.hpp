@@ -33,7 +33,11 @@ class MountTree {
   /// Puts `replacement`, which is in this tree, in place of an existing entry. Either may be a symbolic link.
   bool cover(const std::string& path, const std::string& replacement) const;
 
+  [[nodiscard]] bool is_writable(const std::string& path) const;
+
   /// Makes the tree the root of this process.
+  [[nodiscard]] bool become_root() const;
+  /// Likewise, and makes it read-only.
   [[nodiscard]] bool enter() const;
 
  private:

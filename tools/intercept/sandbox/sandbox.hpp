@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -12,6 +13,7 @@
 
 #include <sys/types.h>
 
+#include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/fs/folders.hpp"
 #include "tools/intercept/io/descriptor.hpp"
 #include "tools/intercept/sandbox/isolation.hpp"
@@ -31,14 +33,15 @@ struct Limits {
 };
 
 struct Command {
-  std::string line;                      ///< for a shell
+  std::string line;                      ///< for a shell; empty: the container's arguments
   Places places;                         ///< the directories must exist
-  std::vector<std::string> environment;  ///< HOME and the variables of sdk_files.hpp are added
+  std::vector<std::string> environment;  ///< the variables of sdk_files.hpp and a default HOME are added
   bool talks = false;                    ///< standard input and output carry a protocol
   Limits limits{};
   std::optional<UserIds> user{};  ///< nothing: the user who runs Orrery
   std::string host_name{};
-  std::string address{};  ///< of eth0
+  std::string address{};                         ///< of eth0
+  std::shared_ptr<const Container> container{};  ///< null: it runs the host's programs
 };
 
 /// A command that runs beside the node's own.
@@ -71,14 +74,15 @@ class Sandbox {
   /// REQUIRES: the processes that it has spawned are reaped.
   ~Sandbox();
 
-  /// Starts the command, traced by this process. It runs until its call of execve(), or exits with an errno if the
-  /// seccomp filter is refused. Returns its ID. Throws NotAllowed.
+  /// Starts the command, traced by this process. It runs until its call of execve(), or exits if it cannot get
+  /// there. Returns its ID. Throws NotAllowed.
   [[nodiscard]] pid_t spawn();
   [[nodiscard]] pid_t spawn(const ExtraCommand& extra);
   /// Has the init process reap its dead children now, rather than at a time that would differ between runs.
   void reap_orphans();
-  /// Throws NotAllowed for an errno of ptrace() or seccomp().
-  [[noreturn]] static void refuse(int error);
+  /// Throws NotAllowed or tools::BadInput for the exit status of the process that was spawned last, if it has not
+  /// reached its program.
+  [[noreturn]] void report_failed_start(int status) const;
 
   [[nodiscard]] const Command& command() const { return command_; }
   [[nodiscard]] const Places& places() const { return command_.places; }
@@ -96,6 +100,7 @@ class Sandbox {
   Pipes pipes_;
   Descriptor to_init_;
   Descriptor to_child_;
+  std::string last_program_;  // for messages; only in a container
   pid_t init_ = 0;
   int namespaces_ = 0;
 };

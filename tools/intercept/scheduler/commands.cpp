@@ -73,10 +73,22 @@ void Commands::kill_unattached() {
   std::vector<TracedProcess*> victims;
   for (const std::unique_ptr<TracedProcess>& process : kernel_.processes.processes())
     if (!process->threads.empty() && !entries_.contains(process->command)) victims.push_back(process.get());
+  kill_processes(victims);
+}
+
+void Commands::kill_all_but(const TracedProcess& spared) {
+  std::erase_if(entries_, [](const auto& each) { return each.second.stream != nullptr; });
+  std::vector<TracedProcess*> victims;
+  for (const std::unique_ptr<TracedProcess>& process : kernel_.processes.processes())
+    if (!process->threads.empty() && process.get() != &spared) victims.push_back(process.get());
+  kill_processes(victims);
+}
+
+void Commands::kill_processes(const std::vector<TracedProcess*>& victims) {
   for (const TracedProcess* const process : victims) ::kill(process->id, SIGKILL);
   for (TracedProcess* const process : victims) {
     kernel_.timers.forget_all(*process);
-    kernel_.processes.reap(*process);
+    on_process_ended(*process, exit_code_of(kernel_.processes.reap(*process)));
   }
 }
 

@@ -47,6 +47,8 @@ class Commands {
   void on_process_ended(const TracedProcess& process, int status);
   /// Kills the processes of the main command and of all commands that are not attached. None is reported as ended.
   void kill_unattached();
+  /// Kills every other process of the node. Only attached commands are reported as ended.
+  void kill_all_but(const TracedProcess& spared);
 
  private:
   struct Entry {
@@ -58,6 +60,8 @@ class Commands {
   };
 
   CommandId add(Entry entry);
+  /// Sends SIGKILL to all of them, and then reaps them.
+  void kill_processes(const std::vector<TracedProcess*>& victims);
   /// Null if none of the command's processes is left.
   [[nodiscard]] TracedProcess* first_process_of(CommandId id) const;
 

@@ -35,6 +35,8 @@ struct Surroundings {
   std::uint64_t boot_seed = 0;         ///< stays the same until the power fails
   UserTerminal terminal{};
   bool runs_command = true;  ///< otherwise it has no process until a further command is started
+  std::string host_name = name;
+  std::vector<HostAlias> aliases{};  ///< of all nodes
 };
 
 struct Kernel {

@@ -8,12 +8,15 @@
 #include <string_view>
 #include <vector>
 
+#include <fcntl.h>
+#include <fmt/format.h>
 #include <sched.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include "algorithms/process/ensure.hpp"
+#include "tools/intercept/fs/seen_paths.hpp"
 #include "tools/intercept/scheduler/instructions.hpp"
 #include "tools/intercept/scheduler/kernel.hpp"
 #include "tools/intercept/scheduler/proc_files.hpp"
@@ -59,6 +62,16 @@ bool may_have_daemonized(const Kernel& kernel, const TracedProcess& main) {
          });
 }
 
+void change_credentials_at_exec(Kernel& kernel, Thread& thread) {
+  Credentials& own = thread.credentials;
+  const Descriptor file(open(fmt::format("/proc/{}/exe", thread.id()).c_str(), O_PATH | O_CLOEXEC));
+  const struct stat program = kernel.disk.status.seen_by_node(host_status(file.get()), kernel.clock.wall(), own);
+  if ((program.st_mode & S_ISUID) != 0) own.user.effective = program.st_uid;
+  if ((program.st_mode & S_ISGID) != 0) own.group.effective = program.st_gid;
+  for (IdSet* const ids : {&own.user, &own.group}) ids->saved = ids->file_system = ids->effective;
+  own.keeps_capabilities = false;
+}
+
 }  // namespace
 
 bool is_shell(std::string_view name) {
@@ -73,20 +86,42 @@ void start_main_process(Kernel& kernel) { kernel.main_process = adopt_process(ke
 TracedProcess& adopt_process(Kernel& kernel, pid_t id) {
   Thread& main = kernel.processes.add(id);
   main.process->started = kernel.clock.now;
+  if (const auto& container = kernel.sandbox.command().container) main.credentials = container->credentials;
   do {  // through execve() of the shell; until then the process is a copy of the simulator
     if (main.tracee.stop() != Tracee::Stop::running) main.tracee.resume();
     main.tracee.wait_forever();
     if (main.tracee.stop() == Tracee::Stop::exiting)
-      Sandbox::refuse(exit_code_of(kernel.processes.reap(*main.process)));
+      kernel.sandbox.report_failed_start(exit_code_of(kernel.processes.reap(*main.process)));
   } while (main.tracee.stop() != Tracee::Stop::executed);
   after_exec(kernel, main);
   return *main.process;
+}
+
+void signal_main_command(Kernel& kernel, int signal) {
+  const auto is_server = [&](pid_t id) {
+    const Thread* const thread = kernel.processes.find_by_host_id(id);
+    return thread != nullptr && thread->process->command == 0 && !is_shell(name_of_thread(id));
+  };
+  std::vector<pid_t> receivers;
+  if (!kernel.sandbox.places().image)
+    for (const std::unique_ptr<TracedProcess>& process : kernel.processes.processes())
+      if (is_server(process->id) && !is_server(ProcStatus(process->id).id("PPid"))) receivers.push_back(process->id);
+  if (receivers.empty() && kernel.main_process != 0) receivers.push_back(kernel.main_process);
+  for (const pid_t id : receivers) {
+    const Thread* const receiver = kernel.processes.find_by_host_id(id);
+    if (receiver == nullptr) continue;
+    kill(id, signal);
+    if (signal == SIGKILL) end_process(kernel, *receiver->process);
+  }
+  kernel.processes.remove_gone();
+  route_pending_signals(kernel);
 }
 
 Thread& add_child(Kernel& kernel, Thread& parent) {
   Thread& child = kernel.processes.add(parent.tracee.child());
   child.tracee.wait_forever();
   child.nice = parent.nice;
+  child.credentials = parent.credentials;
   if (TracedProcess& process = *child.process; &process != parent.process) {
     const TracedProcess& original = *parent.process;
     process.command = original.command;
@@ -154,6 +189,7 @@ void after_exec(Kernel& kernel, Thread& thread) {
   process.vdso = prepare_image(process.id, process.memory, at_random);
   intercept_cpuid(thread);
   process.is_go = is_go_program(process.id);
+  if (kernel.sandbox.places().image) change_credentials_at_exec(kernel, thread);
   kernel.timers.forget_posix_timers(process);
   after_closing_descriptors(kernel);
   release_vfork_parent(kernel, thread);
@@ -194,10 +230,12 @@ void exit_thread(Kernel& kernel, Thread& thread) {
 
 void end_process(Kernel& kernel, TracedProcess& process) {
   const bool is_main = process.id == kernel.main_process;
-  const bool may_go_on = is_main && may_have_daemonized(kernel, process);
+  const bool may_go_on = is_main && !kernel.sandbox.places().image && may_have_daemonized(kernel, process);
   for (Thread* const thread : process.threads) release_vfork_parent(kernel, *thread);
   kernel.timers.forget_all(process);
-  const int code = exit_code_of(kernel.processes.reap(process));
+  if (process.is_init()) kernel.commands.kill_all_but(process);  // it cannot exit before they are gone
+  const int status = kernel.processes.reap(process);
+  const int code = process.fatal_signal != 0 ? 128 + process.fatal_signal : exit_code_of(status);
   kernel.commands.on_process_ended(process, code);
   if (is_main) kernel.main_process = 0;
   const auto is_of_main_command = [](const auto& each) { return each->command == 0 && !each->threads.empty(); };
@@ -217,6 +255,18 @@ void end_process(Kernel& kernel, TracedProcess& process) {
   wake_changed_futexes(kernel, nullptr);
   route_pending_signals(kernel);
   route_parent_death_signals(kernel);
+}
+
+bool end_init_on_fault(Kernel& kernel, Thread& thread) {
+  TracedProcess& process = *thread.process;
+  const int signal = thread.tracee.signal();
+  if (!process.is_init() || !thread.tracee.is_fault() ||
+      (ProcStatus(thread.id()).signals("SigCgt") & signal_bit(signal)) != 0)
+    return false;
+  process.fatal_signal = signal;
+  kill(process.id, SIGKILL);
+  end_process(kernel, process);
+  return true;
 }
 
 bool was_killed(const TracedProcess& process) {

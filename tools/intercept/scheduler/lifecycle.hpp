@@ -21,6 +21,10 @@ void start_main_process(Kernel& kernel);
 /// Takes a process from Sandbox::spawn() up to the first instruction of its shell. Throws NotAllowed.
 TracedProcess& adopt_process(Kernel& kernel, pid_t id);
 
+/// Sends a signal to the node's command as a service manager would. If that is a script, the servers that it has
+/// started get it instead, except in a container.
+void signal_main_command(Kernel& kernel, int signal);
+
 /// For a thread at a `cloned` or `vforked` stop. Returns the new thread.
 [[nodiscard]] Thread& add_child(Kernel& kernel, Thread& parent);
 
@@ -38,6 +42,9 @@ void stop_process(Kernel& kernel, Thread& first);
 void exit_thread(Kernel& kernel, Thread& thread);
 /// For a process that is exiting or was killed.
 void end_process(Kernel& kernel, TracedProcess& process);
+/// For a thread at a `signal` stop. The kernel never lets a fault end a PID 1 that is traced, so this does it instead.
+/// Returns whether the process has ended.
+[[nodiscard]] bool end_init_on_fault(Kernel& kernel, Thread& thread);
 /// Whether the process has been sent SIGKILL, the one signal that takes effect although the tracer holds it.
 [[nodiscard]] bool was_killed(const TracedProcess& process);
 

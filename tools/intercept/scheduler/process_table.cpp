@@ -71,6 +71,8 @@ void ProcessTable::send_sigkill_to_all() const {
 void ProcessTable::kill_all() {
   send_sigkill_to_all();
   for (const std::unique_ptr<TracedProcess>& process : processes_)
+    if (!process->threads.empty() && !process->is_init()) reap(*process);
+  for (const std::unique_ptr<TracedProcess>& process : processes_)  // PID 1 cannot exit before the others are gone
     if (!process->threads.empty()) reap(*process);
 }
 

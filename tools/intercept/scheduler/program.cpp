@@ -85,6 +85,7 @@ void Program::run(Monotonic now, Wall wall, Picker& random) {
   set_time_of_day(now, wall);
   if (kernel_.streams.feed_input()) ++kernel_.host_changes;
   kernel_.commands.serve_requests();
+  if (signal_to_send_ != 0) signal_main_command(kernel_, std::exchange(signal_to_send_, 0));
   kernel_.scheduler.run_turn(random);
   kernel_.random = nullptr;
   if (kernel_.exit_code) kernel_.streams.end();
@@ -92,7 +93,7 @@ void Program::run(Monotonic now, Wall wall, Picker& random) {
 
 Monotonic Program::next_time() const {
   if (is_finished()) return Monotonic::max();
-  const bool is_due = kernel_.commands.has_requests() || kernel_.streams.can_feed_input();
+  const bool is_due = signal_to_send_ != 0 || kernel_.commands.has_requests() || kernel_.streams.can_feed_input();
   const Duration next = is_due ? kernel_.clock.now : kernel_.scheduler.next_time();
   constexpr Duration horizon = std::chrono::years(50);  // `sleep infinity` must not overflow the simulator's clock
   return next > horizon ? Monotonic::max() : Monotonic(next - uptime_at_start_);

@@ -28,6 +28,9 @@ class Program {
   /// Kills its processes and closes their sockets, as `kill -9` does.
   void kill();
 
+  /// Sends the node's command a signal at the start of the next turn, which next_time() makes due at once.
+  void signal_command(int signal) { signal_to_send_ = signal; }
+
   /// Runs one turn. `now`: the time since this start. `wall`: the time of day.
   void run(Monotonic now, Wall wall, Picker& random);
   /// Takes note of a jump of the time of day, which may bring deadlines forward.
@@ -70,6 +73,7 @@ class Program {
 
   Kernel kernel_;
   Duration uptime_at_start_;
+  int signal_to_send_ = 0;
 };
 
 }  // namespace orrery::programs

@@ -265,6 +265,7 @@ bool Scheduler::handle_stop(Thread& thread) {
         return *then == Answer::Then::continues;
       }
       if (kernel_.processes.debugger != nullptr) kernel_.processes.debugger->on_signal(thread);
+      if (end_init_on_fault(kernel_, thread)) return false;
       before_signal(kernel_, thread);
       return true;
     case Tracee::Stop::group_stop:

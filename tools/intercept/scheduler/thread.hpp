@@ -11,6 +11,7 @@
 
 #include <sys/types.h>
 
+#include "tools/intercept/containers/credentials.hpp"
 #include "tools/intercept/io/descriptor_table.hpp"
 #include "tools/intercept/sandbox/fresh_image.hpp"
 #include "tools/intercept/scheduler/clock.hpp"
@@ -94,6 +95,10 @@ struct TracedProcess {
   bool is_dumpable = true;  ///< as prctl() reports it
   bool has_parent_death_signal = false;
   bool is_stopped = false;  ///< by a signal, until SIGCONT
+  int fatal_signal = 0;     ///< the fault for which the simulator has killed it; see end_init_on_fault()
+
+  /// Whether it is PID 1, as the command of a container is.
+  [[nodiscard]] bool is_init() const { return own_id == 1; }
 };
 
 struct Thread {
@@ -157,6 +162,7 @@ struct Thread {
 
   Duration cpu_time{};
   int nice = 0;
+  Credentials credentials{};        ///< only in a container image
   std::uint64_t clear_on_exit = 0;  ///< from set_tid_address()
   pid_t vfork_parent = 0;
 };

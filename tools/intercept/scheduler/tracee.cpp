@@ -252,6 +252,12 @@ bool Tracee::has_signal_of_timer(int timer, bool is_shared) const {
   return queued_signals(id_, is_shared ? unsigned{PTRACE_PEEKSIGINFO_SHARED} : 0U, timer) != 0;
 }
 
+bool Tracee::is_fault() const {
+  siginfo_t info{};
+  return (signal_ == SIGSEGV || signal_ == SIGBUS || signal_ == SIGILL || signal_ == SIGFPE || signal_ == SIGTRAP) &&
+         ptrace(PTRACE_GETSIGINFO, id_, nullptr, &info) == 0 && info.si_code > 0;
+}
+
 bool Tracee::is_protection_fault() const {
   siginfo_t info{};
   return signal_ == SIGSEGV && ptrace(PTRACE_GETSIGINFO, id_, nullptr, &info) == 0 && info.si_code == SI_KERNEL;

@@ -100,6 +100,8 @@ class Tracee {
   [[nodiscard]] std::uint64_t shared_signals() const;
   /// Whether a signal of that POSIX timer is pending: for the process if `is_shared`, else for this thread.
   [[nodiscard]] bool has_signal_of_timer(int timer, bool is_shared) const;
+  /// Whether signal() comes from an instruction that the processor has refused.
+  [[nodiscard]] bool is_fault() const;
   /// Whether signal() comes from a general protection fault.
   [[nodiscard]] bool is_protection_fault() const;
   /// Whether signal() comes from an INT3 instruction.

@@ -32,6 +32,8 @@ Answer handle_syscall(Kernel& kernel, Thread& thread) {
     case Treatment::modeled:
       if (const std::optional<Answer> answer = redirect_to_sdk_library(kernel, thread, *call.handler)) return *answer;
       return call.handler(kernel, thread);
+    case Treatment::modeled_in_images:
+      return call.handler(kernel, thread);
     case Treatment::passed:
       return by_kernel();
     case Treatment::refused:

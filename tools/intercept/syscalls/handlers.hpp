@@ -28,13 +28,15 @@ SyscallHandler sys_socket, sys_bind, sys_listen, sys_connect, sys_accept, sys_sh
 SyscallHandler sys_clock_gettime, sys_gettimeofday, sys_time, sys_times, sys_getrusage, sys_nanosleep, sys_adjtimex;
 // timer_calls.cpp
 SyscallHandler sys_timerfd_create, sys_timerfd_time, sys_timer_create, sys_timer_control, sys_itimer, sys_alarm;
+// ../containers/credential_calls.cpp
+SyscallHandler sys_get_id, sys_get_ids, sys_set_ids, sys_set_file_system_id, sys_getgroups, sys_setgroups, sys_capget;
 // ../fs/data_calls.cpp
 SyscallHandler sys_truncate, sys_ftruncate, sys_fallocate, sys_copy_file_range, sys_mmap, sys_msync, sys_fsync,
     sys_sync;
 // ../fs/directory_calls.cpp
 SyscallHandler sys_getdents;
 // ../fs/name_calls.cpp
-SyscallHandler sys_open, sys_make_node, sys_symlink, sys_link, sys_unlink, sys_rename;
+SyscallHandler sys_open, sys_chroot, sys_make_node, sys_symlink, sys_link, sys_unlink, sys_rename;
 // ../fs/status_calls.cpp
 SyscallHandler sys_stat, sys_statx, sys_access, sys_statfs, sys_readlink, sys_utime, sys_chmod, sys_chown;
 

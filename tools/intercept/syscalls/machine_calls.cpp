@@ -72,7 +72,7 @@ Answer sys_uname(Kernel& kernel, Thread& thread) {
     std::memcpy(field, text.data(), std::min(text.size(), sizeof field - 1));
   };
   set(names.sysname, "Linux");
-  set(names.nodename, kernel.surroundings.name);
+  set(names.nodename, kernel.surroundings.host_name);
   set(names.release, machine_model::kernel_release);
   set(names.version, machine_model::kernel_version);
   set(names.machine, "x86_64");

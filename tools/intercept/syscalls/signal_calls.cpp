@@ -49,7 +49,7 @@ Answer sys_tkill(Kernel& kernel, Thread& thread) {
   const std::int64_t result = thread.execute();
   if (result != 0 || signal == 0 || target == nullptr) return returns(result);
   if (signal != SIGKILL) return after_signaling(kernel, thread, route_thread_signals(kernel, *target));
-  end_process(kernel, *target->process);
+  if (!target->process->is_init()) end_process(kernel, *target->process);
   return returns(0);
 }
 

@@ -45,6 +45,8 @@ Answer connect_unix(Kernel& kernel, Thread& thread, const HostFile& socket) {
     return fails(ECONNREFUSED);
   autobind_for_credentials(kernel, thread, socket);
   const std::int64_t result = thread.tracee.execute_without_blocking(thread.call.request);
+  if (result == 0 && is_connected_to_other_node(kernel, socket))
+    return kernel.unsupported(thread, "connect (to a Unix socket of another node)", ECONNREFUSED);
   return would_block(result) ? thread.block({.resource = Resource::unix_listeners}) : returns(result);
 }
 
@@ -184,6 +186,9 @@ Answer sys_setsockopt(Kernel& kernel, Thread& thread) {
 
 Answer sys_getsockopt(Kernel& kernel, Thread& thread) {
   const SocketArgument socket(kernel, thread);
+  if (socket.host != nullptr && kernel.sandbox.places().image && thread.int_argument(1) == SOL_SOCKET &&
+      thread.int_argument(2) == SO_PEERCRED)
+    return simulated_peer_credentials(kernel, thread);
   if (socket.simulated == nullptr) return socket.otherwise();
   const std::optional<int> capacity = thread.memory().get<int>(thread.argument(4));
   if (!capacity || *capacity < 0) return fails(capacity ? EINVAL : EFAULT);

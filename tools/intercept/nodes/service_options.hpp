@@ -1,0 +1,20 @@
+// The options that describe a node as a service: its host names, its environment and its stop signal.
+#pragma once
+
+#include <vector>
+
+#include "tools/intercept/net/name_server.hpp"
+#include "tools/intercept/nodes/config.hpp"
+
+namespace orrery::programs {
+
+/// Throws OptionError.
+void check_service_options(const Config& config, NodeId node);
+
+/// The host names of all nodes besides their own names.
+[[nodiscard]] std::vector<HostAlias> host_aliases(const Config& config);
+
+/// Throws tools::BadInput if the node's image names an unknown signal.
+[[nodiscard]] int stop_signal_of(const Config& config, NodeId node);
+
+}  // namespace orrery::programs
