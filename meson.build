@@ -143,6 +143,8 @@ endif
 yaml_dep = dependency('yaml-0.1', required: false, include_type: 'system')
 # Without libnghttp2, diagrams show HTTP/2 and gRPC messages without their paths and methods.
 nghttp2_dep = dependency('libnghttp2', required: false, include_type: 'system')
+# Without libarchive, container images must be unpacked directories.
+archive_dep = dependency('libarchive', required: false, include_type: 'system')
 # Without PCRE2, scenarios cannot have patterns for the lines that binaries print.
 pcre2_dep = dependency('libpcre2-8', required: false, include_type: 'system')
 
@@ -150,8 +152,8 @@ pcre2_dep = dependency('libpcre2-8', required: false, include_type: 'system')
 has_programs = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
 # What every library of the project is compiled with.
 common_dep = declare_dependency(include_directories: root_include, compile_args: has_programs ? ['-DORRERY_PROGRAMS'] : [],
-  dependencies: [cli11_dep, fmt_dep, json_dep, nettle_dep, nghttp2_dep, pcre2_dep, threads_dep, xxhash_dep, xxhash_lib_dep,
-    yaml_dep, zlib_dep])
+  dependencies: [archive_dep, cli11_dep, fmt_dep, json_dep, nettle_dep, nghttp2_dep, pcre2_dep, threads_dep, xxhash_dep,
+    xxhash_lib_dep, yaml_dep, zlib_dep])
 
 python = find_program('python3')
 # Where shipped scenarios are found by a program that does not stand beside them.

@@ -23,7 +23,7 @@ struct ImageFileOwner {
 struct ImageConfig {
   std::vector<std::string> entrypoint{};
   std::vector<std::string> command{};
-  std::vector<std::string> environment{};   ///< NAME=VALUE, in the image's order
+  std::vector<std::string> environment{};   ///< NAME=VALUE: always PATH first, then in the image's order
   std::string working_directory{};          ///< empty: the root
   std::string user{};                       ///< USER, UID, USER:GROUP or UID:GID; empty: root
   std::vector<std::string> volumes{};       ///< sorted

@@ -1,0 +1,41 @@
+// Decompresses streams and parses tar archives. Nothing here writes a file. All functions throw BadInput for damaged
+// input, and in a build without libarchive.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "tools/intercept/images/image.hpp"
+#include "tools/intercept/images/streams.hpp"
+
+namespace orrery::programs::image_store {
+
+/// A member of a tar archive, or a file of an unpacked directory.
+struct FileEntry {
+  enum class Kind : std::uint8_t { file, directory, symbolic_link, hard_link, fifo, device };
+
+  Kind kind = Kind::file;
+  std::string path{};    ///< as written; not to be trusted
+  std::string target{};  ///< of a link
+  ImageFileOwner owner{};
+  std::int64_t modified = 0;  ///< seconds since 1970
+  std::uint64_t size = 0;
+};
+
+[[nodiscard]] bool has_libarchive();
+inline constexpr const char* without_libarchive =
+    "this program was built without libarchive (on Debian: libarchive-dev); install it and build Orrery again, or use "
+    "a directory from `umoci unpack`";
+
+/// Decompresses gzip, zstd, xz or bzip2.
+[[nodiscard]] ByteStream decompressed(const ByteStream& compressed);
+
+/// Visits the members of an uncompressed archive in order. It may leave the end of the stream unread.
+void read_tar(const ByteStream& archive,
+              const std::function<void(const FileEntry&, const ByteStream& contents)>& visit);
+
+/// Visits the members of an uncompressed archive with the offsets of their contents, which it does not read.
+void list_tar(int descriptor, const std::function<void(const FileEntry&, std::uint64_t offset)>& visit);
+
+}  // namespace orrery::programs::image_store
