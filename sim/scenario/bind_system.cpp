@@ -43,6 +43,8 @@ const OptionSpec* find_option(const System& system, std::string_view name) {
   return nullptr;
 }
 
+bool is_empty_string(const JsonValue& value) { return value.is(Kind::string) && value.text.empty(); }
+
 /// {"name": "text"}, or a list of its lines in the place of the text.
 std::optional<OptionValue> read_texts(const Reader& read, const JsonValue& value) {
   if (!value.is(Kind::object)) {
@@ -53,7 +55,8 @@ std::optional<OptionValue> read_texts(const Reader& read, const JsonValue& value
   for (const JsonMember& member : value.members) {
     if (member.value.is(Kind::null)) continue;
     std::string& text = texts[member.key];
-    if (!member.value.is(Kind::array)) text = read.text(member.value, "a string, or a list of lines").value_or("");
+    if (!member.value.is(Kind::array) && !is_empty_string(member.value))
+      text = read.text(member.value, "a string, or a list of lines").value_or("");
     for (const JsonValue& line : member.value.items) {
       if (!line.is(Kind::string)) read.fail_expected(line, "a line of text");
       text += line.text + "\n";
@@ -301,7 +304,8 @@ class SystemBinder {
     for (const JsonMember& member : nodes->members)
       for (const std::string& name : names_in(member.key))
         for (std::uint32_t i = 0; i < plan_.nodes.size(); ++i)
-          if (plan_.nodes[i].name == name) apply({i}, std::string(command_option), member.value);
+          if (plan_.nodes[i].name == name && !is_empty_string(member.value))  // an image has its own
+            apply({i}, std::string(command_option), member.value);
   }
 
   void mutants() {

@@ -33,7 +33,7 @@ class Configuration(ImageRuns):
 
     def test_the_command_and_the_entry_point_are_replaced_as_in_docker(self) -> None:
         image = self.image([SHOW], Entrypoint=["show", "entry"], Cmd=["cmd"])
-        for command, entry_point, line in [("'$HOME' {node}", "", "entry $HOME n1"), ("''", "", "entry"),
+        for command, entry_point, line in [("'$HOME' {node}", None, "entry $HOME n1"), ("''", None, "entry"),
                                            ("", "show other", "other"), ("show alone", "''", "alone")]:
             with self.subTest(line):
                 self.passes({"images": {"n1": image}, "nodes": {"n1": command}, "entrypoint": entry_point})
@@ -135,8 +135,7 @@ class Users(ImageRuns):
     def test_owners_survive_a_power_failure(self) -> None:
         self.expect(self.image(), """
             [ -e /app/f ] || { touch /app/f /other; chown app: /app/f; chown 5:6 /other; sync; rm /app/f; sleep 1000; }
-            stat -c %u:%g /app/f /other""", ["1000:1000", "5:6"], ({**power_failure("2s"), "lose": "unsynced"},),
-                    file_system="posix")
+            stat -c %u:%g /app/f /other""", ["1000:1000", "5:6"], (power_failure("2s"),))
 
     def test_setpriv_and_chroot_switch_users(self) -> None:
         image = self.image(host_program("setpriv"), host_program("/usr/sbin/chroot", "/usr/local/bin/chroot"))

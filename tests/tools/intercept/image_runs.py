@@ -49,5 +49,5 @@ class ImageRuns(ScenarioRuns):
         """Runs a script as PID 1 of a node, and compares what it prints."""
         files = {"/script": f"{script}\nexec sleep 1000", **options.pop("files", {})}
         system = {"images": {"n1": image}, "nodes": {"n1": "sh /script"}, "files": files, **options}
-        self.passes_for_all_users(system, faults=list(faults), budget="none")
+        self.passes_for_all_users(system, faults=list(faults), budget="none", luck="quiet")
         self.assertEqual(self.printed(), lines)

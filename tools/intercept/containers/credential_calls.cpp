@@ -27,7 +27,7 @@ int set_one_id(IdSet& ids, bool is_privileged, std::uint32_t id) {
   if (id == IdSet::unchanged) return EINVAL;
   if (!is_privileged && id != ids.real && id != ids.saved) return EPERM;
   if (is_privileged) ids.real = ids.saved = id;
-  ids.effective = id;
+  ids.effective = ids.file_system = id;
   return 0;
 }
 
@@ -39,6 +39,7 @@ int set_two_ids(IdSet& ids, bool is_privileged, std::uint32_t real, std::uint32_
   assign_id(ids.real, real);
   assign_id(ids.effective, effective);
   if (saves) ids.saved = ids.effective;
+  ids.file_system = ids.effective;
   return 0;
 }
 
@@ -46,9 +47,13 @@ int set_two_ids(IdSet& ids, bool is_privileged, std::uint32_t real, std::uint32_
 int set_three_ids(IdSet& ids, bool is_privileged, const IdSet& wanted) {
   if (!is_privileged && !(ids.allows(wanted.real) && ids.allows(wanted.effective) && ids.allows(wanted.saved)))
     return EPERM;
+  const auto changes = [](std::uint32_t id, std::uint32_t to) { return to != IdSet::unchanged && to != id; };
+  if (wanted.effective == IdSet::unchanged && !changes(ids.real, wanted.real) && !changes(ids.saved, wanted.saved))
+    return 0;
   assign_id(ids.real, wanted.real);
   assign_id(ids.effective, wanted.effective);
   assign_id(ids.saved, wanted.saved);
+  ids.file_system = ids.effective;
   return 0;
 }
 
@@ -85,7 +90,6 @@ Answer sys_set_ids(Kernel&, Thread& thread) {
   else
     error = set_three_ids(ids, is_privileged, given);
   if (error != 0) return fails(error);
-  ids.file_system = ids.effective;
   if (is_privileged && !own.is_privileged()) {  // setpriv changes the user first, and the groups afterward
     const std::int64_t bits = thread.tracee.execute({SYS_prctl, {PR_GET_SECUREBITS}});
     own.keeps_capabilities = bits > 0 && (bits & (SECBIT_KEEP_CAPS | SECBIT_NO_SETUID_FIXUP)) != 0;

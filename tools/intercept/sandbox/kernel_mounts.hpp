@@ -1,4 +1,4 @@
-// A node's /dev and /proc.
+// The mounts through which a node sees its kernel: /dev and /proc.
 #pragma once
 
 #include <string>

@@ -7,12 +7,12 @@
 #include <limits>
 #include <memory>
 #include <optional>
-#include <stdexcept>
 #include <string>
 #include <vector>
 
 #include <sys/types.h>
 
+#include "tools/base/console/failure.hpp"
 #include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/fs/folders.hpp"
 #include "tools/intercept/io/descriptor.hpp"
@@ -21,9 +21,9 @@
 namespace orrery::programs {
 
 /// The kernel or the container does not allow what is needed. what() says what that is and how to get it.
-class NotAllowed : public std::runtime_error {
+class NotAllowed : public tools::BadInput {
  public:
-  using std::runtime_error::runtime_error;
+  using BadInput::BadInput;
 };
 
 /// For untrusted programs.
