@@ -195,6 +195,12 @@ class Files(ImageRuns):
         self.assertEqual(self.printed(), ["old /host/synced /volume/synced"])
         self.assertEqual(list((self.directory / "host").iterdir()), [])
 
+    def test_the_disk_model_follows_chroot(self) -> None:
+        self.expect(self.image(), """
+            [ -e /jail ] || { mkdir -p /jail/d; cp -a /bin /jail; sync
+                chroot /jail sh -c 'cd d; touch synced; chown 5 synced; sync; touch lost /lost'; sleep 1000; }
+            cd /jail; stat -c %n:%u d/*; ls""", ["d/synced:5", "bin", "d"], (power_failure("2s"),))
+
     def test_kinds_of_volumes(self) -> None:
         (self.directory / "source").mkdir()
         (self.directory / "source/main").write_text("host\n")

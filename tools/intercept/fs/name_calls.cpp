@@ -16,8 +16,13 @@
 namespace orrery::programs {
 namespace {
 
-void note_entry_changed(Kernel& kernel, const Thread& thread, const ResolvedPath& entry) {
-  const Descriptor directory = open_as_seen_by(thread, folder_of(entry.path) + "/");
+/// The path starts at the node's root, which after chroot() is not the thread's.
+Descriptor open_directory_of(const Kernel& kernel, const ResolvedPath& entry) {
+  return open_as_seen_by(kernel.sandbox.init_process(), folder_of(entry.path) + "/");
+}
+
+void note_entry_changed(Kernel& kernel, const ResolvedPath& entry) {
+  const Descriptor directory = open_directory_of(kernel, entry);
   if (directory.is_open()) kernel.disk.status.note_modified(host_status(directory.get()), kernel.clock.wall());
 }
 
@@ -32,7 +37,7 @@ void give_to_creator(Kernel& kernel, const Thread& thread, const ResolvedPath& e
   FileOwner* const owner = kernel.disk.status.owner(file, creator);
   if (owner == nullptr) return;
   *owner = {creator.user.file_system, creator.group.file_system};
-  const Descriptor directory = open_as_seen_by(thread, folder_of(entry.path) + "/");
+  const Descriptor directory = open_directory_of(kernel, entry);
   const struct stat parent =
       kernel.disk.status.seen_by_node(host_status(directory.get()), kernel.clock.wall(), creator);
   if ((parent.st_mode & S_ISGID) == 0) return;
@@ -51,7 +56,7 @@ Answer create_entry(Kernel& kernel, Thread& thread, const PathArgument& argument
   }
   const std::int64_t result = thread.execute();
   if (result < 0) return returns(result);
-  note_entry_changed(kernel, thread, entry);
+  note_entry_changed(kernel, entry);
   const ResolvedPath created = resolve(thread, argument);
   const HostStatus file = host_status(created.file.get());
   if (is_link) {
@@ -99,10 +104,12 @@ Answer sys_open(Kernel& kernel, Thread& thread) {
                                                                : open_for_writing(kernel, thread, argument, flags);
 }
 
-/// Scripts in images switch users with `chroot --userspec=USER /`, which leaves the root as it is.
+/// Supported only in a container image, where root and an ordinary user get the same result.
 Answer sys_chroot(Kernel& kernel, Thread& thread) {
-  if (resolve(thread, path_argument(thread, 0, false, true)).path == "/") return returns(0);
-  return kernel.unsupported(thread, "chroot", ENOSYS);
+  if (!kernel.sandbox.places().image) return kernel.unsupported(thread, "chroot", ENOSYS);
+  if (!thread.credentials.is_privileged()) return fails(EPERM);
+  thread.process->has_changed_root = true;
+  return by_kernel();
 }
 
 /// mkdir, mknod and their *at() forms.
@@ -135,7 +142,7 @@ Answer sys_unlink(Kernel& kernel, Thread& thread) {
   const std::int64_t result = thread.execute();
   if (result != 0) return returns(result);
   times->changed = to_timespec(kernel.clock.wall());
-  note_entry_changed(kernel, thread, entry);
+  note_entry_changed(kernel, entry);
   return returns(0);
 }
 
@@ -162,8 +169,8 @@ Answer sys_rename(Kernel& kernel, Thread& thread) {
   const std::int64_t result = thread.execute();
   if (result != 0) return returns(result);
   times->changed = to_timespec(kernel.clock.wall());
-  note_entry_changed(kernel, thread, from);
-  note_entry_changed(kernel, thread, to);
+  note_entry_changed(kernel, from);
+  note_entry_changed(kernel, to);
   return returns(0);
 }
 

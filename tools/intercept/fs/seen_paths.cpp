@@ -19,12 +19,18 @@ std::string descriptor_link(const Thread& thread, int descriptor) {
                                 : fmt::format("/proc/{}/fd/{}", thread.id(), descriptor);
 }
 
+/// From the thread's root directory, which chroot() may have moved below the node's.
 std::string absolute_path(const Thread& thread, int directory, const std::string& path) {
-  return path.starts_with('/') ? path : link_target(descriptor_link(thread, directory)) + "/" + path;
+  if (path.starts_with('/')) return path;
+  std::string base = link_target(descriptor_link(thread, directory));
+  if (thread.process->has_changed_root)
+    if (const std::string root = link_target(fmt::format("/proc/{}/root", thread.id())); is_within(base, root))
+      base.erase(0, root.size());
+  return base + "/" + path;
 }
 
-Descriptor open_root(const Thread& thread) {
-  return Descriptor(open(fmt::format("/proc/{}/root", thread.id()).c_str(), O_PATH | O_CLOEXEC));
+Descriptor open_root(pid_t process) {
+  return Descriptor(open(fmt::format("/proc/{}/root", process).c_str(), O_PATH | O_CLOEXEC));
 }
 
 Descriptor open_from(const Descriptor& root, const std::string& path, int flags) {
@@ -51,8 +57,10 @@ std::string path_in_node(int descriptor) {
 }
 
 Descriptor open_as_seen_by(const Thread& thread, const std::string& path) {
-  return open_from(open_root(thread), absolute_path(thread, AT_FDCWD, path), 0);
+  return open_as_seen_by(thread.id(), absolute_path(thread, AT_FDCWD, path));
 }
+
+Descriptor open_as_seen_by(pid_t process, const std::string& path) { return open_from(open_root(process), path, 0); }
 
 ResolvedPath resolve(const Thread& thread, const PathArgument& argument) {
   std::string path = argument.path == 0 ? std::string() : thread.memory().text(argument.path);
@@ -60,7 +68,7 @@ ResolvedPath resolve(const Thread& thread, const PathArgument& argument) {
     return resolved(Descriptor(open(descriptor_link(thread, argument.directory).c_str(), O_PATH | O_CLOEXEC)));
   path = absolute_path(thread, argument.directory, path);
   while (path.size() > 1 && path.ends_with('/')) path.pop_back();
-  const Descriptor root = open_root(thread);
+  const Descriptor root = open_root(thread.id());
   if (Descriptor file = open_from(root, path, argument.follows ? 0 : O_NOFOLLOW); file.is_open())
     return resolved(std::move(file));
   if (errno != ENOENT || (argument.follows && open_from(root, path, O_NOFOLLOW).is_open())) return {};

@@ -37,6 +37,8 @@ struct ResolvedPath {
 [[nodiscard]] ResolvedPath resolve(const Thread& thread, const PathArgument& argument);
 /// Opens with O_PATH what a path means to the thread.
 [[nodiscard]] Descriptor open_as_seen_by(const Thread& thread, const std::string& path);
+/// Likewise for an absolute path, and any process of the host.
+[[nodiscard]] Descriptor open_as_seen_by(pid_t process, const std::string& path);
 /// The path in the node of a file that the simulator has open; empty if it has none, or has been unlinked.
 [[nodiscard]] std::string path_in_node(int descriptor);
 

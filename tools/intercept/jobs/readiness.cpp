@@ -14,6 +14,8 @@ namespace {
 constexpr Duration check_interval = std::chrono::milliseconds(100);
 constexpr Duration check_timeout = std::chrono::seconds(5);
 constexpr Duration time_to_listen = std::chrono::seconds(1);
+/// PostgreSQL, for one, opens its port a moment before it accepts clients.
+constexpr Duration time_to_settle = std::chrono::milliseconds(100);
 constexpr Duration time_to_open_exposed_port = std::chrono::seconds(5);
 
 }  // namespace
@@ -43,6 +45,11 @@ void Readiness::poll(Duration now, bool listens, Orders& orders) {
     will_listen_ = false;
   }
   port_deadline_.reset();
+  if (check_.empty() && will_listen_) {
+    if (!next_) next_ = now + time_to_settle;
+    if (now >= *next_) become_ready("it listens on a port", orders);
+    return;
+  }
   if (check_.empty()) {
     if (!next_) next_ = has_listened_ ? Duration::max() : now + time_to_listen;
     has_listened_ = has_listened_ || listens;

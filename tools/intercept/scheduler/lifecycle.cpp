@@ -132,6 +132,7 @@ Thread& add_child(Kernel& kernel, Thread& parent) {
     process.segv_action = original.segv_action;
     process.files_before_libc = original.files_before_libc;
     process.is_go = original.is_go;
+    process.has_changed_root = original.has_changed_root;
     process.is_dumpable = original.is_dumpable;
   }
   if (parent.tracee.stop() == Tracee::Stop::vforked) {
