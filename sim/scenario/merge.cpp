@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/nearest.hpp"
+#include "sim/language/words.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -169,7 +170,7 @@ class Merger {
     if (append) return append_to(target, step, child, source);
     if (value.is(Kind::null)) return remove(target, step, child, source);
     if (top && step == "expect") return put(target, step, child, source, value);
-    const bool has_dotted_names = step == "files" || step == "needs" || step == "assertions";
+    const bool has_dotted_names = sim::has_word("aliases assertions environment files images needs volumes", step);
     const bool are_whole = has_dotted_names || (top && holds_whole_values(step));
     if (are_whole && value.is(Kind::object)) {
       JsonValue merged = child != nullptr && child->is(Kind::object) ? *child : empty_like(value, Kind::object);

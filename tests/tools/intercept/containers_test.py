@@ -134,7 +134,7 @@ class Users(ImageRuns):
 
     def test_owners_survive_a_power_failure(self) -> None:
         self.expect(self.image(), """
-            [ -e /app/f ] || { touch /app/f /other; chown app: /app/f; chown 5:6 /other; sync; rm /app/f; sleep 1000; }
+            [ -e /app/f ] || { touch /app/f /other; chown app: /app/f; chown 5:6 /other; sync; sleep 1.5; rm /app/f; sleep 1000; }
             stat -c %u:%g /app/f /other""", ["1000:1000", "5:6"], (power_failure("2s"),))
 
     def test_setpriv_and_chroot_switch_users(self) -> None:
@@ -188,17 +188,27 @@ class Files(ImageRuns):
         image = self.image([file("/f", "old\n")], Volumes={"/volume": {}})
         self.write({"images": {"n1": image}, "volumes": {"/host": "./host"}, "nodes": {"n1": """sh -c '
             [ -e /synced ] && { echo $(cat /f; ls /new /volume/* /host/* 2> /dev/null); sleep 1000; }
-            touch /synced /volume/synced /host/synced; sync
+            touch /synced; sleep 1.5; touch /volume/synced /host/synced; sync
             echo more >> /f; touch /new /volume/new /host/new; sleep 1000'"""}},
                    faults=[power_failure("2s")], budget="none", luck="quiet")
         self.call("run", "s.json", "--log", "s.log", status=0)
         self.assertEqual(self.printed(), ["old /host/synced /volume/synced"])
         self.assertEqual(list((self.directory / "host").iterdir()), [])
 
+    def test_what_was_written_during_the_setup_is_durable(self) -> None:
+        self.expect(self.image(), "cat /configured 2> /dev/null || echo once > /configured", ["once"],
+                    (power_failure("1ms"),))
+
+    def test_a_variant_may_have_names_with_dots(self) -> None:
+        system = {"images": {"n1..n2": self.image()}, "environment": {"a.b": "1"}, "volumes": {"/conf.d": ""},
+                  "aliases": {"n1..n2": "web"}, "run": "awk 'BEGIN { print ENVIRON[\"a.b\"]; system(\"sleep 99\") }'"}
+        self.passes({}, variants={"one": {"system": system}})
+        self.assertEqual(self.printed("n2"), ["1"])
+
     def test_the_disk_model_follows_chroot(self) -> None:
         self.expect(self.image(), """
-            [ -e /jail ] || { mkdir -p /jail/d; cp -a /bin /jail; sync
-                chroot /jail sh -c 'cd d; touch synced; chown 5 synced; sync; touch lost /lost'; sleep 1000; }
+            [ -e /jail ] || { mkdir -p /jail/d; cp -a /bin /jail
+                chroot /jail sh -c 'cd d; touch synced; chown 5 synced; sleep 1.5; touch lost /lost'; sleep 1000; }
             cd /jail; stat -c %n:%u d/*; ls""", ["d/synced:5", "bin", "d"], (power_failure("2s"),))
 
     def test_kinds_of_volumes(self) -> None:

@@ -157,7 +157,10 @@ bool Coordinator::run_final(const WorldView& world) {
 
 Phases::Requests Coordinator::advance(const WorldView& world, const Progress& progress) {
   next_poll_ = Duration::max();
-  if (phase_ == Phase::setup && run_setup(world, progress.now)) phase_ = Phase::test;
+  if (phase_ == Phase::setup && run_setup(world, progress.now)) {
+    phase_ = Phase::test;
+    after_setup();
+  }
   if (phase_ == Phase::test && run_test(world, progress)) {
     phase_ = Phase::recovery;
     begin_recovery(progress.now);

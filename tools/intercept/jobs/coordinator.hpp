@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -39,6 +40,9 @@ class Coordinator final : public Phases {
 
   /// The node's image has been loaded. Call before the node boots.
   void use_container(NodeId node, const Container& container);
+
+  /// Called when the setup is over, before the first fault.
+  std::function<void()> after_setup = [] {};
 
   // --- for nodes
   /// The node has booted. Returns whether its command starts at once; otherwise it may get an order to start.

@@ -50,6 +50,9 @@ class Machine final : public NodeMachine {
   /// The addresses on which its program listens now.
   [[nodiscard]] std::vector<Endpoint> listeners() const;
 
+  /// Makes everything durable that has been written so far.
+  void sync() { disk_.files.end_sync(disk_.files.begin_sync(PendingSync::Of::everything, {})); }
+
   /// Advances to `now`, the time since the start; the kernel writes back dirty data that is old enough.
   void on_time(Monotonic now, Wall wall);
   /// The next time at which on_time() has work to do, or Monotonic::max() if it has none.

@@ -115,6 +115,11 @@ Park::Park(const SystemSetup& setup, bool talk, const Limits& limits)
   config_.limits = limits;
   if (std::ranges::any_of(config_.plans, [](const auto& each) { return !each.second.prepare.empty(); }))
     open_preparation_cache();
+  // Entry points do not sync the configuration that they write once. In production that was long before any crash.
+  coordinator_.after_setup = [this] {
+    for (auto& [node, machine] : machines_)
+      if (machine.places().image) machine.sync();
+  };
 }
 
 Park::~Park() {
