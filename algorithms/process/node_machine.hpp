@@ -33,6 +33,35 @@ struct DiskFault {
   FailingCalls calls{};       ///< error
 };
 
+/// How a failing name server responds.
+enum class DnsError : std::uint8_t { servfail, nxdomain, timeout };
+
+/// A fault that only a machine can have, and that the runtime passes on without interpreting it.
+struct MachineFault {
+  enum class Kind : std::uint8_t {
+    exec,
+    restart,  ///< precedes a crash or a graceful stop, and says how the node starts from then on
+    dns_slow,
+    dns_fail,
+    dns_stale,
+    pause_thread
+  };
+  Kind kind{};
+  std::string id{};             ///< of the action, for messages
+  std::uint64_t key = 0;        ///< identifies this occurrence of the action
+  std::uint64_t seed = 0;       ///< for the fault's random choices
+  std::string command{};        ///< exec; restart: empty keeps the command line
+  std::string image{};          ///< restart: empty keeps the image
+  bool new_address = false;     ///< restart
+  bool rolling = false;         ///< restart: the next node waits until this one is_ready()
+  Spread delay{};               ///< dns_slow
+  DnsError error{};             ///< dns_fail
+  std::vector<NodeId> names{};  ///< DNS: the nodes whose names are affected; empty: every name
+  std::string syscall{};        ///< pause_thread: at which system call; empty: any
+  /// Only in SystemSetup::machine_faults: the nodes that it acts on; empty if that is not known before the run.
+  std::vector<NodeId> targets{};
+};
+
 /// Not copyable, so a world that contains one cannot be forked.
 class NodeMachine {
  public:
@@ -55,6 +84,13 @@ class NodeMachine {
   /// An operator stops the node's program gracefully, or starts it again. Such faults nest.
   virtual void set_terminated(bool /*terminated*/) {}
   [[nodiscard]] virtual bool is_terminated() const { return false; }
+  virtual void begin_fault(const MachineFault& /*fault*/) {}
+  /// The fault that began with this key is over.
+  virtual void end_fault(std::uint64_t /*key*/) {}
+  /// Whether it counts against the fault budget although its node is up.
+  [[nodiscard]] virtual bool is_impaired() const { return is_terminated(); }
+  /// Whether its program has become ready since it last started.
+  [[nodiscard]] virtual bool is_ready() const { return true; }
 };
 
 }  // namespace orrery

@@ -196,6 +196,7 @@ struct SystemSetup {
   std::uint64_t rare_paths = 0;             ///< bit i: rare path i of the System's list is armed
   std::uint32_t pct_depth = 0;              ///< above 0: the run is one of pct, and so is any order within a node
   std::array<std::uint64_t, mutants_max / 64 - 1> further_mutants{};  ///< as `mutants`, from mutant 64 on
+  std::vector<MachineFault> machine_faults{};  ///< those that the scenario may inject, so that a system can prepare
 
   /// Mutants 64 * `word` to 64 * `word` + 63, a bit each. REQUIRES: word < mutants_max / 64.
   [[nodiscard]] std::uint64_t mutant_bits(std::size_t word) const {

@@ -49,9 +49,11 @@ bool within_budget(const World& world, const Plan& plan, const Harm& harm) {
       plan.budget.kind == Budget::Kind::nodes ? plan.budget.nodes : (count == 0 ? 0 : (count - 1) / 2);
   const auto harmed = [&](NodeId node) {
     const bool booted = world.node(node).boot > 0;  // before the run nobody is down
+    const NodeMachine* const machine = world.machine_of(node);
     return (booted && world.node(node).status != Status::up) || world.node(node).disk.damaged() ||
-           world.is_terminated(node) || world.node(node).disk.lying || world.node(node).disk.full ||
-           (world.node(node).disk.blocks && world.node(node).disk.stalls > 0) || contains(harm.nodes, node);
+           (machine != nullptr && machine->is_impaired()) || world.node(node).disk.lying ||
+           world.node(node).disk.full || (world.node(node).disk.blocks && world.node(node).disk.stalls > 0) ||
+           contains(harm.nodes, node);
   };
   const auto passes = [&](NodeId from, NodeId to) {
     return !world.network().link(from, to).cut && std::ranges::find(harm.cuts, Link{from, to}) == harm.cuts.end();

@@ -25,6 +25,7 @@ bool harms_nodes(const Plan& plan, Verb verb) {
     case Verb::crash:
     case Verb::pause:
     case Verb::terminate:
+    case Verb::pause_thread:
     case Verb::replace:
     case Verb::isolate:
     case Verb::disk_rot:
@@ -70,7 +71,8 @@ bool Faults::bind(const World& world, const Action& action, const Draw& choose, 
   }
   instance.nodes = evaluator.nodes(action.nodes, choose);
   instance.units = static_cast<std::uint32_t>(instance.nodes.size());
-  return !instance.nodes.empty();
+  if (action.of) instance.names = evaluator.nodes(*action.of, choose);
+  return !instance.nodes.empty() && (!action.of || !instance.names.empty());
 }
 
 bool Faults::counts_against_budget(const Action& action) const {
@@ -160,11 +162,14 @@ Harm Faults::shifts_of(const World& world, const Action& action, const Instance&
 Harm Faults::harm_of(const World& world, const Action& action, const Instance& instance) const {
   if (action.verb == Verb::clock_jump || action.verb == Verb::clock_drift) return shifts_of(world, action, instance);
   Harm harm;
-  if (harms_nodes(*plan_, action.verb)) harm.nodes = instance.nodes;
+  if (action.is_rolling())
+    harm.nodes = {instance.nodes[instance.released]};
+  else if (harms_nodes(*plan_, action.verb))
+    harm.nodes = instance.nodes;
   if (action.verb == Verb::partition || action.verb == Verb::cut) harm.cuts = instance.links;
   for (const auto& [number, other] : instances_)
     if (harms_nodes(*plan_, plan_->faults[other.action].verb))
-      for (std::uint32_t unit = 0; unit < other.units; ++unit)
+      for (std::uint32_t unit = 0; unit < other.released; ++unit)
         if (other.states[unit] == Instance::Unit::to_come) harm.nodes.push_back(other.nodes[unit]);
   return harm;
 }

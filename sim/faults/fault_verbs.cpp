@@ -17,6 +17,7 @@ namespace {
 constexpr Site site_ppm("fault.ppm");
 constexpr Site site_by("fault.by");
 constexpr Site site_record("fault.record");
+constexpr Site site_machine("fault.machine");
 
 /// Different durable records, chosen by luck; fewer if there are no more.
 std::vector<Lsn> some_records(World& world, NodeId node, std::uint64_t key, std::uint32_t wanted,
@@ -58,6 +59,28 @@ std::optional<DiskFault> disk_fault_of(const Action& action) {
   for (const auto& [verb, kind] : kinds)
     if (verb == action.verb) return DiskFault{kind, action.key, action.path, action.sync, action.records, action.calls};
   return std::nullopt;
+}
+
+/// The end of an action's label.
+std::string details_of(const MachineFault& fault) {
+  constexpr std::size_t command_max = 40;
+  switch (fault.kind) {
+    case MachineFault::Kind::exec: {
+      std::size_t size = std::min(fault.command.find('\n'), command_max);
+      if (size >= fault.command.size()) return ": " + fault.command;
+      while (size > 0 && (fault.command[size] & 0xc0) == 0x80) --size;  // not within a UTF-8 sequence
+      return fmt::format(": {}...", fault.command.substr(0, size));
+    }
+    case MachineFault::Kind::restart:
+      return fmt::format("{}{}{}{}", fault.rolling ? ", rolling" : "", fault.command.empty() ? "" : ", new command",
+                         fault.image.empty() ? "" : ", new image", fault.new_address ? ", new address" : "");
+    case MachineFault::Kind::dns_slow:
+      return " by " + text_of(fault.delay);
+    case MachineFault::Kind::dns_fail:
+      return fmt::format(" ({})", name_of(fault.error));
+    default:
+      return fault.syscall.empty() ? "" : " at " + fault.syscall;
+  }
 }
 
 LinkChange cut() {
@@ -104,6 +127,17 @@ void Faults::add_rule(World& world, Instance& instance, const Action& action) {
   rule.share = action.share;
   rule.by = action.by;
   instance.handles.push_back(world.change_network().add_rule(std::move(rule)));
+}
+
+void Faults::begin_machine_fault(World& world, const Instance& instance, NodeId node) const {
+  const Action& action = plan_->faults[instance.action];
+  NodeMachine* const machine = world.machine_of(node);
+  if (machine == nullptr) return;
+  MachineFault fault = *action.machine;
+  fault.key = instance.number;
+  fault.seed = world.pick(site_machine, mix(action.key, node.value), full_range);
+  fault.names = instance.names;
+  machine->begin_fault(fault);
 }
 
 void Faults::isolate(World& world, Instance& instance, std::uint32_t unit) const {
@@ -189,6 +223,7 @@ void Faults::apply(World& world, Instance& instance, std::uint32_t unit) {
     instance.handles.resize(instance.units);
     instance.handles[unit] = world.node(node).boot;
   };
+  if (action.machine) begin_machine_fault(world, instance, node);
   switch (action.verb) {
     case Verb::crash:
       if (world.node(node).status != Status::crashed) down_[node.value] = 0;  // whoever booted it: nothing holds it
@@ -205,6 +240,13 @@ void Faults::apply(World& world, Instance& instance, std::uint32_t unit) {
       break;
     case Verb::terminate:
       world.set_terminated(node, true);
+      break;
+    case Verb::exec:
+    case Verb::dns_slow:
+    case Verb::dns_fail:
+    case Verb::dns_stale:
+    case Verb::pause_thread:
+      world.wake_machine(node);
       break;
     case Verb::slow:
       world.set_slowness(node, action.factor);
@@ -282,6 +324,13 @@ void Faults::undo(World& world, Instance& instance, std::uint32_t unit) {
     case Verb::terminate:
       world.set_terminated(node, false);
       break;
+    case Verb::dns_slow:
+    case Verb::dns_fail:
+    case Verb::dns_stale:
+    case Verb::pause_thread:
+      if (NodeMachine* const machine = world.machine_of(node)) machine->end_fault(instance.number);
+      world.wake_machine(node);
+      break;
     case Verb::slow:
       world.set_slowness(node, 1000);
       break;
@@ -334,6 +383,7 @@ void Faults::undo(World& world, Instance& instance, std::uint32_t unit) {
     case Verb::clock_jump:
     case Verb::pin:
     case Verb::op:
+    case Verb::exec:
       break;
   }
   if (disk_fault_of(action)) world.end_disk_fault(node, action.key);
@@ -470,6 +520,9 @@ std::string Faults::label_of(const World& world, const Instance& instance,
     default:
       break;
   }
+  if (!instance.names.empty()) label += " of";
+  list(instance.names);
+  if (action.machine) label += details_of(*action.machine);
   return action.path.empty() ? label : label + " " + action.path;
 }
 

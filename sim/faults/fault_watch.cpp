@@ -68,6 +68,7 @@ void Faults::watch(World& world, const Happening& happening, bool roles_differ) 
         world.schedule_fault(world.now(), code_of(DirectorEvent::end_unit, number, unit));
       untils_.remove(number);
     }
+  if (has_rolled_) roll(world);
   state_.news.clear();
   scripts_.watch(world, evaluator, happening);
 }

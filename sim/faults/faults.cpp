@@ -6,6 +6,7 @@
 
 #include "algorithms/process/visit.hpp"
 #include "sim/faults/director_event.hpp"
+#include "sim/plan/backend.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -20,7 +21,9 @@ constexpr Site site_choose("fault.choose");
 constexpr Site site_heal("fault.heal_order");
 
 /// Verbs whose target does not exist until the first node has booted.
-bool needs_boot(Verb verb) { return verb <= Verb::replace || verb == Verb::load || verb == Verb::op; }
+bool needs_boot(Verb verb) {
+  return verb <= Verb::replace || verb == Verb::load || verb == Verb::op || verb == Verb::exec;
+}
 
 /// Whether the seed decides if, when or where the action happens. The fault budget may skip such an action.
 bool is_random(const Action& action) {
@@ -159,14 +162,17 @@ void Faults::fire(World& world, std::uint32_t index) {
     return;
   }
   wait_for_target(index, false);
-  const bool limited = !action.is_step && counts_against_budget(action) && is_random(action);
-  if (limited && !within_budget(world, *plan_, harm_of(world, action, instance))) {
+  if (is_limited(action) && !within_budget(world, *plan_, harm_of(world, action, instance))) {
     ++state.skipped;
   } else {
     ++state.fired;
     start(world, std::move(instance));
   }
   count_firing(index);
+}
+
+bool Faults::is_limited(const Action& action) const {
+  return !action.is_step && counts_against_budget(action) && is_random(action);
 }
 
 void Faults::count_firing(std::uint32_t index) {
@@ -207,8 +213,10 @@ void Faults::start(World& world, Instance instance) {
   const std::uint32_t number = started_++;
   instance.number = number;
   instance.states.resize(instance.units);
-  std::vector<Duration> begins(instance.units, now);
-  for (std::uint32_t unit = 1; unit < instance.units; ++unit)
+  instance.released = action.is_rolling() ? 1 : instance.units;  // roll() schedules the others
+  has_rolled_ = has_rolled_ || action.is_rolling();
+  std::vector<Duration> begins(instance.released, now);
+  for (std::uint32_t unit = 1; unit < instance.released; ++unit)
     begins[unit] = begins[unit - 1] + draw_duration(world, action.stagger, action.key, site_stagger);
   std::vector<Duration> ends(instance.units, Duration::max());
   if (action.lasting) {
@@ -217,7 +225,7 @@ void Faults::start(World& world, Instance instance) {
     std::uint32_t next = 0;
     for (const Duration begin : begins) {
       const Duration heals = begin + lasting;
-      for (; next < instance.units && (begins[next] <= begin || begins[next] < heals); ++next) broken.push_back(next);
+      for (; next < begins.size() && (begins[next] <= begin || begins[next] < heals); ++next) broken.push_back(next);
       const auto choices = static_cast<std::uint32_t>(broken.size());
       const auto chosen = broken.begin() + (action.heal_shuffled ? world.pick(site_heal, action.key, choices) : 0);
       ends[*chosen] = heals;
@@ -246,6 +254,24 @@ void Faults::start(World& world, Instance instance) {
     else
       world.schedule_fault(begins[unit], code_of(DirectorEvent::begin_unit, number, unit));
     if (ends[unit] != Duration::max()) world.schedule_fault(ends[unit], code_of(DirectorEvent::end_unit, number, unit));
+  }
+}
+
+/// Like an operator, it does not go on while the budget has no room for another stopped node.
+void Faults::roll(World& world) {
+  for (auto& [number, instance] : instances_) {
+    const std::uint32_t unit = instance.released;
+    if (instance.over || unit == instance.units || instance.states[unit - 1] != Instance::Unit::ended) continue;
+    const Action& action = plan_->faults[instance.action];
+    const NodeId last = instance.nodes[unit - 1];
+    const NodeMachine* const machine = world.machine_of(last);
+    if (!world.up(last) || (machine != nullptr && !machine->is_ready())) continue;
+    if (is_limited(action) && !within_budget(world, *plan_, harm_of(world, action, instance))) continue;
+    ++instance.released;
+    const Duration begin = world.now() + draw_duration(world, action.stagger, action.key, site_stagger);
+    world.schedule_fault(begin, code_of(DirectorEvent::begin_unit, number, unit));
+    world.schedule_fault(begin + draw_duration(world, *action.lasting, action.key, site_lasting),
+                         code_of(DirectorEvent::end_unit, number, unit));
   }
 }
 
@@ -326,6 +352,17 @@ bool Faults::holds_on(const World& world, const Instance& instance) const {
   return false;
 }
 
+/// Without a budget, a permanent fault or a lost disk may rightly keep a system from making progress. The built-in
+/// systems promise no liveness at all then.
+bool Faults::has_healed_fully(const World& world) const {
+  if (!backend_of(*plan_->system).runs_binaries) return false;
+  for (std::size_t i = 0; i < actions_.size(); ++i)
+    if (plan_->faults[i].verb == Verb::replace && actions_[i].fired > 0) return false;
+  return std::ranges::none_of(instances_, [&](const auto& each) { return holds_on(world, each.second); }) &&
+         std::ranges::none_of(plan_->system_setup.servers,
+                              [&](NodeId each) { return world.node(each).disk.damaged(); });
+}
+
 /// Liveness is checked only while no temporary fault is active and none can still start. The time limit restarts when a
 /// permanent fault begins.
 void Faults::update_quiet(World& world) {
@@ -336,7 +373,7 @@ void Faults::update_quiet(World& world) {
   // With "pace": "steps", progress is expected only while a step lets time pass. What later steps cause does not count
   // as progress.
   const bool undisturbed = plan_->steps_only ? world.now() < moves_until_ && awaited_faults_ == 0 : !more;
-  const bool quiet = undisturbed && !active && plan_->budget.kind != Budget::Kind::none;
+  const bool quiet = undisturbed && !active && (plan_->budget.kind != Budget::Kind::none || has_healed_fully(world));
   const bool stays = std::exchange(stays_since_now_, false);
   if (const bool healed = !more && !active; std::exchange(state_.healed, healed) != healed)
     state_.news.push_back(RunState::healing);

@@ -98,6 +98,8 @@ class Faults {
     enum class Unit : std::uint8_t { to_come, active, ended };
     std::vector<Unit> states;  ///< by unit
     std::uint32_t ended = 0;
+    std::uint32_t released = 0;  ///< rolling: how many units have been scheduled
+    std::vector<NodeId> names;   ///< DNS verbs: whose names are affected
     bool over = false;
   };
   [[nodiscard]] Draw draw_for(World& world, const Action& action) const;
@@ -116,7 +118,11 @@ class Faults {
   /// What the action breaks, together with what those in force are still going to.
   [[nodiscard]] Harm harm_of(const World& world, const Action& action, const Instance& instance) const;
   [[nodiscard]] Harm shifts_of(const World& world, const Action& action, const Instance& instance) const;
+  /// Whether the fault budget may skip the action.
+  [[nodiscard]] bool is_limited(const Action& action) const;
   void start(World& world, Instance instance);
+  /// Schedules the next node of each rolling action whose last node is ready again.
+  void roll(World& world);
   /// Null: it is over.
   [[nodiscard]] Instance* find(std::uint32_t number);
   void end_all(World& world);
@@ -133,6 +139,7 @@ class Faults {
   void reapply(World& world, const Instance& ended, std::uint32_t unit);  // fault_verbs.cpp
   void apply(World& world, Instance& instance, std::uint32_t unit);       // fault_verbs.cpp
   void undo(World& world, Instance& instance, std::uint32_t unit);        // fault_verbs.cpp
+  void begin_machine_fault(World& world, const Instance& instance, NodeId node) const;
   void isolate(World& world, Instance& instance, std::uint32_t unit) const;
   static void harm_disk(World& world, NodeId node, const Action& action);
   /// How far the action sets a node's clock.
@@ -150,6 +157,7 @@ class Faults {
   void note(World& world, const Instance& instance, bool start) const;
   [[nodiscard]] bool ends(const Action& action) const;
   [[nodiscard]] bool holds_on(const World& world, const Instance& instance) const;
+  [[nodiscard]] bool has_healed_fully(const World& world) const;
   void update_quiet(World& world);
 
   void count_messages(const World& world, const Happening& happening);
@@ -177,7 +185,8 @@ class Faults {
   std::vector<std::uint32_t> down_;   // by node that is down: how many actions hold it there
   std::optional<std::vector<std::uint32_t>> postponed_;  // the actions that became due during the setup
   bool calm_ = false;
-  Duration moves_until_{};  // where the pace is "steps": a `run` lets time pass until then
+  bool has_rolled_ = false;  // a rolling action has started
+  Duration moves_until_{};   // where the pace is "steps": a `run` lets time pass until then
 };
 
 }  // namespace orrery::sim

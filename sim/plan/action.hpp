@@ -52,7 +52,15 @@ enum class Verb : std::uint8_t {
   op,
   disk_error,
   terminate,
+  exec,
+  dns_slow,
+  dns_fail,
+  dns_stale,
+  pause_thread,
 };
+
+/// Whether the verb applies only to unmodified binaries.
+[[nodiscard]] constexpr bool needs_machine(Verb verb) { return verb >= Verb::disk_error; }
 
 /// How a partition divides the nodes.
 enum class PartitionShape : std::uint8_t { groups, halves, one, bridge, overlapping_majorities, random };
@@ -85,22 +93,23 @@ struct Action {
   PartitionShape shape{};     ///< partition
   std::vector<Nodes> groups;  ///< partition into groups
   bool rest = false;          ///< the last group is everybody else
-  std::optional<Nodes> of;    ///< whom a shape divides; absent: the servers
+  std::optional<Nodes> of;    ///< whom a shape divides (absent: the servers); DNS verbs: whose names
   std::string as;             ///< names the nodes it acted on
 
   // parameters
-  Lose lose = Lose::unsynced;     ///< crash
-  Direction direction{};          ///< isolate
-  std::uint32_t factor = 1000;    ///< slow, in thousandths
-  std::uint32_t share = billion;  ///< erring and message verbs, in parts per billion
-  LinkChange change;              ///< degrade
-  Spread by;                      ///< delay, clock_jump; duplicate: how much later
-  ClockKind clock{};              ///< clock_jump
-  IntegerRange ppm;               ///< clock_drift: drawn for each node
-  Spread sync;                    ///< disk_slow
-  std::uint32_t records = 1;      ///< disk_rot, disk_lose, disk_error
-  FailingCalls calls{};           ///< disk_error
-  std::string path;               ///< disk verbs, of programs: which files; empty: all
+  Lose lose = Lose::unsynced;           ///< crash
+  Direction direction{};                ///< isolate
+  std::uint32_t factor = 1000;          ///< slow, in thousandths
+  std::uint32_t share = billion;        ///< erring and message verbs, in parts per billion
+  LinkChange change;                    ///< degrade
+  Spread by;                            ///< delay, clock_jump; duplicate: how much later
+  ClockKind clock{};                    ///< clock_jump
+  IntegerRange ppm;                     ///< clock_drift: drawn for each node
+  Spread sync;                          ///< disk_slow
+  std::uint32_t records = 1;            ///< disk_rot, disk_lose, disk_error
+  FailingCalls calls{};                 ///< disk_error
+  std::string path;                     ///< disk verbs, of programs: which files; empty: all
+  std::optional<MachineFault> machine;  ///< what the machines of its nodes are told
   Pin pin;
   std::string workload;      ///< load: its id
   Duration interval{};       ///< load: how long the slots of each of its clients are
@@ -142,11 +151,14 @@ struct Action {
       case Verb::disk_misdirect:
       case Verb::disk_wipe:
       case Verb::op:
+      case Verb::exec:
         return false;
       default:
         return true;
     }
   }
+  /// Whether each node waits until the one before it is ready again.
+  [[nodiscard]] bool is_rolling() const { return machine && machine->rolling; }
   /// Whether it says itself how long it lasts.
   [[nodiscard]] bool has_end() const { return lasting || until_time || until; }
 };

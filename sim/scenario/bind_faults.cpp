@@ -10,6 +10,7 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/scenario/binding.hpp"
+#include "sim/scenario/machine_faults.hpp"
 #include "sim/scenario/meant.hpp"
 #include "sim/scenario/meant_values.hpp"
 
@@ -59,6 +60,7 @@ class ActionBinder {
     action_.is_step = place_ == ActionPlace::step;
     how_long(*spec);
     naming(*spec);
+    machine_fault(*spec);
     return std::move(action_);
   }
 
@@ -304,8 +306,19 @@ class ActionBinder {
                      "disk_error applies only to unmodified binaries: {}; use disk_full to fail its next append", why));
     else if (spec.verb == Verb::terminate)
       read_.fail(element_, "terminate applies only to unmodified binaries; use crash to stop this node");
+    else if (sim::needs_machine(spec.verb))
+      read_.fail(element_, fmt::format("{} applies only to unmodified binaries", name_of_verb(spec.verb)));
     else if (path != nullptr)
       read_.fail(*path, fmt::format("\"path\" applies only to unmodified binaries: {}", why));
+  }
+
+  void machine_fault(const VerbSpec& spec) {
+    action_.machine = read_machine_fault(binding_, element_, spec, action_);
+    if (!action_.machine) return;
+    if (const JsonValue* of = at("of"); of != nullptr && has_word(spec.parameters, "of"))
+      action_.of = read_nodes(binding_, *of);
+    MachineFault& planned = binding_.plan.system_setup.machine_faults.emplace_back(*action_.machine);
+    planned.targets = known_nodes(binding_.plan, action_.nodes).value_or(std::vector<NodeId>());
   }
 
   void factor(const JsonValue& value) {

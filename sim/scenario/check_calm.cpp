@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/plan/backend.hpp"
 #include "sim/scenario/binding.hpp"
 
 namespace orrery::scenario {
@@ -80,7 +81,7 @@ void check_bounds(const Binding& binding) {
     quiet = std::max(quiet, never_ends(action) ? plan.duration : earliest_end(action));
   quiet = std::min(quiet, plan.duration - plan.calm);
   for (const auto& [value, bound] : binding.bounds) {
-    if (plan.budget.kind == sim::Budget::Kind::none)
+    if (plan.budget.kind == sim::Budget::Kind::none && !sim::backend_of(binding.system).runs_binaries)
       binding.read.fail(
           *value, "with \"budget\": \"none\", only invariants are checked, so this property can never be violated");
     else if (bound >= plan.duration - quiet)

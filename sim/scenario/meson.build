@@ -21,6 +21,7 @@ scenario_sources = files(
   'json_members.cpp',
   'json_trouble.cpp',
   'load.cpp',
+  'machine_faults.cpp',
   'meant.cpp',
   'meant_values.cpp',
   'merge.cpp',

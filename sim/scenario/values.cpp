@@ -93,6 +93,7 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
     {Value::clock_kind, "clock_kind", "which clock of a node", "", "wall", "", enum_names<sim::ClockKind>},
     {Value::failing_calls, "failing_calls", "which system calls fail with an I/O error", "", "sync", "",
      enum_names<FailingCalls>},
+    {Value::dns_error, "dns_error", "how a DNS lookup fails", "", "nxdomain", "", enum_names<DnsError>},
     {Value::heal_order, "heal_order", "the order in which nodes recover", "", "same", "", kHealOrders},
     {Value::budget_nodes, "budget_nodes", "how many servers may be faulty at once", "NUMBER | \"minority\"", "2", ""},
 

@@ -46,6 +46,7 @@ enum class Value : std::uint8_t {
   direction,
   clock_kind,
   failing_calls,
+  dns_error,
   heal_order,
   budget_nodes,
   // names of systems and of what they declare

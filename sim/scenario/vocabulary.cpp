@@ -239,7 +239,8 @@ constexpr std::array kPublished = with_note({
 
 using sim::Verb;
 constexpr std::array kVerbs = std::to_array<VerbSpec>({
-    {Verb::crash, Whom::nodes, true, "lose", "", "crashes nodes; the seed decides how much unsynced data is lost"},
+    {Verb::crash, Whom::nodes, true, "lose new_command new_image new_address rolling", "",
+     "crashes nodes; the seed decides how much unsynced data is lost"},
     {Verb::restart, Whom::nodes, false, "", "", "restarts nodes"},
     {Verb::pause, Whom::nodes, true, "", "",
      "pauses nodes without losing their memory, like a long garbage collection"},
@@ -272,8 +273,15 @@ constexpr std::array kVerbs = std::to_array<VerbSpec>({
     {Verb::op, Whom::operation, false, "client to timeout expect", "", "makes a client invoke an operation"},
     {Verb::disk_error, Whom::nodes, true, "calls records path", "",
      "makes the disk return I/O errors to an unmodified binary"},
-    {Verb::terminate, Whom::nodes, true, "", "",
+    {Verb::terminate, Whom::nodes, true, "new_command new_image new_address rolling", "",
      "stops an unmodified binary gracefully with its stop signal, and starts it again when the fault ends"},
+    {Verb::exec, Whom::nodes, false, "command", "command", "runs a command beside an unmodified binary, on its node"},
+    {Verb::dns_slow, Whom::nodes, true, "by of", "by", "delays the DNS responses that unmodified binaries receive"},
+    {Verb::dns_fail, Whom::nodes, true, "error of", "", "makes the DNS lookups of unmodified binaries fail"},
+    {Verb::dns_stale, Whom::nodes, true, "of", "",
+     "answers the DNS lookups of unmodified binaries with the addresses from when the fault began"},
+    {Verb::pause_thread, Whom::nodes, true, "syscall", "",
+     "pauses one thread of an unmodified binary at a system call, while its other threads go on"},
 });
 constexpr std::array kAction = std::to_array<Keyword>({
     {"id", Value::name, "a name for the action; its random choices are derived from this name"},
@@ -303,7 +311,9 @@ constexpr std::array kParameters = std::to_array<Keyword>({
      "unsynced data is"},
     {"factor", Value::number, "the factor by which the fault slows things down"},
     {"share", Value::chance, "the fraction of messages affected, as a probability for each (default: 1)"},
-    {"of", Value::nodes, "the nodes to partition (default: the servers)"},
+    {"of", Value::nodes,
+     "the nodes to partition (default: the servers); for DNS faults, the nodes whose names are affected (default: "
+     "every name)"},
     {"direction", Value::direction, "which direction of traffic is blocked: both, in, out"},
     {"latency", Value::spread, kLatencyHelp},
     {"loss", Value::chance, "probability that a message is lost"},
@@ -326,6 +336,15 @@ constexpr std::array kParameters = std::to_array<Keyword>({
     {"client", Value::name, "the client that invokes the operation (default: the first client)"},
     {"timeout", Value::duration, "how long the client waits before it gives up"},
     {"expect", Value::result, "the expected outcome, such as \"ok 1\" or \"fail | unknown\""},
+    {"command", Value::text, "the command line to run; placeholders such as {ip:n2} are expanded"},
+    {"new_command", Value::text,
+     "for unmodified binaries: the node's command line from this restart on; {command} expands to the original one"},
+    {"new_image", Value::text, "for unmodified binaries: the node's container image from this restart on"},
+    {"new_address", Value::flag, "for unmodified binaries: the node starts again with a new IP address"},
+    {"rolling", Value::flag,
+     "for unmodified binaries: restarts one node at a time, each once the one before it is ready again"},
+    {"error", Value::dns_error, "how lookups fail: servfail (default), nxdomain, or timeout (no response)"},
+    {"syscall", Value::text, "the system call at which the thread is paused, such as fsync (default: any)"},
 });
 constexpr std::array kStepVerbs = std::to_array<Keyword>({
     {"op", Value::operation, "makes a client invoke an operation: \"put x 1\", or a list if arguments contain spaces"},

@@ -199,7 +199,8 @@ class World final : public WorldView {
   void resume(NodeId node);
   /// Begins or ends the graceful stop of a node that has a machine.
   void set_terminated(NodeId node, bool terminated);
-  [[nodiscard]] bool is_terminated(NodeId node) const;
+  /// Null: the node keeps a journal. Call wake_machine() after changing it.
+  [[nodiscard]] NodeMachine* machine_of(NodeId node) const;
   /// Replaces a node by a fresh one with an empty disk.
   void replace(NodeId node);
   void set_slowness(NodeId node, std::uint32_t thousandths) { nodes_[node.value].write().slowness = thousandths; }
@@ -320,8 +321,6 @@ class World final : public WorldView {
     Duration to;
   };
   class NodePicker;
-  /// Null: the node keeps a journal.
-  [[nodiscard]] NodeMachine* machine_of(NodeId node) const;
   [[nodiscard]] bool handles_events_while_paused(NodeId node) const;
   void crash_machine(NodeId node, Lose lose);
   /// A message has come to a node that is down.

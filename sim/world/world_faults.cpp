@@ -124,11 +124,6 @@ void World::set_terminated(NodeId id, bool terminated) {
   wake_machine(id);
 }
 
-bool World::is_terminated(NodeId id) const {
-  const NodeMachine* const machine = machine_of(id);
-  return machine != nullptr && machine->is_terminated();
-}
-
 void World::jump_wall(NodeId id, Duration by) {
   nodes_[id.value].write().clock.jump_wall(by);
   wake_machine(id);

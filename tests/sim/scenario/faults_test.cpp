@@ -30,8 +30,7 @@ std::vector<Action> faults(const std::string& list) { return lamp_plan("\"faults
 
 TEST_CASE("every verb has an example, but those that are for programs") {
   for (std::size_t i = 0; i < enum_names<sim::Verb>.size(); ++i)
-    if (const auto verb = static_cast<Verb>(i); verb != Verb::disk_error && verb != Verb::terminate)
-      CHECK(example(verb).id.size() > 1);
+    if (const auto verb = static_cast<Verb>(i); !sim::needs_machine(verb)) CHECK(example(verb).id.size() > 1);
 }
 
 TEST_CASE("a load has the slot of each client, an operation a script of its own") {

@@ -153,11 +153,11 @@ void offer_keys(Words& words, const std::string& where, std::span<const Keyword>
 Words language() {
   Words words;
   for (const VerbSpec& spec : verb_specs()) {
-    if (spec.verb == sim::Verb::disk_error || spec.verb == sim::Verb::terminate) continue;  // like `path`, for programs
+    if (sim::needs_machine(spec.verb)) continue;
     const std::string verb(orrery::name_of(spec.verb));
     words.insert(verb);
     for (const Keyword& parameter : action_parameters())
-      if (has_word(spec.parameters, parameter.name) && parameter.name != "path")
+      if (has_word(spec.parameters, parameter.name) && !parameter.help.starts_with("for unmodified binaries"))
         offer(words, verb + "." + std::string(parameter.name), parameter.value);
   }
   for (const std::string_view shape : sim::partition_shape_names) words.insert("partition " + std::string(shape));

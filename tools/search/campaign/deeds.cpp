@@ -20,7 +20,7 @@ std::string fault_deed(sim::Verb verb) { return fmt::format("fault {}", name_of(
 
 /// The other verbs control a run, end a fault, or need files, which only unmodified binaries have.
 bool breaks_something(sim::Verb verb, const System& system) {
-  if (verb == sim::Verb::disk_error || verb == sim::Verb::terminate) return sim::backend_of(system).runs_binaries;
+  if (sim::needs_machine(verb)) return sim::backend_of(system).runs_binaries;
   return verb != sim::Verb::restart && verb != sim::Verb::pin && verb != sim::Verb::load && verb != sim::Verb::op;
 }
 

@@ -1,0 +1,85 @@
+// Only the form of each value is checked here. What depends on the nodes, such as whether they have an image, is
+// checked by the system.
+#include "sim/scenario/machine_faults.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/plan/backend.hpp"
+
+namespace orrery::scenario {
+namespace {
+
+constexpr std::array kRestartKeys{"new_command", "new_image", "new_address", "rolling"};
+
+std::optional<MachineFault::Kind> machine_fault_kind(sim::Verb verb) {
+  switch (verb) {
+    case sim::Verb::crash:
+    case sim::Verb::terminate:
+      return MachineFault::Kind::restart;
+    case sim::Verb::exec:
+      return MachineFault::Kind::exec;
+    case sim::Verb::dns_slow:
+      return MachineFault::Kind::dns_slow;
+    case sim::Verb::dns_fail:
+      return MachineFault::Kind::dns_fail;
+    case sim::Verb::dns_stale:
+      return MachineFault::Kind::dns_stale;
+    case sim::Verb::pause_thread:
+      return MachineFault::Kind::pause_thread;
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+std::optional<MachineFault> read_machine_fault(const Binding& binding, const JsonValue& element, const VerbSpec& spec,
+                                               const sim::Action& action) {
+  const std::optional<MachineFault::Kind> kind = machine_fault_kind(spec.verb);
+  if (!kind) return std::nullopt;
+  const Reader& read = binding.read;
+  const auto parameter = [&](const char* key) {
+    return has_word(spec.parameters, key) ? given(element, key) : nullptr;
+  };
+  if (!sim::backend_of(binding.system).runs_binaries) {
+    for (const char* const key : kRestartKeys)
+      if (const JsonValue* value = parameter(key))
+        read.fail(*value, fmt::format("\"{}\" applies only to unmodified binaries", key));
+    return std::nullopt;
+  }
+  const auto text = [&](const char* key, std::string_view expected) {
+    const JsonValue* value = parameter(key);
+    if (value == nullptr) return std::string();
+    if (!value->is(JsonValue::Kind::string) || value->text.empty()) read.fail_expected(*value, expected);
+    return value->text;
+  };
+  const auto flag = [&](const char* key) {
+    const JsonValue* value = parameter(key);
+    return value != nullptr && read.flag(*value).value_or(false);
+  };
+  const bool is_restart = *kind == MachineFault::Kind::restart;
+  MachineFault fault{.kind = *kind,
+                     .id = action.id,
+                     .command = text(is_restart ? "new_command" : "command", "a command line"),
+                     .image = text("new_image", "a container image"),
+                     .new_address = flag("new_address"),
+                     .rolling = flag("rolling"),
+                     .delay = action.by,
+                     .syscall = text("syscall", "the name of a system call")};
+  if (const JsonValue* value = parameter("error"))
+    fault.error = read.enumerator<DnsError>(*value, "DNS error").value_or(fault.error);
+  if (fault.rolling && given(element, "for") == nullptr)
+    read.fail(*parameter("rolling"), "a rolling restart needs \"for\", the time that each node is stopped");
+  if (fault.rolling && action.heal_shuffled)
+    read.fail(*parameter("rolling"), "a rolling restart stops one node at a time, so it cannot have \"heal_order\"");
+  if (is_restart && fault.command.empty() && fault.image.empty() && !fault.new_address && !fault.rolling)
+    return std::nullopt;
+  return fault;
+}
+
+}  // namespace orrery::scenario
