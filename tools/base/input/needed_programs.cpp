@@ -154,8 +154,9 @@ std::vector<std::string> commands_of(const sim::Plan& plan) {
       std::ranges::copy(scenario::names_in(names), std::back_inserter(in_images));
   const auto has_image = [&](const std::string& name) { return std::ranges::count(in_images, name) != 0; };
   for (const NodeId node : nodes) {
-    if (has_image(plan.system_setup.name_of(node))) continue;
     const OptionValues options = plan.system_setup.options_of(node);
+    if (options.contains("image")) in_images.push_back(plan.system_setup.name_of(node));
+    if (has_image(plan.system_setup.name_of(node))) continue;
     for (const char* name : {"run", "command"})
       if (const auto command = options.find(name); command != options.end())
         commands.push_back(std::get<std::string>(command->second));

@@ -38,7 +38,7 @@ const Replacement* fitting(std::string_view word, std::size_t at, std::span<cons
 
 /// Whether a brace starts one of the placeholders of a node's command.
 bool is_filled_in(std::string_view text) {
-  constexpr std::array<std::string_view, 4> begins{"{node}", "{ip}", "{ip:", "{cwd}"};
+  constexpr std::array<std::string_view, 5> begins{"{node}", "{ip}", "{ip:", "{cwd}", "{drivers}"};
   return std::any_of(begins.begin(), begins.end(), [&](std::string_view begin) { return text.starts_with(begin); });
 }
 

@@ -136,6 +136,8 @@ Places container_places(const Config& config, NodeId node, Folders& folders, con
   check_volume_sources(config, node);
   Places places = folders.without_overlays(name, home);
   places.image = config.containers.at(node)->image;
+  const Credentials& user = config.containers.at(node)->credentials;
+  places.home_owner = {user.user.effective, user.group.effective};
   const ContainerImage& image = *places.image;
   const auto next_path = [&] { return fmt::format("{}.over{}", places.own, places.over.size()); };
   const auto is_free = [&](const std::string& seen) {

@@ -60,7 +60,8 @@ void FileStatus::add_owner(FileId id, const std::string& path) {
   const Place* const place = is_within(path, places_.home.seen) ? &places_.home : places_.place_of(path);
   const std::optional<struct stat> upper = status_on_host(places_.kept(path));
   if (upper && (place->is_shared || place == &places_.home)) {
-    owners_[id] = &(*places_.shared_owners)[host_id_of(*upper)];
+    const FileOwner by_default = place->is_shared ? FileOwner() : places_.home_owner;
+    owners_[id] = &places_.shared_owners->try_emplace(host_id_of(*upper), by_default).first->second;
     return;
   }
   FileOwner found = owner_in_image(*places_.image, places_.original(path));

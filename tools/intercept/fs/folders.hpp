@@ -33,6 +33,7 @@ struct Places {
   std::string own{};  ///< what the host paths of its private directories begin with, if `home` is shared
   std::shared_ptr<const ContainerImage> image{};  ///< null: the node sees the host's files
   std::shared_ptr<SharedOwners> shared_owners{};
+  FileOwner home_owner{};  ///< with an image: of `home`, and of the files that the node has not created in it
 
   /// The member of `over` that applies to a path; null if there is none.
   [[nodiscard]] const Place* place_of(std::string_view seen) const;

@@ -93,6 +93,7 @@ NodePlans node_plans(const SystemSetup& setup, const std::map<NodeId, Options>& 
     plan.ready = value_for(setup, plans, "ready", options.ready, node);
     plan.test_commands = value_for(setup, plans, "test_commands", options.test_commands, node);
     plan.image = value_for(setup, plans, "images", options.images, node);
+    if (plan.image.empty()) plan.image = options.image;
     if (constexpr std::string_view here = "{cwd}/"; plan.image.starts_with(here))
       plan.image.replace(0, here.size(), "./");
     for (const auto& [list, aliases] : options.aliases)  // a node may share some with others, and have its own too

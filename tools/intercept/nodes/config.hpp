@@ -55,6 +55,7 @@ struct Options {
   Texts assertions;                                ///< kinds, keyed by name
   Duration final_timeout = std::chrono::seconds(30);
   bool wait_for_setup = false;
+  std::string image;      ///< for a node that is not in `images`
   Texts images, aliases;  ///< keyed by lists of nodes
   Texts environment;
   std::string hostname;  ///< empty: the node's name

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "tools/base/input/shipped.hpp"
 #include "tools/intercept/containers/volumes.hpp"
 #include "tools/intercept/net/addresses.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
@@ -43,6 +44,9 @@ std::string filled_in(std::string text, const Config& config, NodeId self) {
   text = sim::replaced(std::move(text), "{node}", config.names[self.value]);
   text = sim::replaced(std::move(text), "{ip}", address_of(self));
   text = sim::replaced(std::move(text), "{cwd}", std::filesystem::current_path().string());
+  if (text.find("{drivers}") != std::string::npos)
+    text = sim::replaced(std::move(text), "{drivers}",
+                         std::filesystem::absolute(tools::located("scenarios/programs/drivers")).string());
   for (std::uint32_t i = 0; i < config.names.size(); ++i)
     text = sim::replaced(std::move(text), fmt::format("{{ip:{}}}", config.names[i]), address_of({i}));
   return text;

@@ -10,7 +10,8 @@
 
 namespace orrery::programs {
 
-/// Expands `{node}`, `{ip}`, `{ip:n2}` (another node's address) and `{cwd}` (the directory where Orrery was started).
+/// Expands `{node}`, `{ip}`, `{ip:n2}` (another node's address), `{cwd}` (the directory where Orrery was started) and
+/// `{drivers}` (that of the driver kit).
 [[nodiscard]] std::string filled_in(std::string text, const Config& config, NodeId self);
 
 [[nodiscard]] const std::string& host_name_of(const Config& config, NodeId self);

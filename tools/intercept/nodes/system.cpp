@@ -30,6 +30,7 @@ std::vector<OptionSpec> option_specs() {
       option("images", &Options::images,
              "a container image for each of these nodes: the path of an OCI layout, an archive or a directory, or a "
              "reference such as postgres:16"),
+      option("image", &Options::image, "the container image of every node that is not in `images`"),
       option("entrypoint", &Options::entrypoint, "replaces the entry point of the node's image; '' means none"),
       option("workdir", &Options::workdir, "replaces the working directory of the node's image"),
       option("volumes", &Options::volumes,

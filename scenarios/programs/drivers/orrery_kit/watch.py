@@ -1,0 +1,107 @@
+"""The workload `watch`: clients change keys, and watchers must see every change once and in order.
+
+A watch is a stream and not an operation, so it is checked here, with assertions. Each watcher resumes after the last
+revision that it has seen, and now and then starts afresh at an earlier or a future revision.
+"""
+
+import contextlib
+import dataclasses
+import random
+import threading
+import time
+from collections.abc import Iterator
+
+from orrery_kit.client import Client, Outcome
+from orrery_kit.driver import Compacted, WatchEvent
+from orrery_kit.output import always, sometimes
+from orrery_kit.settings import Settings
+from orrery_kit.workloads import Workload
+
+
+@dataclasses.dataclass
+class Stream:
+    """One call of Driver.watch(). It has claimed to deliver all changes from `first` to `last`."""
+
+    server: str
+    first: int
+    last: int
+    seen: set[int] = dataclasses.field(default_factory=set)
+
+
+class Watch(Workload):
+    KEYS = 4
+    WATCHERS_PER_CLIENT = 2
+
+    def __init__(self, values: Iterator[int]) -> None:
+        super().__init__(values)
+        self.changes: dict[int, WatchEvent] = {}  # by revision: what was acknowledged or delivered
+        self.streams: list[Stream] = []
+        self.acknowledged = 0  # the highest revision
+        self.compacted = 1
+        self.watched_by: set[str] = set()
+
+    def record(self, event: WatchEvent) -> None:
+        if (known := self.changes.setdefault(event.revision, event)) != event:
+            always("watch: a revision stands for one change", False, one=vars(known), other=vars(event))
+
+    def write(self, client: Client) -> Outcome:
+        key, value = random.randrange(self.KEYS), next(self.values) if random.random() < 0.7 else None
+        before = self.acknowledged
+        outcome = client.call(lambda driver: driver.change(key, value))
+        if (revision := outcome.result) is not None:
+            client.successes += 1
+            always("watch: revisions increase", revision > before, revision=revision, acknowledged_earlier=before)
+            self.acknowledged = max(self.acknowledged, revision)
+            self.record(WatchEvent(revision, key, value))
+        return outcome
+
+    def read(self, client: Client) -> Outcome:
+        return self.write(client)
+
+    def step(self, client: Client) -> None:
+        if client.name not in self.watched_by:
+            self.watched_by.add(client.name)
+            for _ in range(self.WATCHERS_PER_CLIENT):
+                threading.Thread(target=self.keep_watching, args=(client.settings,), daemon=True).start()
+        self.write(client)
+        if random.random() < 0.03 and (revision := self.acknowledged - random.randrange(5)) > self.compacted:
+            self.compacted = revision
+            client.call(lambda driver: driver.compact(revision))
+
+    def follow(self, events: Iterator[WatchEvent], stream: Stream) -> None:
+        end = time.monotonic() + random.expovariate(1 / 5)
+        for event in events:
+            if event.key is not None:
+                if event.revision <= stream.last:
+                    always("watch: events arrive in order", False, server=stream.server, started_at=stream.first,
+                           revision=event.revision, after=stream.last)
+                stream.seen.add(event.revision)
+                self.record(event)
+            stream.last = max(stream.last, event.revision)
+            if time.monotonic() > end:
+                return
+
+    def keep_watching(self, settings: Settings) -> None:
+        """A stream to a partitioned server just stays silent, which is one of the cases to test."""
+        revision = 1
+        while True:
+            stream = Stream(random.choice(settings.servers), revision, revision - 1)
+            self.streams.append(stream)
+            try:
+                with contextlib.closing(settings.driver(stream.server, settings.servers)) as driver:
+                    self.follow(driver.watch(revision), stream)
+                revision = random.choice([stream.last + 1, self.compacted, self.acknowledged + random.randint(1, 20)])
+            except Compacted as compacted:
+                revision = compacted.revision
+            except Exception as error:
+                Client(settings, "watch", "watcher").note(error)
+                revision = stream.last + 1
+            time.sleep(0.1)
+
+    def finish(self) -> None:
+        revisions = sorted(self.changes)
+        for stream in list(self.streams):
+            missing = [each for each in revisions if stream.first <= each <= stream.last and each not in stream.seen]
+            always("watch: no event is missing", not missing, server=stream.server, started_at=stream.first,
+                   reached=stream.last, missing=[vars(self.changes[each]) for each in missing[:5]])
+        sometimes("watch: a watcher receives events", any(stream.seen for stream in self.streams))
