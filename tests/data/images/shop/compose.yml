@@ -1,7 +1,7 @@
 # A shop whose services exist only as images. It has a seeded bug, which fixed.yml repairs: see ../recipes/app/shop.py.
-# The variables name the images that tests/system/images_build.py builds, in any of the forms that Orrery accepts.
+# tests/system/images_build.py builds the images. Without a registry, use `--image localhost:5000/app=app.tar`.
 x-application: &application
-  image: ${APP_IMAGE:?}
+  image: localhost:5000/app
   env_file: shop.env
 
 x-job: &job
@@ -11,7 +11,7 @@ x-job: &job
 
 services:
   proxy:
-    image: ${NGINX_IMAGE:?}
+    image: localhost:5000/nginx
     environment: {UPSTREAM: "shop-api:8000"}
     ports: ["8080:80"]
     volumes: ["./templates:/etc/nginx/templates:ro"]
@@ -29,7 +29,7 @@ services:
       cache: {condition: service_healthy}
 
   db:
-    image: ${POSTGRES_IMAGE:?}
+    image: localhost:5000/postgres
     environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: example, POSTGRES_DB: orders}
     volumes: ["data:/var/lib/postgresql/data", "./schema:/docker-entrypoint-initdb.d:ro"]
     healthcheck:
@@ -37,7 +37,7 @@ services:
       interval: 1s
 
   cache:
-    image: ${REDIS_IMAGE:?}
+    image: localhost:5000/redis
     command: [--appendonly, "yes"]
     healthcheck:
       test: [CMD, redis-cli, ping]
