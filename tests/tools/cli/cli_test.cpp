@@ -17,9 +17,9 @@ namespace {
 
 bool has(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
 
-constexpr std::array<const char*, 16> commands{"catalogue", "figures", "hash", "run",      "fuzz",     "merge",
+constexpr std::array<const char*, 17> commands{"catalogue", "figures", "hash", "run",      "fuzz",     "merge",
                                                "mutants",   "show",    "list", "describe", "validate", "fmt",
-                                               "new",       "draw",    "diff", "bench"};
+                                               "new",       "draw",    "diff", "bench",    "doctor"};
 
 TEST_CASE("without arguments it says what it can do") {
   const Ran ran = orrery({});

@@ -91,6 +91,8 @@ int run_parsed(std::vector<std::string> words, Console& console) {
   if (has_shipped_systems) actions.emplace("lab", add_lab(program));
   actions.emplace("figures", add_figures(program));
   program.begin_group("Other commands");
+  if (has_shipped_systems || std::ranges::any_of(console.systems, &System::runs_programs))
+    actions.emplace("doctor", add_doctor(program));
   actions.emplace("hash", add_hash(program));
   if (has_shipped_systems) actions.emplace("bench", add_bench(program));
   const Asked asked = program.parse(std::move(words));

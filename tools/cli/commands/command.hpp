@@ -23,6 +23,7 @@ using Action = std::function<int(Console& console)>;
 [[nodiscard]] Action add_show(Program& program);
 [[nodiscard]] Action add_shell(Program& program);
 [[nodiscard]] Action add_debug(Program& program);
+[[nodiscard]] Action add_doctor(Program& program);
 [[nodiscard]] Action add_shrink(Program& program);
 [[nodiscard]] Action add_explore(Program& program);
 [[nodiscard]] Action add_serve(Program& program);

@@ -6,6 +6,7 @@ commands_sources = files(
   'cmd_check.cpp',
   'cmd_describe.cpp',
   'cmd_diff.cpp',
+  'cmd_doctor.cpp',
   'cmd_draw.cpp',
   'cmd_explore.cpp',
   'cmd_figures.cpp',

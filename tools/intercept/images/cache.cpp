@@ -79,7 +79,7 @@ void make_private_directories(const std::filesystem::path& path) {
 
 void remove_unfinished_work(const std::string& cache) {
   std::error_code ignored;  // the next process tries again
-  std::filesystem::remove_all(cache + "/work", ignored);
+  std::filesystem::remove_all(cache + "/pending", ignored);
 }
 
 std::string record_path(const std::string& cache, std::string_view key) {
@@ -118,7 +118,7 @@ ImageCache::ImageCache() {
   if ((status.st_mode & ALLPERMS) != S_IRWXU) chmod(images.c_str(), S_IRWXU);
   path_ = std::filesystem::canonical(images).string();
 
-  if (access((path_ + "/work").c_str(), F_OK) != 0) return;
+  if (access((path_ + "/pending").c_str(), F_OK) != 0) return;
   const Descriptor lock = open_private_file(path_ + "/lock");
   if (flock(lock.get(), LOCK_EX | LOCK_NB) == 0) remove_unfinished_work(path_);
 }
@@ -143,7 +143,7 @@ CacheWriter::CacheWriter(const ImageCache& cache) : cache_(cache), lock_(open_pr
       if (errno != EINTR) fail_to_write_cache();
   }
   remove_unfinished_work(cache.path());
-  for (const char* const part : {"/trees", "/records", "/work"}) make_private_directories(cache.path() + part);
+  for (const char* const part : {"/trees", "/records", "/pending"}) make_private_directories(cache.path() + part);
   struct sigaction ignore {};
   ignore.sa_handler = SIG_IGN;  // so that a write past RLIMIT_FSIZE fails with a message
   sigaction(SIGXFSZ, &ignore, &file_size_action_);
@@ -156,13 +156,13 @@ CacheWriter::~CacheWriter() {
 
 std::string CacheWriter::temporary_directory() {
   // The name is random, because a skopeo whose parent was killed may still write to the directory it was given.
-  std::string path = cache_.path() + "/work/XXXXXX";
+  std::string path = cache_.path() + "/pending/XXXXXX";
   if (mkdtemp(path.data()) == nullptr || chmod(path.c_str(), S_IRWXU) != 0) fail_to_write_cache();
   return path;
 }
 
 Descriptor CacheWriter::temporary_file() {
-  std::string path = cache_.path() + "/work/XXXXXX";
+  std::string path = cache_.path() + "/pending/XXXXXX";
   Descriptor file(mkostemp(path.data(), O_CLOEXEC));
   if (!file.is_open()) fail_to_write_cache();
   unlink(path.c_str());

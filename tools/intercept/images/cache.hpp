@@ -3,10 +3,10 @@
 //   images/trees/DIGEST/root     the flattened files of a chain of layers, or the copy of a directory
 //   images/trees/DIGEST/owners   ContainerImage::owners
 //   images/records/DIGEST        small texts by key: image configurations, and what a path or reference resolved to
-//   images/work/                 unfinished work of the process that holds images/lock
+//   images/pending/              unfinished work of the process that holds images/lock
 //
 // An entry appears by rename() when it is complete, and a tree never changes afterwards. So readers take no lock, and
-// a writer that is killed leaves only work/ behind, which the next process removes.
+// a writer that is killed leaves only pending/ behind, which the next process removes.
 #pragma once
 
 #include <csignal>

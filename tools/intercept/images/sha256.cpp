@@ -1,4 +1,4 @@
-// Nettle computes the digests.
+// Nettle computes the digests, with the processor's SHA instructions where it has them.
 #include "tools/intercept/images/sha256.hpp"
 
 #include <array>
