@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <ranges>
+#include <iterator>
 #include <set>
 
 #include <arpa/inet.h>
@@ -37,7 +37,8 @@ std::string answer_of_name_server(std::string_view question, const std::vector<s
   answer += nodes.empty() ? "\x85\x83"sv : "\x85\x80"sv;  // an authoritative answer; 3: NXDOMAIN
   answer.append("\0\1\0"sv).append(1, static_cast<char>(records)).append("\0\0\0\0"sv);
   answer += question.substr(header, at + 1 + of_address.size() - header);
-  for (const NodeId node : nodes | std::views::take(records)) {
+  while (nodes.size() > records) nodes.erase(std::prev(nodes.end()));
+  for (const NodeId node : nodes) {
     const in_addr_t address = inet_addr(address_of(node).c_str());
     answer.append("\xc0\x0c"sv).append(of_address).append("\0\0\0\x3c\0\4"sv);  // the queried name, with a TTL of 60 s
     answer.append(reinterpret_cast<const char*>(&address), sizeof address);
