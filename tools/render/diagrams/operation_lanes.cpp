@@ -72,7 +72,7 @@ struct BarLabel {
 // which more of it fits. That of a violating operation is placed first, and moves left rather than being shortened.
 void paint_bar_labels(Canvas& canvas, const Rect& plot, const Theme& theme, std::vector<BarLabel> labels,
                       bool has_line_below) {
-  std::ranges::stable_partition(labels, &BarLabel::violating);
+  std::stable_partition(labels.begin(), labels.end(), [](const BarLabel& label) { return label.violating; });
   const double edge = plot.right + kPlotAir;
   std::array<std::vector<std::pair<double, double>>, 2> taken;  // from left to right, above and below the bars
   for (const auto& [whole, bar, violating] : labels) {
