@@ -134,6 +134,10 @@ test('applications', python, args: [files('system/applications_test.py'), orrery
 foreach name : ['assertions', 'containers', 'empty_passes', 'jobs', 'services']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
+# The image cache, and `orrery doctor`.
+foreach name : ['doctor', 'images']
+  test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
+endforeach
 # The network interfaces of a node.
 test('interfaces', python, args: [files('tools/intercept/interfaces_test.py'), orrery], suite: 'unit', timeout: test_time)
 
