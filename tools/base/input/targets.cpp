@@ -15,6 +15,7 @@
 #include "algorithms/guest/system.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
+#include "sim/scenario/binding.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "tools/base/console/failure.hpp"
@@ -84,13 +85,21 @@ std::string why_no_scenario(const nlohmann::json& json) {
   return "it has no \"system\"" + (near ? fmt::format("; is \"{}\" a misspelling of it?", *near) : std::string());
 }
 
+bool are_in_images(const nlohmann::json& system, const std::string& nodes) {
+  std::vector<std::string> others = scenario::names_in(nodes);
+  const nlohmann::json by_nodes = system.value("images", nlohmann::json::object());
+  for (const auto& entry : by_nodes.items())
+    for (const std::string& name : scenario::names_in(entry.key())) std::erase(others, name);
+  return others.empty() || system.contains("image");
+}
+
 /// A message about a missing program that `system` needs; empty if none is missing.
 std::string missing_in(const nlohmann::json& system) {
   for (const std::string_view key : {"nodes", "needs"}) {
     const nlohmann::json texts = system.value(std::string(key), nlohmann::json());
     if (!texts.is_object()) continue;
     for (const auto& [name, text] : texts.items()) {
-      if (!text.is_string()) continue;
+      if (!text.is_string() || (key == "nodes" && are_in_images(system, name))) continue;
       const auto said = text.get<std::string>();
       std::string missing = key == "nodes" ? missing_program(said) : missing_program(NeededProgram{name, said});
       if (!missing.empty()) return missing;

@@ -122,7 +122,7 @@ int new_servers(Console& console, const NewOptions& options) {
   if (console.verbosity < 0) return as_expected;
   for (const std::string& note : project.notes) console.err << fmt::format("note: {}\n", visible(note));
   for (const ProgramNode& node : given.nodes.nodes)
-    if (const std::string missing = missing_program(node.command); !missing.empty())
+    if (const std::string missing = missing_program(node.command); node.image.empty() && !missing.empty())
       console.err << fmt::format("note: {}: {}\n", node.names, missing);
   console.err << fmt::format("wrote {0}; next: {1} fuzz {0}/scenario.json --seeds 1..50\n", shell_word(folder),
                              program_name());
@@ -142,12 +142,13 @@ int new_command(Console& console, const NewOptions& options) {
   if (!options.git.empty() && options.project.empty())
     throw BadInput("--git needs --project DIR: it says where that project fetches Orrery from");
   const ProgramArguments& servers = options.servers;
-  if (servers.programs.empty() && !(servers.setup.empty() && servers.drivers.empty() && servers.final_checks.empty()))
+  const bool has_servers = !servers.programs.empty() || !servers.files.empty() || servers.has_compose_options();
+  if (!has_servers && !(servers.setup.empty() && servers.drivers.empty() && servers.final_checks.empty()))
     throw BadInput("--setup, --driver and --final need --programs SERVERS: the servers that these jobs test");
   if (!options.project.empty()) return new_project(console, options);
   if (!options.algorithm.empty()) return new_algorithm(console, options);
   check_name(options);
-  if (!options.servers.programs.empty()) return new_servers(console, options);
+  if (has_servers) return new_servers(console, options);
   const System& system = system_called(console, options.system);
   const std::string text = formatted("new", trace::line_of(scenario_json(options.name, system)));
   if (options.output == "-") {
@@ -162,6 +163,18 @@ int new_command(Console& console, const NewOptions& options) {
   if (console.verbosity >= 0)
     console.err << fmt::format("wrote {}; next: {} run {}\n", path, program_name(), shell_word(path));
   return as_expected;
+}
+
+void add_compose_options(Arguments& command, ProgramArguments& servers) {
+  command.repeatable("-f,--file FILE", servers.files, "a further Compose file, which overrides the earlier ones");
+  command.repeatable("--env-file FILE", servers.env_files,
+                     "read the Compose file's variables from here, not from .env");
+  command.repeatable("--profile NAME", servers.profiles, "also start the services of this Compose profile");
+  command.repeatable("--without SERVICE", servers.without, "skip this Compose service");
+  command.repeatable("--image IMAGE", servers.images,
+                     "where to find the image of a service or a reference, such as web=app.tar or postgres:16=pg.tar");
+  command.flag("--no-images", servers.no_images,
+               "pull and build nothing: services without --image run the programs of this machine");
 }
 
 }  // namespace
@@ -189,6 +202,7 @@ Action add_new(Program& program) {
                        "with --programs: a job that sends requests during the faults, such as 'load=python3 load.py'");
     command.repeatable("--final JOB", options->servers.final_checks,
                        "with --programs: a job that checks the result once the faults have healed");
+    add_compose_options(command, options->servers);
   }
   command.option("--project DIR", options->project,
                  "create a C++ project with a system, an invariant, a mutant, scenarios, tests and a CI workflow");

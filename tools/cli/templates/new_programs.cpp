@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/trace/json_value.hpp"
+#include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/scaffold/filled_template.hpp"
 #include "tools/cli/templates/programs_dependencies.hpp"
@@ -69,6 +70,16 @@ Names remarks_on(const ProgramsPlan& plan) {
   return remarks;
 }
 
+std::string origin_of_programs(const ProgramNodes& programs) {
+  Names on_host;
+  for (const ProgramNode& node : programs.nodes)
+    if (node.image.empty()) on_host.push_back(node.names);
+  if (on_host.size() == programs.nodes.size())
+    return "The servers are the unmodified binaries installed on this machine.";
+  if (on_host.empty()) return "The servers run in their container images.";
+  return fmt::format("The nodes run in their container images, except for {}.", enumerated(on_host));
+}
+
 /// The root of the repository that contains `here`, or `here` itself if there is none.
 fs::path repository_of(const fs::path& here) {
   std::error_code ignored;
@@ -81,9 +92,14 @@ fs::path repository_of(const fs::path& here) {
 
 ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs) {
   const ProgramsPlan plan = plan_for_programs(programs.nodes);
+  if (!place.source.empty() && plan.is_idle())
+    throw BadInput(
+        fmt::format("nothing would send requests to {}, so a run would test nothing; add a client, such as --driver "
+                    "'load=python3 load.py'",
+                    fmt::join(plan.servers, ", ")));
   ServersProject project;
   for (const std::vector<LeftOut>* all : {&programs.left_out, &plan.clients.left_out})
-    for (const LeftOut& each : *all) project.notes.push_back(text_of(each));
+    for (const LeftOut& each : with_equal_reasons_merged(*all)) project.notes.push_back(text_of(each));
   for (const std::string& remark : remarks_on(plan)) project.notes.push_back(remark);
   const auto part = [](std::string_view heading, const std::string& text) {
     return text.empty() ? "" : fmt::format("\n{}{}\n", heading, text);
@@ -91,17 +107,26 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
   const fs::path repository = repository_of(place.here);
   const std::string top =
       place.here == repository ? "" : repository.lexically_relative(place.here).generic_string() + "/";
-  const Dependencies dependencies = dependencies_of(plan.nodes, programs.sources, place.here);
+  const Dependencies dependencies = dependencies_of(plan.nodes, programs, place.here);
   const std::string packages = fmt::format("{}", fmt::join(dependencies.packages, " "));
   std::string install_commands;
   for (const std::string& command : dependencies.commands) install_commands += "\n          " + command;
   std::set<std::string> installed = dependencies.packages;
   installed.insert({"ca-certificates", "curl"});
+  for (const std::string& command : programs.build_commands) {
+    installed.insert({"docker-buildx", "docker-cli", "docker-compose"});
+    install_commands += "\n          " + command;
+  }
+  const bool needs_debian_13 = installed.contains("valkey-server") || installed.contains("docker-cli");
   const std::map<std::string, std::string, std::less<>> marks{
       {"NAME", place.name},
       {"FOLDER", shell_word(place.folder)},
-      {"SERVERS", enumerated(plan.servers) + (place.source.empty() ? "" : fmt::format(" of `{}`", place.source))},
+      {"SERVERS", enumerated(plan.servers) +
+                      (place.source.empty() || place.source == "-" ? "" : fmt::format(" of `{}`", place.source))},
       {"NEEDS", part("They need these Debian packages:\n\n    apt-get install ", packages)},
+      {"ORIGIN", origin_of_programs(programs)},
+      {"REBUILD", part("After you change the sources, rebuild the images:\n\n    ",
+                       fmt::format("{}", fmt::join(programs.build_commands, "\n    ")))},
       {"JUDGED", checked_properties_text(plan)},
       {"NOTES", part("## Notes\n\n- ", fmt::format("{}", fmt::join(project.notes, "\n- ")))},
       {"TOP", shell_word(top + ".github/workflows")},
@@ -109,7 +134,7 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
       {"INSTALLED", fmt::format("{}", fmt::join(installed, " "))},
       {"DEPENDENCIES", install_commands},
       {"FOUND", trace::line_of((place.here / "orrery-out").lexically_relative(repository).generic_string())},
-      {"RELEASE", dependencies.packages.contains("valkey-server") ? "debian:13" : "debian:12"}};
+      {"RELEASE", needs_debian_13 ? "debian:13" : "debian:12"}};
   project.files = {{"scenario.json", programs_scenario(place.name, plan)},
                    {"README.md", filled_template("programs/README.md", marks)},
                    {"ci.yml", filled_template("programs/ci.yml", marks)}};

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tools/cli/templates/new_system.hpp"
-#include "tools/intercept/compose/nodes.hpp"
+#include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
 
@@ -22,6 +22,7 @@ struct ServersProject {
   std::vector<std::string> notes;  ///< differences from the original setup, as Markdown that also suits a terminal
 };
 
+/// Throws BadInput if the services of a Compose file would get no requests at all.
 [[nodiscard]] ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs);
 
 }  // namespace orrery::tools

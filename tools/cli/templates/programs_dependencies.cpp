@@ -1,6 +1,7 @@
 // A node inherits only PATH, so everything is installed where a program finds it without any other variable.
 #include "tools/cli/templates/programs_dependencies.hpp"
 
+#include <algorithm>
 #include <array>
 #include <string_view>
 #include <system_error>
@@ -50,18 +51,24 @@ void add_manifests(const fs::path& directory, const fs::path& here, Dependencies
 
 }  // namespace
 
-Dependencies dependencies_of(const std::vector<ProgramNode>& nodes, const std::set<fs::path>& sources,
-                             const fs::path& here) {
+Dependencies dependencies_of(const std::vector<ProgramNode>& nodes, const ProgramNodes& project, const fs::path& here) {
   Dependencies dependencies;
-  std::set<fs::path> directories{"."};
-  for (const fs::path& source : sources) {
+  std::set<fs::path> directories;
+  if (std::ranges::any_of(project.nodes, [](const ProgramNode& node) { return node.image.empty(); }))
+    directories.insert(".");
+  for (const fs::path& source : project.sources) {
     const fs::path relative = (here / source / "").lexically_normal().parent_path().lexically_relative(here);
     directories.insert(relative);
   }
   for (const fs::path& directory : directories) add_manifests(directory, here, dependencies);
   const bool uses_pip = dependencies.packages.contains("python3-pip");
   for (const ProgramNode& node : nodes) {
-    for (const NeededProgram& each : needed_programs(node.command)) dependencies.packages.emplace(each.package);
+    if (!node.image.empty()) {
+      dependencies.packages.emplace("skopeo");
+      continue;
+    }
+    for (const NeededProgram& each : needed_programs(node.command + "\n" + node.ready))
+      dependencies.packages.emplace(each.package);
     for (const std::vector<std::string>& call : calls_in(node.command))
       for (const ProgramPackage& each : further_packages)
         if (fs::path(call.front()).filename() == each.program && !(each.is_on_pypi && uses_pip))

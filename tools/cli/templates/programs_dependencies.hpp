@@ -1,4 +1,4 @@
-// Works out what a fresh Debian machine must install to run an application without its container images.
+// Works out what a fresh Debian machine must install to run an application.
 #pragma once
 
 #include <filesystem>
@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/intercept/compose/nodes.hpp"
+#include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
 
@@ -15,10 +15,9 @@ struct Dependencies {
   std::vector<std::string> commands;  ///< shell commands that install the rest, to be run in the working directory
 };
 
-/// Looks at the nodes' commands, and for requirements.txt, package.json and go.mod in `sources` and in `here`, the
-/// working directory.
-[[nodiscard]] Dependencies dependencies_of(const std::vector<ProgramNode>& nodes,
-                                           const std::set<std::filesystem::path>& sources,
+/// For nodes without an image, looks at their commands, and for requirements.txt, package.json and go.mod in the
+/// project's sources and in `here`, the working directory.
+[[nodiscard]] Dependencies dependencies_of(const std::vector<ProgramNode>& nodes, const ProgramNodes& project,
                                            const std::filesystem::path& here);
 
 }  // namespace orrery::tools

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -13,17 +14,13 @@
 #include "sim/trace/json_value.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/needed_programs.hpp"
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/images.hpp"
 
 namespace orrery::tools {
 namespace {
 
 using trace::Json;
-
-/// Whether the port is a conventional one for web servers.
-bool is_for_browsers(const Listener& listener) {
-  return listener.port == 80 || listener.port == 3000 || listener.port == 5000 || listener.port / 1000 == 8;
-}
 
 /// Requests each home page until some time after the faults have ended.
 std::string visitor_command(const std::vector<Listener>& web_servers) {
@@ -36,10 +33,12 @@ std::string visitor_command(const std::vector<Listener>& web_servers) {
 
 /// Gives neighbors that differ only in their names one entry: `"api1, api2"`.
 std::vector<ProgramNode> with_equal_nodes_merged(const std::vector<ProgramNode>& nodes) {
+  const auto settings = [](const ProgramNode& node) {
+    return std::tie(node.command, node.role, node.waits_for, node.image, node.ready, node.aliases, node.options);
+  };
   std::vector<ProgramNode> merged;
   for (const ProgramNode& node : nodes) {
-    if (!merged.empty() && merged.back().command == node.command && merged.back().role == node.role &&
-        merged.back().waits_for == node.waits_for)
+    if (!merged.empty() && settings(merged.back()) == settings(node))
       merged.back().names += ", " + node.names;
     else
       merged.push_back(node);
@@ -58,6 +57,12 @@ Json programs_system(const ProgramsPlan& plan) {
   using Role = ProgramNode::Role;
   Json system = {{"kind", "programs"}, {"nodes", commands_by_name(plan, Role::server)}};
   for (const ProgramNode& node : plan.nodes)
+    if (!node.image.empty()) system["images"][node.names] = node.image;
+  for (const ProgramNode& node : plan.nodes)
+    for (const auto& [names, aliases] : node.aliases) system["aliases"][names] = aliases;
+  for (const ProgramNode& node : plan.nodes)
+    if (!node.ready.empty()) system["ready"][node.names] = node.ready;
+  for (const ProgramNode& node : plan.nodes)
     if (!node.waits_for.empty()) system["waits_for"][node.names] = fmt::format("{}", fmt::join(node.waits_for, ", "));
   if (plan.has(Role::setup)) system["setup"] = commands_by_name(plan, Role::setup);
   // For an application, empty objects show where its jobs belong.
@@ -68,6 +73,7 @@ Json programs_system(const ProgramsPlan& plan) {
   const Store& store = plan.clients.store;
   system["client"] = store.replicas.empty() ? store.client : "redis_primary";
   if (store.port != 0) system["port"] = store.port;
+  if (!store.password.empty()) system["password"] = store.password;
   if (plan.checks_linearizability && store.client == "etcd" && store.nodes.size() > 2)
     for (const char* role : {"leader", "candidate", "follower"})
       system[role] = fmt::format("became {} at term (\\d+)", role);
@@ -77,7 +83,7 @@ Json programs_system(const ProgramsPlan& plan) {
 Json store_workload(const ProgramsPlan& plan) {
   std::uint32_t seconds = 1;
   for (const ProgramNode& node : plan.nodes)
-    for (const std::vector<std::string>& call : calls_in(node.command))
+    for (const std::vector<std::string>& call : calls_in(node.effective_command()))
       seconds = std::max(seconds, seconds_to_answer(call));
   return {{"id", "load"}, {"kind", "kv"}, {"clients", 3}, {"rate", "20/s"}, {"from", fmt::format("{}s", seconds)}};
 }
@@ -109,6 +115,15 @@ Json random_faults(const ProgramsPlan& plan) {
 
 bool ProgramsPlan::has(ProgramNode::Role role) const { return std::ranges::count(nodes, role, &ProgramNode::role) > 0; }
 
+bool ProgramsPlan::is_idle() const {
+  if (loads_store || clients.listeners.size() < clients.others.size()) return false;
+  return std::ranges::none_of(nodes, [this](const ProgramNode& node) {
+    return node.is_job() || !node.after.empty() || std::ranges::any_of(servers, [&](const std::string& other) {
+             return other != node.names && has_name(node.effective_command(), other);
+           });
+  });
+}
+
 ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes) {
   ProgramsPlan plan;
   plan.nodes = with_equal_nodes_merged(nodes);
@@ -127,11 +142,11 @@ ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes) {
   if (!plan.clients.others.empty() || has_driver) plan.clients.left_out.clear();  // they are about the built-in clients
 
   std::vector<Listener> web_servers = plan.clients.listeners;
-  std::erase_if(web_servers, [](const Listener& each) { return !is_for_browsers(each); });
+  std::erase_if(web_servers, [](const Listener& each) { return !each.is_web_server; });
   if (!has_driver && !web_servers.empty()) {
     plan.visitor = "visitor";
     while (std::ranges::count(taken, plan.visitor) > 0) plan.visitor += '_';
-    plan.nodes.push_back({plan.visitor, visitor_command(web_servers), {}, {}, ProgramNode::Role::driver});
+    plan.nodes.push_back({plan.visitor, visitor_command(web_servers), ProgramNode::Role::driver});
   }
   return plan;
 }
@@ -144,6 +159,10 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   json["duration"] = plan.loads_store ? "20s" : "60s";
   json["calm"] = plan.loads_store ? "10s" : "50s";
   json["system"] = programs_system(plan);
+  for (const ProgramNode& node : plan.nodes) {
+    const bool is_list = scenario::names_in(node.names).size() > 1;
+    if (!node.options.empty()) json["per_node"][is_list ? fmt::format("[{}]", node.names) : node.names] = node.options;
+  }
   if (plan.loads_store) {
     json["network"] = {{"latency", "0.2ms..2ms"}};
     json["workload"] = Json::array({store_workload(plan)});

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "tools/intercept/compose/clients.hpp"
-#include "tools/intercept/compose/nodes.hpp"
+#include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
 
@@ -20,6 +20,8 @@ struct ProgramsPlan {
   std::string visitor;                  ///< the driver that stands in for the user's own; empty if there is none
 
   [[nodiscard]] bool has(ProgramNode::Role role) const;
+  /// Whether all nodes only wait for requests, and nothing suggests that one sends any to another.
+  [[nodiscard]] bool is_idle() const;
 };
 
 [[nodiscard]] ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes);

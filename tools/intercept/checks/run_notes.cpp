@@ -49,6 +49,12 @@ void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
   constexpr std::size_t lines_of_others = 3;
   remarks.warnings.assign(warnings_.begin(), warnings_.end());
   warn_of_silence(world, remarks);
+  std::vector<std::string_view> without_image;
+  for (const auto& [node, options] : config_.own)
+    if (!options.missing_image.empty()) without_image.push_back(world.name(node));
+  if (!without_image.empty())
+    remarks.warnings.push_back(
+        fmt::format("{} ran this machine's programs instead of a container image", fmt::join(without_image, ", ")));
   if (output_.empty() && !config_.options.facts.empty())
     remarks.warnings.emplace_back(
         R"(no program printed anything, so the patterns in "facts" checked nothing; a check that has to finish belongs in "final")");

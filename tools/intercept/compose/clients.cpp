@@ -41,6 +41,25 @@ bool has(const std::vector<std::uint16_t>& ports, std::uint16_t port) {
 /// Parses a port number. Returns 0 if the text is not one.
 std::uint16_t number_in(std::string_view text) { return sim::number_in<std::uint16_t>(text).value_or(0); }
 
+/// The word after an option; empty if the call does not have that option.
+std::string value_after(const Words& call, std::string_view option) {
+  const auto found = std::ranges::find(call, option);
+  return found == call.end() || found + 1 == call.end() ? "" : *(found + 1);
+}
+
+bool is_web_port(std::uint16_t port, const Words& call) {
+  if (port == 80 || (port / 1000 == 8 && port != 8443 && port != 8883)) return true;
+  // In front of a database, HAProxy conventionally uses port 5000 too.
+  return has({3000, 4200, 5000, 5173, 5601, 9090}, port) && !has_any(call, {"haproxy"});
+}
+
+/// Whether the call connects to the port that it names, instead of listening on it.
+bool is_client_call(const Words& call) {
+  return sim::has_word("curl etcdctl mongo mongosh mysql pg_isready psql redis-cli sleep valkey-cli wget",
+                       call.front()) ||
+         call.front().find("wait-for") != std::string::npos;
+}
+
 /// The port in `--port 80`, `--port=80` or `0.0.0.0:80`, or 0 if there is none.
 std::uint16_t port_in(const Words& call) {
   constexpr std::string_view option = "--port=";
@@ -49,7 +68,7 @@ std::uint16_t port_in(const Words& call) {
     std::string_view number;
     if (call[i - 1] == "--port" || call[i - 1] == "-p") number = word;
     if (word.starts_with(option)) number = word.substr(option.size());
-    if (word.find(':') != std::string_view::npos && word.find('/') == std::string_view::npos)
+    if (word.find(':') != std::string_view::npos && word.find_first_of("/ ") == std::string_view::npos)
       number = word.substr(word.rfind(':') + 1);
     if (const std::uint16_t port = number_in(number); port != 0) return port;
   }
@@ -76,7 +95,8 @@ struct Server {
 Server server_of(const ProgramNode& node) {
   Server server{scenario::names_in(node.names), {}, nullptr, 0};
   std::vector<std::uint16_t> ports;
-  for (const Words& call : calls_in(node.command)) {
+  for (const Words& call : calls_in(node.effective_command())) {
+    if (is_client_call(call)) continue;
     const auto* const known = std::find_if(protocols.begin(), protocols.end(),
                                            [&](const Protocol& each) { return each.program == call.front(); });
     if (known != protocols.end()) server.protocol = known;
@@ -91,17 +111,15 @@ Server server_of(const ProgramNode& node) {
   if (!ports.empty())
     server.port =
         server.protocol != nullptr && has(ports, server.protocol->port) ? server.protocol->port : ports.front();
+  const auto web = std::ranges::find_if(ports, [&](std::uint16_t port) { return is_web_port(port, server.call); });
+  if (server.protocol == nullptr && web != ports.end()) server.port = *web;
   return server;
 }
 
-/// Whether it is a known server that may lose acknowledged writes in a crash. Configuration files are not read.
+/// Whether it is a known server that may lose acknowledged writes in a crash.
 bool is_volatile(const Server& server) {
-  const auto is_set = [&server](std::string_view option, std::string_view value) {
-    const std::array words{option, value};
-    return std::search(server.call.begin(), server.call.end(), words.begin(), words.end()) != server.call.end();
-  };
   if (has_any(server.call, {"redis-server", "valkey-server"}))
-    return !is_set("--appendonly", "yes") || !is_set("--appendfsync", "always");
+    return value_after(server.call, "--appendonly") != "yes" || value_after(server.call, "--appendfsync") != "always";
   return has_any(server.call, {"memcached"});
 }
 
@@ -132,16 +150,17 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
   for (const ProgramNode& node : nodes) {
     if (node.is_job()) continue;
     const Server server = server_of(node);
+    const std::string password = value_after(server.call, "--requirepass");
     if (has_any(server.call, {"--sentinel", "redis-sentinel"})) {
       store.has_sentinels = true;
     } else if (server.protocol == nullptr) {
       clients.others.insert(clients.others.end(), server.names.begin(), server.names.end());
       for (const std::string& name : server.names)
-        if (server.port != 0) clients.listeners.push_back({name, server.port});
-    } else if (has_any(server.call, {"--requirepass"})) {
-      clients.left_out.push_back(
-          {"clients", server.names,
-           "Orrery's clients are not given the password; remove --requirepass to have them send requests"});
+        if (server.port != 0) clients.listeners.push_back({name, server.port, is_web_port(server.port, server.call)});
+    } else if (value_after(server.call, "--cluster-enabled") == "yes") {
+      clients.left_out.push_back({"clients", server.names, "Orrery's clients are not set up for Redis Cluster"});
+    } else if (password.find('$') != std::string::npos || (store.client == "redis" && password != store.password)) {
+      clients.left_out.push_back({"clients", server.names, "Orrery's clients do not have its password"});
     } else if (!store.client.empty() && store.client != server.protocol->client) {
       clients.left_out.push_back(
           {"clients", server.names,
@@ -150,12 +169,13 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
                stores.front().names.front())});
     } else {
       store.client = server.protocol->client;
+      store.password = password;
       if (server.port != server.protocol->port) store.port = server.port;
       const bool follows = has_any(server.call, {"--replicaof", "--slaveof"});
       Words& to = follows ? store.replicas : store.nodes;
       to.insert(to.end(), server.names.begin(), server.names.end());
       store.is_volatile = store.is_volatile || (!follows && is_volatile(server));
-      stores.push_back({server.names, node.command});
+      stores.push_back({server.names, node.effective_command()});
     }
   }
   store.is_one = is_one_store(stores);

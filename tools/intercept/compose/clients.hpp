@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/intercept/compose/nodes.hpp"
+#include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
 
@@ -13,6 +13,7 @@ namespace orrery::tools {
 struct Store {
   std::string client;                 ///< the value of the system's client option; empty: no such node
   std::uint16_t port = 0;             ///< 0: the protocol's default
+  std::string password;               ///< empty: none
   std::vector<std::string> nodes;     ///< the nodes that clients contact
   std::vector<std::string> replicas;  ///< replicas of those nodes
   bool is_one = false;                ///< they hold the same data: all but one refer to another
@@ -24,6 +25,7 @@ struct Store {
 struct Listener {
   std::string node;
   std::uint16_t port = 0;
+  bool is_web_server = false;  ///< going by its port
 };
 
 struct Clients {

@@ -1,4 +1,4 @@
-// Variables are substituted before anything else is read, because they can appear in any value.
+// Selects the services, and settles what concerns more than one of them: dependencies, links and addresses.
 #include "tools/intercept/compose/compose.hpp"
 
 #include <algorithm>
@@ -7,52 +7,20 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/base/console/version.hpp"
-#include "tools/base/input/cells.hpp"
-#include "tools/base/input/plain_text.hpp"
-#include "tools/intercept/compose/service_keys.hpp"
+#include "tools/base/console/text.hpp"
 #include "tools/intercept/compose/values.hpp"
 
 namespace orrery::tools {
 namespace {
 
-namespace fs = std::filesystem;
 using scenario::BadScenario;
 using scenario::JsonMember;
 using scenario::JsonValue;
 
-void fill_in(JsonValue& value, Variables& variables) {
-  if (value.is(JsonValue::Kind::string)) try {
-      value.text = variables.filled_in(value.text);
-    } catch (const BadText& error) {
-      throw BadScenario(value.error(error.what()));
-    }
-  for (JsonValue& item : value.items) fill_in(item, variables);
-  for (JsonMember& member : value.members) fill_in(member.value, variables);
-}
-
-JsonValue read_document(const std::string& name, std::string_view text, YamlReader read_yaml) {
-  if (const auto foreign = foreign_letter(text)) throw BadInput(fmt::format("{}: {}", name, *foreign));
-  if (trimmed(text).starts_with('{')) return scenario::read_json(name, text);
-  if (read_yaml != nullptr) return read_yaml(name, text);
-  throw BadInput(
-      fmt::format("{0}: this program was built without libyaml (on Debian: libyaml-dev); convert the file to JSON "
-                  "instead: docker compose -f {0} config --format json | {1} new NAME --programs -",
-                  name, program_name()));
-}
-
-/// The services of the file.
 const JsonValue& services_in(const JsonValue& file) {
-  static const std::vector<std::string> keys{"configs", "include",  "models",  "name",   "networks",
-                                             "secrets", "services", "version", "volumes"};
-  if (!file.is(JsonValue::Kind::object)) throw BadScenario(file.error("this is not a Compose file", "\"services\""));
-  for (const JsonMember& member : file.members) {
-    const bool is_known = std::find(keys.begin(), keys.end(), member.key) != keys.end();
-    if (!is_known && !member.key.starts_with("x-")) fail_unknown(member, "a Compose file", keys);
-    if (member.key == "include") throw BadScenario(member.error("\"include\" is not supported", whole_file()));
-  }
   const JsonValue* const services = scenario::given(file, "services");
   if (services == nullptr || services->members.empty())
     throw BadScenario((services == nullptr ? file : *services)
@@ -60,21 +28,82 @@ const JsonValue& services_in(const JsonValue& file) {
   return *services;
 }
 
-/// Throws BadScenario if the dependencies between services form a cycle.
-void check_order(const JsonValue& services, std::vector<Service> waiting) {
-  while (!waiting.empty()) {
-    const auto waits = [&](const Service& service) {
-      return std::any_of(service.after.begin(), service.after.end(), [&](const Dependency& other) {
-        return std::any_of(waiting.begin(), waiting.end(),
-                           [&](const Service& each) { return each.name == other.service; });
-      });
-    };
-    const auto next = std::find_if_not(waiting.begin(), waiting.end(), waits);
-    if (next == waiting.end())
-      throw BadScenario(services.find(waiting.front().name)
-                            ->find("depends_on")
-                            ->error("the dependencies between services form a cycle"));
-    waiting.erase(next);
+std::vector<std::string> profiles_of(const JsonValue& service) { return scalars_in(service, "profiles", "a profile"); }
+
+void check_selection(const JsonValue& services, const ServiceSelection& selection) {
+  std::vector<std::string> names;
+  std::vector<std::string> profiles{"*"};
+  for (const JsonMember& service : services.members) {
+    names.push_back(service.key);
+    std::ranges::copy(profiles_of(service.value), std::back_inserter(profiles));
+  }
+  for (const std::string& name : selection.without)
+    if (!sim::contains(names, name))
+      throw BadInput(fmt::format("--without: unknown service \"{}\"{}", name, did_you_mean(name, names)));
+  for (const std::string& name : selection.profiles)
+    if (!sim::contains(profiles, name))
+      throw BadInput(fmt::format("--profile: no service has the profile \"{}\"{}", name, did_you_mean(name, profiles)));
+}
+
+/// Adds a service that was asked for by name, and those that it depends on.
+void enable_with_dependencies(const JsonValue& services, const std::string& name, std::set<std::string>& enabled) {
+  const JsonValue* const service = services.find(name);
+  if (service == nullptr || !enabled.insert(name).second) return;
+  for (const JsonMember& other : members_in(*service, "depends_on"))
+    if (boolean_in(other.value, "required", true)) enable_with_dependencies(services, other.key, enabled);
+}
+
+std::set<std::string> enabled_services(const ComposeModel& model, const ServiceSelection& selection) {
+  const JsonValue& services = services_in(model.document);
+  std::set<std::string> enabled;
+  for (const std::string& name : selection.wanted) enable_with_dependencies(services, name, enabled);
+  std::vector<std::string> active = selection.profiles;
+  const std::string listed = active.empty() ? model.scope.variables.find("COMPOSE_PROFILES").value_or("") : "";
+  for (const std::string_view profile : sim::words_in(listed, ", ")) active.emplace_back(profile);
+  for (const JsonMember& service : services.members) {
+    const std::vector<std::string> own = profiles_of(service.value);
+    if (own.empty() || sim::contains(active, "*") || std::ranges::find_first_of(own, active) != own.end())
+      enabled.insert(service.key);
+  }
+  return enabled;
+}
+
+[[noreturn]] void fail_at_dependencies(const JsonValue& service, std::string message) {
+  const JsonValue* const list = service.find("depends_on");
+  throw BadScenario((list == nullptr ? service : *list).error(std::move(message)));
+}
+
+void check_order(const JsonValue& services, Compose waiting) {
+  while (!waiting.services.empty()) {
+    const auto next = std::ranges::find_if(waiting.services, [&](const Service& service) {
+      return std::ranges::none_of(service.after,
+                                  [&](const Dependency& other) { return waiting.find(other.service) != nullptr; });
+    });
+    if (next == waiting.services.end())
+      fail_at_dependencies(*services.find(waiting.services.front().name),
+                           "the dependencies between services form a cycle");
+    waiting.services.erase(next);
+  }
+}
+
+/// A link's alias is visible to all nodes, not only to the one that declares it.
+void add_link_aliases(Compose& compose) {
+  for (const Service& service : compose.services)
+    for (const Dependency& link : service.after)
+      for (Service& other : compose.services)
+        if (other.name == link.service && !link.alias.empty()) other.aliases.push_back(link.alias);
+}
+
+/// Nodes get their addresses from the simulator, and each has its own loopback interface.
+void add_address_obstacles(Compose& compose) {
+  for (Service& service : compose.services) {
+    if (service.uses_host_network && compose.services.size() > 1)
+      service.obstacles.emplace_back("`network_mode: host` is not supported; use service names instead of localhost");
+    for (const Service& other : compose.services)
+      for (const std::string& address : other.fixed_addresses)
+        if (service.mentions(address))
+          service.obstacles.push_back(
+              fmt::format("fixed addresses are not supported; use the name {} instead of {}", other.name, address));
   }
 }
 
@@ -84,21 +113,39 @@ void note_variables(const std::set<std::string>& variables, std::string_view why
 
 }  // namespace
 
-Compose read_compose(const std::string& name, std::string_view text, const fs::path& folder, YamlReader read_yaml) {
-  JsonValue file = read_document(name, text, read_yaml);
-  ComposeContext context{folder, {}, Variables()};
-  if (const PlainText env = read_plain(folder / ".env"); env.why_not.empty())
-    context.variables.add(read_env((folder / ".env").string(), env.text, context.variables));
-  fill_in(file, context.variables);
-  const JsonValue& services = services_in(file);
-  for (const JsonMember& member : services.members) context.names.push_back(member.key);
+const Service* Compose::find(const std::string& name) const {
+  const auto found = std::ranges::find(services, name, &Service::name);
+  return found == services.end() ? nullptr : &*found;
+}
+
+Compose read_compose(const ComposeInput& input, const ServiceSelection& selection) {
+  const ComposeModel model = load_compose_model(input);
+  const JsonValue& services = services_in(model.document);
+  check_selection(services, selection);
+  const std::set<std::string> enabled = enabled_services(model, selection);
   Compose compose;
-  for (const JsonMember& member : services.members)
-    if (auto service = read_service(member, context, compose.left_out)) compose.services.push_back(*std::move(service));
-  check_order(services, compose.services);
-  note_variables(context.variables.unset(), "these variables are not set, so they expand to empty strings",
+  for (const JsonMember& member : services.members) {
+    if (sim::contains(selection.without, member.key))
+      leave_out(compose.left_out, "`--without`", member.key, "skipped");
+    else if (!enabled.contains(member.key))
+      leave_out(compose.left_out, "`profiles`", member.key, "skipped; --profile NAME enables a profile");
+    else if (Service service = read_service(member, model, compose.left_out); service.replicas > 0)
+      compose.services.push_back(std::move(service));
+  }
+  for (Service& service : compose.services) {
+    for (const Dependency& other : service.after)
+      if (other.is_required && !enabled.contains(other.service) && !sim::contains(selection.without, other.service))
+        fail_at_dependencies(*services.find(service.name),
+                             fmt::format("{} is not enabled; add --profile {}", other.service,
+                                         profiles_of(*services.find(other.service)).front()));
+    std::erase_if(service.after, [&](const Dependency& other) { return compose.find(other.service) == nullptr; });
+  }
+  check_order(services, compose);
+  add_link_aliases(compose);
+  add_address_obstacles(compose);
+  note_variables(model.unset_variables, "these variables are not set, so they expand to empty strings",
                  compose.left_out);
-  note_variables(context.variables.used(), "their values are written to `scenario.json`: keep secrets out of it",
+  note_variables(model.used_variables, "their values are written to `scenario.json`: keep secrets out of it",
                  compose.left_out);
   return compose;
 }

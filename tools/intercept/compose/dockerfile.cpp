@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,9 +12,13 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/language/words.hpp"
 #include "tools/base/input/cells.hpp"
+#include "tools/base/input/needed_programs.hpp"
+#include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shell_words.hpp"
 
 namespace orrery::tools {
@@ -34,23 +39,46 @@ std::string in_capitals(std::string_view word) {
   return capitals;
 }
 
-/// Splits a Dockerfile into instructions, dropping comments and joining lines that end in a backslash.
+/// The word that ends the here-document which this line opens; empty if it opens none.
+std::string_view here_document_end(std::string_view line) {
+  for (const std::string_view word : sim::words_in(line))
+    if (word.starts_with("<<") && !word.starts_with("<<<")) return trimmed(word, "<-\"'");
+  return {};
+}
+
+/// Splits a Dockerfile into instructions, dropping comments and joining continued lines and here-documents.
 std::vector<Instruction> instructions_in(std::string_view text) {
   std::vector<Instruction> all;
   bool goes_on = false;
+  std::string_view document_end;
   for (std::string_view line : lines_of(text)) {
     line = trimmed(line);
-    if (line.starts_with('#')) continue;
-    const bool joins = std::exchange(goes_on, line.ends_with('\\'));
-    if (goes_on) line.remove_suffix(1);
-    if (joins) {
-      all.back().arguments += fmt::format(" {}", line);
+    if (line.empty() || line.starts_with('#')) continue;
+    if (line == document_end) {
+      document_end = {};
       continue;
     }
+    const bool joins = std::exchange(goes_on, line.ends_with('\\'));
+    if (goes_on) line.remove_suffix(1);
     const std::size_t blank = std::min(line.find_first_of(" \t"), line.size());
-    all.push_back({in_capitals(line.substr(0, blank)), std::string(trimmed(line.substr(blank)))});
+    if (joins || !document_end.empty())
+      all.back().arguments += fmt::format("{}{}", joins ? " " : "; ", line);
+    else
+      all.push_back({in_capitals(line.substr(0, blank)), std::string(trimmed(line.substr(blank)))});
+    if (document_end.empty()) document_end = here_document_end(line);
   }
   return all;
+}
+
+/// Whether a command of RUN only installs packages or prepares accounts and directories.
+bool only_installs(Words call) {
+  constexpr std::string_view harmless =
+      "addgroup adduser apk apt apt-get cd chmod chown dnf export groupadd mkdir pip pip3 rm set useradd usermod yum";
+  if (call.front().starts_with("<<") || sim::has_word(harmless, call.front())) return true;
+  call.resize(3);
+  if (call[0].starts_with("python")) return call[2] == "pip" || call[2] == "venv";
+  return sim::has_word("bundle gem npm pipenv pnpm poetry yarn", call[0]) &&
+         (call[1].empty() || sim::has_word("cache ci config i install", call[1]));
 }
 
 /// Parses the exec form, such as `["python", "app.py"]`. Returns nothing if the text is not a list.
@@ -73,6 +101,7 @@ struct Stage {
   std::string name;
   Service says;
   Variables variables{false};
+  Words build_steps;  ///< the instructions that cannot be imitated
   /// Those that every image has, and those that instructions have created.
   std::set<fs::path> directories{"/", "/etc", "/home", "/opt", "/root", "/srv", "/tmp", "/usr/bin", "/usr/local/bin"};
 
@@ -102,24 +131,34 @@ fs::path inside(const Stage& stage, const std::string& path) {
 }
 
 /// Handles the arguments of COPY or ADD, such as `--chown=me a b /app/`.
-void copy(const std::string& text, const fs::path& context, Stage& stage) {
+void add_copied(const std::string& text, const fs::path& context, Stage& stage) {
   Words words = list_in(text).value_or(words_in(text));
   for (; !words.empty() && words.front().starts_with("--"); words.erase(words.begin()))
-    if (words.front().starts_with("--from=")) return;  // copied from another stage
+    if (words.front().starts_with("--from=")) return stage.build_steps.push_back("COPY " + text);
   for (std::size_t i = 0; i + 1 < words.size(); ++i) {
     const fs::path outside = context / words[i];
     std::error_code failed;
+    if (words[i].find("://") != std::string::npos) stage.build_steps.push_back("ADD " + text);
     if (!fs::exists(outside, failed)) continue;  // a glob pattern or a URL
     fs::path to = inside(stage, words.back());
     const bool is_directory = fs::is_directory(outside, failed);
     const bool names_directory = words.back().find_last_of("/.") + 1 == words.back().size();
     if (!is_directory && (names_directory || stage.directories.contains(to))) to /= outside.filename();
     stage.add_directory(is_directory ? to : to.parent_path());
-    stage.says.mounts.push_back({to.string(), outside});
+    stage.says.mounts.push_back({to.string(), Mount::Type::bind, outside.string()});
   }
 }
 
-void take(const Instruction& instruction, const fs::path& context, Stage& stage) {
+/// Handles `ARG NAME` and `ARG NAME=DEFAULT`.
+void declare_build_argument(const std::string& text, const ImageBuild& build, Variables& variables) {
+  const std::size_t equals = text.find('=');
+  const std::string name = text.substr(0, equals);
+  if (equals != std::string::npos) variables.add({{name, unquoted(text.substr(equals + 1))}});
+  for (const auto& [argument, value] : build.arguments)
+    if (argument == name) variables.add({{name, value}});
+}
+
+void take(const Instruction& instruction, const ImageBuild& build, Stage& stage) {
   const auto& [name, written] = instruction;
   const auto text = [&stage, &written = written] { return stage.variables.filled_in(written); };
   if (name == "CMD") {
@@ -132,13 +171,14 @@ void take(const Instruction& instruction, const fs::path& context, Stage& stage)
   } else if (name == "ENV") {
     set_variables(text(), stage);
   } else if (name == "ARG") {
-    const std::string argument = text();
-    const std::size_t equals = argument.find('=');
-    if (equals != std::string::npos) stage.variables.add({{argument.substr(0, equals), argument.substr(equals + 1)}});
+    declare_build_argument(text(), build, stage.variables);
+  } else if (name == "RUN") {
+    for (const Words& call : calls_in(written))
+      if (!only_installs(call)) stage.build_steps.push_back(fmt::format("RUN {}", fmt::join(call, " ")));
   } else if (name == "EXPOSE") {
     stage.says.ports.push_back(static_cast<std::uint16_t>(std::atoi(text().c_str())));
   } else if (name == "COPY" || name == "ADD") {
-    copy(text(), context, stage);
+    add_copied(text(), build.context, stage);
   }
 }
 
@@ -156,27 +196,42 @@ Stage stage_from(const std::string& text, const std::vector<Stage>& earlier) {
   return stage;
 }
 
+/// The stages up to the build's target.
+std::vector<Stage> stages_of(const ImageBuild& build) {
+  const std::string text =
+      build.inline_dockerfile.empty() ? read_plain(build.dockerfile).text : build.inline_dockerfile;
+  std::vector<Stage> stages;
+  Stage preamble;
+  for (const Instruction& instruction : instructions_in(text)) try {
+      if (instruction.name != "FROM")
+        take(instruction, build, stages.empty() ? preamble : stages.back());
+      else if (!stages.empty() && stages.back().name == build.target)
+        break;
+      else
+        stages.push_back(stage_from(preamble.variables.filled_in(instruction.arguments), stages));
+    } catch (const BadText&) {
+      if (!stages.empty()) stages.back().build_steps.push_back(instruction.name + " " + instruction.arguments);
+    }
+  return stages;
+}
+
 }  // namespace
 
-void add_dockerfile(std::string_view text, const fs::path& context, const std::string& target, Service& service) {
-  std::vector<Stage> stages;
-  for (const Instruction& instruction : instructions_in(text)) try {
-      if (instruction.name != "FROM" && !stages.empty()) take(instruction, context, stages.back());
-      if (instruction.name != "FROM") continue;
-      if (!target.empty() && !stages.empty() && stages.back().name == target) break;
-      stages.push_back(stage_from(instruction.arguments, stages));
-    } catch (const BadText&) {
-      continue;  // `docker build` will report that
-    }
-  if (stages.empty()) return;
+std::vector<std::string> add_dockerfile(Service& service) {
+  std::vector<Stage> stages = service.build ? stages_of(*service.build) : std::vector<Stage>();
+  if (stages.empty()) return {};
   Service& says = stages.back().says;
   service.image = says.image;
   if (!service.entrypoint && !service.command) service.command = says.command;
   if (!service.entrypoint) service.entrypoint = says.entrypoint;
   if (service.working_dir.empty()) service.working_dir = says.working_dir;
   if (service.ports.empty()) service.ports = says.ports;
+  // The image's PATH would hide this machine's programs.
+  std::erase_if(says.environment,
+                [&](const auto& each) { return each.first == "PATH" || !service.variable(each.first).empty(); });
   service.environment.insert(service.environment.begin(), says.environment.begin(), says.environment.end());
   service.mounts.insert(service.mounts.end(), says.mounts.begin(), says.mounts.end());
+  return stages.back().build_steps;
 }
 
 }  // namespace orrery::tools

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/reader.hpp"
@@ -18,6 +17,7 @@
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/job_services.hpp"
+#include "tools/intercept/compose/nodes.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -80,33 +80,57 @@ ProgramNode program_node_of(const std::string& given, const CommandOption& optio
   return {names, with_places(command, here)};
 }
 
-/// Removes the nodes that share a name with `node`. It inherits what they wait for.
+/// Removes the nodes that share a name with `node`. It inherits their dependencies and host names.
 void make_room_for(ProgramNode& node, ProgramNodes& programs) {
   const std::vector<std::string> names = scenario::names_in(node.names);
   const auto is_one = [&names](const std::string& name) { return std::ranges::find(names, name) != names.end(); };
-  std::erase_if(programs.without_command, is_one);
   std::erase_if(programs.nodes, [&](const ProgramNode& other) {
-    if (std::ranges::none_of(scenario::names_in(other.names), is_one)) return false;
-    std::ranges::remove_copy_if(other.waits_for, std::back_inserter(node.waits_for), is_one);
+    const std::vector<std::string> others = scenario::names_in(other.names);
+    const auto shared = std::ranges::find_if(others, is_one);
+    if (shared == others.end()) return false;
+    std::ranges::remove_copy_if(other.after, std::back_inserter(node.after), is_one, &Dependency::service);
+    if (!other.aliases.empty()) node.aliases.emplace_back(*shared, other.aliases.front().second);
+    if (names.size() == 1 && other.options.contains("hostname")) node.options["hostname"] = other.options["hostname"];
     return true;
   });
 }
 
-void add_given_jobs(const std::vector<std::string>& given, std::string_view option, ProgramNode::Role role,
-                    const fs::path& here, ProgramNodes& programs) {
-  constexpr std::string_view job_forms = "the name of a service, or a name and a command: 'load=python3 load.py'";
-  for (const std::string& each : given) {
-    if (each.find('=') != std::string::npos) {
-      ProgramNode job = program_node_of(each, {option, job_forms}, here);
-      job.role = role;
-      make_room_for(job, programs);
-      programs.nodes.push_back(std::move(job));
-    } else if (ProgramNode* const service = node_of_service(programs, each)) {
-      service->role = role;
-    } else {
-      throw BadInput(fmt::format("{} '{}': expected {}", option, each, job_forms));
-    }
+constexpr std::string_view job_forms = "the name of a service, or a name and a command: 'load=python3 load.py'";
+
+/// A service that an option makes a job.
+struct NamedJob {
+  std::string service;
+  std::string_view option;
+  ProgramNode::Role role;
+};
+
+struct SortedArguments {
+  std::vector<std::string> files;
+  std::vector<ProgramNode> commands;
+  std::vector<NamedJob> jobs;
+};
+
+SortedArguments sorted_arguments(const ProgramArguments& arguments, const fs::path& here) {
+  SortedArguments sorted;
+  for (const std::string& each : arguments.programs) {
+    if (each.empty()) throw BadInput(fmt::format("--programs: expected {}", forms));
+    if (is_command(each))
+      sorted.commands.push_back(program_node_of(each, {"--programs", forms}, here));
+    else
+      sorted.files.push_back(each);
   }
+  std::ranges::copy(arguments.files, std::back_inserter(sorted.files));
+  const auto add_jobs = [&](const std::vector<std::string>& values, std::string_view option, ProgramNode::Role role) {
+    for (const std::string& each : values)
+      if (each.find('=') == std::string::npos)
+        sorted.jobs.push_back({each, option, role});
+      else
+        sorted.commands.emplace_back(program_node_of(each, {option, job_forms}, here)).role = role;
+  };
+  add_jobs(arguments.setup, "--setup", ProgramNode::Role::setup);
+  add_jobs(arguments.drivers, "--driver", ProgramNode::Role::driver);
+  add_jobs(arguments.final_checks, "--final", ProgramNode::Role::final_check);
+  return sorted;
 }
 
 /// The override file that `docker compose` would also read, such as `compose.override.yaml`.
@@ -123,71 +147,58 @@ std::string text_of_file(std::istream& in, const std::string& file) {
   }
 }
 
+std::string compose_command_for(const std::vector<std::string>& files, const ProgramArguments& arguments) {
+  std::string command = "docker compose";
+  for (const std::string& file : files)
+    if (files.front() != "-") command += " -f " + shell_word(file);
+  for (const std::string& file : arguments.env_files) command += " --env-file " + shell_word(file);
+  for (const std::string& profile : arguments.profiles) command += " --profile " + shell_word(profile);
+  return command;
+}
+
+ProgramNodes import_compose(std::istream& in, const SortedArguments& sorted, const ProgramArguments& arguments,
+                            const fs::path& here) {
+  const std::string& first = sorted.files.front();
+  ComposeInput input{{}, first == "-" ? here : (here / first).parent_path(), arguments.env_files};
+  for (const std::string& file : sorted.files)
+    input.files.push_back({file == "-" ? "standard input" : file, text_of_file(in, file)});
+  ServiceSelection selection{arguments.profiles, {}, arguments.without};
+  for (const NamedJob& job : sorted.jobs) selection.wanted.push_back(job.service);
+  Compose compose = read_compose(input, selection);
+  if (const fs::path other = override_of(first); sorted.files.size() == 1 && fs::exists(other))
+    compose.left_out.push_back({fmt::format("`{}`", other.string()), {}, "this file was not read; add it with -f"});
+
+  NodeRequest request{here, {arguments.images, arguments.no_images, compose_command_for(sorted.files, arguments)}};
+  for (const ProgramNode& node : sorted.commands)
+    std::ranges::copy(scenario::names_in(node.names), std::back_inserter(request.replaced));
+  try {
+    return nodes_of(std::move(compose), request);
+  } catch (const BadInput& error) {
+    throw BadInput(fmt::format("{}: {}", input.files.front().name, error.what()));
+  }
+}
+
 }  // namespace
 
 GivenPrograms given_programs(std::istream& in, const ProgramArguments& given, const fs::path& here) {
-  GivenPrograms programs;
-  std::vector<ProgramNode> commands;
-  std::string file;  // the compose file, for error messages
-  for (const std::string& each : given.programs) {
-    if (each.empty()) throw BadInput(fmt::format("--programs: expected {}", forms));
-    if (is_command(each)) {
-      commands.push_back(program_node_of(each, {"--programs", forms}, here));
-      continue;
-    }
-    if (!file.empty())
-      throw BadInput(fmt::format(
-          "{0} and {1}: expected one Compose file; merge them with docker compose -f {0} -f {1} config", file, each));
-    file = each == "-" ? "standard input" : each;
-    programs.source = each == "-" ? "" : each;
-    const fs::path folder = each == "-" ? here : fs::absolute(each).parent_path();
-    Compose compose = read_compose(file, text_of_file(in, each), folder);
-    if (const fs::path other = override_of(folder / fs::path(each).filename()); fs::exists(other))
-      compose.left_out.push_back(
-          {fmt::format("`{}`", other.filename().string()),
-           {},
-           "this override file was not read; `docker compose config` merges both files into one"});
-    programs.nodes = nodes_of(std::move(compose), here);
+  SortedArguments sorted = sorted_arguments(given, here);
+  if (sorted.files.empty() && given.has_compose_options())
+    throw BadInput("--env-file, --image, --no-images, --profile and --without need a Compose file: --programs FILE");
+  ProgramNodes programs = sorted.files.empty() ? ProgramNodes() : import_compose(in, sorted, given, here);
+  for (ProgramNode& command : sorted.commands) make_room_for(command, programs);
+  std::ranges::copy(sorted.commands, std::back_inserter(programs.nodes));
+  for (const NamedJob& job : sorted.jobs) {
+    ProgramNode* const node = node_of_service(programs, job.service);
+    if (node == nullptr) throw BadInput(fmt::format("{} '{}': expected {}", job.option, job.service, job_forms));
+    node->role = job.role;
+    node->is_role_given = true;
   }
-  std::vector<ProgramNode>& nodes = programs.nodes.nodes;
-  const std::vector<std::string> tests = test_services(programs.nodes);
-  for (ProgramNode& command : commands) make_room_for(command, programs.nodes);
-  std::ranges::copy(commands, std::back_inserter(nodes));
-  add_given_jobs(given.setup, "--setup", ProgramNode::Role::setup, here, programs.nodes);
-  add_given_jobs(given.drivers, "--driver", ProgramNode::Role::driver, here, programs.nodes);
-  add_given_jobs(given.final_checks, "--final", ProgramNode::Role::final_check, here, programs.nodes);
-  for (const std::string& name : tests) {
-    ProgramNode* const node = node_of_service(programs.nodes, name);
-    if (node == nullptr || node->is_job() || std::ranges::count(commands, node->names, &ProgramNode::names) > 0)
-      continue;
-    node->role = ProgramNode::Role::driver;
-    programs.nodes.left_out.push_back(
-        {fmt::format("`{}`", name),
-         {},
-         "looks like a test, so it is a driver; if it is a server, move it from `drivers` to `nodes`"});
-  }
-  settle_start_order(programs.nodes);
-  const std::vector<std::string>& unknown = programs.nodes.without_command;
-  for (const std::string& name : unknown)
-    if (const auto unread = programs.nodes.unread_variables.find(name); unread != programs.nodes.unread_variables.end())
-      throw BadInput(
-          fmt::format("{}: {} is configured through {}, which only the scripts in its image read; give the "
-                      "equivalent command with --programs '{}=COMMAND'",
-                      file, name, fmt::join(unread->second, ", "), name));
-  if (unknown.empty() && !nodes.empty() && std::ranges::all_of(nodes, &ProgramNode::is_job))
+  infer_jobs(programs);
+  settle_start_order(programs);
+  if (programs.nodes.empty()) throw BadInput("--programs: no service is enabled; check --profile and --without");
+  if (std::ranges::all_of(programs.nodes, &ProgramNode::is_job))
     throw BadInput("--programs: every node is a job; expected at least one server");
-  if (std::ranges::all_of(nodes, &ProgramNode::is_job))
-    throw BadInput(
-        fmt::format("{}: the command of every service is defined only in its image, which Orrery does not read; give "
-                    "one with --programs '{}=COMMAND'",
-                    file, unknown.empty() ? "NAME" : unknown.front()));
-  for (const std::string& name : unknown)
-    programs.nodes.left_out.push_back(
-        {fmt::format("`{}`", name),
-         {},
-         fmt::format("skipped, because its command is defined only in its image; give one with --programs '{}=COMMAND'",
-                     name)});
-  return programs;
+  return {std::move(programs), sorted.files.empty() ? "" : sorted.files.front()};
 }
 
 }  // namespace orrery::tools

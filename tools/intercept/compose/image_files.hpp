@@ -14,4 +14,7 @@ namespace orrery::tools {
 [[nodiscard]] std::string image_file(std::string_view image, const Service& service,
                                      std::span<const Replacement> places);
 
+/// Whether the generated configuration of nginx uses what is mounted at this path.
+[[nodiscard]] bool is_path_known_to_nginx(std::string_view inside);
+
 }  // namespace orrery::tools

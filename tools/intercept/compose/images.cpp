@@ -5,6 +5,10 @@
 #include <array>
 #include <filesystem>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/language/words.hpp"
 #include "tools/base/input/shell_words.hpp"
 
 namespace orrery::tools {
@@ -13,9 +17,9 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::array images = std::to_array<Image>({
-    {"etcd", "etcd", ""},
+    {"etcd", "etcd", "", false, "ETCD_ROOT_"},
     {"memcached", "memcached", "-u root", false, "MEMCACHED_"},
-    {"nginx", "nginx", "-p . -c nginx.conf -e stderr -g 'daemon off;'", false, "NGINX_"},
+    {"nginx", "nginx", "-p . -c nginx.conf -e stderr -g 'daemon off;'", false, "NGINX_", 80},
     {"node", "node", "", true},
     {"python", "python3", "", true},
     {"redis", "redis-server", "--protected-mode no", false, "REDIS_"},
@@ -23,17 +27,33 @@ constexpr std::array images = std::to_array<Image>({
     {"zookeeper",
      "java -XX:-UsePerfData -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.server.quorum.QuorumPeerMain "
      "zoo.cfg",
-     "", false, "ZOO_"},
+     "", false, "ZOO_", 2181},
 });
 
 std::string last_component(const fs::path& path) { return path.filename().string(); }
 
+bool is_from_bitnami(const Service& service) { return service.image.find("bitnami") != std::string::npos; }
+
+bool is_read_by_entry_point(const Service& service, const std::string& variable) {
+  const Image* const image = known_image(service.image);
+  // By convention such variables are named after the image: POSTGRES_DB, MONGO_INITDB_DATABASE.
+  if (image == nullptr)
+    return sim::lower_case(variable).starts_with(fmt::format("{}_", short_image_name(service.image)));
+  if (service.command || image->bitnami_prefix.empty() || !variable.starts_with(image->bitnami_prefix)) return false;
+  return is_from_bitnami(service) ||
+         (image->name == "zookeeper" && variable != "ZOO_MY_ID" && variable != "ZOO_SERVERS");
+}
+
 }  // namespace
 
+std::string_view short_image_name(std::string_view reference) {
+  reference = reference.substr(0, reference.find('@'));
+  reference.remove_prefix(reference.rfind('/') + 1);
+  return reference.substr(0, reference.find(':'));
+}
+
 const Image* known_image(std::string_view name) {
-  name = name.substr(0, name.find('@'));
-  name.remove_prefix(name.rfind('/') + 1);
-  name = name.substr(0, name.find(':'));
+  name = short_image_name(name);
   const auto* const found =
       std::find_if(images.begin(), images.end(), [&](const Image& each) { return each.name == name; });
   return found == images.end() ? nullptr : found;
@@ -44,7 +64,9 @@ std::vector<std::string> words_of(const Service& service) {
   const std::vector<std::string> usual = image == nullptr ? std::vector<std::string>() : words_in(image->command);
   std::vector<std::string> words = service.entrypoint.value_or(std::vector<std::string>());
   // The entrypoint script of an image just runs its arguments.
-  if (!words.empty() && last_component(words.front()) == "docker-entrypoint.sh") words.clear();
+  const auto is_entry_point = [](const std::string& path) { return last_component(path) == "docker-entrypoint.sh"; };
+  const bool is_own_script = service.build || std::ranges::any_of(service.mounts, is_entry_point, &Mount::inside);
+  if (!words.empty() && is_entry_point(words.front()) && !is_own_script) words.erase(words.begin());
   const bool has_program = !words.empty();
   if (service.command) words.insert(words.end(), service.command->begin(), service.command->end());
   const bool are_options = !words.empty() && (words.front().starts_with('-') || words.front().ends_with(".conf"));
@@ -58,20 +80,24 @@ std::vector<std::string> words_of(const Service& service) {
     program = last_component(program);
   if (program == "python") program = "python3";
   const std::vector<std::string> options = image == nullptr ? usual : words_in(image->options);
-  if (!options.empty() && program == usual.front() &&
+  // nginx rejects a directive that is given twice.
+  if (program == "nginx" && !options.empty() && words.size() == 3 && words[2] == options.back()) words.resize(1);
+  if (!options.empty() && words.front() == usual.front() &&
       std::find(words.begin(), words.end(), options.front()) == words.end())
     words.insert(words.end(), options.begin(), options.end());
   return words;
 }
 
-std::vector<std::string> variables_for_entry_point(const Service& service) {
-  const Image* const image = known_image(service.image);
-  if (image == nullptr || service.entrypoint || service.command) return {};
-  if (image->bitnami_prefix.empty() || service.image.find("bitnami") == std::string::npos) return {};
+std::string need_for_entry_point(const Service& service) {
+  if (service.entrypoint || service.image.empty()) return "";
   std::vector<std::string> names;
   for (const auto& [name, value] : service.environment)
-    if (name.starts_with(image->bitnami_prefix)) names.push_back(name);
-  return names;
+    if (is_read_by_entry_point(service, name)) names.push_back(name);
+  if (!names.empty()) return fmt::format("only the scripts in its image read {}", fmt::join(names, ", "));
+  const std::string_view name = short_image_name(service.image);
+  const bool listens_elsewhere =
+      name == "nginx" || (name == "etcd" && service.variable("ETCD_LISTEN_CLIENT_URLS").empty());
+  return is_from_bitnami(service) && !service.command && listens_elsewhere ? "its image decides where it listens" : "";
 }
 
 std::uint32_t seconds_to_answer(const std::vector<std::string>& call) {

@@ -1,5 +1,4 @@
-// Container paths become paths on this machine or in the node's own directory, and service names become node names.
-// Everything else in a command and its environment is unchanged.
+// A node's name may have only letters, digits and _, so a service keeps its own name as an alias.
 #include "tools/intercept/compose/nodes.hpp"
 
 #include <algorithm>
@@ -11,153 +10,167 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/vocabulary.hpp"
-#include "tools/base/input/shell_words.hpp"
-#include "tools/intercept/compose/image_files.hpp"
-#include "tools/intercept/compose/images.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/intercept/compose/container_node.hpp"
+#include "tools/intercept/compose/host_node.hpp"
+#include "tools/intercept/compose/outline.hpp"
 
 namespace orrery::tools {
 namespace {
 
-namespace fs = std::filesystem;
-
-/// The node name for a service: names in a scenario may contain only letters, digits and _.
 std::string name_for(const std::string& service, std::set<std::string>& taken) {
-  static const std::set<std::string, std::less<>> names_of_the_system{"leader", "candidate", "follower", "Segment"};
+  constexpr std::string_view names_of_the_system = "leader candidate follower setup drivers final Segment Datagram";
   std::string name = service;
   for (char& letter : name)
     if (!scenario::is_name(std::string{'_', letter})) letter = '_';
   if (!scenario::is_name(name)) name = "_" + name;
-  while (scenario::is_reserved(name) || names_of_the_system.contains(name) || !taken.insert(name).second) name += '_';
+  while (scenario::is_reserved(name) || sim::has_word(names_of_the_system, name) || !taken.insert(name).second)
+    name += '_';
   return name;
 }
 
-/// A local path, quoted for the shell that runs a node's command.
-std::string place_of(const fs::path& path, const fs::path& here) {
-  std::string below = fs::absolute(path).lexically_normal().lexically_relative(here).generic_string();
-  if (below.ends_with('/')) below.pop_back();
-  if (below == ".") return "'{cwd}'";
-  const std::string word = quoted_word(below);
-  return word == below ? fmt::format("'{{cwd}}/{}'", below) : fmt::format("'{{cwd}}/'{}", word);
-}
-
-/// Maps a path in a container to a path in the node's own directory.
-std::string own_place(const std::string& inside) { return quoted_word(std::string_view(inside).substr(1)); }
-
-/// The local equivalents of a service's paths and names, and its working directory if that is not the node's own.
-struct Surroundings {
-  std::vector<Replacement> replacements;
-  std::string folder;
-};
-
-Surroundings surroundings_of(const Service& service, const std::vector<Replacement>& names, const fs::path& here) {
-  Surroundings result{names, ""};
-  for (const Mount& mount : service.mounts)
-    if (!mount.outside.empty()) result.replacements.push_back({mount.inside, place_of(mount.outside, here)});
-  const std::string folder = quoted_word(service.working_dir, result.replacements);
-  if (!service.working_dir.empty() && folder != quoted_word(service.working_dir)) {
-    result.folder = folder;
-  } else if (service.built_from) {
-    result.folder = place_of(*service.built_from, here);
-    if (!service.working_dir.empty()) result.replacements.push_back({service.working_dir, result.folder});
-  }
-  // The node's directory has a different path in every run, so a program that logs it would be nondeterministic. Only
-  // programs that start in another directory are given that path.
-  for (const Mount& mount : service.mounts)
-    if (mount.outside.empty())
-      result.replacements.push_back(
-          {mount.inside, (result.folder.empty() ? "" : "\"$PWD\"/") + own_place(mount.inside)});
-  return result;
+/// The nodes of each service. Services with valid names come first, so that no other takes their names.
+std::map<std::string, std::vector<std::string>> node_names_of(const std::vector<Service>& services) {
+  std::map<std::string, std::vector<std::string>> names;
+  std::set<std::string> taken;
+  for (const bool is_valid : {true, false})
+    for (const Service& service : services)
+      if (scenario::is_name(service.name) == is_valid) names[service.name] = {name_for(service.name, taken)};
+  for (const Service& service : services)
+    for (std::uint32_t i = 2; i <= service.replicas; ++i)
+      names[service.name].push_back(name_for(fmt::format("{}_{}", service.name, i), taken));
+  return names;
 }
 
 class Nodes {
  public:
-  Nodes(Compose compose, const fs::path& here) : here_(here), services_(std::move(compose.services)) {
+  Nodes(Compose compose, const NodeRequest& request)
+      : request_(request), services_(std::move(compose.services)), names_(node_names_of(services_)) {
     result_.left_out = std::move(compose.left_out);
+    for (const Service& service : services_) {
+      const std::string& name = names_.at(service.name).front();
+      host_names_.push_back({service.name, name});
+      if (!service.hostname.empty()) host_names_.push_back({service.hostname, name});
+      for (const std::string& alias : service.aliases)
+        if (!alias.empty()) host_names_.push_back({alias, name});
+    }
   }
 
   ProgramNodes run() {
-    for (const Service& service : services_) {
-      const std::string name = name_for(service.name, taken_);
-      names_[service.name] = name;
-      if (name == service.name) continue;
-      renamed_.push_back({service.name, name});
-      result_.left_out.push_back({fmt::format("`{}`", service.name),
-                                  {},
-                                  fmt::format("renamed to `{}`, also in commands and environment variables", name)});
-    }
+    std::vector<Service> kept = services_;
+    std::erase_if(kept, [this](const Service& service) { return is_replaced(service); });
+    refuse_obstacles(kept);
+    images_ = get_service_images(kept, request_.images, result_.left_out);
+    apply_volumes_from(services_, images_);
     for (const Service& service : services_) add(service);
+    if (!refused_.empty()) refuse_missing_images();
     return std::move(result_);
   }
 
  private:
-  /// Whether another service waits for this one to exit.
-  [[nodiscard]] bool is_job(const Service& service) const {
-    return std::any_of(services_.begin(), services_.end(), [&](const Service& each) {
-      return std::any_of(each.after.begin(), each.after.end(),
-                         [&](const Dependency& other) { return other.on_its_end && other.service == service.name; });
-    });
+  [[nodiscard]] bool is_replaced(const Service& service) const {
+    return sim::contains(request_.replaced, names_.at(service.name).front());
+  }
+
+  static void refuse_obstacles(const std::vector<Service>& services) {
+    std::string reasons;
+    std::string options;
+    for (const Service& service : services) {
+      for (const std::string& obstacle : service.obstacles)
+        reasons += fmt::format("\n  {}: {}", service.name, obstacle);
+      if (!service.obstacles.empty()) options += " --without " + shell_word(service.name);
+    }
+    if (reasons.empty()) return;
+    throw BadInput(fmt::format(
+        "these services cannot be simulated:{}\nChange that in an override file and add -f FILE, or skip them:\n {}",
+        reasons, options));
+  }
+
+  [[noreturn]] void refuse_missing_images() {
+    std::string text = "these services cannot run without their images:";
+    std::set<std::string> reasons;
+    std::set<std::string> commands;
+    std::set<std::string> options;
+    for (const auto& [service, why] : refused_) {
+      text += fmt::format("\n  {}: {}", service, why);
+      const ServiceImage& image = images_[service];
+      if (image.option.empty()) continue;
+      reasons.insert(image.why_not);
+      commands.insert(image.save_command);
+      options.insert(image.option);
+    }
+    if (!options.empty())
+      text += fmt::format(
+          "\nThe images are not available:\n  {}\nGet them on a machine with Docker:\n  {}\nThen add:\n  {}",
+          fmt::join(reasons, "\n  "), fmt::join(commands, "\n  "), fmt::join(options, " "));
+    const std::string& first = refused_.front().first;
+    throw BadInput(
+        fmt::format("{}\nYou can also replace a service with --programs '{}=COMMAND', or skip it with --without {}",
+                    text, names_.at(first).front(), shell_word(first)));
+  }
+
+  [[nodiscard]] ProgramNode named_node(const Service& service) const {
+    const std::vector<std::string>& names = names_.at(service.name);
+    ProgramNode node{fmt::format("{}", fmt::join(names, ", ")), "", ProgramNode::Role::server, false, service.name};
+    std::set<std::string> aliases(service.aliases.begin(), service.aliases.end());
+    aliases.insert(service.name);
+    if (names.size() == 1) aliases.erase(names.front());
+    if (!aliases.empty()) node.aliases.emplace_back(node.names, fmt::format("{}", fmt::join(aliases, ", ")));
+    for (std::size_t i = 0; names.size() > 1 && i < names.size(); ++i)
+      node.aliases.emplace_back(names[i], fmt::format("{}-{}", service.container_prefix, i + 1));
+    for (const Dependency& other : service.after)
+      for (const std::string& name : names_.at(other.service)) node.after.push_back({name, other.condition});
+    for (const auto& [option, value] : {std::pair{"hostname", &service.hostname},
+                                        {"restart", &service.restart},
+                                        {"stop_signal", &service.stop_signal},
+                                        {"stop_timeout", &service.stop_timeout}})
+      if (!value->empty()) node.options[option] = *value;
+    return node;
   }
 
   void add(const Service& service) {
-    const std::string& name = names_[service.name];
-    const std::vector<std::string> words = words_of(service);
-    const std::vector<std::string> unread = variables_for_entry_point(service);
-    if (!unread.empty()) result_.unread_variables[name] = unread;
-    if (words.empty() || !unread.empty() || is_in_image(words.front(), service)) {
-      result_.without_command.push_back(name);
+    ProgramNode& node = result_.nodes.emplace_back(named_node(service));
+    if (is_replaced(service)) return;
+    const ServiceImage& image = images_[service.name];
+    if (!image.loaded) return add_on_host(service, image, node);
+    configure_container(service, image, request_.here, node, result_.left_out);
+    node.outline = outline_of(service, container_words(service, image.loaded->config), host_names_);
+    if (!image.build_command.empty()) result_.build_commands.insert(image.build_command);
+  }
+
+  void add_on_host(const Service& service, const ServiceImage& image, ProgramNode& node) {
+    const HostService host = host_service(service, services_);
+    const bool is_chosen = request_.images.only_overrides || service.image.empty();
+    if (!host.obstacle.empty() || (!is_chosen && !host.differences.empty())) {
+      refused_.emplace_back(service.name, host.obstacle.empty() ? host.differences.front() : host.obstacle);
       return;
     }
-    std::vector<std::string> names{name};
-    for (std::uint32_t i = 2; i <= service.replicas; ++i)
-      names.push_back(name_for(fmt::format("{}_{}", name, i), taken_));
-    ProgramNode node{fmt::format("{}", fmt::join(names, ", ")), command(service, words), service.ports};
-    for (const Dependency& other : service.after)
-      if (const auto known = names_.find(other.service); known != names_.end()) node.waits_for.push_back(known->second);
-    if (is_job(service)) node.role = ProgramNode::Role::setup;
-    node.restarts = service.restarts;
-    result_.nodes.push_back(std::move(node));
-    if (service.built_from) result_.sources.insert(*service.built_from);
-    for (const Mount& mount : service.mounts)
-      if (!mount.outside.empty()) result_.sources.insert(mount.outside);
+    for (const std::string& difference : host.differences)
+      leave_out(result_.left_out, "without its image", service.name, difference);
+    if (!is_chosen) {
+      node.options["missing_image"] = image.save_command;
+      leave_out(result_.left_out, "no image", service.name,
+                fmt::format("this machine's programs run instead, and their versions may differ ({})", image.why_not));
+    }
+    configure_on_host(host, request_.here, node, result_);
+    node.outline = outline_of(host.service, host.words, host_names_);
   }
 
-  /// Whether the program is a file that exists only in the image.
-  [[nodiscard]] bool is_in_image(const std::string& program, const Service& service) const {
-    return program.starts_with('/') && !fs::exists(program) &&
-           quoted_word(program, surroundings_of(service, {}, here_).replacements) == quoted_word(program);
-  }
-
-  std::string command(const Service& service, const std::vector<std::string>& words) {
-    const auto [replacements, folder] = surroundings_of(service, renamed_, here_);
-    std::string configuration;  // it is written to the node's directory, so the server has to start there
-    if (const Image* const image = known_image(service.image);
-        image != nullptr && words.front() == words_in(image->command).front())
-      configuration = image_file(image->name, service, replacements);
-    std::string call = folder.empty() || !configuration.empty() ? "" : " -C " + folder;
-    for (const auto& [name, value] : service.environment)
-      call += " " + quoted_word(fmt::format("{}={}", name, value), replacements);
-    if (!call.empty()) call = " env" + call;
-    for (const std::string& word : words) call += " " + quoted_word(word, replacements);
-
-    std::string before;
-    for (const Mount& mount : service.mounts)
-      if (mount.outside.empty() && call.find(own_place(mount.inside)) != std::string::npos)
-        before += fmt::format("mkdir -p {}; ", own_place(mount.inside));
-    return before + configuration + "exec" + call;
-  }
-
-  const fs::path& here_;
+  const NodeRequest& request_;
   std::vector<Service> services_;
-  std::set<std::string> taken_;               // node names in use
-  std::map<std::string, std::string> names_;  // the node name of each service
-  std::vector<Replacement> renamed_;
+  std::map<std::string, std::vector<std::string>> names_;
+  std::vector<Replacement> host_names_;  // the node that each one stands for
+  ServiceImages images_;
+  Assignments refused_;  // services, and why they need their images
   ProgramNodes result_;
 };
 
 }  // namespace
 
-ProgramNodes nodes_of(Compose compose, const fs::path& here) { return Nodes(std::move(compose), here).run(); }
+ProgramNodes nodes_of(Compose compose, const NodeRequest& request) { return Nodes(std::move(compose), request).run(); }
 
 }  // namespace orrery::tools

@@ -1,17 +1,18 @@
-// Most settings have a short syntax and a long syntax; `docker compose config` writes the long one.
+// Reads the long syntax only. service_keys.cpp has checked the keys, and reports those that are not read here.
 #include "tools/intercept/compose/service.hpp"
 
 #include <algorithm>
-#include <cstdlib>
-#include <string_view>
+#include <filesystem>
 
 #include <fmt/format.h>
 
-#include "sim/language/nearest.hpp"
+#include "sim/language/words.hpp"
 #include "sim/scenario/reader.hpp"
+#include "tools/base/input/cells.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shell_words.hpp"
-#include "tools/intercept/compose/dockerfile.hpp"
+#include "tools/intercept/compose/long_syntax.hpp"
+#include "tools/intercept/compose/mounts.hpp"
 #include "tools/intercept/compose/service_keys.hpp"
 #include "tools/intercept/compose/values.hpp"
 
@@ -41,6 +42,21 @@ std::optional<std::vector<std::string>> command_of(const JsonValue* value) {
   return words;
 }
 
+std::optional<std::vector<std::string>> health_check_of(const JsonValue& check) {
+  if (boolean_in(check, "disable")) return std::vector<std::string>();
+  std::vector<std::string> words = scalars_in(check, "test", "a command");
+  if (words.empty()) return std::nullopt;
+  const JsonValue& test = *check.find("test");
+  if (!test.is(Kind::array)) words.insert(words.begin(), "CMD-SHELL");
+  const std::string form = words.front();
+  if (form == "NONE") return std::vector<std::string>();
+  if ((form != "CMD" && form != "CMD-SHELL") || words.size() == 1)
+    fail(test.error("expected [CMD, PROGRAM, ...], [CMD-SHELL, COMMAND] or [NONE]"));
+  words.erase(words.begin());
+  if (form == "CMD-SHELL") words.insert(words.begin(), {"/bin/sh", "-c"});
+  return words;
+}
+
 /// Parses a port such as `80`, `8080:80` or `127.0.0.1:8080:80/tcp`. For a range like `8000-8010`, returns the first.
 std::uint16_t port_of(const JsonValue& value) {
   const std::string whole = value.is(Kind::object) ? scalar_in(value, "target", "a port") : scalar_of(value, "a port");
@@ -49,160 +65,202 @@ std::uint16_t port_of(const JsonValue& value) {
   return static_cast<std::uint16_t>(number_of(value, inside.substr(0, inside.find('-')), 1, most_ports));
 }
 
+/// An `env_file` with `format: raw`, in which quotes and dollar signs mean nothing.
+EnvVariables read_raw_env(std::string_view text) {
+  EnvVariables variables;
+  for (const std::string_view line : lines_of(text)) {
+    const std::size_t equals = line.find('=');
+    const std::string_view name = trimmed(line.substr(0, equals));
+    if (name.empty() || name.starts_with('#')) continue;
+    variables.emplace_back(name, std::nullopt);
+    if (equals != std::string_view::npos) variables.back().second = line.substr(equals + 1);
+  }
+  return variables;
+}
+
 class ServiceReader {
  public:
-  ServiceReader(const JsonMember& member, const ComposeContext& context, std::vector<LeftOut>& left_out)
-      : value_(member.value), context_(context), left_out_(left_out) {
+  ServiceReader(const JsonMember& member, const ComposeModel& model, std::vector<LeftOut>& left_out)
+      : value_(member.value), model_(model), scope_(model.scope_of(member.key)), left_out_(left_out) {
     service_.name = member.key;
+    service_.container_prefix = fmt::format("{}-{}", model.name, member.key);
   }
 
-  std::optional<Service> read() {
+  Service read() {
     service_.image = scalar_in(value_, "image", "the name of an image");
-    service_.working_dir = scalar_in(value_, "working_dir", "a directory");
-    service_.entrypoint = command_of(given(value_, "entrypoint"));
-    service_.command = command_of(given(value_, "command"));
-    if (const JsonValue* build = given(value_, "build")) built(*build);
-    for (const JsonValue* file : each_of(given(value_, "env_file"))) env_file(*file);
-    if (const JsonValue* variables = given(value_, "environment")) environment(*variables);
-    for (const JsonValue* volume : each_of(given(value_, "volumes"))) mount(*volume);
-    for (const char* key : {"ports", "expose"})
-      for (const JsonValue* port : each_of(given(value_, key))) service_.ports.push_back(port_of(*port));
-    if (const JsonValue* others = given(value_, "depends_on")) depends_on(*others);
-    const JsonValue* const restart = given(value_, "restart");
-    service_.restarts = restart != nullptr && !restart->text.empty() && restart->text != "no";
-    replicas();
-    return service_.replicas == 0 ? std::nullopt : std::optional(std::move(service_));
+    service_.may_pull = scalar_in(value_, "pull_policy", "a policy") != "never";
+    if (const JsonValue* build = given(value_, "build")) read_build(*build);
+    read_process();
+    read_mounts(value_, model_, service_, left_out_);
+    read_network();
+    read_dependencies();
+    read_lifecycle();
+    return std::move(service_);
   }
 
  private:
-  void built(const JsonValue& build) {
-    const bool is_object = build.is(Kind::object);
-    service_.built_from =
-        context_.folder / (is_object ? scalar_in(build, "context", "a directory") : scalar_of(build, "a directory"));
-    const std::string name = is_object ? scalar_in(build, "dockerfile", "a file") : "";
-    const PlainText file = read_plain(*service_.built_from / (name.empty() ? "Dockerfile" : name));
-    if (file.why_not.empty())
-      add_dockerfile(file.text, *service_.built_from, is_object ? scalar_in(build, "target", "a stage") : "", service_);
-    leave_out(left_out_, "`build`", service_.name,
-              "no image is built: the command runs in the directory of its files, with the software installed on this "
-              "machine");
+  void read_build(const JsonValue& value) {
+    ImageBuild& build = service_.build.emplace();
+    if (service_.image.empty()) service_.image = sim::lower_case(service_.container_prefix);
+    build.context = scalar_in(value, "context", "a directory");
+    if (build.context.empty()) build.context = scope_.folder.string();
+    build.dockerfile = scalar_in(value, "dockerfile", "a file");
+    if (!is_remote_context(build.context))
+      build.dockerfile = fs::path(build.context) / (build.dockerfile.empty() ? "Dockerfile" : build.dockerfile);
+    build.inline_dockerfile = scalar_in(value, "dockerfile_inline", "a Dockerfile");
+    build.target = scalar_in(value, "target", "a stage");
+    assign_all(build.arguments, members_in(value, "args"));
+    for (const JsonMember& member : value.members)
+      if (sim::has_word(keys_for_compose_build, member.key) && says_something(member))
+        build.other_keys.push_back(member.key);
+  }
+
+  void read_process() {
+    service_.entrypoint = command_of(given(value_, "entrypoint"));
+    service_.command = command_of(given(value_, "command"));
+    service_.working_dir = scalar_in(value_, "working_dir", "a directory");
+    service_.user = scalar_in(value_, "user", "a user");
+    service_.has_init = boolean_in(value_, "init");
+    for (const JsonValue* file : each_of(given(value_, "env_file"))) read_env_file(*file);
+    assign_all(service_.environment, members_in(value_, "environment"));
+    const std::string platform = scalar_in(value_, "platform", "a platform");
+    if (!platform.empty() && !platform.starts_with("linux") && platform != "amd64")
+      service_.obstacles.push_back(fmt::format("`platform: {}` is not supported, only Linux is", platform));
+    if (given(value_, "provider") != nullptr) service_.obstacles.emplace_back("`provider` is not supported");
   }
 
   /// The last assignment wins. A variable without a value takes it from the environment, if it is set there.
-  void set(const std::string& name, const std::optional<std::string>& value) {
-    std::erase_if(service_.environment, [&](const auto& each) { return each.first == name; });
-    if (const std::optional<std::string> known = value ? value : context_.variables.find(name))
-      service_.environment.emplace_back(name, *known);
+  void assign(Assignments& all, const std::string& name, const std::optional<std::string>& value) {
+    std::erase_if(all, [&](const auto& each) { return each.first == name; });
+    const std::optional<std::string> known = value ? value : scope_.variables.find(name);
+    if (known) all.emplace_back(name, *known);
+    if (known && !value && &all == &service_.environment)
+      leave_out(left_out_, "`environment`", service_.name,
+                "values from your environment are written to `scenario.json`: keep secrets out of it");
   }
 
-  void env_file(const JsonValue& value) {
-    const bool is_object = value.is(Kind::object);
-    const std::string file =
-        is_object ? scalar_in(value, "path", "the path of a file") : scalar_of(value, "the path of a file");
-    const PlainText plain = read_plain(context_.folder / file);
-    if (plain.why_not == "no such file" && is_object && scalar_in(value, "required", "true or false") == "false")
-      return;
+  void assign_all(Assignments& all, const scenario::JsonMembers& members) {
+    for (const JsonMember& member : members)
+      assign(all, member.key,
+             member.value.is(Kind::null) ? std::nullopt : std::optional(scalar_of(member.value, "a string")));
+  }
+
+  void read_env_file(const JsonValue& value) {
+    const std::string file = scalar_in(value, "path", "the path of a file");
+    const PlainText plain = read_plain(file);
+    if (plain.why_not == "no such file" && !boolean_in(value, "required", true)) return;
     if (!plain.why_not.empty()) fail(value.error(fmt::format("{}: {}", file, plain.why_not)));
-    for (const auto& [name, text] : read_env((context_.folder / file).string(), plain.text, context_.variables))
-      set(name, text);
+    Variables known = scope_.variables;
+    for (const auto& [name, text] : service_.environment)
+      if (!known.find(name)) known.add({{name, text}});
+    const bool is_raw = choice_in(value, "format", "raw") == "raw";
+    for (const auto& [name, text] : is_raw ? read_raw_env(plain.text) : read_env(file, plain.text, known))
+      assign(service_.environment, name, text);
     leave_out(left_out_, "`env_file`", service_.name,
               "its values are written to `scenario.json`: keep secrets out of it");
   }
 
-  void environment(const JsonValue& variables) {
-    for (const JsonMember& member : variables.members)
-      set(member.key, member.value.is(Kind::null) ? std::nullopt : std::optional(scalar_of(member.value, "a string")));
-    if (variables.is(Kind::object)) return;
-    for (const JsonValue* each : each_of(&variables)) {
-      const std::string text = scalar_of(*each, "NAME=VALUE");
-      const std::size_t equals = text.find('=');
-      set(text.substr(0, equals), equals == std::string::npos ? std::nullopt : std::optional(text.substr(equals + 1)));
+  void read_network() {
+    service_.hostname = scalar_in(value_, "hostname", "a host name");
+    service_.aliases = scalars_in(value_, "container_name", "a name");
+    for (const std::string& domain : scalars_in(value_, "domainname", "a domain"))
+      if (!service_.hostname.empty()) service_.aliases.push_back(fmt::format("{}.{}", service_.hostname, domain));
+    for (const JsonMember& network : members_in(value_, "networks")) {
+      std::ranges::copy(scalars_in(network.value, "aliases", "a host name"), std::back_inserter(service_.aliases));
+      for (const char* key : {"ipv4_address", "ipv6_address"})
+        if (std::string address = scalar_in(network.value, key, "an address"); !address.empty())
+          service_.fixed_addresses.push_back(std::move(address));
+    }
+    for (const char* key : {"ports", "expose"})
+      for (const JsonValue* port : each_of(given(value_, key)))
+        if (!port->text.ends_with("/udp") && scalar_in(*port, "protocol", "tcp or udp") != "udp")
+          service_.ports.push_back(port_of(*port));
+    const std::string mode = scalar_in(value_, "network_mode", "a mode");
+    service_.uses_host_network = mode == "host";
+    if (mode.find(':') != std::string::npos)
+      service_.obstacles.push_back(
+          fmt::format("`network_mode: {}` is not supported; use service names instead of localhost", mode));
+  }
+
+  Dependency& depend_on(const std::string& name, const JsonValue& where) {
+    return service_.after.emplace_back(Dependency{definition_of(model_.document, "service", name, where).key});
+  }
+
+  void read_dependencies() {
+    for (const JsonMember& member : members_in(value_, "depends_on")) {
+      const bool is_required = boolean_in(member.value, "required", true);
+      if (!is_required && members_in(model_.document, "services").find(member.key) == nullptr) continue;
+      Dependency& dependency = depend_on(member.key, member.key_value());
+      dependency.is_required = is_required;
+      const std::string condition =
+          choice_in(member.value, "condition", "service_started service_healthy service_completed_successfully");
+      if (condition == "service_healthy") dependency.condition = Dependency::Condition::healthy;
+      if (condition == "service_completed_successfully") dependency.condition = Dependency::Condition::completed;
+    }
+    for (const JsonValue* link : each_of(given(value_, "links"))) {
+      const std::string text = scalar_of(*link, "SERVICE or SERVICE:ALIAS");
+      depend_on(text.substr(0, text.find(':')), *link).alias = text.substr(text.find(':') + 1);
+    }
+    for (const JsonValue* other : each_of(given(value_, "volumes_from"))) {
+      const std::string text = scalar_of(*other, "SERVICE or SERVICE:ro");
+      if (text.starts_with("container:"))
+        service_.obstacles.emplace_back("`volumes_from` names a container outside the project");
+      else
+        service_.volumes_from.emplace_back(depend_on(text.substr(0, text.find(':')), *other).service,
+                                           text.ends_with(":ro"));
     }
   }
 
-  /// Parses a mount: `SOURCE:/PATH:ro`, `VOLUME:/PATH` or `/PATH`.
-  void mount(const JsonValue& value) {
-    std::string source;
-    std::string target;
-    if (value.is(Kind::object)) {
-      if (scalar_in(value, "type", "a string") == "bind") source = scalar_in(value, "source", "a path");
-      target = scalar_in(value, "target", "a path");
-    } else {
-      const std::string text = scalar_of(value, "SOURCE:/PATH");
-      const std::size_t colon = text.find(':');
-      if (colon != std::string::npos && text.find_first_of("./~") == 0) source = text.substr(0, colon);
-      target = colon == std::string::npos ? text : text.substr(colon + 1);
-      target = target.substr(0, target.find(':'));
+  void read_restart_policy(const JsonValue* deploy) {
+    std::string policy = scalar_in(value_, "restart", "a policy");
+    if (policy.starts_with("on-failure:"))
+      leave_out(left_out_, "`restart`", service_.name, "the number of restarts is not limited");
+    else
+      policy = choice_in(value_, "restart", "no always on-failure unless-stopped");
+    if (const JsonValue* const own = deploy == nullptr ? nullptr : given(*deploy, "restart_policy")) {
+      policy = choice_in(*own, "condition", "none on-failure any no always unless-stopped");
+      if (policy.empty()) policy = "any";
     }
-    while (target.size() > 1 && target.ends_with('/')) target.pop_back();
-    if (target.size() < 2 || !target.starts_with('/'))
-      fail(value.error(fmt::format("\"{}\" is not an absolute path in a container", scenario::quotable(target)),
-                       "SOURCE:/PATH"));
-    if (source.empty()) {
-      leave_out(left_out_, "`volumes`", service_.name, "volumes start empty in every run, and each node has its own");
-      return service_.mounts.push_back({std::move(target), {}});
-    }
-    const char* const home = std::getenv("HOME");
-    if (source.starts_with('~') && home != nullptr) source.replace(0, 1, home);
-    service_.mounts.push_back({std::move(target), context_.folder / source});
+    if (policy.empty() || policy == "no" || policy == "none") return;
+    service_.restart = policy.starts_with("on-failure") ? "on_failure" : "always";
   }
 
-  void depends_on(const JsonValue& others) {
-    for (const JsonMember& member : others.members)
-      depends_on(member.key, scalar_in(member.value, "condition", "a string") == "service_completed_successfully",
-                 [&](auto&&... what) { return member.error(what...); });
-    if (others.is(Kind::object)) return;
-    for (const JsonValue* each : each_of(&others))
-      depends_on(scalar_of(*each, "the name of a service"), false,
-                 [&](auto&&... what) { return each->error(what...); });
-  }
-
-  template <class Error>
-  void depends_on(const std::string& name, bool on_its_end, Error&& error) {
-    if (std::find(context_.names.begin(), context_.names.end(), name) == context_.names.end())
-      fail(error(fmt::format("unknown service \"{}\"", scenario::quotable(name)), std::string(),
-                 sim::nearest(name, context_.names).value_or("")));
-    service_.after.push_back({name, on_its_end});
-  }
-
-  void replicas() {
-    const JsonValue* count = given(value_, "scale");
-    if (const JsonValue* deploy = given(value_, "deploy")) {
-      for (const JsonMember& member : deploy->members)
-        if (member.key != "replicas" && says_something(member))
-          leave_out(left_out_, fmt::format("`deploy.{}`", member.key), service_.name,
-                    "resource settings are ignored: programs use the resources of this machine");
-      if (const JsonValue* replicas = given(*deploy, "replicas")) count = replicas;
-    }
-    if (count != nullptr) service_.replicas = number_of(*count, scalar_of(*count, "a number"), 0, most_replicas);
+  void read_lifecycle() {
+    const JsonValue* const deploy = given(value_, "deploy");
+    read_restart_policy(deploy);
+    for (const JsonValue* count : {given(value_, "scale"), deploy == nullptr ? nullptr : given(*deploy, "replicas")})
+      if (count != nullptr) service_.replicas = number_of(*count, scalar_of(*count, "a number"), 0, most_replicas);
+    if (const JsonValue* check = given(value_, "healthcheck")) service_.health_check = health_check_of(*check);
+    service_.stop_signal = scalar_in(value_, "stop_signal", "a signal");
+    if (const JsonValue* period = given(value_, "stop_grace_period"))
+      service_.stop_timeout = scenario_duration(*period);
   }
 
   const JsonValue& value_;
-  const ComposeContext& context_;
+  const ComposeModel& model_;
+  const ProjectScope& scope_;
   std::vector<LeftOut>& left_out_;
   Service service_;
 };
 
-/// Whether `docker compose up` starts it.
-bool is_active(const JsonValue& service, const Variables& variables) {
-  const std::vector<const JsonValue*> profiles = each_of(given(service, "profiles"));
-  const std::string active = fmt::format(",{},", variables.find("COMPOSE_PROFILES").value_or(""));
-  return profiles.empty() || active == ",*," ||
-         std::any_of(profiles.begin(), profiles.end(), [&](const JsonValue* each) {
-           return active.find(fmt::format(",{},", scalar_of(*each, "a profile"))) != std::string::npos;
-         });
-}
-
 }  // namespace
 
-std::optional<Service> read_service(const JsonMember& service, const ComposeContext& context,
-                                    std::vector<LeftOut>& left_out) {
+std::string Service::variable(std::string_view variable_name) const {
+  const auto found = std::ranges::find(environment, variable_name, &Assignments::value_type::first);
+  return found == environment.end() ? "" : found->second;
+}
+
+bool Service::mentions(std::string_view word) const {
+  const auto has_it = [word](const std::string& text) { return has_name(text, word); };
+  return (entrypoint && std::ranges::any_of(*entrypoint, has_it)) ||
+         (command && std::ranges::any_of(*command, has_it)) ||
+         std::ranges::any_of(environment, has_it, &Assignments::value_type::second);
+}
+
+Service read_service(const JsonMember& service, const ComposeModel& model, std::vector<LeftOut>& left_out) {
   if (!service.value.is(Kind::object)) fail(service.value.error("expected an object that defines the service"));
   check_keys(service, left_out);
-  if (is_active(service.value, context.variables)) return ServiceReader(service, context, left_out).read();
-  left_out.push_back(
-      {fmt::format("`{}`", service.key), {}, "skipped, because `docker compose up` starts it only with its profile"});
-  return std::nullopt;
+  return ServiceReader(service, model, left_out).read();
 }
 
 }  // namespace orrery::tools

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <string_view>
+#include <string>
 
 #include <fmt/format.h>
 
-#include "tools/base/console/version.hpp"
+#include "sim/language/words.hpp"
 #include "tools/intercept/compose/values.hpp"
 
 namespace orrery::tools {
@@ -17,77 +17,98 @@ namespace {
 using scenario::JsonMember;
 using scenario::JsonValue;
 
-/// Space-separated keys, and the reason why they are ignored; the reason is empty for supported keys.
 struct Keys {
+  std::string_view parents;  ///< the mappings that have these keys, separated by spaces
   std::string_view keys;
-  std::string_view why;
+  std::string_view why{};  ///< empty if they are supported, or have no effect on a running service
 };
+
+constexpr std::string_view no_resource_limits = "resource settings are not applied";
 constexpr std::array service_key_groups = std::to_array<Keys>({
-    {"build command depends_on deploy entrypoint env_file environment expose image ports profiles scale volumes "
-     "working_dir",
-     ""},
-    {"configs secrets", "programs read files from their paths on this machine, and variables from `environment`"},
-    {"container_name domainname hostname links", "ignored: each node is named after its service"},
-    {"dns dns_opt dns_search external_links extra_hosts mac_address network_mode networks",
+    {"service",
+     "build command configs container_name depends_on deploy domainname entrypoint env_file environment expose extends "
+     "healthcheck hostname image init links ports profiles provider pull_policy restart scale secrets "
+     "stop_grace_period stop_signal tmpfs user volumes volumes_from working_dir"},
+    {"service", "annotations attach develop driver_opts label_file labels logging pull_refresh_after"},
+    {"service", "mac_address network_mode networks",
      "all nodes share one network, which `faults` can partition and slow down"},
-    {"healthcheck", "a node is ready once it listens on a TCP port; for another check, set `ready` in `system`"},
-    {"restart", "a program that exits on its own is reported as a failure"},
-    {"blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset "
-     "device_cgroup_rules devices gpus mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable "
-     "oom_score_adj pids_limit shm_size storage_opt sysctls tmpfs ulimits",
-     "resource settings are ignored: programs use the resources of this machine"},
-    {"cap_add cap_drop cgroup cgroup_parent credential_spec group_add ipc isolation pid platform privileged read_only "
-     "runtime security_opt use_api_socket user userns_mode uts",
-     "there is no container: programs run with your permissions"},
-    {"models post_start pre_stop provider volumes_from", "Orrery has no equivalent setting"},
-    {"annotations attach develop driver_opts init label_file labels logging pull_policy pull_refresh_after stdin_open "
-     "stop_grace_period stop_signal tty",
-     "it has no effect on a run"},
+    {"service", "dns dns_opt dns_search external_links extra_hosts",
+     "only the names of nodes and their `aliases` resolve"},
+    {"service",
+     "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset "
+     "mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit shm_size "
+     "storage_opt sysctls ulimits",
+     no_resource_limits},
+    {"service", "cap_add cap_drop credential_spec group_add privileged read_only security_opt",
+     "permissions are neither granted nor restricted"},
+    {"service", "cgroup cgroup_parent ipc isolation pid runtime userns_mode uts", "each node has its own namespaces"},
+    {"service", "device_cgroup_rules devices gpus models use_api_socket",
+     "nothing outside the simulation is available"},
+    {"service", "platform", "images are always those for linux/amd64"},
+    {"service", "post_start pre_stop", "hooks are not run; a job for --setup may do the same"},
+    {"service", "stdin_open tty", "a node has no terminal and no input"},
+    {"build",
+     "args cache_from cache_to context dockerfile isolation labels no_cache platforms provenance pull sbom tags "
+     "target"},
+    {"build", keys_for_compose_build},
+    {"configs secrets", "source target"},
+    {"configs secrets", "gid mode uid", "the file belongs to root, and every user can read it"},
+    {"depends_on", "condition required restart"},
+    {"deploy", "endpoint_mode labels mode placement replicas restart_policy rollback_config update_config"},
+    {"deploy", "resources", no_resource_limits},
+    {"deploy.restart_policy", "condition"},
+    {"deploy.restart_policy", "delay max_attempts window", "a server restarts within a second, any number of times"},
+    {"env_file", "format path required"},
+    {"healthcheck", "disable test"},
+    {"healthcheck", "interval retries start_interval start_period timeout",
+     "a check runs every 100 ms, for at most 5 s, until it succeeds"},
+    {"networks", "aliases"},
+    {"networks", "driver_opts gw_priority interface_name ipv4_address ipv6_address link_local_ips mac_address priority",
+     "each node has one interface, whose address the simulator assigns"},
+    {"volumes", "bind consistency image read_only source target type volume"},
+    {"volumes", "tmpfs", "its mount options are not applied"},
+    {"volumes.volume", "labels subpath"},
+    {"volumes.volume", "nocopy", "a volume starts with what the image has at its path"},
 });
 
-bool has(std::string_view keys, std::string_view key) {
-  return fmt::format(" {} ", keys).find(fmt::format(" {} ", key)) != std::string::npos;
+/// The mappings below a key. For some keys, such as `volumes`, each entry is one.
+std::vector<const JsonValue*> mappings_below(const std::string& path, const JsonValue& value) {
+  if (path == "env_file") return each_of(&value);
+  if (!sim::has_word("configs depends_on networks secrets volumes", path)) return {&value};
+  std::vector<const JsonValue*> entries;
+  for (const JsonMember& entry : value.members) entries.push_back(&entry.value);
+  return entries;
 }
 
-std::vector<std::string> names_of_keys() {
-  std::vector<std::string> names;
-  for (const Keys& each : service_key_groups)
-    for (std::string_view rest = each.keys; !rest.empty();) {
-      const std::size_t end = std::min(rest.find(' '), rest.size());
-      names.emplace_back(rest.substr(0, end));
-      rest.remove_prefix(std::min(end + 1, rest.size()));
-    }
-  return names;
+void check_keys_below(const std::string& parent, const JsonValue& mapping, const std::string& service,
+                      std::vector<LeftOut>& left_out) {
+  std::string known;
+  for (const Keys& group : service_key_groups)
+    if (sim::has_word(group.parents, parent)) known.append(group.keys).append(" ");
+  if (known.empty()) return;
+  const bool is_top = parent == "service";
+  check_mapping(mapping, is_top ? "a service" : fmt::format("`{}`", parent), known);
+  for (const JsonMember& member : mapping.members) {
+    const std::string path = is_top ? member.key : fmt::format("{}.{}", parent, member.key);
+    for (const Keys& group : service_key_groups)
+      if (!group.why.empty() && sim::has_word(group.parents, parent) && sim::has_word(group.keys, member.key) &&
+          says_something(member))
+        leave_out(left_out, fmt::format("`{}`", path), service, group.why);
+    for (const JsonValue* inner : mappings_below(path, member.value)) check_keys_below(path, *inner, service, left_out);
+  }
 }
 
 }  // namespace
 
 void check_keys(const JsonMember& service, std::vector<LeftOut>& left_out) {
-  for (const JsonMember& member : service.value.members) {
-    if (member.key.starts_with("x-")) continue;
-    if (member.key == "extends")
-      throw scenario::BadScenario(member.error("\"extends\" is not supported", whole_file()));
-    const auto* const known = std::find_if(service_key_groups.begin(), service_key_groups.end(),
-                                           [&](const Keys& each) { return has(each.keys, member.key); });
-    if (known == service_key_groups.end()) fail_unknown(member, "a service", names_of_keys());
-    if (!known->why.empty() && says_something(member))
-      leave_out(left_out, fmt::format("`{}`", member.key), service.key, known->why);
-  }
+  check_keys_below("service", service.value, service.key, left_out);
 }
 
 bool says_something(const JsonMember& member) {
   const JsonValue& value = member.value;
-  const bool is_default_network = member.key == "networks" && value.members.size() == 1 &&
-                                  value.members.front().key == "default" &&
-                                  value.members.front().value.is(JsonValue::Kind::null);
-  const bool is_empty = value.text.empty() && value.items.empty() && value.members.empty() && !value.boolean;
-  return !is_empty && !is_default_network;
-}
-
-const std::string& whole_file() {
-  static const std::string expected =
-      fmt::format("a fully resolved file: docker compose config | {} new NAME --programs -", program_name());
-  return expected;
+  if (member.key == "networks" && value.members.size() == 1 && value.members.front().key == "default") return false;
+  if (value.is(JsonValue::Kind::null) || value.text == "false") return false;
+  return !value.text.empty() || !value.items.empty() || !value.members.empty() || value.boolean;
 }
 
 }  // namespace orrery::tools

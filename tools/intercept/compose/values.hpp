@@ -23,8 +23,27 @@ namespace orrery::tools {
 [[nodiscard]] std::uint32_t number_of(const scenario::JsonValue& where, std::string_view text, std::uint32_t least,
                                       std::uint32_t most);
 
-/// Throws BadScenario for a key that is not among these.
-[[noreturn]] void fail_unknown(const scenario::JsonMember& member, std::string_view of,
-                               const std::vector<std::string>& keys);
+/// Like scalar_of(), for each item of an object's member.
+[[nodiscard]] std::vector<std::string> scalars_in(const scenario::JsonValue& object, std::string_view key,
+                                                  std::string_view expected);
+
+/// Empty if the member is missing. Throws BadScenario unless it is one of `choices`, which are separated by spaces.
+[[nodiscard]] std::string choice_in(const scenario::JsonValue& object, std::string_view key, std::string_view choices);
+
+/// Throws BadScenario for a member that is not a Boolean.
+[[nodiscard]] bool boolean_in(const scenario::JsonValue& object, std::string_view key, bool if_missing = false);
+
+/// The members of an object's member; none if it is missing.
+[[nodiscard]] const scenario::JsonMembers& members_in(const scenario::JsonValue& object, std::string_view key);
+
+/// Converts a duration such as `1m30s` to the syntax of scenarios. Throws BadScenario.
+[[nodiscard]] std::string scenario_duration(const scenario::JsonValue& value);
+
+/// Looks up a "service", "secret" or "config" in a file. Throws BadScenario, at `reference`, if there is none.
+[[nodiscard]] const scenario::JsonMember& definition_of(const scenario::JsonValue& file, std::string_view kind,
+                                                        const std::string& name, const scenario::JsonValue& reference);
+
+/// Throws BadScenario unless the value is null, or a mapping with only `keys` (separated by spaces) and `x-` keys.
+void check_mapping(const scenario::JsonValue& value, std::string_view what, std::string_view keys);
 
 }  // namespace orrery::tools

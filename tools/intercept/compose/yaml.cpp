@@ -125,32 +125,39 @@ class Document {
     }
     count(value, 1);
     std::string anchor;
+    std::string tag;
     if (event.is(YAML_SCALAR_EVENT)) {
       const auto& scalar = event->data.scalar;
       anchor = text_of(scalar.anchor);
-      check_tag(value, scalar.tag);
+      tag = text_of(scalar.tag);
       value.text.assign(reinterpret_cast<const char*>(scalar.value), scalar.length);
-      const bool is_plain = scalar.style == YAML_PLAIN_SCALAR_STYLE && scalar.plain_implicit != 0;
+      const bool is_plain =
+          scalar.style == YAML_PLAIN_SCALAR_STYLE && (scalar.plain_implicit != 0 || tag == override_tag);
       value.kind = is_plain && is_null(value.text) ? Kind::null : Kind::string;
       if (value.text.find('\0') != std::string::npos)
         fail(value, "a string with a NUL byte cannot be passed to a program");
     } else if (event.is(YAML_SEQUENCE_START_EVENT)) {
       anchor = text_of(event->data.sequence_start.anchor);
-      check_tag(value, event->data.sequence_start.tag);
+      tag = text_of(event->data.sequence_start.tag);
       items(value, depth);
     } else {
       anchor = text_of(event->data.mapping_start.anchor);
-      check_tag(value, event->data.mapping_start.tag);
+      tag = text_of(event->data.mapping_start.tag);
       members(value, depth);
     }
+    apply_tag(value, tag);
     if (!anchor.empty()) anchors_[anchor] = value;
     return value;
   }
 
-  static void check_tag(const JsonValue& where, const yaml_char_t* tag) {
-    const std::string name = text_of(tag);
-    if (!name.empty() && name != "!" && !name.starts_with("tag:yaml.org,2002:"))
-      fail(where, fmt::format("unknown tag {}", scenario::quotable(name)));
+  static void apply_tag(JsonValue& value, const std::string& tag) {
+    if (tag.empty() || tag == "!" || tag.starts_with("tag:yaml.org,2002:")) return;
+    if (tag != reset_tag && tag != override_tag) fail(value, fmt::format("unknown tag {}", scenario::quotable(tag)));
+    JsonMember tagged{tag, value.place, value};
+    value.kind = Kind::object;
+    value.items.clear();
+    value.members.clear();
+    value.members.push_back(std::move(tagged));
   }
 
   void items(JsonValue& list, unsigned depth) {

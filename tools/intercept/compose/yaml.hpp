@@ -8,6 +8,10 @@
 
 namespace orrery::tools {
 
+/// A value with one of these tags is read as an object whose only key is the tag.
+inline constexpr std::string_view reset_tag = "!reset";
+inline constexpr std::string_view override_tag = "!override";
+
 /// Reads a text with a single document. Unquoted scalars are always strings, so `0022` and `yes` stay as written; only
 /// `null`, `~` and an empty value are null. Aliases are copied, and the members of a merge key (`<<`) are added to its
 /// siblings. `file` is used only in messages. Throws BadScenario.

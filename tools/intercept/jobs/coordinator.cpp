@@ -28,7 +28,8 @@ Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : c
     if (!plan.test_commands.empty())
       tests_.add_directory(node, std::filesystem::absolute(filled_in(plan.test_commands, config, node)));
     is_active_ = is_active_ || plan.kind != NodeKind::server || !plan.ready.empty() || !plan.waits_for.empty() ||
-                 !plan.image.empty() || config.own.at(node).restart != RestartPolicy::no;
+                 !plan.image.empty() || config.own.at(node).restart != RestartPolicy::no ||
+                 !config.own.at(node).missing_image.empty();
     has_final_ = has_final_ || plan.kind == NodeKind::final;
   }
   awaits_setup_message_ = config.options.wait_for_setup;

@@ -3,6 +3,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/intercept/nodes/node.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 
@@ -48,6 +49,10 @@ void Node::report_ended_commands(Context& context) {
 void Node::report_exit(Context& context, int status) {
   const NodeId self = context.self();
   std::string reason = output_.explain_exit(context, status);
+  constexpr std::uint32_t restarts_to_start_max = 10;
+  const bool has_given_up = config_.own.at(self).restart == RestartPolicy::no || restarts_ >= restarts_to_start_max;
+  if (status != 0 && has_given_up && coordinator_.is_setting_up())
+    blame_missing_image(config_, self, reason.empty() ? "exit status " + std::to_string(status) : reason);
   if (plan_restart(context, status, reason)) return;
   if (config_.plans.at(self).kind == NodeKind::server)
     context.observe(Ended{status, last_lines(), std::move(reason)});

@@ -10,6 +10,7 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/intercept/checks/assertion_lines.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -42,6 +43,9 @@ void refuse_missing_program(const std::string& node, int status, const OutputTai
 
 void NodeOutput::add_line(Context& context, const std::string& line, Face& face) {
   context.observe(Printed{line});
+  // A server such as gunicorn opens its port, and so ends the setup, before it loads the application.
+  if (line.starts_with("ModuleNotFoundError: ") || line.starts_with("Error: Cannot find module "))
+    blame_missing_image(config_, context.self(), line);
   std::optional<Asserted> assertion = config_.talks ? std::nullopt : assertion_in(line);
   if (assertion) {
     context.observe(*std::move(assertion));

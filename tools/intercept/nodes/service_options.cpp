@@ -78,4 +78,13 @@ int stop_signal_of(const Config& config, NodeId node) {
                                     config.names[node.value], name));
 }
 
+void blame_missing_image(const Config& config, NodeId node, std::string_view failure) {
+  const std::string& command = config.own.at(node).missing_image;
+  if (command.empty()) return;
+  throw tools::BadInput(
+      fmt::format("{} does not start without its image: {}\nInstall what it needs, or get the image and import the "
+                  "project again with --image SERVICE=ARCHIVE:\n  {}",
+                  config.names[node.value], failure, command));
+}
+
 }  // namespace orrery::programs

@@ -1,6 +1,7 @@
 // The options that describe a node as a service: its host names, its environment and its stop signal.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "tools/intercept/net/name_server.hpp"
@@ -16,5 +17,9 @@ void check_service_options(const Config& config, NodeId node);
 
 /// Throws tools::BadInput if the node's image names an unknown signal.
 [[nodiscard]] int stop_signal_of(const Config& config, NodeId node);
+
+/// Throws tools::BadInput if the node has the option `missing_image`, because this machine is then the likely cause of
+/// its failure to start.
+void blame_missing_image(const Config& config, NodeId node, std::string_view failure);
 
 }  // namespace orrery::programs

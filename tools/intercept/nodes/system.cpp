@@ -31,6 +31,9 @@ std::vector<OptionSpec> option_specs() {
              "a container image for each of these nodes: the path of an OCI layout, an archive or a directory, or a "
              "reference such as postgres:16"),
       option("image", &Options::image, "the container image of every node that is not in `images`"),
+      option("missing_image", &Options::missing_image,
+             "for a node that runs this machine's programs instead of its image, the command that gets the image; a "
+             "failure to start is then an error, not a violation"),
       option("entrypoint", &Options::entrypoint, "replaces the entry point of the node's image; '' means none"),
       option("workdir", &Options::workdir, "replaces the working directory of the node's image"),
       option("volumes", &Options::volumes,

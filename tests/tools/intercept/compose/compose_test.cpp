@@ -15,12 +15,16 @@
 namespace orrery::tools::compose_test {
 namespace {
 
-constexpr const char* shop_folder = "tests/data/compose/shop";
-
 need::Need libyaml() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
-Compose shop() {
-  return read_compose("compose.yaml", read_file(std::string(shop_folder) + "/compose.yaml").value(), shop_folder);
+bool is_told(const std::vector<LeftOut>& all, std::string_view line) {
+  return std::any_of(all.begin(), all.end(), [&](const LeftOut& each) { return text_of(each).starts_with(line); });
+}
+
+#ifdef ORRERY_PROGRAMS
+
+ProgramNodes without_images(const ComposeInput& input) {
+  return nodes_of(read_compose(input), {std::filesystem::current_path(), {.only_overrides = true}});
 }
 
 /// The command of a node; empty: there is no such node.
@@ -32,45 +36,38 @@ std::string command_of(const ProgramNodes& programs, std::string_view names) {
 
 /// That of the node `x`, of a file with this service.
 std::string command_of_x(const std::string& service) {
-  return command_of(nodes_of(read_compose("x.json", "{\"services\": {\"x\": " + service + "}}", "."),
-                             std::filesystem::current_path()),
-                    "x");
-}
-
-bool is_told(const std::vector<LeftOut>& all, std::string_view line) {
-  return std::any_of(all.begin(), all.end(), [&](const LeftOut& each) { return text_of(each).starts_with(line); });
+  return command_of(without_images({{{"x.json", "{\"services\": {\"x\": " + service + "}}"}}, "."}), "x");
 }
 
 TEST_CASE("a service becomes a command with its directory, environment and names") {
   NEEDS(libyaml());
-  const ProgramNodes programs = nodes_of(shop(), std::filesystem::current_path());
+  const std::string folder = "tests/data/compose/shop";
+  const ProgramNodes programs =
+      without_images({{{"compose.yaml", read_file(folder + "/compose.yaml").value()}}, folder});
   REQUIRE(programs.nodes.size() == 4);
   CHECK(command_of(programs, "web") ==
-        "exec env -C '{cwd}/tests/data/compose/shop' PORT=8000 STORE=redis://cache_db:6379 'GREETING=it'\\''s "
+        "exec env -C '{cwd}/tests/data/compose/shop' PORT=8000 STORE=redis://cache-db:6379 'GREETING=it'\\''s "
         "the "
         "shop: {''node} costs $5' python3 web.py");
   CHECK(command_of(programs, "worker, worker_2") ==
-        "exec env -C '{cwd}/tests/data/compose/shop' GREETING=worker STORE=redis://cache_db:6379 python3 "
+        "exec env -C '{cwd}/tests/data/compose/shop' GREETING=worker STORE=redis://cache-db:6379 python3 "
         "worker.py "
         "--every 500");
   CHECK(command_of(programs, "prepare") == "exec sh -c 'echo ready'");
   CHECK(command_of(programs, "cache_db") == "exec redis-server --appendonly yes --protected-mode no");
-  CHECK(programs.nodes.front().waits_for == std::vector<std::string>{"cache_db", "prepare"});
-  CHECK(is_told(programs.left_out, "`restart` (web, worker): "));
-  CHECK(is_told(programs.left_out, "`build` (web): "));
-  CHECK(is_told(programs.left_out, "`volumes` (worker): "));
-  CHECK(is_told(programs.left_out, "`cache-db`: renamed to `cache_db`"));
+  CHECK(programs.nodes.front().options.at("restart") == "always");
+  CHECK(programs.nodes.back().aliases == Assignments{{"cache_db", "cache-db"}});
+  CHECK(is_told(programs.left_out, "paths (web, worker): "));
   CHECK(is_told(programs.left_out, "variables (WHO): "));
   CHECK_FALSE(is_told(programs.left_out, "`environment`"));
 }
 
 TEST_CASE("the JSON of docker compose config needs no library for YAML") {
   const std::string json = read_file("tests/data/compose/config.json").value();
-  const ProgramNodes programs =
-      nodes_of(read_compose("config.json", json, ".", nullptr), std::filesystem::current_path());
+  const ProgramNodes programs = without_images({{{"config.json", json}}, ".", {}, nullptr});
   CHECK(command_of(programs, "cache") == "exec env 'PRICE=$5' valkey-server --protected-mode no");
-  CHECK(programs.left_out.empty());
-  CHECK_THROWS_WITH_AS(static_cast<void>(read_compose("c.yaml", "services:", ".", nullptr)),
+  CHECK(read_compose({{{"config.json", json}}, "."}).left_out.empty());
+  CHECK_THROWS_WITH_AS(static_cast<void>(read_compose({{{"c.yaml", "services:"}}, ".", {}, nullptr})),
                        doctest::Contains("docker compose -f c.yaml config --format json | "), BadInput);
 }
 
@@ -83,8 +80,11 @@ TEST_CASE("images of well-known servers start what they would start in a contain
       "exec etcd --name x");
   CHECK(command_of_x(R"({"image": "memcached", "command": "-m 64"})") == "exec memcached -m 64 -u root");
   CHECK(command_of_x(R"({"image": "python:3", "command": "python -m http.server"})") == "exec python3 -m http.server");
-  CHECK(command_of_x(R"({"image": "python:3"})").empty());
-  CHECK(command_of_x(R"({"image": "postgres"})").empty());
+  CHECK_THROWS_AS(command_of_x(R"({"image": "python:3"})"), BadInput);
+  CHECK_THROWS_AS(command_of_x(R"({"image": "postgres"})"), BadInput);
+  CHECK_THROWS_AS(command_of_x(R"({"image": "bitnami/etcd"})"), BadInput);
+  CHECK(command_of_x(R"({"image": "nginx", "command": "nginx -g 'daemon off;'"})") ==
+        command_of_x(R"({"image": "nginx"})"));
   CHECK(command_of_x(R"({"image": "postgres", "entrypoint": "a b", "command": ["c d"]})") == "exec a b 'c d'");
   const std::string nginx = command_of_x(R"({"image": "nginx", "volumes": ["./pages:/usr/share/nginx/html:ro"]})");
   CHECK(nginx.find("root \"''{cwd}/pages''\"") != std::string::npos);
@@ -98,6 +98,20 @@ TEST_CASE("volumes are in the node's own directory, and mounted paths stay in pl
         "mkdir -p var/etcd; exec etcd --data-dir var/etcd");
   CHECK(command_of_x(R"({"command": "/app/run /data", "working_dir": "/app", "volumes": ["./a b:/app", "/data"]})") ==
         "mkdir -p data; exec env -C '{cwd}/''a b' '{cwd}/''a b'/run \"$PWD\"/data");
+}
+
+#endif
+
+TEST_CASE("unsupported keys are named, at any depth") {
+  NEEDS(libyaml());
+  const std::string text =
+      "services: {a: {cap_add: [ALL], labels: [a], tty: false, healthcheck: {timeout: 9s}, "
+      "volumes: ['v:/v:nocopy'], deploy: {restart_policy: {max_attempts: 1}}}}";
+  const Compose compose = read_compose({{{"x", text}}, "."});
+  CHECK(compose.left_out.size() == 4);
+  for (const char* key :
+       {"cap_add", "healthcheck.timeout", "volumes.volume.nocopy", "deploy.restart_policy.max_attempts"})
+    CHECK(is_told(compose.left_out, fmt::format("`{}` (a): ", key)));
 }
 
 TEST_CASE("errors are reported with their location and a suggestion") {
@@ -117,14 +131,21 @@ TEST_CASE("errors are reported with their location and a suggestion") {
         {"services: {a: {image: '${A?it}'}}", "/services/a/image: A is not set: it"},
         {"services: {a: {scale: many}}", "/services/a/scale: expected a number from 0 to 100, found \"many\""},
         {"services: {a: {image: [x]}}", "/services/a/image: expected the name of an image, found "},
-        {"services: {a: {extends: b}}", "docker compose config"},
+        {"services: {a: {extends: b}}", "/services/a/extends: unknown service \"b\""},
+        {"services: {a: {extends: a}}", "services extend each other in a cycle"},
+        {"services: {a: {healthcheck: {tset: x}}}", "`healthcheck` has no key \"tset\""},
+        {"services: {a: {healthcheck: {test: [curl]}}}", "/healthcheck/test: expected [CMD, "},
+        {"services: {a: {depends_on: {b: {condition: healthy}}}, b: {}}", "expected one of service_started, "},
+        {"services: {a: {restart: sometimes}}", "/services/a/restart: expected one of no, always"},
+        {"services: {a: {stop_grace_period: 5}}", "expected a duration such as 1m30s"},
+        {"services: {a: {secrets: [key]}}", "/services/a/secrets/0: unknown secret \"key\""},
         {"services: {a: {}, a: {}}", "duplicate key \"a\": first used at 1:12"},
         {"services: {a: *b}", "the anchor &b is not defined before this alias"},
-        {"services: {a: {image: !reset x}}", "unknown tag !reset"},
+        {"services: {a: {image: !rest x}}", "unknown tag !rest"},
         {"a: 1\n---\nb: 1", "a second document begins here"},
         {"- a", "this is not a Compose file; expected \"services\""},
         {"", "this is not a Compose file"}}) {
-    CHECK_THROWS_WITH_AS(static_cast<void>(read_compose("x", text, folder.str())), doctest::Contains(error),
+    CHECK_THROWS_WITH_AS(static_cast<void>(read_compose({{{"x", text}}, folder.str()})), doctest::Contains(error),
                          scenario::BadScenario);
   }
 }
@@ -136,8 +157,8 @@ TEST_CASE("nested aliases do not exhaust memory") {
     const std::string before = fmt::format("*a{}", i - 1);
     text += fmt::format("x-{0}: &a{0} [{1}, {1}, {1}, {1}, {1}, {1}, {1}, {1}, {1}, {1}]\n", i, before);
   }
-  CHECK_THROWS_WITH_AS(static_cast<void>(read_compose("x", text, ".")), doctest::Contains("more than 1000000 values"),
-                       scenario::BadScenario);
+  CHECK_THROWS_WITH_AS(static_cast<void>(read_compose({{{"x", text}}, "."})),
+                       doctest::Contains("more than 1000000 values"), scenario::BadScenario);
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/intercept/compose/compose.hpp"
-#include "tools/intercept/compose/nodes.hpp"
+#include "tools/intercept/compose/host_node.hpp"
 
 namespace orrery::tools::dockerfile_test {
 namespace {
@@ -18,8 +18,11 @@ using Words = std::vector<std::string>;
 std::string command_of(const Folder& folder, std::string_view dockerfile, const std::string& more = "") {
   folder.write("Dockerfile", dockerfile);
   const std::string file = "{\"services\": {\"x\": {\"build\": " + (more.empty() ? "\".\"" : more) + "}}}";
-  const ProgramNodes programs = nodes_of(read_compose("x.json", file, folder.str()), folder.str());
-  return programs.nodes.empty() ? "" : programs.nodes.front().command;
+  const HostService host = host_service(read_compose({{{"x.json", file}}, folder.str()}).services.at(0), {});
+  ProgramNode node;
+  ProgramNodes project;
+  if (host.obstacle.empty()) configure_on_host(host, folder.str(), node, project);
+  return node.command;
 }
 
 TEST_CASE("the last stage determines the command, its directory and its variables") {
@@ -66,6 +69,12 @@ TEST_CASE("a service's own settings override those of its image") {
   CHECK(command_of(folder, file, "{\"context\": \".\", \"target\": \"one\"}") == "exec env -C '{cwd}' one");
   CHECK(command_of(folder, file, "\".\", \"command\": \"mine\"") == "exec env -C '{cwd}' two mine");
   CHECK(command_of(folder, file, "\".\", \"entrypoint\": \"mine\"") == "exec env -C '{cwd}' mine");
+}
+
+TEST_CASE("build arguments apply, and the image's PATH does not") {
+  const Folder folder;
+  CHECK(command_of(folder, "ARG BASE=memcached\nFROM $BASE\nARG N=1\nENV N=$N PATH=/venv/bin",
+                   R"({"args": ["N=2"]})") == "exec env -C '{cwd}' N=2 memcached -u root");
 }
 
 TEST_CASE("files that a build would produce are not available") {

@@ -94,7 +94,8 @@ TEST_CASE("only properties that can hold are declared") {
   CHECK_FALSE(unknown.contains("workload"));
   const Json web = made({"site=python3 -m http.server 8000 --bind 0.0.0.0"});
   CHECK(has(web["system"]["drivers"]["visitor"], "http://site:8000/"));
-  CHECK_FALSE(made({"n1=redis-server --requirepass x"}).contains("workload"));
+  CHECK(made({"n1=redis-server --requirepass x"})["system"]["password"] == "x");
+  CHECK_FALSE(made({"n1=redis-server --requirepass $X"}).contains("workload"));
 }
 
 /// The application of the following tests: Redis, two web servers, a worker and a test.
@@ -108,7 +109,7 @@ constexpr const char* shop_services = R"({"services": {
 /// The scenario that `new` generates for a Compose file and further arguments.
 Json generated_for(const std::string& services, const std::vector<std::string>& further = {}) {
   const Folder folder;
-  std::vector<std::string> arguments{"new", "x", "-o", folder.at("x"), "--programs", "-"};
+  std::vector<std::string> arguments{"new", "x", "-o", folder.at("x"), "--no-images", "--programs", "-"};
   arguments.insert(arguments.end(), further.begin(), further.end());
   const Ran ran = orrery(std::move(arguments), services);
   REQUIRE_MESSAGE(ran.status == 0, ran.err);
@@ -175,7 +176,9 @@ TEST_CASE("services that must complete become setup jobs, in the order of their 
       "migrate": {"command": "migrate"},
       "app": {"command": "serve",
               "depends_on": {"db": {}, "fill": {"condition": "service_completed_successfully"}}}}})");
-  REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--programs", file, "--setup", "last=true"}).status == 0);
+  REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--no-images", "--programs", file, "--without", "db", "--setup",
+                  "last=true"})
+              .status == 0);
   const std::string text = read_file(folder.at("x/scenario.json")).value();
   CHECK(has(text, R"("setup": {"migrate": "exec migrate", "fill": "exec fill", "last": "true"})"));
   CHECK(has(text, R"("waits_for": {"app": "fill"})"));  // db was skipped
@@ -188,7 +191,7 @@ TEST_CASE("the CI job installs the application's dependencies and fuzzes") {
   const std::string file = folder.write("c.json", R"({"services": {"redis": {"image": "redis"},
       "api": {"build": "api", "command": "gunicorn api:app"}, "web": {"build": "./web/", "command": "node web.js"},
       "jobs": {"command": "jobs", "volumes": ["./jobs:/src"]}}})");
-  REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--programs", file}).status == 0);
+  REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--no-images", "--programs", file}).status == 0);
   const std::string workflow = read_file(folder.at("x/ci.yml")).value();
   CHECK(has(workflow, " curl golang-go nodejs npm python3-pip redis-server\n"));
   CHECK(has(workflow, "/api && pip install --break-system-packages -r requirements.txt)\n"));
@@ -201,16 +204,18 @@ TEST_CASE("a service that only its image can start is given a command beside the
   const Folder folder;
   const std::string file =
       folder.write("c.json", R"({"services": {"db": {"image": "postgres"}, "cache": {"image": "redis", "scale": 2}}})");
-  const Ran without = orrery({"new", "x", "-o", folder.at("a"), "--programs", file});
-  CHECK(without.status == 0);
+  const Ran without = orrery({"new", "x", "-o", folder.at("a"), "--no-images", "--programs", file});
+  CHECK(without.status == 2);
   CHECK(has(without.err, "--programs 'db=COMMAND'"));
-  CHECK_FALSE(scenario_of(folder.at("a"))["system"]["nodes"].contains("db"));
-  const Ran with = orrery({"new", "x", "-o", folder.at("b"), "--programs", "db=sleep 9", "--programs", "-"},
-                          read_file(file).value());
+  CHECK_FALSE(folder.has("a"));
+  const Ran with =
+      orrery({"new", "x", "-o", folder.at("b"), "--programs", "db=sleep 9", "--no-images", "--programs", "-"},
+             read_file(file).value());
   CHECK_MESSAGE(with.status == 0, with.err);
   CHECK_FALSE(has(with.err, "COMMAND"));
   CHECK(scenario_of(folder.at("b"))["system"]["nodes"]["db"] == "sleep 9");
-  const Ran other = orrery({"new", "x", "-o", folder.at("c"), "--programs", file, "--programs", "cache=sleep 8"});
+  const Ran other = orrery({"new", "x", "-o", folder.at("c"), "--no-images", "--programs", file, "--without", "db",
+                            "--programs", "cache=sleep 8"});
   CHECK_MESSAGE(other.status == 0, other.err);
   CHECK(scenario_of(folder.at("c"))["system"]["nodes"] == Json{{"cache", "sleep 8"}});
 }
@@ -218,15 +223,18 @@ TEST_CASE("a service that only its image can start is given a command beside the
 need::Need yaml_support() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
 Ran new_from_case(const Folder& folder, const std::string& name) {
-  return orrery({"new", "x", "-o", folder.at(name), "--programs", "tests/data/compose/" + name + "/compose.yml"});
+  return orrery(
+      {"new", "x", "-o", folder.at(name), "--no-images", "--programs", "tests/data/compose/" + name + "/compose.yml"});
 }
 
 TEST_CASE("a service that cannot be imitated is refused, with what to do about it") {
   NEEDS(yaml_support());
   const Folder folder;
-  for (const auto& [name, message] : {std::pair{"flags", "--programs 'db=COMMAND'"},
-                                      {"bitnami-replica", "first is configured through REDIS_REPLICATION_MODE"},
-                                      {"bitnami-zookeeper", "z1 is configured through ZOO_SERVER_ID, ZOO_SERVERS"}}) {
+  for (const auto& [name, message] :
+       {std::pair{"flags", "--programs 'db=COMMAND'"},
+        {"databases", "--image mongo:8=mongo.tar --image nats:2.10=nats.tar"},
+        {"bitnami-replica", "first: only the scripts in its image read REDIS_REPLICATION_MODE"},
+        {"bitnami-zookeeper", "z1: only the scripts in its image read ZOO_SERVER_ID, ZOO_SERVERS"}}) {
     const Ran made = new_from_case(folder, name);
     CHECK(made.status == 2);
     CHECK_MESSAGE(has(made.err, message), made.err);

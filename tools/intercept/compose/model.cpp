@@ -1,0 +1,207 @@
+// Each file goes through the same steps before it is merged: variables, tags, long syntax, `extends`, `include`.
+#include "tools/intercept/compose/model.hpp"
+
+#include <optional>
+#include <span>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/language/words.hpp"
+#include "sim/scenario/reader.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/version.hpp"
+#include "tools/base/input/cells.hpp"
+#include "tools/base/input/plain_text.hpp"
+#include "tools/intercept/compose/long_syntax.hpp"
+#include "tools/intercept/compose/merge.hpp"
+#include "tools/intercept/compose/values.hpp"
+
+namespace orrery::tools {
+namespace {
+
+namespace fs = std::filesystem;
+using scenario::BadScenario;
+using scenario::JsonMember;
+using scenario::JsonValue;
+
+constexpr unsigned reference_depth_max = 32;
+
+void fill_in(JsonValue& value, Variables& variables) {
+  if (value.is(JsonValue::Kind::string)) try {
+      value.text = variables.filled_in(value.text);
+    } catch (const BadText& error) {
+      throw BadScenario(value.error(error.what()));
+    }
+  for (JsonValue& item : value.items) fill_in(item, variables);
+  for (JsonMember& member : value.members) fill_in(member.value, variables);
+}
+
+JsonValue read_document(const ComposeFile& file, YamlReader read_yaml) {
+  if (const auto foreign = foreign_letter(file.text)) throw BadInput(fmt::format("{}: {}", file.name, *foreign));
+  if (trimmed(file.text).starts_with('{')) return scenario::read_json(file.name, file.text);
+  if (read_yaml != nullptr) return read_yaml(file.name, file.text);
+  throw BadInput(
+      fmt::format("{0}: this program was built without libyaml (on Debian: libyaml-dev); convert the file to JSON "
+                  "instead: docker compose -f {0} config --format json | {1} new NAME --programs -",
+                  file.name, program_name()));
+}
+
+ComposeFile referenced_file(const JsonValue& reference, const fs::path& folder) {
+  const std::string written = scalar_of(reference, "the path of a file");
+  const fs::path path = (folder / written).lexically_normal();
+  PlainText plain = read_plain(path);
+  if (!plain.why_not.empty()) throw BadScenario(reference.error(fmt::format("{}: {}", written, plain.why_not)));
+  return {path.string(), std::move(plain.text)};
+}
+
+/// The variables of `outer` take precedence over those of the project's files.
+Variables project_variables(const ComposeInput& input, const Variables& outer) {
+  Variables variables = outer;
+  const bool is_default = input.env_files.empty();
+  for (const std::string& file : is_default ? std::vector{(input.folder / ".env").string()} : input.env_files) {
+    const PlainText plain = read_plain(file);
+    if (!plain.why_not.empty() && !is_default) throw BadInput(fmt::format("{}: {}", file, plain.why_not));
+    EnvVariables own = read_env(file, plain.text, variables);
+    std::erase_if(own, [&outer](const auto& each) { return outer.find(each.first).has_value(); });
+    variables.add(own);
+  }
+  return variables;
+}
+
+/// Compose keeps only the characters that the name of an image may have.
+std::string normalized_project_name(const std::string& written) {
+  std::string name = sim::lower_case(written);
+  std::erase_if(name, [](char letter) { return !scenario::is_name(std::string{'a', letter}, true); });
+  name.erase(0, name.find_first_not_of("_-"));
+  return name.empty() ? "default" : name;
+}
+
+class ModelLoader {
+ public:
+  /// `depth`: how many projects include this one.
+  ModelLoader(const ComposeInput& input, const Variables& outer, unsigned depth) : input_(input), depth_(depth) {
+    model_.scope = {input.folder, project_variables(input, outer)};
+  }
+
+  ComposeModel load() {
+    name_project();
+    for (const ComposeFile& file : input_.files) add_file(parse_file(file, input_.folder));
+    const Variables& variables = model_.scope.variables;
+    model_.used_variables.insert(variables.used().begin(), variables.used().end());
+    model_.unset_variables.insert(variables.unset().begin(), variables.unset().end());
+    return std::move(model_);
+  }
+
+ private:
+  struct ParsedFile {
+    JsonValue document;
+    std::vector<KeyPath> tagged;
+    fs::path folder;
+  };
+
+  /// The name comes first, because the files can refer to it as a variable.
+  void name_project() {
+    Variables& variables = model_.scope.variables;
+    std::string name = (fs::absolute(input_.folder) / "").lexically_normal().parent_path().filename().string();
+    for (const ComposeFile& file : input_.files) {
+      JsonValue document = read_document(file, input_.read_yaml);
+      if (JsonValue* const written = document.members.value_of("name")) {
+        fill_in(*written, variables);
+        if (!written->text.empty()) name = written->text;
+      }
+    }
+    model_.name = normalized_project_name(variables.find("COMPOSE_PROJECT_NAME").value_or(name));
+    variables.add({{"COMPOSE_PROJECT_NAME", model_.name}});
+  }
+
+  ParsedFile parse_file(const ComposeFile& file, const fs::path& folder) {
+    JsonValue document = read_document(file, input_.read_yaml);
+    if (!document.is(JsonValue::Kind::object))
+      throw BadScenario(document.error("this is not a Compose file", "\"services\""));
+    check_mapping(document, "a Compose file", "configs include models name networks secrets services version volumes");
+    std::vector<KeyPath> tagged = take_merge_tags(document);
+    fill_in(document, model_.scope.variables);
+    to_long_syntax(document, folder);
+    return {std::move(document), std::move(tagged), folder};
+  }
+
+  void add_file(const ParsedFile& file) {
+    JsonValue document = file.document;
+    if (JsonValue* const services = document.members.value_of("services"))
+      for (JsonMember& service : services->members) service.value = extended_service(file, service, 0);
+    document.members.erase("include");
+    for (const JsonValue* entry : each_of(scenario::given(file.document, "include"))) include(*entry, document);
+    for (const KeyPath& path : file.tagged) erase_at_path(model_.document, path);
+    merge_compose_file(model_.document, document);
+  }
+
+  JsonValue extended_service(const ParsedFile& file, const JsonMember& service, unsigned depth) {
+    const JsonValue* const extends = scenario::given(service.value, "extends");
+    if (extends == nullptr) return service.value;
+    check_mapping(*extends, "`extends`", "file service");
+    if (depth == reference_depth_max) throw BadScenario(extends->error("services extend each other in a cycle"));
+    std::optional<ParsedFile> other;
+    if (const JsonValue* const reference = scenario::given(*extends, "file")) {
+      const ComposeFile text = referenced_file(*reference, file.folder);
+      other = parse_file(text, fs::path(text.name).parent_path());
+    }
+    const ParsedFile& home = other ? *other : file;
+    const std::string name = scalar_in(*extends, "service", "the name of a service");
+    JsonValue result = extended_service(home, definition_of(home.document, "service", name, *extends), depth + 1);
+    for (const KeyPath& path : file.tagged)
+      if (path.size() > 2 && path[0] == "services" && path[1] == service.key)
+        erase_at_path(result, std::span(path).subspan(2));
+    merge_service(result, service.value);
+    result.members.erase("extends");
+    return result;
+  }
+
+  [[nodiscard]] ComposeInput included_input(const JsonValue& entry) const {
+    const bool is_long = entry.is(JsonValue::Kind::object);
+    if (is_long) check_mapping(entry, "`include`", "env_file path project_directory");
+    ComposeInput input{{}, {}, {}, input_.read_yaml};
+    for (const JsonValue* path : each_of(is_long ? scenario::given(entry, "path") : &entry))
+      input.files.push_back(referenced_file(*path, input_.folder));
+    if (input.files.empty()) throw BadScenario(entry.error("expected the \"path\" of a Compose file"));
+    const std::string directory = scalar_in(entry, "project_directory", "a directory");
+    input.folder = directory.empty() ? fs::absolute(input.files.front().name).parent_path() : input_.folder / directory;
+    for (const JsonValue* path : each_of(scenario::given(entry, "env_file")))
+      input.env_files.push_back(referenced_file(*path, input_.folder).name);
+    return input;
+  }
+
+  void include(const JsonValue& entry, JsonValue& document) {
+    if (depth_ == reference_depth_max) throw BadScenario(entry.error("files include each other in a cycle"));
+    const ComposeInput input = included_input(entry);
+    ComposeModel other = ModelLoader(input, model_.scope.variables, depth_ + 1).load();
+    for (const JsonMember& service : members_in(other.document, "services")) {
+      model_.included.emplace(service.key, other.scope_of(service.key));
+      const JsonMember* const own = members_in(document, "services").find(service.key);
+      if (own == nullptr) continue;
+      if (scenario::canonical_text(own->value) != scenario::canonical_text(service.value))
+        throw BadScenario(own->error(fmt::format("{} defines this service too", input.files.front().name),
+                                     "another name, or an override file for -f"));
+      erase_at_path(document, KeyPath{"services", service.key});  // two files have included the same one
+    }
+    merge_compose_file(other.document, document);
+    document = std::move(other.document);
+    model_.used_variables.merge(other.used_variables);
+    model_.unset_variables.merge(other.unset_variables);
+  }
+
+  const ComposeInput& input_;
+  unsigned depth_;
+  ComposeModel model_;
+};
+
+}  // namespace
+
+const ProjectScope& ComposeModel::scope_of(const std::string& service) const {
+  const auto found = included.find(service);
+  return found == included.end() ? scope : found->second;
+}
+
+ComposeModel load_compose_model(const ComposeInput& input) { return ModelLoader(input, Variables(), 0).load(); }
+
+}  // namespace orrery::tools

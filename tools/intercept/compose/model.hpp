@@ -1,0 +1,48 @@
+// Combines Compose files into one document, as `docker compose config` does.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/json_document.hpp"
+#include "tools/intercept/compose/variables.hpp"
+#include "tools/intercept/compose/yaml.hpp"
+
+namespace orrery::tools {
+
+struct ComposeFile {
+  std::string name;  ///< for messages
+  std::string text;  ///< YAML or JSON
+};
+
+struct ComposeInput {
+  std::vector<ComposeFile> files;        ///< at least one; later ones override earlier ones
+  std::filesystem::path folder;          ///< the project directory, to which their paths are relative
+  std::vector<std::string> env_files{};  ///< empty: `.env` in `folder`
+  YamlReader read_yaml = yaml_reader();
+};
+
+/// A project has a directory and variables of its own, even if another project includes it.
+struct ProjectScope {
+  std::filesystem::path folder;
+  Variables variables{true};
+};
+
+struct ComposeModel {
+  std::string name;              ///< of the project
+  scenario::JsonValue document;  ///< in the long syntax, without `extends` and `include`
+  ProjectScope scope;
+  std::map<std::string, ProjectScope> included;  ///< keyed by the services that come from other projects
+  std::set<std::string> used_variables;
+  std::set<std::string> unset_variables;
+
+  [[nodiscard]] const ProjectScope& scope_of(const std::string& service) const;
+};
+
+/// Throws BadInput and scenario::BadScenario.
+[[nodiscard]] ComposeModel load_compose_model(const ComposeInput& input);
+
+}  // namespace orrery::tools
