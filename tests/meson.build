@@ -138,6 +138,11 @@ endforeach
 foreach name : ['doctor', 'images']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
+# The checkers of workloads: for files, for printed histories, and with the driver kit.
+test('workloads', python, args: [files('tools/check/workloads_test.py'), orrery], suite: 'unit', timeout: test_time)
+foreach name : ['driver_kit', 'printed_history']
+  test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
+endforeach
 # The network interfaces of a node.
 test('interfaces', python, args: [files('tools/intercept/interfaces_test.py'), orrery], suite: 'unit', timeout: test_time)
 

@@ -31,7 +31,7 @@ class Phases {
   };
 
   virtual ~Phases() = default;
-  /// Whether the run has jobs or readiness checks. If not, only finish() is called.
+  /// Whether the run has jobs or readiness checks. If not, only finish() and check_whole_run() are called.
   [[nodiscard]] virtual bool is_active() const = 0;
   /// Called after every event, and at next_time().
   [[nodiscard]] virtual Requests advance(const WorldView& world, const Progress& progress) = 0;
@@ -43,6 +43,8 @@ class Phases {
   [[nodiscard]] virtual bool is_over() const = 0;
   /// Called once, when the run has reached its end without a violation.
   [[nodiscard]] virtual std::optional<Overdue> finish(const WorldView& world, Duration now) = 0;
+  /// Called after finish(), or instead of it if the scenario's "stop" ends the run, unless there is a violation.
+  [[nodiscard]] virtual std::optional<Overdue> check_whole_run() = 0;
 };
 
 }  // namespace orrery

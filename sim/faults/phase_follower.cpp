@@ -45,8 +45,9 @@ bool PhaseFollower::after(World& world, const Plan& plan, Faults& faults) {
 
 void PhaseFollower::settle(World& world, const Plan& plan) {
   Phases* const phases = world.setup().parts.phases.get();
-  if (phases != nullptr && world.violation() == nullptr)
-    report_overdue(world, plan, phases->finish(world, world.now()));
+  if (phases == nullptr) return;
+  if (!world.stopped()) report_overdue(world, plan, phases->finish(world, world.now()));
+  if (world.violation() == nullptr) report_overdue(world, plan, phases->check_whole_run());
 }
 
 }  // namespace orrery::sim

@@ -91,6 +91,8 @@ void PlanDirector::after(World& world, const Happening& happening) {
   if (phases_.after(world, *plan_, faults_)) {
     settle(world);
     world.stop();
+  } else if (plan_->stop && world.stopped()) {
+    PhaseFollower::settle(world, *plan_);
   }
 }
 

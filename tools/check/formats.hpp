@@ -5,6 +5,9 @@
 
 namespace orrery::tools {
 
+/// Skips blanks, and comments from `# ` or `//` to the end of the line. Without a space, `#` begins an EDN tag.
+void skip_comments(Cursor& cursor);
+
 /// Detects the format and reads it.
 void read_any_format(Cursor& cursor, RawHistory& raw);
 

@@ -26,6 +26,8 @@ bool part_records(RawHistory& raw);
 void unwrap_transactions(RawHistory& raw);
 /// Fails if reads and writes are lists of operations on several registers, rather than on one object.
 void refuse_multi_registers(const RawHistory& raw);
+/// Fails if the history is from jepsen.tests.causal-reverse, which only looks like that of a register.
+void refuse_causal_reverse(const RawHistory& raw);
 /// Whether every value is `[key value]`, as in Jepsen's independent tests, and some cannot be anything else. Adds a
 /// remark if only some values have that form.
 [[nodiscard]] bool has_keys_in_values(RawHistory& raw);

@@ -37,7 +37,7 @@ class JsonReader {
   }
 
  private:
-  void skip() { cursor_.skip_blanks(true); }
+  void skip() { skip_comments(cursor_); }
 
   void events() {
     const Place begin = cursor_.place();

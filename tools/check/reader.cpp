@@ -65,8 +65,17 @@ void read_format(Cursor& cursor, RawHistory& raw) {
 
 }  // namespace
 
+void skip_comments(Cursor& cursor) {
+  const auto is_at_comment = [&] {
+    const std::string_view start = cursor.rest().substr(0, 2);
+    return start == "# " || start == "##" || start == "#\n" || start == "#\r" || start == "//";
+  };
+  for (cursor.skip_blanks(true); is_at_comment(); cursor.skip_blanks(true))
+    cursor.take_while([](char) { return true; });
+}
+
 void read_any_format(Cursor& cursor, RawHistory& raw) {
-  cursor.skip_blanks(true);
+  skip_comments(cursor);
   if (cursor.at_end()) cursor.fail("the file is empty; expected a history");
   read_format(cursor, raw);
 }
@@ -114,6 +123,7 @@ ReadHistory read_history(std::string_view name, std::string_view text, const Rea
   Cursor cursor(name, text);
   RawHistory raw(cursor, options.meanings);
   read_any_format(cursor, raw);
+  if (options.model == nullptr && raw.model.empty()) refuse_causal_reverse(raw);
   return interpret(raw, options);
 }
 

@@ -23,11 +23,12 @@ struct Workload {
   std::string_view what;
 };
 constexpr std::array workloads{
-    Workload{"drain", "a queue that is drained at the end; use Jepsen's total-queue checker"},
-    Workload{"transfer", "transfers between accounts; use jepsen.tests.bank"},
-    Workload{"generate", "unique ID generation; use Jepsen's unique-ids checker"},
-    Workload{"send", "Kafka-style logs; use jepsen.tests.kafka"},
-    Workload{"poll", "Kafka-style logs; use jepsen.tests.kafka"},
+    Workload{"drain", "a queue that is drained at the end (Jepsen's total-queue); use --workload queue"},
+    Workload{"transfer", "transfers between accounts; use --workload bank"},
+    Workload{"generate", "unique ID generation; use --workload unique-ids"},
+    Workload{"send", "Kafka-style logs; use --workload log"},
+    Workload{"poll", "Kafka-style logs; use --workload log"},
+    Workload{"read-init", "a test of causal consistency, which is not supported; use jepsen.tests.causal"},
     Workload{"insert", "predicates in transactions; use jepsen.tests.adya"},
 };
 
@@ -90,6 +91,27 @@ void refuse_multi_registers(const RawHistory& raw) {
           "this read is a list of reads, [[:r KEY nil] ...]: no model reads and writes several registers at once; "
           "--isolation checks such operations as transactions, provided that no value is written twice");
   }
+}
+
+void refuse_causal_reverse(const RawHistory& raw) {
+  const Values& values = raw.values;
+  const Entry* set_read = nullptr;
+  bool has_writes = false;
+  for (const Entry& each : raw.entries) {
+    if (each.op == absent || each.value == absent || is_nemesis(values, each)) continue;
+    const bool is_pair = values.kind(each.value) == ValueKind::list && values.length(each.value) == 2;
+    const ValueKind kind = values.kind(is_pair ? values.last_of(each.value) : each.value);
+    const std::string name = name_of(values, each.op);
+    if (name == "write" && kind == ValueKind::integer)
+      has_writes = true;
+    else if (name != "read" || (kind != ValueKind::set && kind != ValueKind::nil))
+      return;
+    if (kind == ValueKind::set && set_read == nullptr) set_read = &each;
+  }
+  if (has_writes && set_read != nullptr)
+    raw.cursor().fail(set_read->place,
+                      "writes are numbers and reads are sets of them: this is a test for the causal reverse anomaly, "
+                      "which is not supported; use jepsen.tests.causal-reverse");
 }
 
 bool has_keys_in_values(RawHistory& raw) {

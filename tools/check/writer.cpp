@@ -68,6 +68,14 @@ void HistoryWriter::on_finish(const sim::World& world, NodeId client, const Fini
   write(json_line(item));
 }
 
+void HistoryWriter::on_fact(const sim::World& world, NodeId, const Message& fact) {
+  if (plan_.system->name != "programs") return;
+  const PrintedEntries::Lines lines = printed_.take(fact, world.now());
+  if (lines.text.empty()) return;
+  if (model_.empty() && !lines.model.empty()) begin(lines.model);
+  if (lines.model.empty() || lines.model == model_) write(lines.text);
+}
+
 void HistoryWriter::on_fault(const sim::World& world, const FaultNote& note) {
   std::string text(note.verb);
   for (const NodeId node : note.nodes) text += fmt::format(" {}", world.name(node));

@@ -10,6 +10,7 @@
 
 #include "sim/plan/plan.hpp"
 #include "sim/world/observer.hpp"
+#include "tools/check/printed_entries.hpp"
 
 namespace orrery::tools {
 
@@ -25,6 +26,7 @@ class HistoryWriter final : public sim::Observer {
 
   void on_invoke(const sim::World& world, NodeId client, const orrery::Operation& operation) override;
   void on_finish(const sim::World& world, NodeId client, const Finish& finish) override;
+  void on_fact(const sim::World& world, NodeId node, const Message& fact) override;
   void on_fault(const sim::World& world, const FaultNote& note) override;
 
  private:
@@ -33,6 +35,7 @@ class HistoryWriter final : public sim::Observer {
 
   const sim::Plan& plan_;
   Sink sink_;
+  PrintedEntries printed_{plan_.system_setup};
   std::string_view model_;  ///< empty: nobody has called yet
   std::string before_;      ///< lines of that time
   std::set<NodeId> open_;   ///< clients whose operation is a call of the model and has not ended

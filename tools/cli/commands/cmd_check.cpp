@@ -1,5 +1,5 @@
-// orrery check: checks recorded histories for linearizability or transaction isolation, and explains and draws
-// violations.
+// orrery check: checks recorded histories for linearizability, transaction isolation or the invariants of a workload,
+// and explains and draws violations.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -25,6 +25,7 @@
 #include "tools/check/micro_ops.hpp"
 #include "tools/check/picture.hpp"
 #include "tools/check/second_opinion.hpp"
+#include "tools/check/workload_request.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/render/diagrams/render.hpp"
 #include "tools/search/reports/history_report.hpp"
@@ -40,6 +41,7 @@ struct CheckOptions {
   std::vector<std::string> files;
   std::string model;
   std::string isolation;
+  WorkloadArguments workload;
   isolation::Assumptions::Keys keys = isolation::Assumptions::Keys::any;
   std::string diagram;
   diagrams::ThemeName theme = diagrams::ThemeName::light;
@@ -154,6 +156,7 @@ struct CheckRequest {
   std::optional<isolation::Model> isolation;
   std::chrono::milliseconds explain_for = kExplainFor;
   bool explains = false;
+  WorkloadRequest workload = {};
   std::map<std::string, std::vector<std::string>> etcd_files = {};  ///< the client files of each etcd report
 };
 
@@ -179,9 +182,21 @@ std::string_view option_not_for_etcd(const CheckOptions& options) {
   if (!options.isolation.empty()) return "--isolation";
   if (!options.initial_text.empty()) return "--initial";
   if (options.keyed) return "--keyed";
+  if (!options.workload.first_given().empty()) return options.workload.first_given();
   if (options.nil == NilReads::any) return "--nil any";
   if (!options.members.empty()) return "--member";
   if (options.order == ReadingOptions::Order::lines) return "--order lines";
+  return options.weaker ? "--weaker" : "";
+}
+
+/// Likewise for the checkers of workloads.
+std::string_view option_not_for_workloads(const CheckOptions& options) {
+  if (!options.model.empty()) return "--model";
+  if (!options.initial_text.empty()) return "--initial";
+  if (options.initial_unknown) return "--initial-unknown";
+  if (options.keys != isolation::Assumptions::Keys::any) return "--keys";
+  if (options.nil == NilReads::any) return "--nil any";
+  if (!options.diagram.empty()) return "--diagram";
   return options.weaker ? "--weaker" : "";
 }
 
@@ -223,6 +238,7 @@ CheckRequest check_request_from(const CheckOptions& options) {
                    options.order,
                    options.initial_unknown};
   asked.isolation = isolation_of(options);
+  asked.workload = workload_request_from(options.workload, asked.isolation);
   asked.explains = options.explain || !options.diagram.empty() || asked.files.size() == 1;
   return asked;
 }
@@ -233,11 +249,13 @@ class Checking {
   Checking(Console& console, const CheckOptions& options, const CheckRequest& asked)
       : console_(console), options_(options), asked_(asked) {}
 
-  CheckedHistory run(const std::string& file) {
+  /// A file that has both workloads and other operations gets a result for each.
+  std::vector<CheckedHistory> run(const std::string& file) {
     std::size_t size = size_of(file);
     try {
       if (const auto report = asked_.etcd_files.find(file); report != asked_.etcd_files.end())
-        return judged_etcd(file, report->second, [&](const std::string& each) { return text_of_file(console_, each); });
+        return only(
+            judged_etcd(file, report->second, [&](const std::string& each) { return text_of_file(console_, each); }));
       return judged(file, size);
     } catch (const std::bad_alloc&) {
       throw BadInput(out_of_memory(file == "-" ? "standard input" : file, size));
@@ -245,18 +263,53 @@ class Checking {
   }
 
  private:
+  using Start = std::chrono::steady_clock::time_point;
+
+  static std::vector<CheckedHistory> only(CheckedHistory checked) {
+    std::vector<CheckedHistory> all;
+    all.push_back(std::move(checked));
+    return all;
+  }
+
   /// Sets `size` to the size of the text once it is known.
-  CheckedHistory judged(const std::string& file, std::size_t& size) {
-    const auto begin = std::chrono::steady_clock::now();
-    CheckedHistory checked;
-    checked.file = file == "-" ? "standard input" : file;
+  std::vector<CheckedHistory> judged(const std::string& file, std::size_t& size) {
+    const Start begin = std::chrono::steady_clock::now();
+    const std::string name = file == "-" ? "standard input" : file;
     std::string text = text_of_file(console_, file);
     size = text.size();
-    if (is_etcd_record(text))
-      return judged_etcd(checked.file, {checked.file}, [&](const auto&) { return std::move(text); });
+    if (is_etcd_record(text)) return only(judged_etcd(name, {name}, [&](const auto&) { return std::move(text); }));
+    std::optional<WorkloadFile> read = read_workloads(name, text, asked_.reading, asked_.workload);
+    if (!read) return only(judged_objects(name, std::move(text), begin));
+    std::vector<CheckedHistory> all = only(judged_workloads(name, *read, begin));
+    if (!read->rest.empty())
+      all.push_back(judged_objects(name, std::move(read->rest), std::chrono::steady_clock::now()));
+    return all;
+  }
+
+  CheckedHistory judged_workloads(const std::string& name, const WorkloadFile& read, Start begin) {
+    if (const std::string_view option = option_not_for_workloads(options_); !option.empty())
+      throw BadInput(
+          fmt::format("{}: {} does not apply to the workload {}", name, option, read.operations.begin()->first));
+    CheckedHistory checked;
+    checked.file = name;
+    const CheckedWorkloads& own = checked.workloads.emplace(check_workloads(name, read));
+    checked.verdict = own.verdict();
+    checked.wall_ns =
+        static_cast<std::uint64_t>((std::chrono::steady_clock::now() - begin) / std::chrono::nanoseconds(1));
+    say(console_.painted(checked.verdict == Verdict::yes ? Paint::good : Paint::bad, own.line()) + '\n' +
+        own.details());
+    return checked;
+  }
+
+  CheckedHistory judged_objects(const std::string& name, std::string text, Start begin) {
+    CheckedHistory checked;
+    checked.file = name;
     if (asked_.isolation || (asked_.reading.model == nullptr && has_transactions(text)))
       return judged_transactions(checked.file, std::move(text), begin);
     checked.read = read_history(checked.file, text, asked_.reading);
+    if (option_not_for_workloads(options_).empty() && has_only_balances(checked.read))
+      return judged_workloads(
+          name, read_workloads(name, text, asked_.reading, {&checkers::workload_named("bank")}).value(), begin);
     if (checked.read.others.empty()) std::string().swap(text);
     if (checked.read.model == nullptr)
       throw BadInput(
@@ -279,6 +332,10 @@ class Checking {
       throw BadInput(error.line() == 0 ? fmt::format("{}: {}", checked.file, error.what())
                                        : fmt::format("{}:{}:1: {}", checked.file, error.line(), error.what()));
     }
+    if (const std::string_view model = checked.read.model->name();
+        checked.verdict != Verdict::yes && (model == "set" || model == "counter" || model == "queue"))
+      say(fmt::format(
+          "  --workload {0} checks only what Jepsen requires of a {0}, which is less than linearizability\n", model));
     if (options_.weaker) judge_weaker(checked);
     return checked;
   }
@@ -394,8 +451,10 @@ int check_command(Console& console, const CheckOptions& options) {
   std::array<std::uint64_t, 3> counts{};
   for (const std::string& file : asked.files) {
     try {
-      histories.push_back(Checking(console, options, asked).run(file));
-      ++counts[static_cast<std::size_t>(histories.back().verdict)];
+      for (CheckedHistory& checked : Checking(console, options, asked).run(file)) {
+        ++counts[static_cast<std::size_t>(checked.verdict)];
+        histories.push_back(std::move(checked));
+      }
     } catch (const BadInput& error) {
       if (asked.files.size() == 1) throw;
       console.err << program_name() << ": " << visible(error.what()) << '\n';
@@ -410,8 +469,8 @@ int check_command(Console& console, const CheckOptions& options) {
       return count > 0 ? fmt::format(", {} {}", count, what) : std::string();
     };
     const bool of_objects =
-        std::ranges::none_of(histories, [](const auto& each) { return each.transactions.has_value(); });
-    console.out << fmt::format("{} histories: {} {}, {} not{}{}\n", asked.files.size(), counts[0],
+        std::ranges::none_of(histories, [](const auto& each) { return each.transactions || each.workloads; });
+    console.out << fmt::format("{} histories: {} {}, {} not{}{}\n", histories.size() + unreadable.size(), counts[0],
                                of_objects ? "linearizable" : "valid", counts[1], also(counts[2], "unknown"),
                                also(unreadable.size(), "unreadable"));
   }
@@ -437,6 +496,14 @@ Action add_check(Program& program) {
   command.option("--isolation MODEL", options->isolation,
                  "the isolation level to check: read-uncommitted, read-committed, snapshot, repeatable-read, "
                  "serializable, strong-session-... or strong-... (default: strict-serializable)");
+  command.option("--workload NAME", options->workload.name,
+                 "use the checker of a Jepsen workload: bank, counter, lock, log (kafka), queue (total-queue), set "
+                 "(set-full) or unique-ids (default: inferred from operations that no model has)");
+  command.option("--allow ANOMALIES", options->workload.allow,
+                 "the anomalies that a workload may have, such as bank.negative,set.stale, or none (default: what the "
+                 "file says, or what Jepsen allows)");
+  command.option("--total AMOUNT", options->workload.total,
+                 "the sum of a bank's balances (default: as in the first read)");
   using Keys = isolation::Assumptions::Keys;
   command.choice<Keys>(
       "--keys", options->keys, {{"sequential", Keys::sequential}, {"linearizable", Keys::linearizable}},

@@ -8,23 +8,18 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
+#include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/history/monitor.hpp"
-#include "tools/intercept/nodes/facts.hpp"
+#include "algorithms/process/options.hpp"
 
 namespace orrery::programs {
 namespace {
 
 using Json = nlohmann::json;
-
-enum : std::size_t { linearizable };
-constexpr std::array<ClaimInfo, 1> history_infos{{
-    {"programs.history", ClaimKind::always, "the history of operations that the programs print is linearizable", {}},
-}};
 
 constexpr std::array<std::pair<std::string_view, Call>, 7> other_names{{{"get", Call::read},
                                                                         {"put", Call::write},
@@ -47,86 +42,58 @@ HistoryValue value_of(const Json& value) {
   return value.is_string() ? value.get<std::string>() : value.dump();
 }
 
-const Operated* entry_in(const Effect& effect) {
-  const auto* const observed = std::get_if<Observe>(&effect);
-  return observed == nullptr ? nullptr : observed->fact.as<Operated>();
+const history::Model* model_of_option(const std::string& name) {
+  if (const history::Model* const model = history::model_named(name)) return model;
+  std::vector<std::string_view> known;
+  for (const history::Model* each : history::models()) known.push_back(each->name());
+  throw OptionError("history", fmt::format("expected one of {}, found {}", fmt::join(known, ", "), name));
 }
-
-class HistoryJudge final : public Judge {
- public:
-  explicit HistoryJudge(const history::Model& model) : model_(&model), monitor_(model) {}
-
-  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return history_infos; }
-  [[nodiscard]] bool concerns(const Step& step) const override {
-    return std::any_of(step.effects.begin(), step.effects.end(), entry_in);
-  }
-  void judge(const Step& step, Verdicts& verdicts) override {
-    for (const Effect& effect : step.effects) {
-      const Operated* const entry = entry_in(effect);
-      if (entry == nullptr) continue;
-      const std::string trouble = take(*entry, step.now);
-      const std::optional<history::Monitor::Broken>& broken = monitor_.broken();
-      verdicts.check(linearizable, trouble.empty() && !broken, step.node, [&] {
-        return broken ? words_of(*broken)
-                      : fmt::format("{} printed an invalid history entry for {}: {}", step.world.name(step.node),
-                                    entry->process, trouble);
-      });
-    }
-  }
-  [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<HistoryJudge>(*this); }
-
- private:
-  /// Describes the violation, using the process names that the programs printed.
-  [[nodiscard]] std::string words_of(const history::Monitor::Broken& broken) const {
-    std::string states = broken.states + " ";
-    std::string who;
-    for (const auto& [name, number] : processes_) {
-      const std::string numbered = fmt::format("process {} ", number);
-      for (std::size_t at = 0; (at = states.find(numbered, at)) != std::string::npos; at += name.size())
-        states.replace(at, numbered.size() - 1, name);
-      if (number == broken.operation.process) who = name;
-    }
-    states.pop_back();
-    return fmt::format("`{}` by {} cannot be linearized: {} could only have been {}", broken.text, who,
-                       broken.key.empty() ? "the object" : broken.key, states);
-  }
-
-  /// Records the entry. Returns an error message, or an empty string if the entry is valid.
-  std::string take(const Operated& entry, Duration now) {
-    const std::uint32_t process =
-        processes_.try_emplace(entry.process, static_cast<std::uint32_t>(processes_.size())).first->second;
-    const std::string& type = entry.type;
-    if (type != "invoke") {
-      const std::optional<Outcome> outcome =
-          type == "info" ? std::optional(Outcome::unknown) : value_named<Outcome>(type);
-      if (!outcome) return fmt::format("expected the type invoke, ok, fail or info, found {}", type);
-      if (!monitor_.has_open(process)) return "it completes an operation that was not invoked";
-      monitor_.finish(process, *outcome, value_of(Json::parse(entry.result, nullptr, false)), now);
-      return {};
-    }
-    const std::string& word = entry.op;
-    const std::optional<Call> call = call_of(word);
-    if (!call || !model_->knows(*call)) return fmt::format("a {} has no operation \"{}\"", model_->name(), word);
-    // A process that has crashed starts over.
-    if (monitor_.has_open(process)) monitor_.finish(process, Outcome::unknown, {}, now);
-    const Json value = Json::parse(entry.value, nullptr, false);
-    HistoryCall asked{*call, entry.key, value_of(value), {}};
-    if (*call == Call::cas) {
-      if (!value.is_array() || value.size() != 2) return "expected [EXPECTED, NEW] as the value of a cas";
-      asked.argument = value_of(value[0]);
-      asked.second = value_of(value[1]);
-    }
-    monitor_.invoke(process, asked, now);
-    return {};
-  }
-
-  const history::Model* model_;
-  history::Monitor monitor_;
-  std::map<std::string, std::uint32_t, std::less<>> processes_;
-};
 
 }  // namespace
 
-std::unique_ptr<Judge> make_history_judge(const history::Model& model) { return std::make_unique<HistoryJudge>(model); }
+ClientHistory::ClientHistory(const std::string& model) : model_(model_of_option(model)), monitor_(*model_) {}
+
+std::string ClientHistory::evidence() const {
+  const history::Monitor::Broken& broken = monitor_.broken().value();
+  std::string states = broken.states + " ";
+  std::string who;
+  for (const auto& [name, number] : processes_) {
+    const std::string numbered = fmt::format("process {} ", number);
+    for (std::size_t at = 0; (at = states.find(numbered, at)) != std::string::npos; at += name.size())
+      states.replace(at, numbered.size() - 1, name);
+    if (number == broken.operation.process) who = name;
+  }
+  states.pop_back();
+  return fmt::format("`{}` by {} cannot be linearized: {} could only have been {}", broken.text, who,
+                     broken.key.empty() ? "the object" : broken.key, states);
+}
+
+std::string ClientHistory::take(const Operated& entry, Duration now) {
+  const std::uint32_t process =
+      processes_.try_emplace(entry.process, static_cast<std::uint32_t>(processes_.size())).first->second;
+  const std::string& type = entry.type;
+  if (type != "invoke") {
+    const std::optional<Outcome> outcome =
+        type == "info" ? std::optional(Outcome::unknown) : value_named<Outcome>(type);
+    if (!outcome) return fmt::format("expected the type invoke, ok, fail or info, found {}", type);
+    if (!monitor_.has_open(process)) return "it completes an operation that was not invoked";
+    monitor_.finish(process, *outcome, value_of(Json::parse(entry.result, nullptr, false)), now);
+    return {};
+  }
+  const std::string& word = entry.op;
+  const std::optional<Call> call = call_of(word);
+  if (!call || !model_->knows(*call)) return fmt::format("a {} has no operation \"{}\"", model_->name(), word);
+  // A process that has crashed starts over.
+  if (monitor_.has_open(process)) monitor_.finish(process, Outcome::unknown, {}, now);
+  const Json value = Json::parse(entry.value, nullptr, false);
+  HistoryCall asked{*call, entry.key, value_of(value), {}};
+  if (*call == Call::cas) {
+    if (!value.is_array() || value.size() != 2) return "expected [EXPECTED, NEW] as the value of a cas";
+    asked.argument = value_of(value[0]);
+    asked.second = value_of(value[1]);
+  }
+  monitor_.invoke(process, asked, now);
+  return {};
+}
 
 }  // namespace orrery::programs

@@ -37,12 +37,17 @@ class Coordinator final : public Phases {
   [[nodiscard]] bool is_setting_up() const override { return phase_ == Phase::setup; }
   [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
   [[nodiscard]] std::optional<Overdue> finish(const WorldView& world, Duration now) override;
+  [[nodiscard]] std::optional<Overdue> check_whole_run() override { return check_at_end(); }
+  /// Whether the faults have healed and the drivers have ended. Never true in a run without final checks.
+  [[nodiscard]] bool is_test_over() const { return phase_ > Phase::test; }
 
   /// The node's image has been loaded. Call before the node boots.
   void use_container(NodeId node, const Container& container);
 
   /// Called when the setup is over, before the first fault.
   std::function<void()> after_setup = [] {};
+  /// Called when the run ends without a violation, for checks that need all of it.
+  std::function<std::optional<Overdue>()> check_at_end = [] { return std::optional<Overdue>(); };
 
   // --- for nodes
   /// The node has booted. Returns whether its command starts at once; otherwise it may get an order to start.

@@ -3,7 +3,6 @@
 #include "tools/intercept/maelstrom/verdict.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -30,25 +29,18 @@ Verdict verdict_on_echoes(const History& history) {
 
 Verdict verdict_on_ids(const Config& config, const History& history) {
   Ruling ruling{Claim::unique_ids};
-  std::map<std::string, const Asked*> first;
+  CheckedOps acknowledged(config);
+  for (const Asked& each : history.operations())
+    if (each.is_ok()) acknowledged.add(each, "generate").result = each.answer;
   Value duplicated = Value::object();
-  std::uint64_t acknowledged = 0;
-  for (const Asked& each : history.operations()) {
-    if (!each.is_ok()) continue;
-    ++acknowledged;
-    const auto [known, is_new] = first.try_emplace(each.answer.dump(), &each);
-    if (is_new) continue;
-    if (duplicated.empty())
-      ruling = {Claim::unique_ids, each.client,
-                fmt::format("{} received the ID {} at {}, and {} received the same ID at {}",
-                            config.names[known->second->client.value], in_short(known->first),
-                            print_duration(known->second->ended.at), config.names[each.client.value],
-                            print_duration(each.ended.at))};
-    duplicated[known->first] = duplicated.value(known->first, 1) + 1;
+  for (const checkers::Finding& finding : checkers::check_unique_ids(acknowledged.ops(), {}).found) {
+    if (duplicated.empty()) ruling = {Claim::unique_ids, acknowledged.origin(finding.op).client, finding.evidence};
+    const std::string id = finding.op->result.dump();
+    duplicated[id] = duplicated.value(id, 1) + 1;
   }
   return {{{"valid?", duplicated.empty()},
            {"attempted-count", history.operations().size()},
-           {"acknowledged-count", acknowledged},
+           {"acknowledged-count", acknowledged.ops().size()},
            {"duplicated-count", duplicated.size()},
            {"duplicated", duplicated}},
           {ruling}};
@@ -108,6 +100,15 @@ Verdict verdict_on_counter(const History& history) {
 }
 
 }  // namespace
+
+checkers::Op& CheckedOps::add(const Asked& asked, const char* name) {
+  origins_.push_back(&asked);
+  return ops_.emplace_back(checkers::Op{.process = config_.names[asked.client.value],
+                                        .name = name,
+                                        .outcome = asked.outcome,
+                                        .invoked = {asked.invoked.order, asked.invoked.at},
+                                        .ended = {asked.ended.order, asked.ended.at}});
+}
 
 Verdict verdict_on(const Config& config, const History& history) {
   switch (config.workload) {

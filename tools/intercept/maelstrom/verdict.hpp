@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/check/checkers/checkers.hpp"
 #include "tools/intercept/maelstrom/history.hpp"
 
 namespace orrery::maelstrom {
@@ -47,6 +48,26 @@ inline constexpr Duration time_to_agree = std::chrono::seconds(5);
 [[nodiscard]] Verdict verdict_on(const Config& config, const History& history);
 /// Whether the fraction of successful operations meets the option `availability`.
 [[nodiscard]] Verdict verdict_on_availability(const Config& config, const History& history);
+
+/// Operations in the form of the shared checkers, each with the request that it stands for.
+class CheckedOps {
+ public:
+  /// The config and the requests must outlive it.
+  explicit CheckedOps(const Config& config) : config_(config) {}
+
+  /// Leaves the key, value and result to the caller. The reference is valid until the next call.
+  checkers::Op& add(const Asked& asked, const char* name);
+  [[nodiscard]] checkers::Ops ops() const { return checkers::pointers_to(ops_); }
+  /// REQUIRES: `op` is one of ops().
+  [[nodiscard]] const Asked& origin(const checkers::Op* op) const {
+    return *origins_[static_cast<std::size_t>(op - ops_.data())];
+  }
+
+ private:
+  const Config& config_;
+  std::vector<checkers::Op> ops_;
+  std::vector<const Asked*> origins_;
+};
 
 // By workload: verdict_sets.cpp, verdict_logs.cpp, verdict_transactions.cpp.
 [[nodiscard]] Verdict verdict_on_set(const Config& config, const History& history);

@@ -1,6 +1,5 @@
-// Checks broadcast and g-set with the rules of jepsen.checker/set-full. An element is known once its addition, or a
-// read that contains it, has completed. It is stable if the last invoked read contains it, lost if that read lacks it
-// although it was known, and stale if it is stable but some read lacked it after it was known.
+// Reports on broadcast and g-set as jepsen.checker/set-full does. A missing element violates a property only in a final
+// read, and only if the nodes have had time to converge.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -9,65 +8,37 @@
 
 #include <fmt/format.h>
 
+#include "tools/check/checkers/set.hpp"
 #include "tools/intercept/maelstrom/operations.hpp"
 #include "tools/intercept/maelstrom/verdict.hpp"
 
 namespace orrery::maelstrom {
 namespace {
 
-struct Fate {
-  const Asked* addition = nullptr;
-  Moment known{};
-  const Asked* last_present = nullptr;  ///< the last read that contains the element
-  const Asked* last_absent = nullptr;
-  const Asked* missed_at_the_end = nullptr;
+using checkers::ElementFate;
 
-  [[nodiscard]] bool is_stable() const {
-    return last_present != nullptr &&
-           (last_absent == nullptr || last_absent->invoked.order < last_present->invoked.order);
-  }
-  [[nodiscard]] bool is_lost() const {
-    return !is_stable() && last_absent != nullptr && known.order < last_absent->invoked.order;
-  }
-  [[nodiscard]] bool was_due_at(const Asked& read) const {
-    return read.command.as<Final>() != nullptr && !read.in_trouble && known.at <= read.invoked.at - time_to_agree;
-  }
-  /// The time from when the element became known until the last read that lacked it, in milliseconds.
-  [[nodiscard]] std::int64_t stable_latency() const {
-    return last_absent == nullptr
-               ? 0
-               : std::max(last_absent->invoked.at - known.at, Duration(0)) / std::chrono::milliseconds(1);
-  }
-};
-
-std::map<std::int64_t, Fate> fates_in(const History& history) {
-  std::map<std::int64_t, Fate> fates;
+CheckedOps set_operations(const Config& config, const History& history) {
+  CheckedOps all(config);
   for (const Asked& each : history.operations()) {
-    const auto* const broadcast = each.command.as<Broadcast>();
-    const auto* const add = each.command.as<Add>();
-    if (broadcast != nullptr || add != nullptr)
-      fates.try_emplace(add != nullptr ? add->number : broadcast->message,
-                        Fate{&each, each.is_ok() ? each.ended : Moment()});
+    if (const auto* const broadcast = each.command.as<Broadcast>()) all.add(each, "add").value = broadcast->message;
+    if (const auto* const add = each.command.as<Add>()) all.add(each, "add").value = add->number;
+    if (each.command.as<Read>() == nullptr && each.command.as<Final>() == nullptr) continue;
+    checkers::Op& read = all.add(each, "read");
+    read.is_final = each.command.as<Final>() != nullptr && !each.in_trouble;
+    for (const Value& element : each.answer)
+      if (element.is_number_integer()) read.result.push_back(element);
   }
-  std::vector<std::int64_t> found;
-  for (const Asked& read : history.operations()) {
-    if (!read.is_ok() || (read.command.as<Read>() == nullptr && read.command.as<Final>() == nullptr)) continue;
-    found.clear();
-    for (const Value& element : read.answer)
-      if (element.is_number_integer()) found.push_back(element.get<std::int64_t>());
-    std::ranges::sort(found);
-    for (auto& [element, fate] : fates) {
-      if (fate.addition->invoked.order > read.ended.order) continue;
-      if (std::ranges::binary_search(found, element)) {
-        fate.last_present = &read;
-        if (read.ended.order < fate.known.order) fate.known = read.ended;
-      } else {
-        fate.last_absent = &read;
-        if (fate.was_due_at(read)) fate.missed_at_the_end = &read;
-      }
-    }
-  }
-  return fates;
+  return all;
+}
+
+bool was_due_at(const ElementFate& fate, const checkers::Op* read) {
+  return fate.was_missed_by(read) && read->is_final && fate.known.time <= read->invoked.time - time_to_agree;
+}
+
+/// The time from when the element became known until the last read that lacked it, in milliseconds.
+std::int64_t stable_latency(const ElementFate& fate) {
+  if (!fate.was_missed_by(fate.last_absent)) return 0;
+  return (fate.last_absent->invoked.time - fate.known.time) / std::chrono::milliseconds(1);
 }
 
 Value quantiles_of(std::vector<std::int64_t> values) {
@@ -80,13 +51,13 @@ Value quantiles_of(std::vector<std::int64_t> values) {
   return all;
 }
 
-Ruling missed(Claim claim, const Config& config, std::int64_t element, const Fate& fate, const Asked& read) {
+Ruling missed(Claim claim, const Config& config, std::int64_t element, const ElementFate& fate, const Asked& read) {
   return {
       claim, read.client,
       fmt::format(
           "{} added {} at {}, and it was acknowledged or read at {}; the last read of {}, at {}, does not contain it",
-          config.names[fate.addition->client.value], element, print_duration(fate.addition->invoked.at),
-          print_duration(fate.known.at), config.names[read.client.value], print_duration(read.invoked.at))};
+          fate.addition->process, element, print_duration(fate.addition->invoked.time), print_duration(fate.known.time),
+          config.names[read.client.value], print_duration(read.invoked.at))};
 }
 
 }  // namespace
@@ -98,18 +69,20 @@ Verdict verdict_on_set(const Config& config, const History& history) {
   std::vector<std::int64_t> lost;
   std::vector<std::int64_t> stale;
   std::vector<std::int64_t> never_read;
-  const std::map<std::int64_t, Fate> fates = fates_in(history);
-  for (const auto& [element, fate] : fates) {
+  const CheckedOps all = set_operations(config, history);
+  const std::map<Value, ElementFate> fates = checkers::element_fates(all.ops());
+  for (const auto& [value, fate] : fates) {
+    const auto element = value.get<std::int64_t>();
     if (fate.is_stable()) {
-      latencies.push_back(fate.stable_latency());
+      latencies.push_back(stable_latency(fate));
       if (latencies.back() > 0) stale.push_back(element);
     } else {
       (fate.is_lost() ? lost : never_read).push_back(element);
     }
-    if (nothing_lost.evidence.empty() && fate.is_lost() && fate.was_due_at(*fate.last_absent))
-      nothing_lost = missed(Claim::nothing_lost, config, element, fate, *fate.last_absent);
-    if (converges.evidence.empty() && fate.missed_at_the_end != nullptr)
-      converges = missed(Claim::converges, config, element, fate, *fate.missed_at_the_end);
+    if (nothing_lost.evidence.empty() && fate.is_lost() && was_due_at(fate, fate.last_absent))
+      nothing_lost = missed(Claim::nothing_lost, config, element, fate, all.origin(fate.last_absent));
+    if (converges.evidence.empty() && was_due_at(fate, fate.last_final_absent))
+      converges = missed(Claim::converges, config, element, fate, all.origin(fate.last_final_absent));
   }
   Verdict verdict{{{"valid?", lost.empty() && latencies.empty() ? Value(":unknown") : Value(lost.empty())},
                    {"attempt-count", fates.size()},

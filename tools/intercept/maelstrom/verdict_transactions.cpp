@@ -1,5 +1,4 @@
 // Checks transactions with algorithms/isolation, which uses Elle's models and anomaly names.
-#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -9,93 +8,60 @@
 
 #include "algorithms/isolation/check.hpp"
 #include "algorithms/isolation/inference.hpp"
-#include "algorithms/isolation/words.hpp"
+#include "tools/check/checkers/transactions.hpp"
 #include "tools/intercept/maelstrom/operations.hpp"
 #include "tools/intercept/maelstrom/verdict.hpp"
 
 namespace orrery::maelstrom {
 namespace {
 
-/// Assigns consecutive numbers to distinct strings.
-class Numbering {
- public:
-  std::uint32_t of(const std::string& text) {
-    const auto [found, is_new] = numbers_.try_emplace(text, static_cast<std::uint32_t>(texts_.size()));
-    if (is_new) texts_.push_back(text);
-    return found->second;
-  }
-  [[nodiscard]] const std::string& text(std::uint32_t number) const { return texts_.at(number); }
-
- private:
-  std::map<std::string, std::uint32_t> numbers_;
-  std::vector<std::string> texts_;
-};
-
 struct Translation {
-  isolation::History history;
-  std::vector<const Asked*> asked;  ///< indexed by transaction
-  Numbering keys;
-  Numbering elements;
-  std::set<std::pair<std::int64_t, std::string>> written;  ///< (key, value) pairs
+  CheckedOps operations;
+  std::set<std::pair<std::int64_t, std::string>> written{};  ///< (key, value) pairs
   std::uint64_t garbage_reads = 0;
 };
 
 /// Maelstrom accepts a read of a register value that was never written, because Go's maps return 0; such reads are
 /// ignored.
-void add_steps(Translation& into, const Asked& asked, const Txn& txn) {
+void add_transaction(Translation& into, const Asked& asked, const Txn& txn, bool has_lists) {
+  checkers::Op& op = into.operations.add(asked, "txn");
+  Value& steps = asked.is_ok() ? op.result : op.value;
   std::size_t place = 0;
   std::set<std::int64_t> own;  // keys that this transaction has written
   for (const TxnStep& step : steps_in(txn.steps)) {
-    const isolation::Key key = into.keys.of(std::to_string(step.key));
+    const Value found = asked.is_ok() ? asked.answer[place++][2] : Value();
     if (step.written) {
-      into.history.write(key, into.elements.of(std::to_string(*step.written)));
+      steps.push_back(Value::array({has_lists ? "append" : "w", step.key, *step.written}));
       own.insert(step.key);
-    } else if (asked.is_ok() && into.history.datatype == isolation::Datatype::register_) {
-      const Value& found = asked.answer[place][2];
-      if (found.is_null() || own.contains(step.key) || into.written.contains({step.key, found.dump()}))
-        into.history.read(key, into.elements.of(found.dump()));
-      else
-        ++into.garbage_reads;
-    } else if (asked.is_ok()) {
-      std::vector<isolation::Element> found;
-      for (const Value& element : asked.answer[place][2])
-        found.push_back(into.elements.of(element.is_null() ? "nil" : element.dump()));
-      into.history.read(key, found);
+    } else if (has_lists || found.is_null() || own.contains(step.key) ||
+               into.written.contains({step.key, found.dump()})) {
+      steps.push_back(Value::array({"r", step.key, found}));
+    } else {
+      ++into.garbage_reads;
     }
-    ++place;
   }
 }
 
-/// After an operation with an unknown outcome, a client counts as a new process.
-Translation translated(Workload workload, const History& history) {
-  Translation all;
-  all.history.datatype =
-      workload == Workload::txn_list_append ? isolation::Datatype::list : isolation::Datatype::register_;
-  all.elements.of("null");  // reserves the number isolation::nothing
+Translation translated(const Config& config, const History& history) {
+  Translation all{CheckedOps(config)};
   for (const Asked& each : history.operations())
     if (const auto* txn = each.command.as<Txn>())
       for (const TxnStep& step : steps_in(txn->steps))
         if (step.written) all.written.emplace(step.key, std::to_string(*step.written));
-  Numbering processes;
-  std::map<NodeId, std::uint64_t> doubts;
-  for (const Asked& each : history.operations()) {
-    const auto* const txn = each.command.as<Txn>();
-    if (txn == nullptr) continue;
-    const bool is_known = each.outcome != Outcome::unknown;
-    all.history.begin(each.outcome, processes.of(fmt::format("{} {}", each.client.value, doubts[each.client])),
-                      each.invoked.order, is_known ? each.ended.order : isolation::never);
-    if (!is_known) ++doubts[each.client];
-    all.asked.push_back(&each);
-    add_steps(all, each, *txn);
-  }
+  for (const Asked& each : history.operations())
+    if (const auto* txn = each.command.as<Txn>())
+      add_transaction(all, each, *txn, config.workload == Workload::txn_list_append);
   return all;
 }
 
-Verdict verdict_of(const Config& config, const Translation& all, const isolation::Checked& checked) {
-  const isolation::Words words(
-      all.history, {[&](isolation::TransactionId id) { return fmt::format("T{}", all.asked[id]->id.value); },
-                    [&](isolation::Key key) { return all.keys.text(key); },
-                    [&](isolation::Element element) { return in_short(all.elements.text(element)); }});
+Verdict verdict_of(const Config& config, const Translation& all) {
+  const checkers::Ops ops = all.operations.ops();
+  const checkers::Transactions transactions(
+      ops, config.workload == Workload::txn_list_append ? isolation::Datatype::list : isolation::Datatype::register_);
+  const isolation::Checked checked = isolation::check(transactions.converted());
+  const auto asked = [&](isolation::TransactionId id) -> const Asked& { return all.operations.origin(ops[id]); };
+  const isolation::Words words =
+      transactions.words([&](isolation::TransactionId id) { return fmt::format("T{}", asked(id).id.value); });
   Verdict verdict{{{"valid?", true}}, {{Claim::isolation}}};
   if (all.garbage_reads > 0) verdict.summary["garbage-read-count"] = all.garbage_reads;
   for (const isolation::Model model : config.models) {
@@ -106,8 +72,9 @@ Verdict verdict_of(const Config& config, const Translation& all, const isolation
     if (anomaly == nullptr) continue;
     verdict.summary["valid?"] = false;
     verdict.summary["anomalies"][isolation::name_of(*anomaly)] = words.sentence(*anomaly);
-    const std::vector<isolation::TransactionId> involved = isolation::transactions_of(all.history, *anomaly);
-    verdict.rulings.front() = {Claim::isolation, involved.empty() ? no_node : all.asked[involved.front()]->client,
+    const std::vector<isolation::TransactionId> involved =
+        isolation::transactions_of(transactions.converted(), *anomaly);
+    verdict.rulings.front() = {Claim::isolation, involved.empty() ? no_node : asked(involved.front()).client,
                                fmt::format("not {}: {}", isolation::name_of(model), words.sentence(*anomaly))};
   }
   if (verdict.summary["valid?"] != false) return verdict;
@@ -121,9 +88,8 @@ Verdict verdict_of(const Config& config, const Translation& all, const isolation
 }  // namespace
 
 Verdict verdict_on_transactions(const Config& config, const History& history) {
-  const Translation all = translated(config.workload, history);
   try {
-    return verdict_of(config, all, isolation::check(all.history));
+    return verdict_of(config, translated(config, history));
   } catch (const isolation::WrittenTwice&) {  // possible with a scenario's scripted operations
     return {{{"valid?", ":unknown"},
              {"error", "the same value is written to a key twice, so a read does not identify its writer"}},

@@ -47,6 +47,9 @@ struct Options {
   Texts files;                              ///< files to create in each node's directory
   Texts needs;                              ///< required packages, checked before a run
   std::string history = "key-value";        ///< the model for operations that programs print
+  std::string isolation = "strict-serializable";
+  std::string allow;                    ///< anomalies of workloads
+  std::string errors, harmless_errors;  ///< regular expressions for output lines
   FileSystemKind file_system = FileSystemKind::ext4;
   ThreadStrategy threads = ThreadStrategy::random;
   PauseScope pause = PauseScope::process;

@@ -12,9 +12,10 @@
 
 #include "algorithms/process/assertion_names.hpp"
 #include "tools/intercept/checks/assertion_checker.hpp"
+#include "tools/intercept/checks/error_lines.hpp"
 #include "tools/intercept/checks/job_checker.hpp"
+#include "tools/intercept/checks/printed_history.hpp"
 #include "tools/intercept/clients/client.hpp"
-#include "tools/intercept/clients/client_history.hpp"
 #include "tools/intercept/clients/operations.hpp"
 #include "tools/intercept/nodes/claims.hpp"
 #include "tools/intercept/nodes/park.hpp"
@@ -97,7 +98,16 @@ std::vector<OptionSpec> option_specs() {
              "files to create in each node's directory before its first start: maps each name to a string or a list of "
              "lines"),
       option("history", &Options::history,
-             "the model for the history that the programs print: key-value, mutex, queue ...")};
+             "the model for the history that the programs print: key-value, mutex, queue ..."),
+      option("isolation", &Options::isolation,
+             "the isolation level that printed transactions must satisfy: read-committed, snapshot, serializable, "
+             "strict-serializable ..."),
+      option("allow", &Options::allow,
+             "anomalies that printed workloads may have, separated by commas: queue.duplicated, set.stale ..."),
+      option("errors", &Options::errors,
+             "for programs.no_new_errors, a regular expression for error lines; by default the usual log levels"),
+      option("harmless_errors", &Options::harmless_errors,
+             "a regular expression for error lines that programs.no_new_errors ignores")};
 }
 
 template <Role role>
@@ -109,13 +119,8 @@ bool holds_role(const FaceBox& box) {
 Parts bind(const SystemSetup& setup) {
   const auto park = std::make_shared<Park>(setup, false);
   const std::shared_ptr<const Config> config(park, &park->config());
-  const history::Model* const model = history::model_named(config->options.history);
-  if (model == nullptr) {
-    std::vector<std::string_view> known;
-    for (const history::Model* each : history::models()) known.push_back(each->name());
-    throw OptionError("history",
-                      fmt::format("expected one of {}, found {}", fmt::join(known, ", "), config->options.history));
-  }
+  const auto printed = std::make_shared<PrintedHistory>(config->options, park->notes());
+  park->coordinator().check_at_end = [printed] { return printed->conclude(); };
   Parts parts;
   parts.server = [park](NodeId node) { return park->boot(node); };
   parts.added = parts.server;
@@ -131,13 +136,14 @@ Parts bind(const SystemSetup& setup) {
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();
     return std::make_unique<Client>(config, static_cast<std::uint32_t>(rank));
   };
-  parts.judges = [park, config, model] {
+  parts.judges = [park, config, printed] {
     std::vector<std::unique_ptr<Judge>> judges;
     // Of several violations in one event the first is reported, and an assertion says the most.
     judges.push_back(make_assertion_checker(config->options.assertions, park->notes()));
     judges.push_back(make_judge(*config, &park->notes(), &park->answers()));
     judges.push_back(make_job_checker(park->notes()));
-    judges.push_back(make_history_judge(*model));
+    judges.push_back(make_history_checker(printed));
+    judges.push_back(make_error_checker(*config, park->coordinator(), park->notes()));
     return judges;
   };
   return parts;
@@ -237,8 +243,9 @@ System make_system() {
   system.records = records();
   system.bundles = {{"programs",
                      {"programs.runs_on", "programs.no_report", "programs.calls_known", "programs.one_leader",
-                      "programs.agree", "programs.comes_back", "programs.answers", "programs.history",
-                      "programs.assertions", "programs.jobs_pass", "programs.jobs_finish"}}};
+                      "programs.agree", "programs.comes_back", "programs.answers", "programs.assertions",
+                      "programs.jobs_pass", "programs.jobs_finish"}}};
+  for (const ClaimInfo& property : history_properties()) system.bundles.front().claims.emplace_back(property.name);
   system.operations = operations();
   system.workloads = workloads();
   system.history = history();

@@ -54,6 +54,7 @@ bool is_on(const OptionValue& value) {
 }
 
 bool has(const sim::Plan& plan, std::string_view need) {
+  if (need == "printed-workload") return false;  // a scenario does not say which workloads its programs print
   if (need.starts_with(workload_prefix))
     return std::ranges::any_of(sim::parts_of(need.substr(workload_prefix.size()), '|'),
                                [&](std::string_view kind) { return asks_for(plan, kind); });

@@ -263,10 +263,16 @@ std::string weaker_of(const CheckedHistory& checked) {
 Json check_report(const std::vector<CheckedHistory>& histories, const std::vector<UnreadableHistory>& unreadable) {
   Json results = Json::array();
   std::array<std::uint64_t, 3> counts{};
-  std::array<std::uint64_t, 2> valid{};  // transaction histories: valid, invalid
+  std::array<std::uint64_t, 2> valid{};  // histories of transactions and workloads: valid, invalid
   std::uint64_t wall_ns = 0;
   for (const CheckedHistory& each : histories) {
     wall_ns += each.wall_ns;
+    if (each.workloads) {
+      results.push_back(each.workloads->json());
+      results.back()["timing"] = {{"wall_ns", each.wall_ns}};
+      ++(each.verdict != history::Verdict::unknown ? valid[static_cast<std::size_t>(each.verdict)] : counts[2]);
+      continue;
+    }
     if (each.transactions) {
       results.push_back(json_of(*each.transactions));
       results.back()["timing"] = {{"wall_ns", each.wall_ns}};

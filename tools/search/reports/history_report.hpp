@@ -12,6 +12,7 @@
 #include "tools/check/etcd_report.hpp"
 #include "tools/check/reader.hpp"
 #include "tools/check/transactions_report.hpp"
+#include "tools/check/workload_files.hpp"
 #include "tools/search/reports/report_json.hpp"
 
 namespace orrery::tools {
@@ -30,6 +31,8 @@ struct CheckedHistory {
   std::optional<JudgedEtcd> etcd;
   /// Set for a history of transactions. It replaces all members above except the file and the time.
   std::optional<CheckedTransactions> transactions{};
+  /// Set for a history of workloads, likewise.
+  std::optional<CheckedWorkloads> workloads{};
 };
 
 /// A file that could not be read as a history.

@@ -23,6 +23,7 @@ sim::Plan plan_with(const System& system, const OptionValues& options) {
 
 /// Whether a word of `needs` is about something that the system has.
 bool is_known(const System& system, const std::string& need) {
+  if (need == "printed-workload") return system.runs_programs;
   const std::string name = need.substr(0, need.find('='));
   const std::string value = need.substr(std::min(need.find('=') + 1, need.size()));
   if (name == "operation")

@@ -1,0 +1,35 @@
+"""The driver for toy_server.py. The node db stands for all replicas."""
+
+import functools
+import json
+import socket
+import time
+
+from orrery_kit.driver import Driver, Rejected, WatchEvent
+
+FORWARDED = """read write compare_and_set add read_set increment read_counter open_accounts transfer balances transact
+               enqueue dequeue append poll acquire release change replica_state""".split()
+
+
+class Toy(Driver):
+    def __init__(self, server, servers):
+        super().__init__(server, servers)
+        self.socket = socket.socket(type=socket.SOCK_DGRAM)
+        self.socket.connect(("db", 7000))
+
+    def request(self, *request):
+        self.socket.send(json.dumps(request).encode())
+        if (reply := json.loads(self.socket.recv(65536))) == "rejected":
+            raise Rejected(request[0])
+        return reply
+
+    def watch(self, revision):
+        while True:
+            for event in self.request("events", revision):
+                revision = event[0] + 1
+                yield WatchEvent(*event)
+            time.sleep(0.2)
+
+
+for name in FORWARDED:
+    setattr(Toy, name, functools.partialmethod(Toy.request, name))

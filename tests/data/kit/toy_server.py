@@ -1,0 +1,121 @@
+"""An in-memory database with every workload of the driver kit. Usage: toy_server.py [SEEDED_BUG]
+
+A request is a UDP datagram with a method's name and its arguments, as a JSON list.
+"""
+
+import collections
+import json
+import socket
+import sys
+
+
+class Database:
+    def __init__(self, bug):
+        self.bug = bug
+        self.chances = 0
+        self.registers, self.accounts = {}, {}
+        self.elements, self.queue, self.changes = [], [], []
+        self.lists, self.logs = collections.defaultdict(list), collections.defaultdict(list)
+        self.counter = 0
+        self.is_locked = False
+
+    def strikes(self, bug):
+        """The seeded bug takes every second chance."""
+        self.chances += bug == self.bug
+        return bug == self.bug and self.chances % 2 == 0
+
+    def read(self, key):
+        return self.registers.get(key)
+
+    def write(self, key, value):
+        if not self.strikes("register"):
+            self.registers[key] = value
+
+    def compare_and_set(self, key, old, new):
+        if matches := self.read(key) == old:
+            self.write(key, new)
+        return matches
+
+    def add(self, element):
+        if not self.strikes("set"):
+            self.elements.append(element)
+
+    def read_set(self):
+        return self.elements
+
+    def increment(self, amount):
+        if self.bug == "read-only":
+            return "rejected"
+        self.counter += 2 * amount if self.strikes("counter") else amount
+
+    def read_counter(self):
+        return "rejected" if self.bug == "write-only" else self.counter
+
+    def open_accounts(self, balances):
+        self.accounts = {int(account): balance for account, balance in balances.items()}
+
+    def transfer(self, source, target, amount):
+        if self.accounts[source] < amount:
+            return "rejected"
+        self.accounts[source] -= amount
+        self.accounts[target] += 0 if self.strikes("bank") else amount
+
+    def balances(self):
+        return self.accounts
+
+    def transact(self, steps):
+        for step in steps:
+            if step[0] == "r":
+                step[2] = list(self.lists[step[1]])
+            else:
+                self.lists[step[1]].append(step[2])
+        return "rejected" if self.strikes("list-append") else steps
+
+    def enqueue(self, value):
+        self.queue += [value] * (2 if self.strikes("queue") else 1)
+
+    def dequeue(self):
+        return self.queue.pop(0) if self.queue else None
+
+    def append(self, key, value):
+        self.logs[key].append(value)
+        return len(self.logs[key]) - 1
+
+    def poll(self, key, offset):
+        return list(enumerate(self.logs[key]))[offset:1 if self.bug == "log" else None]
+
+    def acquire(self, key):
+        was_locked, self.is_locked = self.is_locked, True
+        return not was_locked or self.strikes("lock")
+
+    def release(self, key):
+        self.is_locked = False
+
+    def change(self, key, value):
+        self.changes.append([len(self.changes) + 1, key, value])
+        return 0 if self.strikes("old-revision") else len(self.changes)
+
+    def events(self, revision):
+        events = []
+        for event in self.changes[revision - 1:]:
+            if self.strikes("wrong-event"):
+                event = [*event[:2], -1]
+            if not self.strikes("missing-event"):
+                events += [event] * (2 if self.strikes("repeated-event") else 1)
+        return events
+
+    def replica_state(self, server):
+        return self.counter + self.strikes("divergence")
+
+
+def main():
+    database = Database("".join(sys.argv[1:]))
+    listener = socket.socket(type=socket.SOCK_DGRAM)
+    listener.bind(("", 7000))
+    while True:
+        request, client = listener.recvfrom(65536)
+        method, *arguments = json.loads(request)
+        listener.sendto(json.dumps(getattr(database, method)(*arguments)).encode(), client)
+
+
+main()

@@ -1,0 +1,80 @@
+// Checks mutual exclusion. A client relies on a lock from the completion of its acquire to the invocation of its
+// release, and two such intervals must not overlap. Operations with an unknown outcome prove nothing here, because a
+// server frees the locks of a session that has ended.
+#include <map>
+
+#include <fmt/format.h>
+
+#include "tools/check/checkers/checkers.hpp"
+
+namespace orrery::checkers {
+namespace {
+
+struct Tenure {
+  const Op* acquire = nullptr;
+  const Op* release = nullptr;
+
+  [[nodiscard]] bool is_over() const { return release != nullptr && release->has_ended(); }
+  /// Whether the server agreed to the very end that the client held the lock.
+  [[nodiscard]] bool is_confirmed() const { return is_over() && release->is_ok() && release->result != false; }
+  [[nodiscard]] history::Position end() const { return release == nullptr ? history::never : release->invoked.order; }
+};
+
+bool is_granted(const Op& op) { return op.name == "acquire" && op.is_ok() && op.result != false; }
+
+/// In the order in which they began.
+std::vector<Tenure> tenures_in(const Ops& ops) {
+  std::vector<Tenure> tenures;
+  std::map<std::string, std::size_t> open;  // by process
+  for (const auto& [op, is_completion] : events_of(ops)) {
+    if (is_completion && is_granted(*op)) {
+      open[op->process] = tenures.size();
+      tenures.push_back({op});
+    } else if (!is_completion && op->name == "release") {
+      if (const auto own = open.extract(op->process)) tenures[own.mapped()].release = op;
+    }
+  }
+  return tenures;
+}
+
+void report_overlap(const Tenure& first, const Tenure& second, Findings& findings) {
+  const bool is_confirmed = first.is_confirmed() && second.is_confirmed();
+  findings.add(is_confirmed ? "two-holders" : "expired", *second.acquire,
+               fmt::format("{} acquired the lock {}, but {} had acquired it {} and {}{}", second.acquire->process,
+                           when(second.acquire->ended), first.acquire->process, when(first.acquire->ended),
+                           first.release == nullptr ? "never released it"
+                                                    : "began to release it only " + when(first.release->invoked),
+                           is_confirmed ? "" : "; not both releases succeeded, so a lease may have expired"));
+}
+
+void check_tokens(const Ops& ops, Findings& findings) {
+  const Op* highest = nullptr;
+  for (const auto& [op, is_completion] : events_of(ops)) {
+    if (!is_granted(*op) || !op->result.is_number_integer()) continue;
+    const bool is_higher = highest == nullptr || highest->result < op->result;
+    if (is_completion && is_higher) highest = op;
+    if (!is_completion && !is_higher)
+      findings.add("stale-token", *op,
+                   fmt::format("{} returned the fencing token {}, after {} had returned {}", mention(*op),
+                               brief(op->result), mention(*highest), brief(highest->result)));
+  }
+}
+
+}  // namespace
+
+Findings check_lock(const Ops& ops, const Settings& settings) {
+  Findings findings;
+  std::vector<Tenure> holders;
+  for (const Tenure& next : tenures_in(ops)) {
+    std::erase_if(holders, [&](const Tenure& each) {
+      return each.end() < next.acquire->ended.order || each.acquire->process == next.acquire->process;
+    });
+    for (const Tenure& holder : holders)
+      if (settings.is_complete || (holder.is_over() && next.is_over())) report_overlap(holder, next, findings);
+    holders.push_back(next);
+  }
+  check_tokens(ops, findings);
+  return findings;
+}
+
+}  // namespace orrery::checkers

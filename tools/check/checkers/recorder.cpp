@@ -1,0 +1,117 @@
+// An invocation names the workload, and its completion only the process. A process that invokes again without a
+// completion has been restarted, so its earlier operation keeps an unknown outcome.
+#include "tools/check/checkers/recorder.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "sim/language/words.hpp"
+#include "tools/check/checkers/forms.hpp"
+
+namespace orrery::checkers {
+namespace {
+
+bool includes(std::string_view line, std::string_view part) { return line.find(part) != std::string_view::npos; }
+
+/// As in Jepsen's histories, a completion may have its result in "value", where a write only repeats its argument.
+Json result_in(const Json& entry, const Op& op) {
+  if (entry.contains("result")) return entry["result"];
+  if (entry.contains("value") && op.name != "cas" && op.name != "append") return entry["value"];
+  if (sim::has_word("read dequeue", op.name))
+    throw FormatError(fmt::format(R"(the completion of a {} needs a "result", which may be null)", op.name));
+  return nullptr;
+}
+
+}  // namespace
+
+Json parse_entry(std::string_view line) {
+  constexpr int depth_max = 64;
+  bool is_too_deep = false;
+  const auto keeps = [&](int depth, Json::parse_event_t, Json&) {
+    is_too_deep = is_too_deep || depth > depth_max;
+    return true;
+  };
+  Json entry = Json::parse(line, keeps, false);
+  if (is_too_deep) entry = Json(Json::value_t::discarded);
+  return entry;
+}
+
+std::string process_label(const std::string& name) {
+  return std::ranges::all_of(name, sim::is_digit) ? "process " + name : name;
+}
+
+const Workload* Recorder::take(std::string_view line, Duration time, std::uint32_t line_number) {
+  if (!includes(line, "process") && !includes(line, "\"type\"")) return nullptr;
+  const Json entry = parse_entry(line);
+  if (!entry.contains("process") || !entry.contains("type")) {
+    reject_damaged(line, entry);
+    return nullptr;
+  }
+  const std::string process = process_label(as_name(entry["process"]));
+  const Point point{++position_, time, line_number};
+  return entry["type"] == "invoke" ? invoke(process, entry, point) : complete(process, entry, point);
+}
+
+/// Servers log JSON too, so a line counts as a damaged entry only if it looks very much like one. That includes a
+/// printed Python dictionary, but not source code in a stack trace, which is indented.
+void Recorder::reject_damaged(std::string_view line, const Json& entry) const {
+  const auto quotes = [&](std::string_view word) {
+    return includes(line, fmt::format("\"{}\"", word)) || includes(line, fmt::format("'{}'", word));
+  };
+  if (entry.is_discarded()) {
+    const bool is_of_client = std::ranges::any_of(clients_, [&](const auto& each) { return quotes(each.first); }) ||
+                              (!clients_.empty() && line.starts_with('{'));
+    if (!line.starts_with(' ') && !line.starts_with('+') && quotes("process") && quotes("type") &&
+        (quotes("workload") || is_of_client))
+      throw FormatError("expected one JSON object on the line");
+    return;
+  }
+  const bool is_invocation = entry.contains("workload") && entry.contains("op");
+  const bool is_completion = clients_.contains(process_label(as_name(member_of(entry, "process"))))
+                                 ? entry.contains("result")
+                                 : !clients_.empty() && member_of(entry, "type") == "ok";
+  if (is_invocation || is_completion) throw FormatError(R"(expected the members "process" and "type")");
+}
+
+const Workload* Recorder::invoke(const std::string& process, const Json& entry, const Point& point) {
+  clients_.erase(process);
+  const Json& name = member_of(entry, entry.contains("op") ? "op" : "f");
+  if (!entry.contains("workload") && name != "txn") return nullptr;
+  const Workload& workload = workload_named(entry.contains("workload") ? as_name(entry["workload"]) : "txn");
+  const Json& key = member_of(entry, "key");
+  const Json& is_final = member_of(entry, "final");
+  if (!is_final.is_null() && !is_final.is_boolean()) throw FormatError(R"(expected true or false as "final")");
+  Op op{.process = process,
+        .name = as_name(name),
+        .key = key.is_null() ? "" : as_name(key),
+        .invoked = point,
+        .is_final = is_final == true};
+  op.value = member_of(entry, "value");
+  check_form(workload.name, op);
+  std::vector<Op>& all = operations_[workload.name];
+  clients_[process] = {&workload, all.size()};
+  all.push_back(std::move(op));
+  return &workload;
+}
+
+const Workload* Recorder::complete(const std::string& process, const Json& entry, const Point& point) {
+  const auto client = clients_.find(process);
+  if (client == clients_.end() && !entry.contains("workload")) return nullptr;
+  const std::string type = as_name(entry["type"]);
+  const std::optional<Outcome> outcome = value_named<Outcome>(type == "info" ? "unknown" : type);
+  if (!outcome) throw FormatError(fmt::format("expected the type invoke, ok, fail or info, found {}", brief(type)));
+  Op* const open =
+      client == clients_.end() ? nullptr : &operations_[client->second.workload->name][client->second.index];
+  if (open == nullptr || open->has_ended())
+    throw FormatError(fmt::format("{} completes an operation that it did not invoke", process));
+  Op op = *open;
+  op.outcome = *outcome;
+  op.ended = point;
+  if (op.is_ok()) op.result = result_in(entry, op);
+  check_form(client->second.workload->name, op);
+  *open = std::move(op);
+  return client->second.workload;
+}
+
+}  // namespace orrery::checkers

@@ -1,0 +1,117 @@
+// A report has one entry for each kind of anomaly, because one lost disk can mean thousands of findings.
+#include "tools/check/checkers/workload.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/language/words.hpp"
+
+namespace orrery::checkers {
+namespace {
+
+constexpr std::array workload_table = std::to_array<Workload>({
+    {"bank", check_bank, true, "read", "wrong-total wrong-accounts negative"},
+    {"counter", check_counter, true, "read", "too-low too-high"},
+    {"list-append", check_transactions, false, "txn", ""},
+    {"lock", check_lock, true, "acquire", "two-holders expired stale-token"},
+    {"log", check_log, false, "poll",
+     "lost inconsistent-offsets unexpected aborted duplicated reordered nonmonotonic-send nonmonotonic-poll "
+     "int-nonmonotonic-poll poll-skip int-poll-skip unseen"},
+    {"queue", check_queue, true, "dequeue drain", "lost unexpected aborted duplicated"},
+    {"register", check_register, true, "read cas", ""},
+    {"set", check_set, true, "read", "lost unexpected aborted duplicated stale"},
+    {"txn", check_transactions, false, "txn", ""},
+    {"unique-ids", check_unique_ids, true, "generate", ""},
+});
+
+template <class Table>
+[[noreturn]] void fail_unknown_name(std::string_view what, std::string_view name, const Table& table) {
+  std::string known;
+  for (const auto& each : table) known += fmt::format("{}{}", known.empty() ? "" : ", ", each.name);
+  throw FormatError(fmt::format("unknown {} {}; expected one of {}", what, brief(name), known));
+}
+
+std::string with_key(const std::string& key, const std::string& text) {
+  return key.empty() || text.empty() ? text : fmt::format("key {}: {}", sim::cut_to(key, 80), text);
+}
+
+std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Finding>& findings,
+                               const Settings& settings) {
+  std::vector<Anomaly> anomalies;
+  for (const std::string_view kind : sim::parts_of(workload.anomalies, ' '))
+    anomalies.push_back({fmt::format("{}.{}", workload.name, kind), "", ""});
+  for (const Finding& finding : findings) {
+    const std::string name = fmt::format("{}.{}", workload.name, finding.anomaly);
+    const auto known = std::ranges::find(anomalies, name, &Anomaly::name);
+    Anomaly& anomaly = known != anomalies.end() ? *known : anomalies.emplace_back();
+    if (anomaly.count++ == 0)
+      anomaly = {name, finding.op->process, with_key(finding.op->key, finding.evidence), 1,
+                 settings.allowed.contains(name)};
+  }
+  std::erase_if(anomalies, [](const Anomaly& each) { return each.count == 0; });
+  return anomalies;
+}
+
+}  // namespace
+
+const Workload& workload_named(std::string_view name) {
+  const auto found = std::ranges::find(workload_table, name, &Workload::name);
+  if (found == workload_table.end()) fail_unknown_name("workload", name, workload_table);
+  return *found;
+}
+
+isolation::Model isolation_named(std::string_view name) {
+  if (const std::optional<isolation::Model> model = isolation::model_named(name)) return *model;
+  fail_unknown_name("isolation level", name, isolation::models);
+}
+
+std::set<std::string> anomalies_named(std::string list) {
+  std::set<std::string> names;
+  std::ranges::replace(list, ',', ' ');
+  for (const std::string_view name : sim::parts_of(list, ' ')) {
+    if (name.empty() || name == "none") continue;
+    const std::size_t dot = name.find('.');
+    if (dot == std::string_view::npos)
+      throw FormatError(fmt::format("expected WORKLOAD.ANOMALY, such as queue.duplicated, found {}", brief(name)));
+    const Workload& workload = workload_named(name.substr(0, dot));
+    if (workload.anomalies.empty()) throw FormatError(fmt::format("no anomaly of {} can be allowed", workload.name));
+    if (!sim::has_word(workload.anomalies, name.substr(dot + 1)))
+      throw FormatError(fmt::format("unknown anomaly {}; those of {} are {}", brief(name), workload.name,
+                                    fmt::join(sim::parts_of(workload.anomalies, ' '), ", ")));
+    names.emplace(name);
+  }
+  return names;
+}
+
+std::string Anomaly::text() const {
+  return fmt::format("{}{}: {}", name, count > 1 ? fmt::format(" ({} cases)", count) : "", evidence);
+}
+
+const Anomaly* Report::violation() const {
+  const auto found = std::ranges::find(anomalies, false, &Anomaly::is_allowed);
+  return found == anomalies.end() ? nullptr : &*found;
+}
+
+Report check(const Workload& workload, std::span<const Op> operations, const Settings& settings) {
+  Report report{workload.name, operations.size()};
+  const auto observes = [&](const Op& op) { return op.is_ok() && sim::has_word(workload.observers, op.name); };
+  if (std::ranges::none_of(operations, observes))
+    report.undecided = fmt::format("no {} succeeded", fmt::join(sim::parts_of(workload.observers, ' '), " or "));
+  std::map<std::string, Ops> parts;
+  for (const Op& op : operations) parts[workload.is_per_key ? op.key : ""].push_back(&op);
+  std::vector<Finding> all;
+  for (const auto& [key, ops] : parts) {
+    const Findings findings = workload.checker(ops, settings);
+    all.insert(all.end(), findings.found.begin(), findings.found.end());
+    if (report.undecided.empty()) report.undecided = with_key(key, findings.undecided);
+    if (report.caveat.empty()) report.caveat = findings.caveat;
+  }
+  report.anomalies = summarize(workload, all, settings);
+  return report;
+}
+
+}  // namespace orrery::checkers

@@ -1,0 +1,53 @@
+// The table of workloads, and the verdict on the operations of one.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/check/checkers/checkers.hpp"
+
+namespace orrery::checkers {
+
+struct Workload {
+  std::string_view name;
+  Findings (*checker)(const Ops&, const Settings&);
+  bool is_per_key;
+  std::string_view observers;  ///< space-separated operations, of which one must succeed for a pass to mean anything
+  std::string_view anomalies;  ///< space-separated: those that can be allowed, the most telling first
+};
+
+/// These throw FormatError, with the names that exist.
+[[nodiscard]] const Workload& workload_named(std::string_view name);
+[[nodiscard]] isolation::Model isolation_named(std::string_view name);
+/// `list` has names such as `queue.duplicated`, separated by commas or spaces, or is `none`.
+[[nodiscard]] std::set<std::string> anomalies_named(std::string list);
+
+struct Anomaly {
+  std::string name;     ///< such as `set.lost`
+  std::string process;  ///< this and the evidence are those of the first case
+  std::string evidence;
+  std::uint64_t count = 0;
+  bool is_allowed = false;
+
+  [[nodiscard]] std::string text() const;
+};
+
+struct Report {
+  std::string_view workload;
+  std::uint64_t operations = 0;
+  std::vector<Anomaly> anomalies{};
+  std::string undecided{};  ///< these two as in Findings
+  std::string caveat{};
+
+  /// The first anomaly that is not allowed, or null.
+  [[nodiscard]] const Anomaly* violation() const;
+};
+
+/// REQUIRES: the operations have passed check_form(), and are in the order of invocation.
+[[nodiscard]] Report check(const Workload& workload, std::span<const Op> operations, const Settings& settings);
+
+}  // namespace orrery::checkers

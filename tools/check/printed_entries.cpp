@@ -1,0 +1,62 @@
+// Facts and options are read by name, because this file is also part of builds that cannot run unmodified binaries.
+#include "tools/check/printed_entries.hpp"
+
+#include <utility>
+
+#include "sim/measure/path_value.hpp"
+
+namespace orrery::tools {
+namespace {
+
+std::string printed_line_in(const Message& fact) {
+  const sim::WalkStep member = std::string_view("line");
+  sim::PathValue value;
+  const auto visit = [&](Visitor& visitor) { fact.type().visit(fact.value(), visitor); };
+  return fact.type().name == "Printed" && sim::find_value(visit, {&member, 1}, value) ? sim::text_of(value) : "";
+}
+
+std::string string_option(const SystemSetup& setup, const char* name, const char* otherwise) {
+  const auto found = setup.options.find(name);
+  const auto* const text = found == setup.options.end() ? nullptr : std::get_if<std::string>(&found->second);
+  return text == nullptr ? otherwise : *text;
+}
+
+std::string entry_line(const checkers::Json& entry) { return checkers::as_name(entry) + '\n'; }
+
+}  // namespace
+
+PrintedEntries::PrintedEntries(const SystemSetup& setup)
+    : model_(string_option(setup, "history", "key-value")),
+      settings_(entry_line({{"orrery", "history/1"},
+                            {"isolation", string_option(setup, "isolation", "strict-serializable")},
+                            {"allow", string_option(setup, "allow", "")}})) {}
+
+PrintedEntries::Lines PrintedEntries::take(const Message& fact, Duration now) {
+  const std::string line = printed_line_in(fact);
+  try {
+    if (recorder_.take(line, now) == nullptr)
+      return line.starts_with('{') ? Lines{plain_lines(checkers::parse_entry(line), now), model_} : Lines{};
+  } catch (const checkers::FormatError&) {
+    return {std::exchange(settings_, {}) + line + '\n'};  // `orrery check` rejects it too
+  }
+  checkers::Json entry = checkers::parse_entry(line);
+  entry["at"] = now.count();
+  return {std::exchange(settings_, {}) + entry_line(entry)};
+}
+
+/// Keeps only the members that a run looks at. In a file, the operation of a restarted process needs a completion.
+std::string PrintedEntries::plain_lines(const checkers::Json& entry, Duration now) {
+  if (!entry.contains("process") || !entry.contains("type")) return {};
+  const std::string process = checkers::as_name(entry["process"]);
+  checkers::Json item{{"process", process}, {"type", "unknown"}, {"at", now.count()}};
+  const bool was_open = open_.erase(process) > 0;
+  const bool invokes = entry["type"] == "invoke";
+  const std::string abandoned = was_open && invokes ? entry_line(item) : "";
+  if (invokes) open_.insert(process);
+  for (const char* name :
+       invokes ? std::vector<const char*>{"type", "op", "key", "value"} : std::vector<const char*>{"type", "result"})
+    if (entry.contains(name)) item[name] = entry[name];
+  return abandoned + entry_line(item);
+}
+
+}  // namespace orrery::tools
