@@ -143,6 +143,10 @@ test('workloads', python, args: [files('tools/check/workloads_test.py'), orrery]
 foreach name : ['driver_kit', 'printed_history']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
+# The faults and the built-in clients of unmodified binaries.
+foreach name : ['syscall_faults']
+  test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
+endforeach
 # The network interfaces of a node.
 test('interfaces', python, args: [files('tools/intercept/interfaces_test.py'), orrery], suite: 'unit', timeout: test_time)
 

@@ -19,7 +19,8 @@ enum class DirectorEvent : std::uint8_t {
   operation,   ///< a script's next operation
   watch_step,  ///< a step's condition is watched from now on
   take_step,
-  alarm,  ///< the system's phases have a deadline
+  alarm,            ///< the system's phases have a deadline
+  syscall_reached,  ///< a node has run into the trap of an action
 };
 
 /// REQUIRES: what < 2^32, unit < 2^24.

@@ -79,7 +79,7 @@ std::string details_of(const MachineFault& fault) {
     case MachineFault::Kind::dns_fail:
       return fmt::format(" ({})", name_of(fault.error));
     default:
-      return fault.syscall.empty() ? "" : " at " + fault.syscall;
+      return {};
   }
 }
 
@@ -132,7 +132,7 @@ void Faults::add_rule(World& world, Instance& instance, const Action& action) {
 void Faults::begin_machine_fault(World& world, const Instance& instance, NodeId node) const {
   const Action& action = plan_->faults[instance.action];
   NodeMachine* const machine = world.machine_of(node);
-  if (machine == nullptr) return;
+  if (machine == nullptr || action.machine->kind == MachineFault::Kind::pause_thread) return;  // see set_trap()
   MachineFault fault = *action.machine;
   fault.key = instance.number;
   fault.seed = world.pick(site_machine, mix(action.key, node.value), full_range);
@@ -245,8 +245,9 @@ void Faults::apply(World& world, Instance& instance, std::uint32_t unit) {
     case Verb::dns_slow:
     case Verb::dns_fail:
     case Verb::dns_stale:
-    case Verb::pause_thread:
       world.wake_machine(node);
+      break;
+    case Verb::pause_thread:  // its trap holds the thread already
       break;
     case Verb::slow:
       world.set_slowness(node, action.factor);
@@ -324,10 +325,12 @@ void Faults::undo(World& world, Instance& instance, std::uint32_t unit) {
     case Verb::terminate:
       world.set_terminated(node, false);
       break;
+    case Verb::pause_thread:
+      remove_trap(world, instance.trap, node);
+      break;
     case Verb::dns_slow:
     case Verb::dns_fail:
     case Verb::dns_stale:
-    case Verb::pause_thread:
       if (NodeMachine* const machine = world.machine_of(node)) machine->end_fault(instance.number);
       world.wake_machine(node);
       break;
@@ -522,6 +525,7 @@ std::string Faults::label_of(const World& world, const Instance& instance,
   }
   if (!instance.names.empty()) label += " of";
   list(instance.names);
+  if (action.machine && !action.machine->syscall.empty()) label += " after " + action.machine->syscall;
   if (action.machine) label += details_of(*action.machine);
   return action.path.empty() ? label : label + " " + action.path;
 }

@@ -4,6 +4,7 @@
 
 #include "sim/faults/director_event.hpp"
 #include "sim/faults/faults.hpp"
+#include "sim/plan/syscall_trigger.hpp"
 
 namespace orrery::sim {
 
@@ -23,6 +24,8 @@ void Faults::take_down(World& world, const Happening& happening) {
   for (const Effect& effect : happening.effects) {
     const auto* observed = std::get_if<Observe>(&effect);
     if (observed == nullptr) continue;
+    if (const auto* reached = trapping_.empty() ? nullptr : observed->fact.as<SyscallReached>())
+      world.schedule_fault(world.now(), code_of(DirectorEvent::syscall_reached, reached->trap, happening.node.value));
     const Type* type = &observed->fact.type();
     auto& facts = state_.facts;
     auto count = std::ranges::find_if(facts, [&](const FactCount& each) { return each.type == type; });

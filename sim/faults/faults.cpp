@@ -7,6 +7,7 @@
 #include "algorithms/process/visit.hpp"
 #include "sim/faults/director_event.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/plan/syscall_trigger.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -103,6 +104,9 @@ void Faults::act(World& world, DirectorEvent event, std::uint32_t what, std::uin
     case DirectorEvent::end_unit:
       if (Instance* instance = find(what)) end_unit(world, *instance, unit);
       break;
+    case DirectorEvent::syscall_reached:
+      on_syscall_reached(world, what, {unit});
+      break;
     case DirectorEvent::calm:
       end_all(world);
       break;
@@ -150,6 +154,7 @@ void Faults::trigger(World& world, std::uint32_t index) {
 void Faults::fire(World& world, std::uint32_t index) {
   const Action& action = plan_->faults[index];
   ActionState& state = actions_[index];
+  cancel_trap(world, index);
   Instance instance;
   instance.action = index;
   if (!bind(world, action, draw_for(world, action), instance)) {
@@ -162,13 +167,20 @@ void Faults::fire(World& world, std::uint32_t index) {
     return;
   }
   wait_for_target(index, false);
-  if (is_limited(action) && !within_budget(world, *plan_, harm_of(world, action, instance))) {
-    ++state.skipped;
-  } else {
-    ++state.fired;
-    start(world, std::move(instance));
-  }
+  if (waits_for_syscall(action))
+    set_trap(world, std::move(instance));
+  else
+    start_within_budget(world, std::move(instance));
+}
+
+bool Faults::start_within_budget(World& world, Instance instance) {
+  const std::uint32_t index = instance.action;
+  const Action& action = plan_->faults[index];
+  const bool starts = !is_limited(action) || within_budget(world, *plan_, harm_of(world, action, instance));
+  ++(starts ? actions_[index].fired : actions_[index].skipped);
+  if (starts) start(world, std::move(instance));
   count_firing(index);
+  return starts;
 }
 
 bool Faults::is_limited(const Action& action) const {
@@ -323,6 +335,7 @@ void Faults::end_all(World& world) {
   for (std::uint32_t i = 0; i < actions_.size(); ++i) {
     exhaust(i);
     wait_for_target(i, false);
+    cancel_trap(world, i);
   }
   for (auto& [number, instance] : instances_) {
     const std::uint32_t units = instance.over ? 0 : instance.units;

@@ -100,6 +100,7 @@ class Faults {
     std::uint32_t ended = 0;
     std::uint32_t released = 0;  ///< rolling: how many units have been scheduled
     std::vector<NodeId> names;   ///< DNS verbs: whose names are affected
+    std::uint32_t trap = 0;      ///< if it waited for a system call: the number of its trap
     bool over = false;
   };
   [[nodiscard]] Draw draw_for(World& world, const Action& action) const;
@@ -120,6 +121,8 @@ class Faults {
   [[nodiscard]] Harm shifts_of(const World& world, const Action& action, const Instance& instance) const;
   /// Whether the fault budget may skip the action.
   [[nodiscard]] bool is_limited(const Action& action) const;
+  /// Counts the action as fired or skipped. Returns whether it has started.
+  bool start_within_budget(World& world, Instance instance);
   void start(World& world, Instance instance);
   /// Schedules the next node of each rolling action whose last node is ready again.
   void roll(World& world);
@@ -161,6 +164,13 @@ class Faults {
   void update_quiet(World& world);
 
   void count_messages(const World& world, const Happening& happening);
+  // fault_traps.cpp
+  /// Makes the instance wait for a system call. REQUIRES: no other instance of its action does.
+  void set_trap(World& world, Instance instance);
+  /// Also resumes the thread that the trap has stopped.
+  static void remove_trap(World& world, std::uint32_t trap, NodeId node);
+  void cancel_trap(World& world, std::uint32_t index);
+  void on_syscall_reached(World& world, std::uint32_t trap, NodeId node);
   // fault_steps.cpp
   void act_in_flight(World& world, Instance& instance, const Action& action);
 
@@ -175,6 +185,8 @@ class Faults {
   std::vector<std::uint32_t> without_target_;    // actions whose selector was empty, ascending
   std::uint32_t awaited_faults_ = 0;             // actions to come whose end is awaited: those that no step begins,
   std::uint32_t awaited_steps_ = 0;              // and the others
+  std::map<std::uint32_t, Instance> trapping_;   // by action: those that wait for a system call
+  std::uint32_t traps_set_ = 0;
   Scripts scripts_;
   bool found_nobody_ = false;         // the present event is a fault whose selector was empty: nothing has changed
   bool only_armed_ = false;           // the present event did no more than begin to watch a condition

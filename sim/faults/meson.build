@@ -5,6 +5,7 @@ sim_faults_sources = files(
   'explain.cpp',
   'fault_steps.cpp',
   'fault_targets.cpp',
+  'fault_traps.cpp',
   'fault_verbs.cpp',
   'fault_watch.cpp',
   'faults.cpp',

@@ -9,6 +9,7 @@
 #include "sim/language/number_test.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/syscall_trigger.hpp"
 #include "sim/run/expected_statistics.hpp"
 
 namespace orrery::sim {
@@ -78,9 +79,12 @@ bool passes_value(const PathValue& value, std::string_view text, std::string_vie
 }
 
 /// Whether a recurring fault that had no effect may well have one with another seed. Programs send when they like, so a
-/// rule for their packets can be in force without meeting one. A campaign still reports a fault that never fires.
+/// rule for their packets can be in force without meeting one, and a system call may not come. A campaign still reports
+/// a fault that never fires.
 bool missed_by_chance(const Plan& plan, const FaultReport& fault) {
-  return fault.recurs && (fault.skipped > 0 || (fault.started && plan.system->runs_programs));
+  const auto action = std::ranges::find(plan.faults, fault.id, &Action::id);
+  const bool needs_syscall = action != plan.faults.end() && waits_for_syscall(*action);
+  return fault.recurs && (fault.skipped > 0 || needs_syscall || (fault.started && plan.system->runs_programs));
 }
 
 /// Of an operation: how it ends is not known yet.

@@ -8,13 +8,15 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/plan/backend.hpp"
+#include "sim/plan/syscall_trigger.hpp"
 
 namespace orrery::scenario {
 namespace {
 
-constexpr std::array kRestartKeys{"new_command", "new_image", "new_address", "rolling"};
+constexpr std::array kMachineKeys{"syscall", "new_command", "new_image", "new_address", "rolling"};
 
 std::optional<MachineFault::Kind> machine_fault_kind(sim::Verb verb) {
   switch (verb) {
@@ -30,10 +32,22 @@ std::optional<MachineFault::Kind> machine_fault_kind(sim::Verb verb) {
     case sim::Verb::dns_stale:
       return MachineFault::Kind::dns_stale;
     case sim::Verb::pause_thread:
+    case sim::Verb::pause:  // these two only for the trap of "syscall"
+    case sim::Verb::isolate:
       return MachineFault::Kind::pause_thread;
     default:
       return std::nullopt;
   }
+}
+
+void check_syscall_trigger(const Reader& read, const JsonValue& element, const JsonValue* syscall) {
+  for (const char* const key : {"stagger", "rolling"})
+    if (const JsonValue* value = given(element, key))
+      read.fail(*value, fmt::format("a fault that starts at a system call cannot have \"{}\"", key));
+  if (syscall == nullptr) return;
+  if (const auto kinds = sim::parse_syscall_kinds(syscall->text); !kinds || kinds->empty())
+    read.fail_expected(*syscall, fmt::format("kinds of system calls, separated by commas ({})",
+                                             fmt::join(enum_names<sim::SyscallKind>, ", ")));
 }
 
 }  // namespace
@@ -47,7 +61,7 @@ std::optional<MachineFault> read_machine_fault(const Binding& binding, const Jso
     return has_word(spec.parameters, key) ? given(element, key) : nullptr;
   };
   if (!sim::backend_of(binding.system).runs_binaries) {
-    for (const char* const key : kRestartKeys)
+    for (const char* const key : kMachineKeys)
       if (const JsonValue* value = parameter(key))
         read.fail(*value, fmt::format("\"{}\" applies only to unmodified binaries", key));
     return std::nullopt;
@@ -70,13 +84,18 @@ std::optional<MachineFault> read_machine_fault(const Binding& binding, const Jso
                      .new_address = flag("new_address"),
                      .rolling = flag("rolling"),
                      .delay = action.by,
-                     .syscall = text("syscall", "the name of a system call")};
+                     .syscall = text("syscall", "a string such as \"fsync, rename\"")};
   if (const JsonValue* value = parameter("error"))
     fault.error = read.enumerator<DnsError>(*value, "DNS error").value_or(fault.error);
   if (fault.rolling && given(element, "for") == nullptr)
     read.fail(*parameter("rolling"), "a rolling restart needs \"for\", the time that each node is stopped");
   if (fault.rolling && action.heal_shuffled)
     read.fail(*parameter("rolling"), "a rolling restart stops one node at a time, so it cannot have \"heal_order\"");
+  if (spec.verb == sim::Verb::pause_thread || !fault.syscall.empty()) {
+    check_syscall_trigger(read, element, fault.syscall.empty() ? nullptr : parameter("syscall"));
+    return fault;
+  }
+  if (*kind == MachineFault::Kind::pause_thread) return std::nullopt;
   if (is_restart && fault.command.empty() && fault.image.empty() && !fault.new_address && !fault.rolling)
     return std::nullopt;
   return fault;

@@ -239,16 +239,16 @@ constexpr std::array kPublished = with_note({
 
 using sim::Verb;
 constexpr std::array kVerbs = std::to_array<VerbSpec>({
-    {Verb::crash, Whom::nodes, true, "lose new_command new_image new_address rolling", "",
+    {Verb::crash, Whom::nodes, true, "lose syscall new_command new_image new_address rolling", "",
      "crashes nodes; the seed decides how much unsynced data is lost"},
     {Verb::restart, Whom::nodes, false, "", "", "restarts nodes"},
-    {Verb::pause, Whom::nodes, true, "", "",
+    {Verb::pause, Whom::nodes, true, "syscall", "",
      "pauses nodes without losing their memory, like a long garbage collection"},
     {Verb::slow, Whom::nodes, true, "factor", "factor", "makes nodes slower"},
     {Verb::erring, Whom::nodes, true, "share", "", "makes nodes flaky: they drop a fraction of incoming messages"},
     {Verb::replace, Whom::nodes, false, "", "", "replaces nodes with new ones that have empty disks"},
     {Verb::partition, Whom::partition, true, "of", "", "splits the nodes into groups that cannot reach each other"},
-    {Verb::isolate, Whom::nodes, true, "direction", "", "partitions nodes from all others"},
+    {Verb::isolate, Whom::nodes, true, "direction syscall", "", "partitions nodes from all others"},
     {Verb::cut, Whom::link, true, "", "", "blocks all messages on links"},
     {Verb::degrade, Whom::link, true, "latency loss duplicate reorder corrupt bandwidth queue", "",
      "degrades links with latency, loss and other impairments"},
@@ -344,7 +344,9 @@ constexpr std::array kParameters = std::to_array<Keyword>({
     {"rolling", Value::flag,
      "for unmodified binaries: restarts one node at a time, each once the one before it is ready again"},
     {"error", Value::dns_error, "how lookups fail: servfail (default), nxdomain, or timeout (no response)"},
-    {"syscall", Value::text, "the system call at which the thread is paused, such as fsync (default: any)"},
+    {"syscall", Value::text,
+     "for unmodified binaries: the fault starts right after a system call of one of these kinds, such as \"fsync, "
+     "rename\""},
 });
 constexpr std::array kStepVerbs = std::to_array<Keyword>({
     {"op", Value::operation, "makes a client invoke an operation: \"put x 1\", or a list if arguments contain spaces"},

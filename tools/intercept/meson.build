@@ -148,6 +148,7 @@ programs_sources = files(
   'scheduler/signal_delivery.cpp',
   'scheduler/spin.cpp',
   'scheduler/syscall_log.cpp',
+  'scheduler/syscall_traps.cpp',
   'scheduler/thread_order.cpp',
   'scheduler/tracee.cpp',
   'scheduler/watchdog.cpp',

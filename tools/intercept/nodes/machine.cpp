@@ -19,6 +19,17 @@ void Machine::begin(const DiskFault& fault, Picker& luck) {
   for (std::string& each : disk_.faults.begin(fault, luck)) losses_.push_back(std::move(each));
 }
 
+void Machine::begin_fault(const MachineFault& fault) {
+  if (fault.kind == MachineFault::Kind::pause_thread) traps_.add(fault);
+}
+
+void Machine::end_fault(std::uint64_t key) {
+  traps_.remove(key);
+  if (program_) program_->resume_thread(key);
+}
+
+bool Machine::is_impaired() const { return is_terminated() || (program_ && program_->has_paused_thread()); }
+
 std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
   has_power_ = lose == Lose::nothing;
   is_paused_ = false;
@@ -72,6 +83,7 @@ void Machine::restart(const Command& command, Surroundings surroundings) {
   }
   surroundings.boot_seed = boot_seed_;
   surroundings.terminal = terminal_;
+  surroundings.traps = &traps_;
   last_start_.emplace(command, surroundings);
   program_ = std::make_unique<Program>(std::move(surroundings), uptime_at_start_, *sandbox_, disk_);
 }

@@ -28,6 +28,9 @@ class Machine final : public NodeMachine {
   [[nodiscard]] bool handles_events_while_paused() const override { return pause_ == PauseScope::process; }
   void set_terminated(bool terminated) override { terminations_ += terminated ? 1 : -1; }
   [[nodiscard]] bool is_terminated() const override { return terminations_ > 0; }
+  void begin_fault(const MachineFault& fault) override;
+  void end_fault(std::uint64_t key) override;
+  [[nodiscard]] bool is_impaired() const override;
 
   /// Starts the command, first booting the kernel if it is not running. `wall` is the time of day. Throws NotAllowed.
   void start(const Command& command, Surroundings surroundings, Wall wall);
@@ -59,12 +62,14 @@ class Machine final : public NodeMachine {
   [[nodiscard]] Monotonic next_time();
   /// Descriptions of the data that the disk has lost since the last call.
   [[nodiscard]] std::vector<std::string> take_losses() { return std::exchange(losses_, {}); }
+  [[nodiscard]] std::vector<sim::SyscallReached> take_reached_syscalls() { return traps_.take_reached(); }
 
  private:
   [[nodiscard]] bool writes_back() const;
 
   NodeDisk disk_;
   PauseScope pause_;
+  SyscallTraps traps_;
   std::optional<Sandbox> sandbox_;
   std::unique_ptr<Program> program_;  // destroyed before `sandbox_` and `disk_`
   std::optional<std::pair<Command, Surroundings>> last_start_;

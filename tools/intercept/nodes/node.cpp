@@ -175,6 +175,7 @@ void Node::tell_facts(Context& context) {
   for (const std::string& message : program.streams().take_sdk_messages())
     if (output_.add_sdk_message(context, message)) coordinator_.complete_setup();
   for (std::string& file : program.file_calls().take_begun()) context.observe(Syncing{std::move(file)});
+  for (sim::SyscallReached& call : machine_.take_reached_syscalls()) context.observe(std::move(call));
   report_ended_commands(context);
   if (program.exit_code() && std::exchange(face_.runs, false)) report_exit(context, *program.exit_code());
   if (deadlock_.empty() && !(deadlock_ = program.deadlock()).empty()) context.observe(Deadlocked{deadlock_});

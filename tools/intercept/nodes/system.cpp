@@ -220,6 +220,7 @@ System make_system() {
                   {&type_of<Holds>(), "prints that it has acquired a lock", not_drawn},
                   {&type_of<LetsGo>(), "prints that it is releasing a lock", not_drawn},
                   {&type_of<Syncing>(), "starts to sync a file", not_drawn},
+                  {&type_of<sim::SyscallReached>(), "makes the system call that a fault waits for", not_drawn},
                   {&type_of<DiskLost>(), "loses data on its disk", label_of_loss},
                   {&type_of<UnknownCall>(), "makes an unsupported system call",
                    [](const Message& fact) { return "unsupported: " + fact.as<UnknownCall>()->call; }},

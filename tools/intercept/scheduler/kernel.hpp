@@ -20,6 +20,7 @@
 #include "tools/intercept/scheduler/process_table.hpp"
 #include "tools/intercept/scheduler/scheduler.hpp"
 #include "tools/intercept/scheduler/syscall_log.hpp"
+#include "tools/intercept/scheduler/syscall_traps.hpp"
 #include "tools/intercept/syscalls/timers.hpp"
 
 namespace orrery::programs {
@@ -37,6 +38,7 @@ struct Surroundings {
   bool runs_command = true;  ///< otherwise it has no process until a further command is started
   std::string host_name = name;
   std::vector<HostAlias> aliases{};  ///< of all nodes
+  SyscallTraps* traps = nullptr;     ///< its machine's, if it has one
 };
 
 struct Kernel {

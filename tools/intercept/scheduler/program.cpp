@@ -34,6 +34,7 @@ bool waits_for_outside(const Thread& thread) {
 
 std::string wait_of(const Thread& thread) {
   if (thread.process->is_stopped) return "is stopped by a signal";
+  if (thread.paused_by) return "is paused by a fault";
   if (thread.state == Thread::State::runnable) return "is runnable";
   if (thread.state == Thread::State::zombie) return "has exited";
   if (thread.state == Thread::State::spinning)
@@ -64,6 +65,15 @@ void Program::kill() {
   kernel_.processes.kill_all();
   kernel_.files.expect_close();
   kernel_.files.release_closed();
+}
+
+void Program::resume_thread(std::uint64_t key) {
+  for (const std::unique_ptr<Thread>& thread : kernel_.processes.threads())
+    if (thread->paused_by == key) thread->paused_by.reset();
+}
+
+bool Program::has_paused_thread() const {
+  return std::ranges::any_of(kernel_.processes.threads(), [](const auto& each) { return each->paused_by.has_value(); });
 }
 
 void Program::set_time_of_day(Monotonic now, Wall wall) {
@@ -105,7 +115,7 @@ bool Program::is_waiting_for_input() const {
 
 std::string Program::deadlock() const {
   const auto& threads = kernel_.processes.threads();
-  if (kernel_.exit_code || kernel_.commands.has_requests() ||
+  if (kernel_.exit_code || kernel_.commands.has_requests() || has_paused_thread() ||
       std::ranges::any_of(threads, [](const auto& each) { return waits_for_outside(*each); }) ||
       kernel_.scheduler.next_time() != forever ||
       std::ranges::none_of(threads, [](const auto& each) { return waits_for_thread(*each); }))

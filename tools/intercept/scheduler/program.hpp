@@ -31,6 +31,10 @@ class Program {
   /// Sends the node's command a signal at the start of the next turn, which next_time() makes due at once.
   void signal_command(int signal) { signal_to_send_ = signal; }
 
+  /// Resumes the thread that the fault with this key has paused, if there is one.
+  void resume_thread(std::uint64_t key);
+  [[nodiscard]] bool has_paused_thread() const;
+
   /// Runs one turn. `now`: the time since this start. `wall`: the time of day.
   void run(Monotonic now, Wall wall, Picker& random);
   /// Takes note of a jump of the time of day, which may bring deadlines forward.

@@ -56,7 +56,7 @@ void Scheduler::run_turn(Picker& random) {
 Duration Scheduler::next_time() const {
   Duration next = std::min(kernel_.timers.next_time(kernel_.clock), kernel_.file_calls.next_time());
   for (const std::unique_ptr<Thread>& thread : kernel_.processes.threads()) {
-    if (thread->process->is_stopped) continue;
+    if (thread->process->is_stopped || thread->paused_by) continue;
     if (thread->state == Thread::State::blocked) next = std::min(next, kernel_.clock.due(thread->wait.deadline));
     if (thread->state == Thread::State::runnable) next = std::min(next, order_.not_before(*thread));
   }
@@ -123,7 +123,7 @@ Thread* Scheduler::next_thread() {
   const auto collect = [this] {
     candidates_.clear();
     for (const std::unique_ptr<Thread>& thread : kernel_.processes.threads())
-      if (thread->state == Thread::State::runnable && !thread->process->is_stopped &&
+      if (thread->state == Thread::State::runnable && !thread->process->is_stopped && !thread->paused_by &&
           (thread->has_priority || order_.not_before(*thread) <= kernel_.clock.now))
         candidates_.push_back(thread.get());
   };
@@ -174,8 +174,17 @@ void Scheduler::begin_call(Thread& thread) {
     charge(thread, std::chrono::microseconds(1));
 }
 
+bool Scheduler::stop_at_trap(Thread& thread) {
+  SyscallTraps* const traps = kernel_.surroundings.traps;
+  if (traps == nullptr || !traps->catches(kernel_, thread)) return false;
+  requeue(thread, Answer::Then::competes);
+  turn_end_ = kernel_.clock.now;
+  return true;
+}
+
 bool Scheduler::serve(Thread& thread) {
   if (!thread.call.answer) {
+    if (!thread.call.is_retry && stop_at_trap(thread)) return false;
     const std::uint32_t polls = thread.idle_polls;
     const std::uint64_t transferred = thread.call.progress;
     Answer answer = handle_syscall(kernel_, thread);
@@ -203,6 +212,7 @@ bool Scheduler::serve(Thread& thread) {
       return false;
     }
   }
+  if (stop_at_trap(thread)) return false;
   const Answer answer = *std::exchange(thread.call.answer, std::nullopt);
   thread.is_in_call = false;
   thread.wait.files.clear();

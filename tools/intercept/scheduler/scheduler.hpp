@@ -62,6 +62,8 @@ class Scheduler {
   bool advance(Thread& thread);
   bool handle_stop(Thread& thread);
   [[nodiscard]] Watchdog::Outcome execute(Thread& thread);
+  /// If a trap catches the thread, the turn ends, so that the fault starts before any other thread runs.
+  [[nodiscard]] bool stop_at_trap(Thread& thread);
   void begin_call(Thread& thread);
   void requeue(Thread& thread, Answer::Then then);
   void preempt_spinner(Thread& thread);

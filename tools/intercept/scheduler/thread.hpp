@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -91,6 +92,7 @@ struct TracedProcess {
   std::uint64_t last_timestamp = 0;                           ///< of RDTSC
   std::optional<std::array<std::uint64_t, 4>> segv_action{};  ///< as given to rt_sigaction()
   std::uint32_t files_before_libc = 0;                        ///< see sandbox/lock_counting.hpp
+  std::map<std::uint64_t, Duration> call_times{};             ///< by context; see syscall_traps.hpp
   bool is_go = false;
   bool is_dumpable = true;  ///< as prctl() reports it
   bool has_parent_death_signal = false;
@@ -118,6 +120,7 @@ struct Thread {
     std::optional<Deadline> deadline{};  ///< fixed when the call first blocks
     std::uint64_t progress = 0;          ///< bytes transferred before it blocked
     bool is_retry = false;
+    bool was_trapped = false;
     std::uint64_t retried_at = 0;  ///< the scheduler's count of changes when a retry last achieved nothing
   };
 
@@ -160,6 +163,8 @@ struct Thread {
   std::uint32_t timestamp_reads = 0;
   std::uint32_t spin_period = 0;    ///< in instructions, if it was preempted in a loop
   std::uint64_t spin_progress = 0;  ///< the scheduler's count of progress when that happened
+  std::uint32_t recent_calls = 0;   ///< the numbers of the last two that showed work, 16 bits each
+  std::optional<std::uint64_t> paused_by{};  ///< the key of the fault that keeps it from running
 
   Duration cpu_time{};
   int nice = 0;
