@@ -110,6 +110,7 @@ programs_sources = files(
   'nodes/node_restarts.cpp',
   'nodes/park.cpp',
   'nodes/placeholders.cpp',
+  'nodes/restart_changes.cpp',
   pcre2_dep.found() ? 'nodes/regex.cpp' : 'nodes/no_regex.cpp',
   'nodes/service_options.cpp',
   'nodes/system.cpp',

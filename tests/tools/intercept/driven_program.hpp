@@ -14,7 +14,7 @@ class DrivenProgram final : private Picker {
   explicit DrivenProgram(const std::string& line, std::uint64_t seed = 1)
       : disk_(FileSystemKind::ext4, folders_.of("n1")),
         sandbox_({line, disk_.files.places(), {"PATH=/usr/bin:/bin", "GREETING=hello"}}),
-        program_({"n1", {0}, {"n1"}, seed}, std::chrono::milliseconds(10), sandbox_, disk_) {}
+        program_({"n1", {0}, {.names = {"n1"}}, seed}, std::chrono::milliseconds(10), sandbox_, disk_) {}
 
   Program* operator->() { return &program_; }
   NodeDisk& disk() { return disk_; }

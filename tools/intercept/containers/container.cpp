@@ -110,4 +110,11 @@ std::vector<std::string> arguments_for_line(const Container& container, const st
   }
 }
 
+std::string line_for_arguments(const std::vector<std::string>& words) {
+  std::string line;
+  for (const std::string& word : words)
+    line.append(line.empty() ? "" : " ").append(word.empty() ? "''" : tools::quoted_word(word));
+  return line;
+}
+
 }  // namespace orrery::programs

@@ -34,4 +34,7 @@ void check_container_options(const Config& config, NodeId node);
 /// The words that run a command line in the container: through its shell, if it has one. Throws tools::BadInput.
 [[nodiscard]] std::vector<std::string> arguments_for_line(const Container& container, const std::string& line);
 
+/// Quotes the words as a shell would need them.
+[[nodiscard]] std::string line_for_arguments(const std::vector<std::string>& words);
+
 }  // namespace orrery::programs

@@ -165,4 +165,15 @@ Places container_places(const Config& config, NodeId node, Folders& folders, con
                                     error.path1().string(), error.code().message()));
 }
 
+Places places_with_image(Places places, std::shared_ptr<const ContainerImage> image) {
+  Place& root = places.over.back();
+  for (std::size_t number = places.over.size(); fs::exists(root.kept); ++number)
+    root.kept = fmt::format("{}.over{}", places.own, number);
+  root.lower = image->root;
+  create_layer(root);
+  if (!places.first_image) places.first_image = places.image;
+  places.image = std::move(image);
+  return places;
+}
+
 }  // namespace orrery::programs

@@ -32,4 +32,7 @@ void check_volume_sources(const Config& config, NodeId node);
 [[nodiscard]] Places container_places(const Config& config, NodeId node, Folders& folders, const std::string& name,
                                       const std::string& home);
 
+/// `places` with an untouched copy of another image as the root. The volumes stay.
+[[nodiscard]] Places places_with_image(Places places, std::shared_ptr<const ContainerImage> image);
+
 }  // namespace orrery::programs

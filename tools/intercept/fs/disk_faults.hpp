@@ -19,6 +19,7 @@ class DiskFaults {
  public:
   explicit DiskFaults(Places places) : places_(std::move(places)) {}
 
+  void set_places(const Places& places) { places_ = places; }
   void equip(const Spread& sync, std::uint64_t size);
   /// Injects the fault. Returns a description of each sector that it damaged.
   std::vector<std::string> begin(const DiskFault& fault, Picker& luck);

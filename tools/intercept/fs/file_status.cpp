@@ -64,7 +64,8 @@ void FileStatus::add_owner(FileId id, const std::string& path) {
     owners_[id] = &places_.shared_owners->try_emplace(host_id_of(*upper), by_default).first->second;
     return;
   }
-  FileOwner found = owner_in_image(*places_.image, places_.original(path));
+  const bool is_from_first_image = places_.first_image && place != &places_.over.back();
+  FileOwner found = owner_in_image(is_from_first_image ? *places_.first_image : *places_.image, places_.original(path));
   // A file that a power failure has restored, or a socket, belongs to the owner of its directory.
   if (upper && path != place->seen && path != "/" && !status_on_host(places_.original(path))) {
     const std::string directory = folder_of(path);

@@ -41,6 +41,7 @@ class FileStatus {
  public:
   /// `inodes` must outlive it.
   FileStatus(Places places, InodeNumbers& inodes);
+  void set_places(const Places& places) { places_ = places; }
 
   [[nodiscard]] FileId identify(const HostStatus& file);
   [[nodiscard]] FileTimes& times(const HostStatus& file, Duration now);

@@ -31,6 +31,7 @@ class FileSystem {
  public:
   FileSystem(FileSystemKind rules, Places places) : rules_(rules), places_(std::move(places)) {}
   [[nodiscard]] const Places& places() const { return places_; }
+  void set_places(const Places& changed) { places_ = changed; }
 
   /// Opens the descriptor through which the model reads the bytes that a write replaces. Call it right before or after
   /// the program's own open(), so that inotify merges the two IN_OPEN events.

@@ -34,6 +34,7 @@ struct Places {
   std::shared_ptr<const ContainerImage> image{};  ///< null: the node sees the host's files
   std::shared_ptr<SharedOwners> shared_owners{};
   FileOwner home_owner{};  ///< with an image: of `home`, and of the files that the node has not created in it
+  std::shared_ptr<const ContainerImage> first_image{};  ///< if `image` has replaced it: the one that filled the volumes
 
   /// The member of `over` that applies to a path; null if there is none.
   [[nodiscard]] const Place* place_of(std::string_view seen) const;

@@ -13,6 +13,13 @@ struct NodeDisk {
   NodeDisk(const NodeDisk&) = delete;
   NodeDisk& operator=(const NodeDisk&) = delete;
 
+  /// For a new container image. Files in the places that have stayed the same keep their owners and times.
+  void set_places(const Places& places) {
+    files.set_places(places);
+    faults.set_places(places);
+    status.set_places(places);
+  }
+
   FileSystem files;
   DiskFaults faults;
   InodeNumbers inodes;

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/nodes/node.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
@@ -34,15 +33,24 @@ Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : c
   }
   awaits_setup_message_ = config.options.wait_for_setup;
   has_final_ = has_final_ || !tests_.empty();
-  is_active_ = is_active_ || has_final_ || awaits_setup_message_;
+  has_rolling_restart_ = std::ranges::any_of(config.faults, &MachineFault::rolling);
+  is_active_ = is_active_ || has_final_ || has_rolling_restart_ || awaits_setup_message_;
 }
 
 void Coordinator::use_container(NodeId node, const Container& container) {
   std::string check = ready_command(config_, node);
-  if (config_.plans.at(node).ready.empty())
-    for (const std::string& word : container.image->config.health_check)
-      check.append(check.empty() ? "" : " ").append(word.empty() ? "''" : tools::quoted_word(word));
+  if (config_.plans.at(node).ready.empty()) check = line_for_arguments(container.image->config.health_check);
   members_.at(node).readiness = Readiness(node, std::move(check), container.will_listen);
+}
+
+void Coordinator::renew_check(NodeId node) {
+  if (std::string check = ready_command(config_, node); !check.empty())
+    members_.at(node).readiness = Readiness(node, std::move(check));
+}
+
+bool Coordinator::is_ready(NodeId node) const {
+  const Member& member = members_.at(node);
+  return member.plan->kind != NodeKind::server || member.readiness.is_ready();
 }
 
 bool Coordinator::boot(NodeId node, std::uint64_t seed) {
@@ -119,6 +127,7 @@ bool Coordinator::run_setup(const WorldView& world, Duration now) {
 }
 
 bool Coordinator::run_test(const WorldView& world, const Progress& progress) {
+  if (has_rolling_restart_) poll_servers(world, progress.now);
   start_those_due(NodeKind::driver);
   const bool tests_are_done = tests_.empty() || (!progress.time_is_up && tests_.drive(world, progress.now, orders_));
   return has_final_ && progress.faults_healed &&

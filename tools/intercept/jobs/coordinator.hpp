@@ -41,8 +41,12 @@ class Coordinator final : public Phases {
   /// Whether the faults have healed and the drivers have ended. Never true in a run without final checks.
   [[nodiscard]] bool is_test_over() const { return phase_ > Phase::test; }
 
-  /// The node's image has been loaded. Call before the node boots.
+  /// The node's image has been loaded. Call before its command starts.
   void use_container(NodeId node, const Container& container);
+  /// For a node without an image: expands the placeholders of its readiness check again.
+  void renew_check(NodeId node);
+  /// During the faults, this is kept up to date only in a scenario with a rolling restart.
+  [[nodiscard]] bool is_ready(NodeId node) const;
 
   /// Called when the setup is over, before the first fault.
   std::function<void()> after_setup = [] {};
@@ -93,6 +97,7 @@ class Coordinator final : public Phases {
   Phase phase_ = Phase::setup;
   bool is_active_ = false;
   bool has_final_ = false;
+  bool has_rolling_restart_ = false;
   bool has_seed_ = false;
   bool awaits_setup_message_ = false;
   Duration deadline_ = Duration::max();   // of the final checks

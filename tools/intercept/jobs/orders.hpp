@@ -22,6 +22,7 @@ struct Order {
     announce_ready,  ///< `name` says how that was found out
     run_check,       ///< `line` is a readiness check
     run_test,        ///< `line` is the test command `name`
+    run_fault,       ///< `line` is the command of the exec fault `name`
     kill_command,
   };
   Kind kind{};

@@ -37,7 +37,7 @@ void run_preparation(const Config& config, NodeId node, const Places& places) {
   const std::string& name = config.names[node.value];
   const std::string line = filled_in(config.plans.at(node).prepare, config, node);
   create_initial_files(config, node, places.home.kept);
-  Machine machine(config.own.at(node).file_system, PauseScope::process, places);
+  Machine machine(config.own.at(node).file_system, PauseScope::process, places, *config.addresses);
   machine.equip(Spread(), 0);
   machine.start(command_of(config, node, line, places), surroundings_of(config, node, name_hash(name)), Wall());
   Program& program = machine.program();

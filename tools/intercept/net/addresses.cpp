@@ -1,6 +1,7 @@
 // fd00::N is accepted as another spelling of ::ffff:10.0.0.N.
 #include "tools/intercept/net/addresses.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
@@ -27,8 +28,6 @@ IpAddress IpAddress::v4(std::uint32_t address) {
   return mapped;
 }
 
-IpAddress IpAddress::of(NodeId node) { return v4(node_network + node.value + 1); }
-
 IpAddress IpAddress::loopback(bool is_v4) {
   return is_v4 ? v4(INADDR_LOOPBACK) : IpAddress{{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1}};
 }
@@ -47,14 +46,21 @@ bool IpAddress::is_broadcast() const { return *this == v4(INADDR_BROADCAST) || *
 
 bool IpAddress::is_group() const { return is_v4() ? IN_MULTICAST(v4_number()) || is_broadcast() : bytes[0] == 0xff; }
 
-NodeId IpAddress::node(std::uint32_t node_count) const {
-  const std::uint32_t index = v4_number() - node_network - 1;
-  return is_v4() && index < node_count ? NodeId{index} : no_node;
+std::string IpAddress::text() const { return fmt::format("{}.{}.{}.{}", bytes[12], bytes[13], bytes[14], bytes[15]); }
+
+std::uint32_t AddressBook::moves_of(NodeId node) const {
+  const auto found = moves_.find(node);
+  return found == moves_.end() ? 0 : found->second;
 }
 
-std::string address_of(NodeId node) {
-  const std::uint32_t address = node.value + 1;
-  return fmt::format("10.{}.{}.{}", address >> 16U & 255U, address >> 8U & 255U, address & 255U);
+IpAddress AddressBook::of(NodeId node) const {
+  return IpAddress::v4(node_network + (moves_of(node) % 256 << 16U) + node.value + 1);
+}
+
+NodeId AddressBook::owner(const IpAddress& address, std::size_t node_count) const {
+  const std::uint32_t offset = address.v4_number() - node_network - 1;
+  const NodeId node{offset & 0xffffU};
+  return address.is_v4() && node.value < node_count && offset >> 16U <= std::min(moves_of(node), 255U) ? node : no_node;
 }
 
 int family_of(std::string_view sockaddr) {

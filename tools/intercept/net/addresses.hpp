@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -17,7 +18,6 @@ struct IpAddress {
 
   /// `address`: in host byte order.
   [[nodiscard]] static IpAddress v4(std::uint32_t address);
-  [[nodiscard]] static IpAddress of(NodeId node);
   [[nodiscard]] static IpAddress any(bool is_v4) { return is_v4 ? v4(0) : IpAddress{}; }
   [[nodiscard]] static IpAddress loopback(bool is_v4);
 
@@ -29,8 +29,8 @@ struct IpAddress {
   [[nodiscard]] bool is_broadcast() const;
   /// Multicast or broadcast.
   [[nodiscard]] bool is_group() const;
-  /// no_node unless it is the address of one of the first `node_count` nodes.
-  [[nodiscard]] NodeId node(std::uint32_t node_count) const;
+  /// In dotted decimal. REQUIRES: is_v4().
+  [[nodiscard]] std::string text() const;
 
   bool operator==(const IpAddress&) const = default;
 };
@@ -48,8 +48,20 @@ struct IpHeader {
   std::uint8_t traffic_class = 0;  ///< IPv4's TOS
 };
 
-/// In dotted decimal.
-[[nodiscard]] std::string address_of(NodeId node);
+/// The address that each node has now. A node that moves goes from 10.0.0.2 to 10.1.0.2, then to 10.2.0.2, and so on.
+class AddressBook {
+ public:
+  [[nodiscard]] IpAddress of(NodeId node) const;
+  /// The one of the first `node_count` nodes that has or had the address; no_node if there is none.
+  [[nodiscard]] NodeId owner(const IpAddress& address, std::size_t node_count) const;
+  void move(NodeId node) { ++moves_[node]; }
+  [[nodiscard]] bool has_moves() const { return !moves_.empty(); }
+
+ private:
+  [[nodiscard]] std::uint32_t moves_of(NodeId node) const;
+
+  std::map<NodeId, std::uint32_t> moves_;
+};
 
 /// The family of a sockaddr; -1 if it is too short to have one.
 [[nodiscard]] int family_of(std::string_view sockaddr);

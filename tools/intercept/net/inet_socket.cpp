@@ -79,7 +79,7 @@ int InetSocket::route(std::string_view address, Endpoint& destination, IpAddress
   if (to.is_v4() ? options_.was_enabled(IPPROTO_IPV6, IPV6_V6ONLY) : !to.is_loopback()) return ENETUNREACH;
   source = local_.address;
   if (source.is_any() || source.is_group())
-    source = to.is_loopback() ? IpAddress::loopback(to.is_v4()) : IpAddress::of(network_.self());
+    source = to.is_loopback() ? IpAddress::loopback(to.is_v4()) : network_.address();
   if (source.is_v4() != to.is_v4()) return ENETUNREACH;
   return source.is_loopback() && network_.node_at(to) != network_.self() ? EINVAL : 0;
 }

@@ -90,9 +90,8 @@ int query_interface(const Interface& interface, std::uint32_t command, ifreq& re
 
 }  // namespace
 
-Interfaces interfaces_of(NodeId node) {
+Interfaces interfaces_of(const IpAddress& address) {
   constexpr std::uint32_t up = IFF_UP | IFF_RUNNING | 1U << 16U;  // the last is IFF_LOWER_UP, which the C library lacks
-  const IpAddress address = IpAddress::of(node);
   std::array<std::uint8_t, 6> mac{0x02, 0x00};  // locally administered
   std::copy(address.bytes.end() - 4, address.bytes.end(), mac.end() - 4);
   return {{{1, "lo", up | IFF_LOOPBACK, ARPHRD_LOOPBACK, {}, 65'536, IpAddress::loopback(true).v4_number()},

@@ -34,7 +34,7 @@ struct Interface {
 
 /// `lo`, then `eth0`.
 using Interfaces = std::array<Interface, 2>;
-[[nodiscard]] Interfaces interfaces_of(NodeId node);
+[[nodiscard]] Interfaces interfaces_of(const IpAddress& address);
 
 /// Whether it is one of the ioctls of netdevice(7), which work on any socket.
 [[nodiscard]] bool is_interface_ioctl(std::uint32_t request);

@@ -94,7 +94,7 @@ void NetlinkSocket::answer(const nlmsghdr& request, std::string_view payload) {
   RouteReply reply;
   if (is_request)
     reply = protocol() == NETLINK_ROUTE
-                ? answer_route_request(interfaces_of(network_.self()), request.nlmsg_type, is_dump, payload)
+                ? answer_route_request(interfaces_of(network_.address()), request.nlmsg_type, is_dump, payload)
                 : RouteReply{ENOENT};
 
   std::string messages;

@@ -32,8 +32,19 @@ Kind* best_match(std::vector<Kind*> matches, const Endpoint& source) {
 
 }  // namespace
 
-NodeId Network::node_at(const IpAddress& address) const {
-  return address.is_loopback() ? self_ : address.node(static_cast<std::uint32_t>(names_.size()));
+NodeId Network::owner_of(const IpAddress& ip) const {
+  return ip.is_loopback() ? self_ : hosts_.addresses->owner(ip, hosts_.names.size());
+}
+
+NodeId Network::node_at(const IpAddress& ip) const {
+  const NodeId node = owner_of(ip);
+  return ip.is_loopback() || (node != no_node && hosts_.addresses->of(node) == ip) ? node : no_node;
+}
+
+bool Network::is_for_former_address(const Tcp::Sent& sent) const {
+  if (!hosts_.addresses->has_moves()) return false;
+  const auto socket = connected_.find({sent.to, sent.segment.number, sent.segment.by_opener});
+  return socket != connected_.end() && socket->second->peer() && node_at(socket->second->peer()->address) == no_node;
 }
 
 void Network::remove(const InetSocket& socket) {
@@ -101,8 +112,8 @@ UdpSocket* Network::receiver_for(const Endpoint& source, const Endpoint& destina
 
 void Network::receive_segment(NodeId from, const Segment& segment) {
   if (!tcp_.is_request(from, segment)) return tcp_.receive(from, segment, now_);
-  Endpoint source{IpAddress::of(from), segment.own_port};
-  Endpoint destination{IpAddress::of(self_), segment.port};
+  Endpoint source{hosts_.addresses->of(from), segment.own_port};
+  Endpoint destination{address(), segment.port};
   if (const auto local = connected_.find({self_, segment.number, true}); from == self_ && local != connected_.end()) {
     source = local->second->local();
     destination = *local->second->peer();
@@ -119,6 +130,7 @@ void Network::deliver_locally() {
       if (const auto socket = connected_.find(event.connection); socket != connected_.end())
         socket->second->on_event(event);
     for (Tcp::Sent& sent : tcp_.take_sent()) {
+      if (is_for_former_address(sent)) continue;
       is_busy = is_busy || sent.to == self_;
       if (sent.to == self_)
         receive_segment(self_, sent.segment);
@@ -139,14 +151,22 @@ void Network::report_unreachable(const Endpoint& sender, const Endpoint& target,
   if (UdpSocket* const socket = receiver_for(target, sender)) socket->on_unreachable(target, bytes);
 }
 
+void Network::serve_dns(const Endpoint& client, const Endpoint& server, std::string_view query) {
+  std::optional<DnsResponse> response = answer_dns_query(query, hosts_, dns_faults_);
+  if (!response) return;
+  if (response->delay == Duration(0))
+    deliver_datagram(server, client, {}, response->bytes);
+  else
+    delayed_.emplace(now_ + response->delay, DelayedDatagram{server, client, std::move(response->bytes)});
+}
+
 void Network::send_datagram(const Endpoint& source, const Endpoint& destination, IpHeader header, std::string bytes) {
   const NodeId node = node_at(destination.address);
   if (node == no_node) return;
   if (node != self_) {
     packets_.push_back({node, Message::of(Datagram{destination.port, source.port, std::move(bytes)})});
   } else if (destination.port == name_server_port && receiver_for(source, destination) == nullptr) {
-    if (const std::string answer = answer_of_name_server(bytes, names_, aliases_); !answer.empty())
-      deliver_datagram(destination, source, {}, answer);
+    serve_dns(source, destination, bytes);
   } else if (!deliver_datagram(source, destination, header, bytes)) {
     report_unreachable(source, destination, bytes);
   }
@@ -158,8 +178,8 @@ void Network::receive(NodeId from, const Message& packet) {
     return deliver_locally();
   }
   const Datagram& datagram = *packet.as<Datagram>();
-  const Endpoint remote{IpAddress::of(from), datagram.own_port};
-  const Endpoint local{IpAddress::of(self_), datagram.port};
+  const Endpoint remote{hosts_.addresses->of(from), datagram.own_port};
+  const Endpoint local{address(), datagram.port};
   if (datagram.unreachable)
     report_unreachable(local, remote, datagram.bytes);
   else if (!deliver_datagram(remote, local, {}, datagram.bytes))
@@ -170,6 +190,12 @@ void Network::advance_to(Monotonic now) {
   now_ = now;
   tcp_.on_time(now);
   deliver_locally();
+  for (auto due = delayed_.begin(); due != delayed_.end() && due->first <= now; due = delayed_.erase(due))
+    deliver_datagram(due->second.source, due->second.destination, {}, due->second.bytes);
+}
+
+Monotonic Network::next_time() const {
+  return std::min(tcp_.next_time(), delayed_.empty() ? Monotonic::max() : delayed_.begin()->first);
 }
 
 void Network::flush_later(const ConnectionId& connection) {

@@ -34,17 +34,17 @@ class Network {
     ConnectionId connection;
   };
 
-  /// `names`: of all nodes.
-  Network(NodeId self, std::vector<std::string> names, std::vector<HostAlias> aliases, std::uint32_t first_connection)
-      : self_(self), names_(std::move(names)), aliases_(std::move(aliases)), tcp_(self, first_connection) {}
+  /// `hosts` and `dns_faults` must outlive it.
+  Network(NodeId self, const Hosts& hosts, DnsFaults& dns_faults, std::uint32_t first_connection)
+      : self_(self), hosts_(hosts), dns_faults_(dns_faults), tcp_(self, first_connection) {}
   Network(const Network&) = delete;
   Network& operator=(const Network&) = delete;
 
   // For the node.
 
-  /// Sets the time, and runs the TCP timers that are due.
+  /// Sets the time, runs the TCP timers that are due, and delivers delayed DNS responses.
   void advance_to(Monotonic now);
-  [[nodiscard]] Monotonic next_time() const { return tcp_.next_time(); }
+  [[nodiscard]] Monotonic next_time() const;
   void receive(NodeId from, const Message& packet);
   [[nodiscard]] std::vector<Packet> take_packets();
   /// Whether a socket may have become ready since the last call.
@@ -58,10 +58,13 @@ class Network {
   // For its sockets.
 
   [[nodiscard]] NodeId self() const { return self_; }
+  [[nodiscard]] IpAddress address() const { return hosts_.addresses->of(self_); }
   [[nodiscard]] Monotonic now() const { return now_; }
   [[nodiscard]] Tcp& tcp() { return tcp_; }
   /// no_node if no node has the address.
-  [[nodiscard]] NodeId node_at(const IpAddress& address) const;
+  [[nodiscard]] NodeId node_at(const IpAddress& ip) const;
+  /// Likewise, but also for an address that the node had earlier. Packets to such an address are lost.
+  [[nodiscard]] NodeId owner_of(const IpAddress& ip) const;
 
   void add(InetSocket& socket) { sockets_.push_back(&socket); }
   /// Forgets every reference to the socket.
@@ -85,6 +88,14 @@ class Network {
   void note_activity() { has_activity_ = true; }
 
  private:
+  struct DelayedDatagram {
+    Endpoint source;
+    Endpoint destination;
+    std::string bytes;
+  };
+
+  [[nodiscard]] bool is_for_former_address(const Tcp::Sent& sent) const;
+  void serve_dns(const Endpoint& client, const Endpoint& server, std::string_view query);
   void receive_segment(NodeId from, const Segment& segment);
   /// Returns false if no socket takes it.
   bool deliver_datagram(const Endpoint& source, const Endpoint& destination, IpHeader header, std::string_view bytes);
@@ -93,8 +104,9 @@ class Network {
   [[nodiscard]] UdpSocket* receiver_for(const Endpoint& source, const Endpoint& destination) const;
 
   NodeId self_;
-  std::vector<std::string> names_;
-  std::vector<HostAlias> aliases_;
+  const Hosts& hosts_;
+  DnsFaults& dns_faults_;
+  std::multimap<Monotonic, DelayedDatagram> delayed_;
   Tcp tcp_;
   Monotonic now_{};
   std::vector<InetSocket*> sockets_;

@@ -145,8 +145,8 @@ std::optional<std::string> proc_net_content(Kernel& kernel, std::string_view nam
     return "sk               Eth Pid        Groups   Rmem     Wmem     Dump  Locks    Drops    Inode\n";
   if (name == "packet") return "sk               RefCnt Type Proto  Iface R Rmem   User   Inode\n";
   if (name == "arp") return "IP address       HW type     Flags       HW address            Mask     Device\n";
-  if (name == "dev") return device_table(interfaces_of(network.self()));
-  if (name == "route") return route_table(interfaces_of(network.self()).back());
+  if (name == "dev") return device_table(interfaces_of(network.address()));
+  if (name == "route") return route_table(interfaces_of(network.address()).back());
   if (name == "if_inet6") return "00000000000000000000000000000001 01 80 10 80       lo\n";
   if (name == "snmp") return snmp_counters();
   if (name == "netstat")

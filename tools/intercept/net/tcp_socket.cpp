@@ -90,7 +90,7 @@ int TcpSocket::connect(std::string_view address) {
   Endpoint destination;
   IpAddress source;
   if (const int error = route(address, destination, source)) return error;
-  const NodeId node = network_.node_at(destination.address);
+  const NodeId node = network_.owner_of(destination.address);
   if (node == no_node) return ENETUNREACH;
   if (!ensure_port()) return EADDRNOTAVAIL;
   local_.address = source;

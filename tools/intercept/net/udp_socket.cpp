@@ -155,7 +155,7 @@ std::string UdpSocket::control_for(const IpAddress& destination, IpHeader header
   const auto add = [&](int level, int option, int type, const auto& value) {
     if (options_.was_enabled(level, option)) control += control_message(level, type, bytes_of(value));
   };
-  const int index = interfaces_of(network_.self())[destination.is_loopback() ? 0 : 1].index;
+  const int index = interfaces_of(network_.address())[destination.is_loopback() ? 0 : 1].index;
   if (family() == AF_INET6)
     add(IPPROTO_IPV6, IPV6_RECVPKTINFO, IPV6_PKTINFO,
         in6_pktinfo{std::bit_cast<in6_addr>(destination.bytes), static_cast<unsigned>(index)});

@@ -8,9 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "algorithms/process/node_machine.hpp"
 #include "algorithms/process/options.hpp"
 #include "tools/intercept/fs/survival.hpp"
 #include "tools/intercept/jobs/node_plan.hpp"
+#include "tools/intercept/net/addresses.hpp"
 #include "tools/intercept/sandbox/sandbox.hpp"
 #include "tools/intercept/scheduler/thread_order.hpp"
 
@@ -84,6 +86,8 @@ struct Config {
   std::map<NodeId, NodePlan> plans{};  ///< for each server and job
   /// For each node with an image, from the time when its machine is created.
   std::map<NodeId, std::shared_ptr<const Container>> containers{};
+  std::vector<MachineFault> faults{};  ///< those that the scenario may inject
+  std::shared_ptr<AddressBook> addresses = std::make_shared<AddressBook>();
 };
 
 }  // namespace orrery::programs

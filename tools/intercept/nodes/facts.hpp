@@ -86,6 +86,13 @@ struct JobEnded {
   std::string reason;
   ORRERY_DESCRIBE(JobEnded, job, status, last, reason);
 };
+/// The command of an exec fault has exited.
+struct Executed {
+  std::string fault;
+  std::int32_t status = 0;
+  std::string last;  ///< its last lines of output
+  ORRERY_DESCRIBE(Executed, fault, status, last);
+};
 /// A server has been found to be ready.
 struct Ready {
   std::string how;

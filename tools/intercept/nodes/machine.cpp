@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "tools/intercept/containers/volumes.hpp"
 #include "tools/intercept/net/tcp_socket.hpp"
 
 namespace orrery::programs {
@@ -20,10 +21,23 @@ void Machine::begin(const DiskFault& fault, Picker& luck) {
 }
 
 void Machine::begin_fault(const MachineFault& fault) {
-  if (fault.kind == MachineFault::Kind::pause_thread) traps_.add(fault);
+  switch (fault.kind) {
+    case MachineFault::Kind::exec:
+      unfinished_execs_.insert(fault.id);
+      return execs_.push_back(fault);
+    case MachineFault::Kind::restart:
+      return restart_changes_.push_back(fault);
+    case MachineFault::Kind::dns_slow:
+    case MachineFault::Kind::dns_fail:
+    case MachineFault::Kind::dns_stale:
+      return dns_faults_->begin(fault, addresses_);
+    case MachineFault::Kind::pause_thread:
+      return traps_.add(fault);
+  }
 }
 
 void Machine::end_fault(std::uint64_t key) {
+  dns_faults_->end(key);
   traps_.remove(key);
   if (program_) program_->resume_thread(key);
 }
@@ -81,11 +95,25 @@ void Machine::restart(const Command& command, Surroundings surroundings) {
     program_.reset();
     disk_.files.end_programs();
   }
+  if (const Command& last = sandbox_->command();
+      command.line != last.line || command.address != last.address || command.container != last.container) {
+    sandbox_.emplace(command);
+    disk_.inodes.reboot();
+  }
+  execs_.clear();
+  surroundings.dns_faults = dns_faults_;
   surroundings.boot_seed = boot_seed_;
   surroundings.terminal = terminal_;
   surroundings.traps = &traps_;
   last_start_.emplace(command, surroundings);
   program_ = std::make_unique<Program>(std::move(surroundings), uptime_at_start_, *sandbox_, disk_);
+}
+
+void Machine::replace_image(std::shared_ptr<const ContainerImage> image) {
+  program_.reset();
+  disk_.files.end_programs();
+  sync();
+  disk_.set_places(places_with_image(places(), std::move(image)));
 }
 
 void Machine::start_without_command(Wall wall) {

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,7 +19,9 @@ namespace orrery::programs {
 
 class Machine final : public NodeMachine {
  public:
-  Machine(FileSystemKind rules, PauseScope pause, const Places& places) : disk_(rules, places), pause_(pause) {}
+  /// `addresses` must outlive it.
+  Machine(FileSystemKind rules, PauseScope pause, const Places& places, const AddressBook& addresses)
+      : disk_(rules, places), pause_(pause), addresses_(addresses) {}
 
   void equip(const Spread& sync, std::uint64_t size) override { disk_.faults.equip(sync, size); }
   void begin(const DiskFault& fault, Picker& luck) override;
@@ -31,11 +35,17 @@ class Machine final : public NodeMachine {
   void begin_fault(const MachineFault& fault) override;
   void end_fault(std::uint64_t key) override;
   [[nodiscard]] bool is_impaired() const override;
+  [[nodiscard]] bool is_ready() const override { return program_ && passes_readiness_check(); }
+
+  std::function<bool()> passes_readiness_check = [] { return true; };
 
   /// Starts the command, first booting the kernel if it is not running. `wall` is the time of day. Throws NotAllowed.
   void start(const Command& command, Surroundings surroundings, Wall wall);
-  /// Starts the command again although the node has not crashed, so its clock goes on. REQUIRES: the kernel is running.
+  /// Starts the command again although the node has not crashed, so its clock goes on. A command that has changed gets
+  /// new namespaces, like a container that is recreated. REQUIRES: the kernel is running.
   void restart(const Command& command, Surroundings surroundings);
+  /// For the next start. Syncs the disk. REQUIRES: the node has an image, and its command is not running.
+  void replace_image(std::shared_ptr<const ContainerImage> image);
   /// For debugging a node that has crashed: starts as the last time, but with no process. REQUIRES: has_started().
   void start_without_command(Wall wall);
   /// Takes effect at the next start.
@@ -63,13 +73,25 @@ class Machine final : public NodeMachine {
   /// Descriptions of the data that the disk has lost since the last call.
   [[nodiscard]] std::vector<std::string> take_losses() { return std::exchange(losses_, {}); }
   [[nodiscard]] std::vector<sim::SyscallReached> take_reached_syscalls() { return traps_.take_reached(); }
+  /// The faults since the last call that change how the node starts.
+  [[nodiscard]] std::vector<MachineFault> take_restart_changes() { return std::exchange(restart_changes_, {}); }
+  /// The exec faults since the last call, but for those from before the command's last start.
+  [[nodiscard]] std::vector<MachineFault> take_execs() { return std::exchange(execs_, {}); }
+  void finish_exec(const std::string& id) { unfinished_execs_.erase(unfinished_execs_.find(id)); }
+  /// The IDs of the exec faults whose commands have not exited, or never started.
+  [[nodiscard]] const std::multiset<std::string>& unfinished_execs() const { return unfinished_execs_; }
 
  private:
   [[nodiscard]] bool writes_back() const;
 
   NodeDisk disk_;
   PauseScope pause_;
+  const AddressBook& addresses_;
   SyscallTraps traps_;
+  std::shared_ptr<DnsFaults> dns_faults_ = std::make_shared<DnsFaults>();
+  std::vector<MachineFault> restart_changes_;
+  std::vector<MachineFault> execs_;
+  std::multiset<std::string> unfinished_execs_;
   std::optional<Sandbox> sandbox_;
   std::unique_ptr<Program> program_;  // destroyed before `sandbox_` and `disk_`
   std::optional<std::pair<Command, Surroundings>> last_start_;

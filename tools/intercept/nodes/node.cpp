@@ -46,6 +46,7 @@ void Node::start(Context& context) {
     restart_at_ = context.now();
     return coordinator_.will_restart(self);
   }
+  changes_.apply(self, machine_);
   const bool is_first = !std::exchange(started_at_, context.now());
   // Identical clocks would give identical seeds to programs that seed their generator from the time.
   if (is_first) wall_ahead_ = first_day + Duration(static_cast<std::int64_t>(seed_ % 1'000'000));
@@ -106,6 +107,7 @@ void Node::on_timer(Context& context, TimerId) {
   if (!machine_.is_paused()) {
     obey_orders(context);
     supervise(context);
+    if (face_.runs) start_execs(context.self());
   }
   if (!has_program_) return;
   if (output_.exception_due() <= now) output_.report_exception(context);

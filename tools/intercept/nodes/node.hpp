@@ -16,14 +16,15 @@
 #include "tools/intercept/nodes/facts.hpp"
 #include "tools/intercept/nodes/machine.hpp"
 #include "tools/intercept/nodes/node_output.hpp"
+#include "tools/intercept/nodes/restart_changes.hpp"
 
 namespace orrery::programs {
 
 class Node final : public Process {
  public:
   /// The arguments that are references must outlive the node.
-  Node(const Config& config, NodeOutput output, Machine& machine, Coordinator& coordinator)
-      : config_(config), machine_(machine), coordinator_(coordinator), output_(std::move(output)) {}
+  Node(const Config& config, NodeOutput output, Machine& machine, Coordinator& coordinator, RestartChanges& changes)
+      : config_(config), machine_(machine), coordinator_(coordinator), changes_(changes), output_(std::move(output)) {}
 
   void on_start(Context& context, const Durable& durable) override;
   void on_message(Context& context, NodeId from, const Message& message) override;
@@ -76,6 +77,8 @@ class Node final : public Process {
   void tell_facts(Context& context);
   // node_orders.cpp
   void obey_orders(Context& context);
+  void start_execs(NodeId self);
+  void report_exec(Context& context, const std::string& fault, int status, const OutputTail& output);
   void report_ended_commands(Context& context);
   void report_exit(Context& context, int status);
   // node_restarts.cpp
@@ -88,6 +91,7 @@ class Node final : public Process {
   const Config& config_;
   Machine& machine_;
   Coordinator& coordinator_;
+  RestartChanges& changes_;
   NodeOutput output_;
   std::uint64_t seed_ = 0;
   bool has_program_ = false;             // not while it waits for its start, or after stop()

@@ -1,8 +1,11 @@
-// The part of Node that carries out the coordinator's orders, and reports how they ended.
+// The part of Node that carries out the coordinator's orders and exec faults, and reports how they ended.
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "sim/language/words.hpp"
 #include "tools/intercept/nodes/node.hpp"
+#include "tools/intercept/nodes/placeholders.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
@@ -32,6 +35,22 @@ void Node::obey_orders(Context& context) {
   }
 }
 
+void Node::start_execs(NodeId self) {
+  for (const MachineFault& fault : machine_.take_execs()) {
+    Order order{.kind = Order::Kind::run_fault, .line = filled_in(fault.command, config_, self), .name = fault.id};
+    const CommandId id = machine_.program().start_command(order.line, CommandOutput::log);
+    commands_[id] = std::move(order);
+  }
+}
+
+void Node::report_exec(Context& context, const std::string& fault, int status, const OutputTail& output) {
+  machine_.finish_exec(fault);
+  context.observe(Executed{fault, status, output.joined()});
+  if (status != 0)
+    output_.warn(fmt::format("the command of the fault {} exited with status {} on {}; its output is in the log", fault,
+                             status, config_.names[context.self().value]));
+}
+
 void Node::report_ended_commands(Context& context) {
   for (const EndedCommand& ended : machine_.program().take_ended_commands()) {
     const auto command = commands_.extract(ended.id);
@@ -42,7 +61,10 @@ void Node::report_ended_commands(Context& context) {
     refuse_missing_program(config_.names[context.self().value], ended.status, output);
     if (order.kind == Order::Kind::run_test)
       context.observe(JobEnded{order.name, ended.status, output.joined(), output.last_message()});
-    coordinator_.command_ended(context.self(), order.ticket, ended.status, output.joined());
+    if (order.kind == Order::Kind::run_fault)
+      report_exec(context, order.name, ended.status, output);
+    else
+      coordinator_.command_ended(context.self(), order.ticket, ended.status, output.joined());
   }
 }
 

@@ -72,6 +72,7 @@ UserIds ids_of_user(const std::string& user) {
 Config config_of(const SystemSetup& setup) {
   const std::vector<OptionSpec>& specs = system().options;
   Config config{read_options<Options>(specs, setup.options), setup.servers, {}, {}, setup.pct_depth};
+  config.faults = setup.machine_faults;
   check_requests(config.options);
   for (std::uint32_t i = 0; i < setup.node_count(); ++i) config.names.push_back(setup.name_of({i}));
   std::vector<NodeId> programs = setup.servers;
@@ -100,7 +101,7 @@ Config config_of(const SystemSetup& setup) {
 
 Texts load_images(const SystemSetup& setup) {
   const Config config = config_of(setup);
-  Texts digests;
+  Texts digests = check_machine_faults(config);
   for (const auto& [node, plan] : config.plans) {
     if (plan.image.empty()) continue;
     check_volume_sources(config, node);
@@ -143,7 +144,17 @@ Machine* Park::machine(NodeId node) {
   }
   const Places places = places_of(config_, node, folders_, name, plan.kind == NodeKind::server ? name : "jobs.shared");
   if (!plan.prepare.empty()) copy_prepared_files(config_, node, places.home.kept);
-  return &machines_.try_emplace(node, options->second.file_system, pause, places).first->second;
+  Machine& added =
+      machines_.try_emplace(node, options->second.file_system, pause, places, *config_.addresses).first->second;
+  if (!config_.talks) added.passes_readiness_check = [this, node] { return coordinator_.is_ready(node); };
+  return &added;
+}
+
+void Park::warn_of_unfinished_execs() {
+  for (const auto& [node, each] : machines_)
+    for (const std::string& id : each.unfinished_execs())
+      notes_.warn(fmt::format("the command of the fault {} did not finish: {} was down, or the run ended first", id,
+                              config_.names[node.value]));
 }
 
 }  // namespace orrery::programs

@@ -30,8 +30,11 @@ class Park {
   [[nodiscard]] Machine* machine(NodeId node);
   /// REQUIRES: the node runs a program, and this Park outlives the returned Node.
   [[nodiscard]] std::unique_ptr<Node> boot(NodeId node) {
-    return std::make_unique<Node>(config_, NodeOutput(config_, patterns_, notes_), *machine(node), coordinator_);
+    return std::make_unique<Node>(config_, NodeOutput(config_, patterns_, notes_), *machine(node), coordinator_,
+                                  changes_);
   }
+  /// Adds a warning for each exec fault whose command has not ended.
+  void warn_of_unfinished_execs();
 
  private:
   Config config_;
@@ -39,6 +42,7 @@ class Park {
   RunNotes notes_{config_};
   ClientAnswers answers_{config_};
   Coordinator coordinator_{config_, answers_};
+  RestartChanges changes_{config_, coordinator_};
   Processor processor_;
   Folders folders_;
   std::map<NodeId, Machine> machines_;  // destroyed first

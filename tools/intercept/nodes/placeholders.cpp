@@ -42,13 +42,13 @@ std::vector<std::string> environment_of(const Config& config, NodeId self, const
 
 std::string filled_in(std::string text, const Config& config, NodeId self) {
   text = sim::replaced(std::move(text), "{node}", config.names[self.value]);
-  text = sim::replaced(std::move(text), "{ip}", address_of(self));
+  text = sim::replaced(std::move(text), "{ip}", config.addresses->of(self).text());
   text = sim::replaced(std::move(text), "{cwd}", std::filesystem::current_path().string());
   if (text.find("{drivers}") != std::string::npos)
     text = sim::replaced(std::move(text), "{drivers}",
                          std::filesystem::absolute(tools::located("scenarios/programs/drivers")).string());
   for (std::uint32_t i = 0; i < config.names.size(); ++i)
-    text = sim::replaced(std::move(text), fmt::format("{{ip:{}}}", config.names[i]), address_of({i}));
+    text = sim::replaced(std::move(text), fmt::format("{{ip:{}}}", config.names[i]), config.addresses->of({i}).text());
   return text;
 }
 
@@ -72,13 +72,17 @@ Places places_of(const Config& config, NodeId self, Folders& folders, const std:
                                           : folders.of(name, home);
 }
 
+Hosts hosts_of(const Config& config) {
+  const auto affects_lookups = [](const MachineFault& each) { return each.new_address || is_dns_fault(each); };
+  return {config.names, host_aliases(config), config.addresses, std::ranges::any_of(config.faults, affects_lookups)};
+}
+
 Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t seed) {
   return {.name = config.names[self.value],
           .self = self,
-          .names = config.names,
+          .hosts = hosts_of(config),
           .seed = seed,
-          .host_name = host_name_of(config, self),
-          .aliases = host_aliases(config)};
+          .host_name = host_name_of(config, self)};
 }
 
 Command command_of(const Config& config, NodeId self, std::string line, const Places& places) {
@@ -92,7 +96,7 @@ Command command_of(const Config& config, NodeId self, std::string line, const Pl
           config.limits,
           user == config.users.end() ? std::nullopt : std::optional(user->second),
           host_name_of(config, self),
-          address_of(self),
+          config.addresses->of(self).text(),
           container};
 }
 

@@ -23,6 +23,7 @@ void set_variable(std::vector<std::string>& environment, const std::string& vari
 [[nodiscard]] Places places_of(const Config& config, NodeId self, Folders& folders, const std::string& name,
                                const std::string& home);
 
+[[nodiscard]] Hosts hosts_of(const Config& config);
 [[nodiscard]] Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t seed);
 
 /// `line` with the node's environment, user and limits.

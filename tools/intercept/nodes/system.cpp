@@ -126,6 +126,7 @@ Parts bind(const SystemSetup& setup) {
   parts.added = parts.server;
   parts.phases = {park, &park->coordinator()};
   parts.remark = [park](const WorldView& world, Remarks& remarks) {
+    park->warn_of_unfinished_execs();
     park->notes().remark(world, remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(fmt::format(
@@ -176,6 +177,11 @@ std::string label_of_job_end(const Message& fact) {
   const bool is_repeated = ended.job.starts_with("parallel_driver_") || ended.job.starts_with("serial_driver_") ||
                            ended.job.starts_with("anytime_");
   return is_repeated && ended.status == 0 ? "" : fmt::format("job ends with {}", ended.status);
+}
+
+std::string label_of_exec_end(const Message& fact) {
+  const std::int32_t status = fact.as<Executed>()->status;
+  return status == 0 ? "" : fmt::format("command fails with {}", status);
 }
 
 std::optional<std::vector<std::string>> fact_values(const SystemSetup& setup, const Type& fact,
@@ -233,6 +239,7 @@ System make_system() {
                   {&type_of<Ready>(), "is found to be ready", not_drawn},
                   {&type_of<JobStarted>(), "starts as a job, or starts a test command", not_drawn},
                   {&type_of<JobEnded>(), "ends as a job, or a test command of it ends", label_of_job_end},
+                  {&type_of<Executed>(), "finishes the command of an exec fault", label_of_exec_end},
                   {&type_of<Stopped>(), "exits, and will be started again",
                    [](const Message& fact) { return fmt::format("exits with {}", fact.as<Stopped>()->status); }},
                   {&type_of<Restarted>(), "is started again, after a graceful stop or by its restart policy",

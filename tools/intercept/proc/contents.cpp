@@ -34,8 +34,12 @@ pid_t take_id_directory(std::string_view& path) {
 
 std::string hosts_file(const Surroundings& node) {
   std::string hosts = "127.0.0.1 localhost\n";
-  for (std::uint32_t i = 0; i < node.names.size(); ++i) hosts += fmt::format("{} {}\n", address_of({i}), node.names[i]);
-  for (const HostAlias& alias : node.aliases) hosts += fmt::format("{} {}\n", address_of(alias.node), alias.name);
+  const auto add = [&](NodeId owner, const std::string& name) {
+    if (!node.hosts.is_dynamic || (owner == node.self && (name == node.name || name == node.host_name)))
+      hosts += fmt::format("{} {}\n", node.hosts.addresses->of(owner).text(), name);
+  };
+  for (std::uint32_t i = 0; i < node.hosts.names.size(); ++i) add({i}, node.hosts.names[i]);
+  for (const HostAlias& alias : node.hosts.aliases) add(alias.node, alias.name);
   return hosts + "::1 ip6-localhost ip6-loopback\n";
 }
 
@@ -54,7 +58,7 @@ std::optional<std::string> proc_content(Kernel& kernel, Thread& reader, std::str
 std::optional<std::string> substitute_content(const Kernel& kernel, const Thread& thread, const std::string& path) {
   const Surroundings& node = kernel.surroundings;
   if (path == "/etc/hostname") return node.host_name + "\n";
-  if (path == "/etc/resolv.conf") return fmt::format("nameserver {}\n", address_of(node.self));
+  if (path == "/etc/resolv.conf") return fmt::format("nameserver {}\n", kernel.network.address().text());
   if (path == "/etc/hosts") return hosts_file(node);
   if (path == "/etc/machine-id" || path == "/var/lib/dbus/machine-id") return machine_id(node.name) + "\n";
   if (!path.ends_with("/libstdc++.so.6")) return std::nullopt;

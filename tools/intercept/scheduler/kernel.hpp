@@ -29,7 +29,7 @@ namespace orrery::programs {
 struct Surroundings {
   std::string name;
   NodeId self = no_node;
-  std::vector<std::string> names{};  ///< of all nodes
+  Hosts hosts{};
   std::uint64_t seed = 0;            ///< of its random bytes
   ThreadOrder order{ThreadStrategy::in_turn, 0};
   std::uint32_t first_connection = 0;  ///< must differ from the connection numbers of earlier starts
@@ -37,7 +37,7 @@ struct Surroundings {
   UserTerminal terminal{};
   bool runs_command = true;  ///< otherwise it has no process until a further command is started
   std::string host_name = name;
-  std::vector<HostAlias> aliases{};  ///< of all nodes
+  std::shared_ptr<DnsFaults> dns_faults = std::make_shared<DnsFaults>();
   SyscallTraps* traps = nullptr;     ///< its machine's, if it has one
 };
 

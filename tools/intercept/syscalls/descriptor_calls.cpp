@@ -140,7 +140,7 @@ Answer sys_ioctl(Kernel& kernel, Thread& thread) {
   if (!file) return by_kernel();
   const auto request = static_cast<std::uint32_t>(thread.argument(1));
   if (is_interface_ioctl(request) && is_any_socket(*file))
-    return interface_ioctl(interfaces_of(kernel.network.self()), thread);
+    return interface_ioctl(interfaces_of(kernel.network.address()), thread);
   auto* const simulated = file->as<SimulatedFile>();
   if (simulated == nullptr) return by_kernel();
   if (const std::optional<int> on = request == FIONBIO ? thread.memory().get<int>(thread.argument(2)) : std::nullopt)

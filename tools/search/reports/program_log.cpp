@@ -21,15 +21,17 @@ struct Shown {
   std::string_view member;
   std::string_view before;
 };
-constexpr std::array<Shown, 9> shown_facts{{{"Printed", "line", ""},
-                                            {"Reported", "body", "reports "},
-                                            {"Syncing", "file", "syncs "},
-                                            {"DiskLost", "what", "has lost "},
-                                            {"UnknownCall", "call", "makes the unsupported system call "},
-                                            {"JobStarted", "job", "starts the job "},
-                                            {"JobEnded", "status", "ends a job with status "},
-                                            {"Ready", "how", "is ready: "},
-                                            {"Ended", "status", "exits with status "}}};
+constexpr std::array<Shown, 11> shown_facts{{{"Printed", "line", ""},
+                                             {"Reported", "body", "reports "},
+                                             {"Syncing", "file", "syncs "},
+                                             {"DiskLost", "what", "has lost "},
+                                             {"UnknownCall", "call", "makes the unsupported system call "},
+                                             {"JobStarted", "job", "starts the job "},
+                                             {"JobEnded", "status", "ends a job with status "},
+                                             {"Executed", "status", "ends the command of a fault with status "},
+                                             {"SyscallReached", "call", "has a thread stopped "},
+                                             {"Ready", "how", "is ready: "},
+                                             {"Ended", "status", "exits with status "}}};
 
 std::optional<std::string> text_in(const Message& message, std::string_view name) {
   const sim::WalkStep member = name;

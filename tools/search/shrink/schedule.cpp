@@ -25,6 +25,8 @@ bool is_about_when(std::string_view key) {
   return sim::contains(keys, key);
 }
 
+bool is_rolling_restart(const Json& element) { return element.value("rolling", Json()) == Json(true); }
+
 Json line_of(const sim::World& world, const Json& element, const sim::Observer::FaultNote& note) {
   const auto names = [&](std::span<const NodeId> nodes) {
     Json list = Json::array();
@@ -44,6 +46,11 @@ Json line_of(const sim::World& world, const Json& element, const sim::Observer::
                              world.name(note.groups[1][0]));
   for (const auto& [key, value] : element.items())
     if (!line.contains(key) && !is_about_when(key)) line[key] = value;
+  // The note says neither whose names a DNS fault affects, nor how long a rolling restart stops each node.
+  if (verb != "partition" && element.contains("of")) line["of"] = element["of"];
+  if (is_rolling_restart(element))
+    for (const char* const key : {"for", "stagger"})
+      if (element.contains(key)) line[key] = element[key];
   return line;
 }
 
@@ -62,7 +69,7 @@ void Schedule::on_fault(const sim::World& world, const FaultNote& note) {
   if (element == elements_.end()) return;
   const std::string whose = fmt::format("{} {}", note.id, note.label);
   if (note.start) {
-    if (!note.once) open_.emplace(whose, faults_.size());
+    if (!note.once && !is_rolling_restart(*element->second)) open_.emplace(whose, faults_.size());
     faults_.push_back(line_of(world, *element->second, note));
     began_.push_back(world.now());
   } else if (const auto begun = open_.lower_bound(whose); begun != open_.end() && begun->first == whose) {
