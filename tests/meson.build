@@ -144,7 +144,7 @@ foreach name : ['driver_kit', 'printed_history']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The faults and the built-in clients of unmodified binaries.
-foreach name : ['syscall_faults']
+foreach name : ['built_in_clients', 'operator_faults', 'syscall_faults']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The network interfaces of a node.

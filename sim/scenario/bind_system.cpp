@@ -45,8 +45,8 @@ const OptionSpec* find_option(const System& system, std::string_view name) {
 
 bool is_empty_string(const JsonValue& value) { return value.is(Kind::string) && value.text.empty(); }
 
-/// {"name": "text"}, or a list of its lines in the place of the text.
-std::optional<OptionValue> read_texts(const Reader& read, const JsonValue& value) {
+/// {"name": "text"}, or a list of its lines in the place of the text. `ends_last_line`: with a newline.
+std::optional<OptionValue> read_texts(const Reader& read, const JsonValue& value, bool ends_last_line) {
   if (!value.is(Kind::object)) {
     read.fail_expected(value, "an object that maps names to strings");
     return std::nullopt;
@@ -61,6 +61,7 @@ std::optional<OptionValue> read_texts(const Reader& read, const JsonValue& value
       if (!line.is(Kind::string)) read.fail_expected(line, "a line of text");
       text += line.text + "\n";
     }
+    if (!ends_last_line && !member.value.items.empty()) text.pop_back();
   }
   return texts;
 }
@@ -108,7 +109,7 @@ std::optional<OptionValue> read_kind(const Binding& binding, const Reader& read,
       if (const auto text = read.text(value, "a string")) return *text;
       break;
     case OptionKind::texts:
-      return read_texts(read, value);
+      return read_texts(read, value, spec.name != "requests");  // the newline would be part of an HTTP body
   }
   return std::nullopt;
 }

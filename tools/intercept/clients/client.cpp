@@ -3,15 +3,18 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <vector>
 
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/locking/commands.hpp"
+#include "tools/intercept/nodes/placeholders.hpp"
 
 namespace orrery::programs {
 namespace {
 
 constexpr TimerId next_time{0};
+constexpr std::uint32_t redirects_max = 5;
 constexpr Duration between_attempts = std::chrono::milliseconds(50);  // between tries to acquire a lock that is held
 
 }  // namespace
@@ -25,11 +28,8 @@ void Client::on_operation(Context& context, const Operation& operation) {
   operation_ = operation;
   asked_ = false;
   deadline_ = context.now() + (operation.timeout > Duration(0) ? operation.timeout : config_->options.timeout);
-  if (operation.to != no_node && operation.to != server()) {
-    switch_server(context);
-    const auto& servers = config_->servers;
-    server_ = static_cast<std::uint32_t>(std::find(servers.begin(), servers.end(), operation.to) - servers.begin());
-  }
+  redirects_ = 0;
+  if (operation.to != no_node && operation.to != server()) turn_to(context, operation.to);
   const auto* const release = operation.command.as<locking::Release>();
   const bool has_nothing = release != nullptr && !locks_.contains(release->lock);
   if (has_nothing || request_for(config_->options, operation.command, context.self()).empty()) {
@@ -37,16 +37,39 @@ void Client::on_operation(Context& context, const Operation& operation) {
   } else if (is_open_) {
     ask(context);
   } else if (!connection_) {
-    constexpr std::uint16_t own_port = 40'000;
-    connection_ = tcp_->connect(server(), port_of(config_->options), own_port, context.now());
+    connect(context, port_of(config_->options));
   }
   flush_and_wait(context);
+}
+
+void Client::connect(Context& context, std::uint16_t port) {
+  constexpr std::uint16_t own_port = 40'000;
+  connection_ = tcp_->connect(server(), port, own_port, context.now());
+}
+
+void Client::turn_to(Context& context, NodeId node) {
+  hang_up(context);
+  server_ = static_cast<std::uint32_t>(std::ranges::find(config_->servers, node) - config_->servers.begin());
+}
+
+bool Client::follow(Context& context, const Redirect& redirect) {
+  const std::set<NodeId> named = redirect.host.empty() ? std::set{server()} : hosts_of(*config_).named(redirect.host);
+  const auto target = std::ranges::find_if(config_->servers, [&](NodeId each) {
+    return named.contains(each) || config_->addresses->of(each).text() == redirect.host;
+  });
+  if (target == config_->servers.end() || ++redirects_ > redirects_max) return false;
+  turn_to(context, *target);
+  asked_ = false;
+  preface_ = redirect.preface;
+  connect(context, redirect.port);
+  return true;
 }
 
 void Client::ask(Context& context) {
   if (!is_greeted_) return;
   asked_ = true;
-  tcp_->write(*connection_, request_for(config_->options, operation_->command, context.self()), context.now());
+  tcp_->write(*connection_, preface_ + request_for(config_->options, operation_->command, context.self()),
+              context.now());
 }
 
 void Client::on_message(Context& context, NodeId from, const Message& message) {
@@ -114,7 +137,9 @@ void Client::handle_tcp_events(Context& context) {
 void Client::handle_received(Context& context, bool ended) {
   if (!operation_ || !asked_) return;
   std::optional<ServiceAnswer> answer = take_answer(config_->options, operation_->command, came_, ended);
-  if (!answer) return;
+  if (answer && !std::exchange(preface_, {}).empty())
+    answer = take_answer(config_->options, operation_->command, came_, ended);
+  if (!answer || (answer->redirect && follow(context, *answer->redirect))) return;
   const auto* const release = operation_->command.as<locking::Release>();
   if (answer->result.as<locking::Refused>() == nullptr) {
     finish(context, answer->outcome, answer->result);
@@ -135,6 +160,7 @@ void Client::hang_up(Context& context) {
   if (connection_) tcp_->close(*connection_, context.now());
   connection_.reset();
   came_.clear();
+  preface_.clear();
   is_open_ = false;
 }
 

@@ -43,6 +43,11 @@ class Client final : public Process {
 
  private:
   [[nodiscard]] NodeId server() const { return config_->servers[server_ % config_->servers.size()]; }
+  void connect(Context& context, std::uint16_t port);
+  /// Drops the connection, and makes `node` the server that it contacts.
+  void turn_to(Context& context, NodeId node);
+  /// Returns false if the redirect leads to no server, or the operation has had too many.
+  [[nodiscard]] bool follow(Context& context, const Redirect& redirect);
   void ask(Context& context);
   void handle_tcp_events(Context& context);
   /// Parses the received bytes, which may hold a response. `ended`: the connection is closed.
@@ -63,6 +68,8 @@ class Client final : public Process {
   std::string came_;
   std::optional<Operation> operation_;
   bool asked_ = false;  // the request has been sent
+  std::uint32_t redirects_ = 0;  // of the operation
+  std::string preface_;          // of the last redirect, until its response has arrived
   Monotonic deadline_ = Monotonic::max();
   Monotonic again_at_ = Monotonic::max();  // when to retry a lock that was held
   std::map<std::string, bool> locks_;      // locks that it holds; false: that it may hold

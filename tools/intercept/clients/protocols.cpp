@@ -100,7 +100,7 @@ std::optional<ServiceAnswer> take_answer(const Options& options, const Message& 
                                          bool ended) {
   std::optional<Heard> reply = spoken_by(options.client).hear(options, words_of(command, no_node), came, ended);
   if (!reply) return std::nullopt;
-  ServiceAnswer answer{reply->outcome, {}, reply->closes};
+  ServiceAnswer answer{reply->outcome, {}, reply->closes, std::move(reply->redirect)};
   if (answer.outcome == Outcome::ok) answer.result = result_of(command, reply->did, std::move(reply->value));
   return answer;
 }

@@ -11,10 +11,18 @@
 
 namespace orrery::programs {
 
+/// The server has not executed the request, and names the one that will: MOVED or ASK in Redis Cluster.
+struct Redirect {
+  std::string host;  ///< an address or a name; empty: the same host
+  std::uint16_t port = 0;
+  std::string preface{};  ///< a request that has to precede the repeated one, and has a response of its own
+};
+
 struct ServiceAnswer {
   Outcome outcome{};
   Message result{};
   bool closes = false;  ///< the server accepts no more requests on this connection
+  std::optional<Redirect> redirect{};
 };
 
 /// The port to which built-in clients connect.

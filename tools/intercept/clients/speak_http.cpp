@@ -41,7 +41,7 @@ std::string request_by(std::string_view text, const Words& words) {
   std::string request = filled.substr(0, line) + " HTTP/1.1\r\nHost: server\r\n";
   for (std::size_t at = line; at < head_end;) {
     const std::size_t end = std::min(filled.find('\n', at + 1), head_end);
-    request += filled.substr(at + 1, end - at - 1) + "\r\n";
+    if (end > at + 1) request += filled.substr(at + 1, end - at - 1) + "\r\n";
     at = end;
   }
   if (!body.empty()) request += fmt::format("Content-Length: {}\r\n", body.size());

@@ -40,6 +40,18 @@ RedisWords command_for(std::string_view verb) {
   return found == all.end() ? RedisWords{} : found->second;
 }
 
+/// Parses an error such as `MOVED 3999 10.0.0.2:6379`.
+std::optional<Redirect> redirect_in(std::string_view error) {
+  const bool asks = error.starts_with("ASK ");
+  if (!asks && !error.starts_with("MOVED ")) return std::nullopt;
+  const std::string_view target = error.substr(error.rfind(' ') + 1);
+  const std::size_t colon = target.rfind(':');
+  if (colon == std::string_view::npos) return std::nullopt;
+  return Redirect{std::string(target.substr(0, colon)),
+                  static_cast<std::uint16_t>(leading_number(target.substr(colon + 1))),
+                  asks ? "*1\r\n$6\r\nASKING\r\n" : ""};
+}
+
 }  // namespace
 
 std::string ask_redis(const Options&, const Words& words) {
@@ -62,7 +74,8 @@ std::optional<Heard> hear_redis(const Options&, const Words&, std::string& came,
   const std::string said = line.substr(1);
   switch (line.front()) {
     case '-':
-      return Heard{said.starts_with("UNKNOWN") ? Outcome::unknown : Outcome::fail};
+      return Heard{.outcome = said.starts_with("UNKNOWN") ? Outcome::unknown : Outcome::fail,
+                   .redirect = redirect_in(said)};
     case '$':
       if (said == "-1") return Heard{};
       return Heard{Outcome::ok, true, rest.substr(0, rest.size() - line_end.size())};

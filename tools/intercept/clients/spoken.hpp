@@ -7,6 +7,7 @@
 
 #include "algorithms/process/operation.hpp"
 #include "tools/intercept/clients/operations.hpp"
+#include "tools/intercept/clients/protocols.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
 namespace orrery::programs {
@@ -16,6 +17,7 @@ struct Heard {
   bool did = false;     ///< the operation was performed, or found a value
   std::string value{};  ///< numbers are given as text
   bool closes = false;  ///< the server accepts no more requests on this connection
+  std::optional<Redirect> redirect{};
 };
 
 inline constexpr std::string_view line_end = "\r\n";

@@ -1,0 +1,78 @@
+"""Where the built-in clients send their requests, and what they send.
+
+Usage: built_in_clients_test.py ORRERY
+"""
+
+import pathlib
+import sys
+
+sys.dont_write_bytecode = True
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
+import needs  # noqa: E402
+from scenario_runs import ScenarioRuns  # noqa: E402
+from unittest_summary import run_and_summarise  # noqa: E402
+
+REDIS = "exec redis-server --protected-mode no --save ''"
+# n1 has all slots, and is migrating that of the key b to n2.
+MIGRATION = """
+redis-cli -h n1 cluster addslotsrange 0 16383
+redis-cli -h n1 cluster meet {ip:n2} 6379
+sleep 3
+slot=$(redis-cli -h n1 cluster keyslot b)
+redis-cli -h n2 cluster setslot $slot importing $(redis-cli -h n1 cluster myid)
+redis-cli -h n1 cluster setslot $slot migrating $(redis-cli -h n2 cluster myid)
+"""
+PARROT = """
+import socket
+listener = socket.create_server(("", 80))
+while True:
+    connection = listener.accept()[0]
+    print("got", connection.recv(999))
+    connection.send(open("response", "rb").read())
+"""
+
+
+def script(*operations: tuple[str, str, str]) -> list[dict]:
+    """A workload from operations, each with its server and its expected outcome."""
+    ops = [{"op": op, "to": to, "expect": outcome} for op, to, outcome in operations]
+    return [{"id": "script", "clients": "ann", "ops": [{**ops[0], "at": "5s"}, *ops[1:]]}]
+
+
+def parrot(response: str) -> dict:
+    return {"nodes": {"n1": f"exec {sys.executable} -S parrot.py"}, "port": 80,
+            "files": {"parrot.py": PARROT, "response": response}}
+
+
+class BuiltInClients(ScenarioRuns):
+    def test_a_scripted_operation_goes_to_its_server(self) -> None:
+        needs.program("redis-server")
+        workload = script(("put x 1", "n1", "ok"), ("put x 2", "n2", "ok"), ("get x", "n1", "ok 1"))
+        self.passes({"nodes": {"n1, n2": REDIS}}, workload=workload, duration="6s")
+
+    def test_moved_and_ask_are_followed(self) -> None:
+        needs.program("redis-server")
+        needs.program("redis-cli")
+        workload = script(("put a 1", "n2", "ok"), ("put b 2", "n1", "ok"), ("get b", "n2", "ok 2"), ("get a", "n2", "ok 1"))
+        self.passes({"nodes": {"n1, n2": REDIS + " --cluster-enabled yes"}, "setup": {"admin": MIGRATION},
+                     "final": {"count": "sleep 3; echo keys $(redis-cli -h n2 dbsize)"}}, workload=workload)
+        self.assertEqual(len(self.times("| keys 1")), 1)
+
+    def test_redirects_that_lead_nowhere_fail(self) -> None:
+        for target, requests in [("n1:80", 6), (":80", 6), ("?:80", 1), ("", 1)]:
+            with self.subTest(target):
+                self.passes(parrot(f"-MOVED 1 {target}\r\n"), workload=script(("put a 1", "n1", "fail")),
+                            check=["programs.runs_on"])
+                self.assertEqual(len(self.times("| got")), requests)
+
+    def test_a_template_in_lines_adds_no_newline(self) -> None:
+        for template, end in [(["PUT /", "", "{value}"], r"1\r\n\r\n7'"), ("PUT /\n\n{value}\n", r"2\r\n\r\n7\n'"),
+                              (["PUT /", "A: b"], r"b\r\n\r\n'"), (["PUT /", "A: b", ""], r"b\r\n\r\n'")]:
+            with self.subTest(template):
+                system = {**parrot("HTTP/1.1 204 OK\r\n\r\n"), "client": "http", "requests": {"put": template}}
+                self.passes(system, workload=script(("put a 7", "n1", "ok")))
+                self.assertEqual(len(self.times(end)), 1)
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())
