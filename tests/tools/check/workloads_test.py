@@ -1,4 +1,4 @@
-"""The checkers of workloads, through `orrery check`: each anomaly, the valid histories nearest to it, and Jepsen's files.
+"""The checkers of workloads, through `orrery check`: each anomaly, valid histories close to it, and Jepsen's files.
 
 Usage: workloads_test.py ORRERY
 """
@@ -38,8 +38,8 @@ CASES = {
         ("b read > ok 2; a add 2 > ok", "too-high"),
     ],
     "list-append": [
-        ('a txn [["append",0,1]] > info; a txn [["r",0,null]] > ok [["r",0,[]]]; a txn [["r",0,null]] > ok [["r",0,[1]]]',
-         "valid"),
+        ('a txn [["append",0,1]] > info; a txn [["r",0,null]] > ok [["r",0,[]]];'
+         'a txn [["r",0,null]] > ok [["r",0,[1]]]', "valid"),
         (WRITE_SKEW, "G2-item"),
         ('a txn [["append",0,1]] > fail; a txn [["r",0,null]] > ok [["r",0,[1]]]', "G1a"),
         ('a txn [["append",0,1]] > ok [["append",0,1]]; a txn [["append",0,1]] > ok [["append",0,1]]', "unknown"),
@@ -106,7 +106,8 @@ CASES = {
 def edn(*operations: tuple[str, str, str]) -> str:
     """Each operation has a name, the value of its invocation and that of its completion."""
     return "{:type :info, :process :nemesis, :f :start}\n" + "".join(
-        f"{{:type :invoke, :process 0, :f :{name}, :value {value}}}\n{{:type :ok, :process 0, :f :{name}, :value {result}}}\n"
+        f"{{:type :invoke, :process 0, :f :{name}, :value {value}}}\n"
+        f"{{:type :ok, :process 0, :f :{name}, :value {result}}}\n"
         for name, value, result in operations)
 
 
@@ -129,8 +130,8 @@ class Workloads(unittest.TestCase):
 
     def test_evidence_names_the_lines_of_a_file_saved_on_windows(self) -> None:
         lines = ["\ufeff# a comment", *history_of("set", "a add 1 > ok; a add 2 > ok; b read! > ok []")]
-        self.assertIn("set.lost (2 cases): a added 1, which was acknowledged on line 3, but the final read by b on line 6 "
-                      "lacks it", self.check("\r\n".join(lines), status=1))
+        self.assertIn("set.lost (2 cases): a added 1, which was acknowledged on line 3, but the final read by b "
+                      "on line 6 lacks it", self.check("\r\n".join(lines), status=1))
 
     def test_results_of_the_wrong_form(self) -> None:
         for workload, script in (("bank", 'a read > ok {"0":"5"}'), ("counter", "a read > ok 1.5"),
@@ -178,7 +179,8 @@ class Workloads(unittest.TestCase):
         self.assertIn("G2-item", self.check("# one\n" + "\n// two\n".join(history_of("", WRITE_SKEW)), status=1))
 
     def test_options_that_do_not_apply_are_refused(self) -> None:
-        for option in ("--total=3", "--total=x", "--isolation=snapshot", "--weaker", "--allow=lost", "--workload=causal"):
+        for option in ("--total=3", "--total=x", "--isolation=snapshot", "--weaker", "--allow=lost",
+                       "--workload=causal"):
             self.assertIn(option.split("=")[0], self.check(edn(("drain", "nil", "[]")), option, status=2))
         self.assertIn("needs --workload", self.check(edn(("add", "1", "1")), "--allow=set.stale", status=2))
 

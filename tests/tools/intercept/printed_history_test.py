@@ -102,7 +102,8 @@ class ErrorLines(ScenarioRuns):
 
     def test_a_new_error_that_persists_is_a_violation(self) -> None:
         self.assertEqual(self.status("echo ERROR: no license", self.REPEATED, exits=1), "violated")
-        self.assertEqual(self.status("true", self.REPEATED.replace("ERROR", "oops"), exits=1, errors="^oops"), "violated")
+        unusual = self.REPEATED.replace("ERROR", "oops")
+        self.assertEqual(self.status("true", unusual, exits=1, errors="^oops"), "violated")
 
     def test_other_errors_are_not(self) -> None:
         self.assertEqual(self.status("echo ERROR: bad page 99", self.REPEATED), "held")

@@ -87,6 +87,7 @@ class Set(Workload):
         (self.write if random.random() < 0.95 else self.read)(client)
 
     def final_read(self, client: Client) -> Outcome:
+        time.sleep(2)  # what a lagging replica lacks in this read counts as lost, not as stale
         return client.perform("read", lambda driver: sorted(driver.read_set()), on_error="fail",
                               timeout=FINAL_READ_TIMEOUT, final=True)
 
