@@ -74,7 +74,7 @@ class WithImages(Projects):
     def test_settings_reach_the_container(self) -> None:
         self.save("a.env", "A=file\r\nB=file\r\n")
         self.save("raw.env", "C='$raw'\n")
-        self.save(".env", "SHOP_TOKEN=token")
+        self.save(".env", "SHOP_TOKEN: token")
         self.save("key.txt", "key")
         script = """echo "$A $B $C ${EMPTY-unset}$note"; echo $(id -un) $PWD $(hostname) $(($$ > 1)) "$0"
             echo $(cat /run/secrets/key /run/secrets/t /text); touch /source/new 2>/dev/null || echo read-only
@@ -182,6 +182,10 @@ class WithImages(Projects):
             self.assertIn("--without odd", printed)
         self.new_in_image({"web": {"depends_on": ["odd"]}, "odd": {"network_mode": "host"}}, "--without", "odd")
 
+    def test_a_lone_image_needs_a_client(self) -> None:
+        image = self.image(Cmd=["sleep", "999"])
+        self.assertIn("--driver", self.new({"a": {"image": "a"}}, f"--image=a={image}", status=2))
+
     def test_a_wrong_image_option_is_refused(self) -> None:
         for option, message in (("web", "expected a service or an image"), ("wep=a.tar", 'did you mean "web"'),
                                 ("web=a.tar", "a.tar: no such file")):
@@ -222,7 +226,7 @@ class WithoutImages(Projects):
 
     def test_a_fallback_that_does_not_start_is_no_violation(self) -> None:
         late_import = "sleep 2; echo \"ModuleNotFoundError: No module named 'flask'\"; sleep 999"
-        for script, policy in (("exit 1", "no"), ("exit 1", "always"), (late_import, "no")):
+        for script, policy in (("exit 1", "no"), ("exit 1", "always"), ("no-such-program", "always"), (late_import, "no")):
             self.new({"a": {"image": "debian:12", "command": shell(script), "restart": policy}}, *DRIVER)
             self.assertIn("docker save -o debian.tar debian:12", self.run_without_faults(status=2))
         self.assertIn("docker save", self.call("fuzz", "x", "--seeds", "1", "--jobs", "1", status=2))

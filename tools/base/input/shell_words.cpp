@@ -67,7 +67,7 @@ std::vector<std::string> words_in(std::string_view text) {
     const char letter = text[at];
     if (letter == '\\' && quote != '\'') {
       if (++at == text.size()) throw BadText("the text ends with a backslash");
-      word += text[at];
+      word += text[at] == 'n' ? '\n' : text[at] == 't' ? '\t' : text[at];
       is_word = true;
     } else if (quote != '\0') {
       if (letter == quote)

@@ -116,7 +116,10 @@ Json random_faults(const ProgramsPlan& plan) {
 bool ProgramsPlan::has(ProgramNode::Role role) const { return std::ranges::count(nodes, role, &ProgramNode::role) > 0; }
 
 bool ProgramsPlan::is_idle() const {
-  if (loads_store || clients.listeners.size() < clients.others.size()) return false;
+  // A node without a port may be a client, or test itself, unless it is alone and just runs its image.
+  const bool is_lone_image = servers.size() == 1 && nodes.front().command.empty();
+  const bool may_have_client = !is_lone_image && clients.listeners.size() < clients.others.size();
+  if (loads_store || may_have_client) return false;
   return std::ranges::none_of(nodes, [this](const ProgramNode& node) {
     return node.is_job() || !node.after.empty() || std::ranges::any_of(servers, [&](const std::string& other) {
              return other != node.names && has_name(node.effective_command(), other);

@@ -60,6 +60,10 @@ class JobFinder {
           guess(node, NodeRole::final_check, "waits for a test to end, so it is in `final`");
     for (const auto& [service, why] : guesses_)
       programs_.left_out.push_back({fmt::format("`{}`", service), {}, why + "; if it is a server, move it to `nodes`"});
+    for (const ProgramNode& node : programs_.nodes)
+      if (!node.is_role_given && !node.is_job() && may_end(node))
+        leave_out(programs_.left_out, "no known port", node.service,
+                  "taken for a server that must not exit; name one that ends with --setup, --driver or --final");
   }
 
  private:
@@ -177,6 +181,9 @@ void settle_start_order(ProgramNodes& programs) {
   for (ProgramNode& node : programs.nodes)
     for (const Dependency& each : node.after) {
       const ProgramNode* const other = node_of_service(programs, each.service);
+      if (other != nullptr && other->role > std::max(node.role, NodeRole::setup))
+        leave_out(programs.left_out, "`depends_on`", node.names,
+                  fmt::format("it cannot wait for {}, which starts in a later phase", each.service));
       if (other != nullptr && must_wait_for(node, *other, each.condition) &&
           !sim::contains(node.waits_for, each.service))
         node.waits_for.push_back(each.service);

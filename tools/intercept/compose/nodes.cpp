@@ -90,14 +90,13 @@ class Nodes {
         reasons, options));
   }
 
-  [[noreturn]] void refuse_missing_images() {
+  [[noreturn]] void refuse_missing_images() const {
     std::string text = "these services cannot run without their images:";
     std::set<std::string> reasons;
     std::set<std::string> commands;
     std::set<std::string> options;
-    for (const auto& [service, why] : refused_) {
-      text += fmt::format("\n  {}: {}", service, why);
-      const ServiceImage& image = images_[service];
+    for (const auto& [service, why] : refused_) text += fmt::format("\n  {}: {}", service, why);
+    for (const auto& [service, image] : images_) {  // all of them, so that one visit to the other machine is enough
       if (image.option.empty()) continue;
       reasons.insert(image.why_not);
       commands.insert(image.save_command);
@@ -105,7 +104,8 @@ class Nodes {
     }
     if (!options.empty())
       text += fmt::format(
-          "\nThe images are not available:\n  {}\nGet them on a machine with Docker:\n  {}\nThen add:\n  {}",
+          "\nThe images are not available:\n  {}\nGet them on a machine with Docker, without the pull if you build one "
+          "yourself:\n  {}\nThen add:\n  {}",
           fmt::join(reasons, "\n  "), fmt::join(commands, "\n  "), fmt::join(options, " "));
     const std::string& first = refused_.front().first;
     throw BadInput(

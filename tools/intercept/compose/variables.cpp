@@ -144,7 +144,7 @@ EnvVariables read_env(const std::string& name, std::string_view text, Variables 
     line = trimmed(line);
     if (line.empty() || line.starts_with('#')) continue;
     if (line.starts_with("export ")) line = trimmed(line.substr(7));
-    const std::size_t equals = line.find('=');
+    const std::size_t equals = line.find_first_of("=:");
     const std::string key(trimmed(line.substr(0, equals)));
     if (key.empty() || key.find_first_of(" \t\"'") != std::string::npos) fail(begin, "expected NAME=VALUE");
     if (equals == std::string_view::npos) {
@@ -156,7 +156,7 @@ EnvVariables read_env(const std::string& name, std::string_view text, Variables 
       if (value.starts_with('"') || value.starts_with('\'')) {
         const char quote = value.front();
         // A quoted value may span several lines.
-        rest = begin.substr(begin.find(quote, begin.find('=')));
+        rest = begin.substr(begin.find(quote, begin.find_first_of("=:")));
         const std::optional<std::string> quoted = take_quoted(rest);
         if (!quoted) fail(begin, fmt::format("the {} of this value is not closed", quote));
         value = quote == '"' ? known.filled_in(*quoted) : *quoted;
@@ -164,8 +164,8 @@ EnvVariables read_env(const std::string& name, std::string_view text, Variables 
         if (!behind.empty() && !behind.starts_with('#')) fail(begin, "unexpected text after the closing quote");
         rest.remove_prefix(std::min(rest.find('\n'), rest.size()));
       } else {
-        const std::size_t comment = value.starts_with('#') ? 0 : std::min(value.find(" #"), value.size());
-        value = known.filled_in(trimmed(value.substr(0, comment)));
+        const std::string_view written = line.substr(equals + 1);
+        value = known.filled_in(trimmed(written.substr(0, written.find(" #"))));
       }
     } catch (const BadText& error) {
       fail(begin, error.what());

@@ -13,6 +13,8 @@
 #include <fmt/format.h>
 #include <yaml.h>
 
+#include "sim/language/words.hpp"
+
 namespace orrery::tools {
 namespace {
 
@@ -134,6 +136,7 @@ class Document {
       const bool is_plain =
           scalar.style == YAML_PLAIN_SCALAR_STYLE && (scalar.plain_implicit != 0 || tag == override_tag);
       value.kind = is_plain && is_null(value.text) ? Kind::null : Kind::string;
+      if (is_plain && sim::has_word("True TRUE False FALSE", value.text)) value.text = sim::lower_case(value.text);
       if (value.text.find('\0') != std::string::npos)
         fail(value, "a string with a NUL byte cannot be passed to a program");
     } else if (event.is(YAML_SEQUENCE_START_EVENT)) {

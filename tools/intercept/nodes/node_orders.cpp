@@ -70,11 +70,13 @@ void Node::report_ended_commands(Context& context) {
 
 void Node::report_exit(Context& context, int status) {
   const NodeId self = context.self();
-  std::string reason = output_.explain_exit(context, status);
   constexpr std::uint32_t restarts_to_start_max = 10;
-  const bool has_given_up = config_.own.at(self).restart == RestartPolicy::no || restarts_ >= restarts_to_start_max;
-  if (status != 0 && has_given_up && coordinator_.is_setting_up())
-    blame_missing_image(config_, self, reason.empty() ? "exit status " + std::to_string(status) : reason);
+  constexpr int command_not_found = 127;
+  const bool may_still_start = config_.own.at(self).restart != RestartPolicy::no && restarts_ < restarts_to_start_max &&
+                               status != command_not_found;
+  if (status != 0 && !may_still_start && coordinator_.is_setting_up())
+    blame_missing_image(config_, self, last_lines().empty() ? "exit status " + std::to_string(status) : last_lines());
+  std::string reason = output_.explain_exit(context, status);
   if (plan_restart(context, status, reason)) return;
   if (config_.plans.at(self).kind == NodeKind::server)
     context.observe(Ended{status, last_lines(), std::move(reason)});

@@ -47,6 +47,14 @@ TEST_CASE("an override file merges mappings, appends sequences, and replaces com
   CHECK(service.build.value_or(ImageBuild()).target == "dev");
 }
 
+TEST_CASE("values are read as docker compose reads them") {
+  NEEDS(libyaml());
+  const Service service = merged("environment: {A: True, B: 'True'}", R"(command: 'printf "a\nb"')");
+  CHECK(service.environment == Assignments{{"A", "true"}, {"B", "True"}});
+  CHECK(service.command == Words{"printf", "a\nb"});
+  CHECK(read_env("x", "A=#1\nB: 'x=y'", Variables(false)) == EnvVariables{{"A", "#1"}, {"B", "x=y"}});
+}
+
 TEST_CASE("!reset removes a value, and !override replaces it") {
   NEEDS(libyaml());
   const Service service = merged("environment: [A=1, B=2], ports: [80], volumes: [/data]",
