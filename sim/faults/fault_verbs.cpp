@@ -75,7 +75,7 @@ std::string details_of(const MachineFault& fault) {
       return fmt::format("{}{}{}{}", fault.rolling ? ", rolling" : "", fault.command.empty() ? "" : ", new command",
                          fault.image.empty() ? "" : ", new image", fault.new_address ? ", new address" : "");
     case MachineFault::Kind::dns_slow:
-      return " by " + text_of(fault.delay);
+      return " by " + sim::text_of(fault.delay);
     case MachineFault::Kind::dns_fail:
       return fmt::format(" ({})", name_of(fault.error));
     default:
