@@ -226,7 +226,7 @@ class WithoutImages(Projects):
 
     def test_a_fallback_that_does_not_start_is_no_violation(self) -> None:
         late_import = "sleep 2; echo \"ModuleNotFoundError: No module named 'flask'\"; sleep 999"
-        for script, policy in (("exit 1", "no"), ("exit 1", "always"), ("no-such-program", "always"), (late_import, "no")):
+        for script, policy in (("exit 1", "no"), ("exit 1", "always"), ("no-program", "always"), (late_import, "no")):
             self.new({"a": {"image": "debian:12", "command": shell(script), "restart": policy}}, *DRIVER)
             self.assertIn("docker save -o debian.tar debian:12", self.run_without_faults(status=2))
         self.assertIn("docker save", self.call("fuzz", "x", "--seeds", "1", "--jobs", "1", status=2))
