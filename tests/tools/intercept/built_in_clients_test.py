@@ -53,9 +53,10 @@ class BuiltInClients(ScenarioRuns):
     def test_moved_and_ask_are_followed(self) -> None:
         needs.program("redis-server")
         needs.program("redis-cli")
-        workload = script(("put a 1", "n2", "ok"), ("put b 2", "n1", "ok"), ("get b", "n2", "ok 2"), ("get a", "n2", "ok 1"))
+        workload = script(("put a 1", "n2", "ok"), ("put b 2", "n1", "ok"),
+                          ("get b", "n2", "ok 2"), ("get a", "n2", "ok 1"))
         self.passes({"nodes": {"n1, n2": REDIS + " --cluster-enabled yes"}, "setup": {"admin": MIGRATION},
-                     "final": {"count": "sleep 3; echo keys $(redis-cli -h n2 dbsize)"}}, workload=workload)
+                     "final": {"audit": "sleep 3; echo keys $(redis-cli -h n2 dbsize)"}}, workload=workload)
         self.assertEqual(len(self.times("| keys 1")), 1)
 
     def test_redirects_that_lead_nowhere_fail(self) -> None:
@@ -64,6 +65,13 @@ class BuiltInClients(ScenarioRuns):
                 self.passes(parrot(f"-MOVED 1 {target}\r\n"), workload=script(("put a 1", "n1", "fail")),
                             check=["programs.runs_on"])
                 self.assertEqual(len(self.times("| got")), requests)
+
+    def test_the_time_to_answer_counts_from_the_first_request(self) -> None:
+        self.passes(parrot("+OK\r\n"), workload=script(("put a 1", "n1", "ok")))
+        silent = {**parrot(""), "timeout": "6s"}
+        violation = self.violates("programs.answers", silent, workload=script(("put a 1", "n1", "unknown")),
+                                  duration="12s")
+        self.assertIn("within 5s after 5s", violation["evidence"])
 
     def test_a_template_in_lines_adds_no_newline(self) -> None:
         for template, end in [(["PUT /", "", "{value}"], r"1\r\n\r\n7'"), ("PUT /\n\n{value}\n", r"2\r\n\r\n7\n'"),

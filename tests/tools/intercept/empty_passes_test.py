@@ -39,6 +39,16 @@ while True:
     except OSError:
         pass
     time.sleep(0.2)"""
+SESSION_CLIENT = """import socket, time
+def log_in():
+    time.sleep(0.2)
+    with socket.create_connection(("web", 80)) as connection:
+        connection.sendall(b"login")
+        return b"200" in connection.recv(999)
+while True:
+    if log_in():
+        print('{"process": "p", "type": "invoke", "op": "get", "key": "k"}')
+        print('{"process": "p", "type": "%s"}' % ("info" if time.monotonic() < 3 else "ok"))"""
 
 
 class PythonPrograms(ScenarioRuns):
@@ -70,6 +80,13 @@ class Answers(PythonPrograms):
                 with self.subTest(group=group, server=server):
                     violation = self.violates("programs.answers", self.system(server, group=group), faults=self.PAUSE)
                     self.assertIn(reason, violation["evidence"])
+
+    def test_a_client_whose_login_is_refused_after_the_faults(self) -> None:
+        system = self.system("3 403", group="nodes")
+        system["files"]["client.py"] = SESSION_CLIENT
+        self.assertIn("keeps reconnecting", self.violates("programs.answers", system, faults=self.PAUSE)["evidence"])
+        system["nodes"]["web"] = self.system("3 200")["nodes"]["web"]
+        self.passes(system, faults=self.PAUSE)
 
     def test_only_a_driver_may_not_wait_for_ever(self) -> None:
         for server in ("0 hang", "3 hang"):

@@ -43,7 +43,8 @@ def with_client(steps: str) -> dict:
 
 class Exec(ImageRuns):
     def test_a_command_runs_in_its_node(self) -> None:
-        result = self.passes(IDLE, faults=[{"every": "4s", "times": 2, "exec": "n1", "command": "echo {node} $(cat file)"}])
+        fault = {"every": "4s", "times": 2, "exec": "n1", "command": "echo {node} $(cat file)"}
+        result = self.passes(IDLE, faults=[fault])
         self.assertEqual([round(time) for time in self.times("| n1 mine")], [4, 8])
         self.assertFalse(result.get("warnings"))
 
@@ -88,11 +89,13 @@ class Restarts(ImageRuns):
         system = {"nodes": {"n1..n3": "echo starts; exec sleep 1000"}, "ready": {"n1..n3": "sleep 2"}}
         for verb in ("terminate", "crash"):
             with self.subTest(verb):
-                self.passes(system, duration="15s", faults=[{"at": "3s", verb: "servers", "rolling": True, "for": "1s"}])
+                self.passes(system, duration="15s",
+                            faults=[{"at": "3s", verb: "servers", "rolling": True, "for": "1s"}])
                 self.assertEqual([round(time) for time in self.times("| starts")], [0, 0, 0, 4, 7, 10])
 
     def test_the_former_address_is_dead(self) -> None:
-        steps = ("old = connect('n1'); time.sleep(3); old.send(b'x'); attempt(old.recv, 1); attempt(connect, '10.0.0.1')\n"
+        steps = ("old = connect('n1'); time.sleep(3); old.send(b'x'); attempt(old.recv, 1)\n"
+                 "attempt(connect, '10.0.0.1')\n"
                  "print(connect('n1').getpeername()[0], socket.gethostbyaddr('10.1.0.1')[0])")
         system = {**with_client(steps), "ready": {"n1": "busybox ip address | grep {ip}/"}, "final": {"f": "true"}}
         self.passes(system, faults=[{"at": "2s", "crash": "n1", "new_address": True, "for": "1s"}],

@@ -92,7 +92,7 @@ class SyscallFaults(ScenarioRuns):
         self.passes(python(RACE), duration="4s")
         pauses = {"every": "300ms..500ms", "pause_thread": "n1", "for": "50ms"}
         self.write(python(RACE), duration="4s", faults=[pauses], budget="none")
-        self.fuzz("1..3", "--jobs", "1", status=1)
+        self.fuzz("1..3", "--jobs", "1", "--no-shrink", status=1)
         saved = next((self.directory / "out").glob("programs*.json"))
         self.call("run", str(saved), "--verify-determinism", "--log", "s.log", status=0)
         self.assertNotEqual(self.times("write of snapshot"), [])

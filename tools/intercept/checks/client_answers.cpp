@@ -46,10 +46,12 @@ void ClientAnswers::follow(const Step& step) {
     if (!segment->by_opener) received(step, *segment);
   const auto asker = askers_.find(step.node);
   if (asker != askers_.end() && step.kind == EventKind::start) asker->second.connections.clear();
-  for (const Effect& effect : step.effects)
+  for (const Effect& effect : step.effects) {
+    if (const auto* const observed = std::get_if<Observe>(&effect)) printed(step.node, observed->fact);
     if (const auto* const send = std::get_if<Send>(&effect))
       if (const auto* const segment = send->message.as<Segment>(); segment != nullptr && segment->by_opener)
         sent(step, send->to, *segment);
+  }
   if (const Face* const face = step.after.get<Face>(); face != nullptr && askers_.contains(step.node))
     askers_.at(step.node).runs = face->runs;
 }
@@ -57,8 +59,10 @@ void ClientAnswers::follow(const Step& step) {
 void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   Asker& asker = askers_[step.node];
   const std::pair key{to, segment.number};
-  if (segment.kind == Segment::Kind::open && asker.connections.try_emplace(key, Request{step.now}).second)
-    asker.last_activity = step.now;
+  if (segment.kind == Segment::Kind::open && asker.connections.try_emplace(key, Request{step.now}).second) {
+    asker.last_activity = asker.last_connect = step.now;
+    if (asker.reconnects) ++*asker.reconnects;
+  }
   const auto found = asker.connections.find(key);
   if (found == asker.connections.end()) return;
   Request& request = found->second;
@@ -110,6 +114,11 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   asker.connections.erase(found);
 }
 
+void ClientAnswers::printed(NodeId node, const Message& fact) {
+  if (const auto* const entry = fact.as<Operated>())
+    askers_[node].reconnects = entry->type == "info" ? std::optional(0U) : std::nullopt;
+}
+
 void ClientAnswers::fail(const Step& step, std::string reason) {
   Asker& asker = askers_.at(step.node);
   asker.last_failed = true;
@@ -123,6 +132,8 @@ std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const
   if (!asker.runs) return {};
   if (asker.last_failed && now - asker.last_activity <= longest_pause)
     return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
+  if (asker.reconnects.value_or(0) >= failures_to_count && now - asker.last_connect <= longest_pause)
+    return fmt::format("{} keeps reconnecting, and has invoked no operation since one ended as info", world.name(node));
   if (is_driver(node))
     for (const auto& [key, request] : asker.connections)
       if (request.is_open && !request.is_one_way && request.sent >= asker.last_activity)
@@ -137,7 +148,7 @@ std::optional<bool> ClientAnswers::are_programs_answered(const WorldView& world,
     if (!is_program(node) || !is_client(node) || !asker.was_answered || !asker.runs || is_disturbed(world, node))
       continue;
     if (!trouble_of(world, node, asker, now).empty()) return false;
-    if (!asker.last_failed && now - asker.last_activity <= longest_pause) all = true;
+    if (!asker.last_failed && !asker.reconnects && now - asker.last_activity <= longest_pause) all = true;
   }
   return all;
 }

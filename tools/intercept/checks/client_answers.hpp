@@ -1,7 +1,8 @@
-// Whether clients get answers, judged from TCP segments alone, so that a client can be any program.
+// Whether clients get answers, judged from TCP segments, so that a client can be any program.
 //
 // A client is a driver, a built-in client, or a node that has never listened on a port. It asks when it connects or
 // sends data on a connection that it opened. Any data that comes back is an answer, except an HTTP status of 5xx.
+// Other refusals show only in a printed history: the client loses an operation, and then does nothing but reconnect.
 #pragma once
 
 #include <cstdint>
@@ -53,6 +54,8 @@ class ClientAnswers {
     bool was_refused = false;  // the last failure was that of a connection attempt
     Duration first_failure{};
     Duration last_activity{};
+    std::optional<std::uint32_t> reconnects;  // since its last history entry, if that was an `info`
+    Duration last_connect{};
     std::string reason;  // of the last failure
   };
 
@@ -62,6 +65,7 @@ class ClientAnswers {
   [[nodiscard]] bool is_disturbed(const WorldView& world, NodeId client) const;
   void sent(const Step& step, NodeId to, const Segment& segment);
   void received(const Step& step, const Segment& segment);
+  void printed(NodeId node, const Message& fact);
   void fail(const Step& step, std::string reason);
   /// What is wrong with the program's requests now; empty if nothing is.
   [[nodiscard]] std::string trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const;

@@ -194,6 +194,8 @@ class ProgramsJudge final : public Judge {
       if (const std::optional<bool> programs = clients_->are_programs_answered(step.world, step.now))
         answered = *programs && answered.value_or(true);
     }
+    // The time limit counts from the last event that was excused, which must not lie before the first request.
+    if (step.kind == EventKind::arrival && !last_answered_) answered.reset();
     if (!answered)
       verdicts.excuse(answers);
     else if (answered != last_answered_)
