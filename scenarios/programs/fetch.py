@@ -3,6 +3,7 @@
 
 Each becomes a container image with the server, Python and the client library that its driver uses. Packages are only
 unpacked: none of their scripts runs, no service is installed, and root is not needed. recipes/ says what goes in.
+The version "testing" is whatever Debian testing has today. packages.txt next to each image has the exact versions.
 """
 
 import argparse
@@ -17,6 +18,7 @@ import subprocess
 import sys
 import tempfile
 import tomllib
+import urllib.parse
 
 RECIPES = pathlib.Path(__file__).resolve().parent / "recipes"
 BASE_PACKAGES = ["bash", "coreutils", "dash", "findutils", "grep", "hostname", "libc-bin", "mawk", "netbase", "procps",
@@ -39,7 +41,7 @@ class Recipe:
     debian: str = "bookworm"
     packages: list[str] = dataclasses.field(default_factory=list)  # of that Debian release
     conda: list[str] = dataclasses.field(default_factory=list)
-    path: list[str] = dataclasses.field(default_factory=list)  # directories to put first on PATH
+    path: list[str] = dataclasses.field(default_factory=list)  # directories to put first on PATH; * is a wildcard
 
 
 def read_recipe(name: str, version: str) -> Recipe:
@@ -49,7 +51,7 @@ def read_recipe(name: str, version: str) -> Recipe:
         raise Failure(f"expected one of {', '.join(known)}, found {name}")
     common = tomllib.loads((RECIPES / f"{name}.toml").read_text(encoding="utf-8"))
     versions = common.pop("versions")
-    if not re.fullmatch(r"\d[\w.]*", version) or (version not in versions and "*" not in versions):
+    if version not in versions.keys() - {"*"} and not ("*" in versions and re.fullmatch(r"\d[\w.]*", version)):
         choices = ", ".join("any version of conda-forge" if each == "*" else each for each in versions)
         raise Failure(f"expected {name}=VERSION with one of: {choices}")
     own = versions.get(version, versions.get("*"))
@@ -81,7 +83,8 @@ def download_packages(recipe: Recipe, state: pathlib.Path) -> list[pathlib.Path]
     keyring = pathlib.Path("/usr/share/keyrings/debian-archive-keyring.gpg")
     if not keyring.exists():
         raise Failure("this needs the package debian-archive-keyring")
-    (state / "sources.list").write_text(f"deb [arch=amd64 signed-by={keyring}] {debian_mirror()} {recipe.debian} main\n")
+    source = f"deb [arch=amd64 signed-by={keyring}] {debian_mirror()} {recipe.debian} main\n"
+    (state / "sources.list").write_text(source)
     (state / "status").touch()
     settings = {"Dir::State": state, "Dir::State::status": state / "status", "Dir::Cache": state,
                 "Dir::Etc::SourceList": state / "sources.list", "Dir::Etc::SourceParts": "/dev/null",
@@ -118,7 +121,8 @@ def configure(root: pathlib.Path) -> None:
         (root / "usr/bin/java").symlink_to(f"/{java.relative_to(root)}")
     libraries = root / "usr/lib/x86_64-linux-gnu"
     run(libraries / "ld-linux-x86-64.so.2", "--library-path", libraries, root / "usr/bin/python3", "-I", "-S", "-c",
-        "import compileall, py_compile, sys\nfor each in sys.argv[2:]: compileall.compile_dir(each, quiet=2, force=True, "
+        "import compileall, py_compile, sys\n"
+        "for each in sys.argv[2:]: compileall.compile_dir(each, quiet=2, force=True, "
         "stripdir=sys.argv[1], prependdir='/', invalidation_mode=py_compile.PycInvalidationMode.UNCHECKED_HASH)",
         root, *sorted(root.glob("usr/lib/python3*")))
     for compiled in root.glob("usr/lib/python3*/**/*.pyc"):
@@ -128,16 +132,21 @@ def configure(root: pathlib.Path) -> None:
 def build_image(recipe: Recipe, work: pathlib.Path) -> pathlib.Path:
     """Returns a runtime bundle: rootfs/ and config.json."""
     bundle, root = work / "bundle", work / "bundle/rootfs"
-    unpack_packages(download_packages(recipe, work / "apt"), root)
+    packages = download_packages(recipe, work / "apt")
+    unpack_packages(packages, root)
     configure(root)
     if recipe.conda:
         run("micromamba", "create", "--yes", "--quiet", "--always-copy", "--no-pyc", "--override-channels", "--channel",
             "conda-forge", "--prefix", f"{root}{CONDA_PREFIX}", "--relocate-prefix", CONDA_PREFIX, *recipe.conda)
+    packages += sorted(root.glob(f".{CONDA_PREFIX}/conda-meta/*.json"))
+    (bundle / "packages.txt").write_text("".join(f"{urllib.parse.unquote(each.stem)}\n" for each in packages))
+    first = [f"/{each.relative_to(root)}" for pattern in recipe.path for each in sorted(root.glob(f".{pattern}"))]
     # Debian's python3 has the client library, so it comes before one that a conda package may have brought.
-    path = [*recipe.path, "/usr/sbin", "/usr/bin", f"{CONDA_PREFIX}/bin"]
+    path = [*first, "/usr/sbin", "/usr/bin", f"{CONDA_PREFIX}/bin"]
     process = {"args": ["sh"], "cwd": "/node", "user": {"uid": USER, "gid": USER},
                "env": [f"PATH={':'.join(path)}", "LANG=C.UTF-8"]}
-    (bundle / "config.json").write_text(json.dumps({"ociVersion": "1.0.2", "root": {"path": "rootfs"}, "process": process}))
+    configuration = {"ociVersion": "1.0.2", "root": {"path": "rootfs"}, "process": process}
+    (bundle / "config.json").write_text(json.dumps(configuration))
     return bundle
 
 
