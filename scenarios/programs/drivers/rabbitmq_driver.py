@@ -16,6 +16,7 @@ class RabbitMq(Driver):
         self.connection = pika.BlockingConnection(pika.ConnectionParameters(server))
         self.channel = self.connection.channel()
         self.channel.confirm_delivery()
+        self.unacknowledged: list[int] = []
 
     def close(self) -> None:
         self.connection.close()
@@ -35,11 +36,14 @@ class RabbitMq(Driver):
         self.channel.basic_publish("", QUEUE, str(value), PERSISTENT, mandatory=True)
 
     def dequeue(self) -> int | None:
+        """A value is acknowledged in the next call, so a call that the kit has abandoned consumes nothing."""
         try:
+            if self.unacknowledged:
+                self.channel.basic_ack(self.unacknowledged.pop())
             delivery, _, body = self.channel.basic_get(QUEUE)
         except pika.exceptions.AMQPError as error:
-            raise Unavailable(repr(error)) from error  # nothing was acknowledged, so nothing was consumed
+            raise Unavailable(repr(error)) from error
         if delivery is None:
             return None
-        self.channel.basic_ack(delivery.delivery_tag)  # if this is lost, the value is delivered again
+        self.unacknowledged.append(delivery.delivery_tag)
         return int(body)
