@@ -59,7 +59,6 @@ programs_sources = files(
   'images/documents.cpp',
   'images/engines.cpp',
   'images/fetch.cpp',
-  'images/fetched_servers.cpp',
   'images/file_tree.cpp',
   'images/image.cpp',
   'images/limits.cpp',

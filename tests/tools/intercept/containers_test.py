@@ -95,6 +95,12 @@ class Configuration(ImageRuns):
             with self.subTest(message):
                 self.assertIn(message, self.refuses({"images": {"n1": image}, **options}))
 
+    def test_a_directory_runs_without_the_servers_that_were_not_fetched(self) -> None:
+        self.assertIn("fetch.py etcd=3.5", self.refuses({"image": "etcd=3.5", "nodes": {"n1": "etcd"}}))
+        (self.directory / "s.json").rename(self.directory / "etcd.json")
+        self.write({"nodes": {"n1": "sleep 1000"}})
+        self.assertRegex(self.call("run", ".", status=0), "etcd.json: skipped: .*fetch.py etcd=3.5")
+
     def test_a_saved_failure_records_the_digest(self) -> None:
         self.write({"images": {"n1": self.image(Cmd=["false"])}})
         self.fuzz("1..1", "--no-shrink", status=1)

@@ -20,6 +20,7 @@
 #include "sim/scenario/vocabulary.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/input/fetched_servers.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -95,6 +96,8 @@ bool are_in_images(const nlohmann::json& system, const std::string& nodes) {
 
 /// A message about a missing program that `system` needs; empty if none is missing.
 std::string missing_in(const nlohmann::json& system) {
+  if (const auto image = system.find("image"); image != system.end() && image->is_string())
+    if (std::string missing = missing_server(image->get<std::string>()); !missing.empty()) return missing;
   for (const std::string_view key : {"nodes", "needs"}) {
     const nlohmann::json texts = system.value(std::string(key), nlohmann::json());
     if (!texts.is_object()) continue;

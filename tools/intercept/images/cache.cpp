@@ -10,7 +10,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <pwd.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -91,20 +90,6 @@ std::string tree_path(const std::string& cache, std::string_view digest) {
 }
 
 }  // namespace
-
-std::string cache_directory() {
-  const auto variable = [](const char* name) {
-    const char* const value = std::getenv(name);
-    return std::string(value == nullptr ? "" : value);
-  };
-  if (std::string given = variable(cache_variable); !given.empty()) return given;
-  if (const std::string caches = variable("XDG_CACHE_HOME"); caches.starts_with('/')) return caches + "/orrery";
-  std::string home = variable("HOME");
-  if (const passwd* const user = home.empty() ? getpwuid(geteuid()) : nullptr) home = user->pw_dir;
-  if (home.empty())
-    throw tools::BadInput(fmt::format("HOME is not set; set {} to a directory for images", cache_variable));
-  return home + "/.cache/orrery";
-}
 
 ImageCache::ImageCache() {
   const std::filesystem::path images = std::filesystem::path(cache_directory()) / "images";

@@ -14,17 +14,15 @@
 #include <string>
 #include <string_view>
 
+#include "tools/base/input/fetched_servers.hpp"
 #include "tools/intercept/images/file_tree.hpp"
 #include "tools/intercept/images/image.hpp"
 #include "tools/intercept/io/descriptor.hpp"
 
 namespace orrery::programs::image_store {
 
-inline constexpr const char* cache_variable = "ORRERY_CACHE";
-
-/// $ORRERY_CACHE, else $XDG_CACHE_HOME/orrery, else ~/.cache/orrery. It need not exist. Throws BadInput if the user has
-/// no home directory.
-[[nodiscard]] std::string cache_directory();
+using tools::cache_directory;
+using tools::cache_variable;
 
 class ImageCache {
  public:

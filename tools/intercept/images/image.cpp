@@ -14,9 +14,9 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/input/fetched_servers.hpp"
 #include "tools/intercept/images/directories.hpp"
 #include "tools/intercept/images/fetch.hpp"
-#include "tools/intercept/images/fetched_servers.hpp"
 #include "tools/intercept/images/sources.hpp"
 #include "tools/intercept/images/unpack.hpp"
 
@@ -73,7 +73,8 @@ ContainerImage load_path(const ImagePath& source, const std::string& name) {
 }
 
 ContainerImage load_source(const std::string& source) {
-  const std::variant<ImagePath, Reference> parsed = parse_source(fetched_server(source).value_or(source));
+  if (const std::string missing = tools::missing_server(source); !missing.empty()) throw tools::BadInput(missing);
+  const std::variant<ImagePath, Reference> parsed = parse_source(tools::fetched_server(source).value_or(source));
   if (const auto* const path = std::get_if<ImagePath>(&parsed)) return load_path(*path, source);
   try {
     return fetch_image(std::get<Reference>(parsed));
