@@ -39,6 +39,7 @@ class Watch(Workload):
         self.acknowledged = 0  # the highest revision
         self.compacted = 1
         self.watched_by: set[str] = set()
+        self.compaction_probability = random.choice([0.03, 0.3])  # after a change
 
     def record(self, event: WatchEvent) -> None:
         if (known := self.changes.setdefault(event.revision, event)) != event:
@@ -64,20 +65,23 @@ class Watch(Workload):
             for _ in range(self.WATCHERS_PER_CLIENT):
                 threading.Thread(target=self.keep_watching, args=(client.settings,), daemon=True).start()
         self.write(client)
-        if random.random() < 0.03 and (revision := self.acknowledged - random.randrange(5)) > self.compacted:
+        revision = self.acknowledged - random.choice([0, random.randrange(5)])
+        if random.random() < self.compaction_probability and revision > self.compacted:
             self.compacted = revision
             client.call(lambda driver: driver.compact(revision))
 
     def follow(self, events: Iterator[WatchEvent], stream: Stream) -> None:
         end = time.monotonic() + random.expovariate(1 / 5)
+        was_progress = False
         for event in events:
             if event.key is not None:
                 if event.revision <= stream.last:
                     always("watch: events arrive in order", False, server=stream.server, started_at=stream.first,
-                           revision=event.revision, after=stream.last)
+                           revision=event.revision, after=stream.last, after_progress_report=was_progress)
                 stream.seen.add(event.revision)
                 self.record(event)
             stream.last = max(stream.last, event.revision)
+            was_progress = event.key is None
             if time.monotonic() > end:
                 return
 
