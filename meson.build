@@ -39,6 +39,9 @@ else
 endif
 if within
   add_project_arguments('-w', '-g0', language: 'cpp')  # its warnings and its insides are ours
+else
+  # Unity files name their sources by absolute paths. Without those in the objects, ccache can share them between clones.
+  add_project_arguments('-ffile-prefix-map=' + meson.project_build_root() + '=.', language: 'cpp')
 endif
 if cpp.get_id() == 'gcc'
   # One event runs through more code than the processor's first cache holds: without gaps between functions and loops it is

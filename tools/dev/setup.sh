@@ -10,6 +10,7 @@ packages_base=(g++ meson ninja-build pkg-config python3 libfmt-dev nlohmann-json
 # shellcheck disable=SC2034
 packages_test=(doctest-dev git python3-jsonschema python3-yaml)
 package_options=(-Db_staticpic=true --prefix=/usr)
+export CCACHE_BASEDIR=${CCACHE_BASEDIR-$root}  # so that clones and worktrees share compiled objects
 
 say() { printf 'orrery: %s\n' "$*" >&2; }
 
