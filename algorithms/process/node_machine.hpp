@@ -57,7 +57,7 @@ struct MachineFault {
   Spread delay{};               ///< dns_slow
   DnsError error{};             ///< dns_fail
   std::vector<NodeId> names{};  ///< DNS: the nodes whose names are affected; empty: every name
-  std::string syscall{};        ///< pause_thread: at which system call; empty: any
+  std::string syscall{};        ///< the kinds of system calls at which it starts, such as "fsync, rename"
   /// Only in SystemSetup::machine_faults: the nodes that it acts on; empty if that is not known before the run.
   std::vector<NodeId> targets{};
 };

@@ -50,7 +50,7 @@ class Postgres(Driver):
             return self.query(text, *values)
 
     def setup(self) -> None:
-        if self.once("select count(*) from pg_stat_replication where state = 'streaming'")[0][0] < len(self.servers) - 1:
+        if len(self.once("select pid from pg_stat_replication where state = 'streaming'")) < len(self.servers) - 1:
             raise Rejected("not all standbys are streaming")
         for name, columns in TABLES.items():
             self.once(f"create table if not exists {name} ({columns})")
@@ -69,10 +69,12 @@ class Postgres(Driver):
         return next((row[0] for row in self.once("select value from registers where id = %s", key)), None)
 
     def write(self, key: int, value: int) -> None:
-        self.once("insert into registers values (%s, %s) on conflict (id) do update set value = excluded.value", key, value)
+        self.once("insert into registers values (%s, %s) on conflict (id) do update set value = excluded.value",
+                  key, value)
 
     def compare_and_set(self, key: int, old: int, new: int) -> bool:
-        return bool(self.once("update registers set value = %s where id = %s and value = %s returning id", new, key, old))
+        return bool(self.once("update registers set value = %s where id = %s and value = %s returning id",
+                              new, key, old))
 
     def add(self, element: int) -> None:
         self.once("insert into elements values (%s)", element)

@@ -18,7 +18,8 @@ from orrery_kit.workloads import Workload
 
 WORKLOADS: dict[str, type[Workload]] = {
     "bank": workloads.Bank, "counter": workloads.Counter, "list-append": workloads.ListAppend, "lock": workloads.Lock,
-    "log": workloads.Log, "queue": workloads.Queue, "register": workloads.Register, "set": workloads.Set, "watch": Watch,
+    "log": workloads.Log, "queue": workloads.Queue, "register": workloads.Register, "set": workloads.Set,
+    "watch": Watch,
 }
 SLOW_CALL_TIMEOUT = 20
 FIRST_FINAL_VALUE = 1_000_000_000

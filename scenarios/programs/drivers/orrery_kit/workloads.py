@@ -46,7 +46,7 @@ class Workload:
 
 
 class Register(Workload):
-    """Few keys, so that clients conflict. A key is replaced after some writes, since each unknown one slows the check."""
+    """Few keys, so that clients conflict. A key is replaced after some writes, as unknown ones slow the check."""
 
     KEYS = 2
     WRITES_PER_KEY = 100
@@ -188,7 +188,8 @@ class Log(Workload):
     def read(self, client: Client) -> Outcome:
         key = random.randrange(self.KEYS)
         offset = self.positions.get((client.name, key), 0)
-        outcome = client.perform("poll", lambda driver: driver.poll(key, offset), key=key, value=offset, on_error="fail")
+        outcome = client.perform("poll", lambda driver: driver.poll(key, offset), key=key, value=offset,
+                                 on_error="fail")
         if outcome.result:
             self.positions[client.name, key] = outcome.result[-1][0] + 1
         return outcome
