@@ -12,6 +12,7 @@ import concurrent.futures
 import os
 import signal
 import sys
+import tempfile
 import time
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -125,4 +126,6 @@ if __name__ == "__main__":
     for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         if signal.getsignal(ending) != signal.SIG_IGN:
             signal.signal(ending, lambda number, _: sys.exit(128 + number))  # unwinds, which kills the running tests
-    sys.exit(main(sys.argv[1:]))
+    with tempfile.TemporaryDirectory(prefix="orrery-cache-") as cache:  # no test pulls an image, or finds the user's
+        os.environ.update(ORRERY_CACHE=cache, ORRERY_OFFLINE="1")
+        sys.exit(main(sys.argv[1:]))
