@@ -326,7 +326,8 @@ class Schema {
       case OptionKind::texts: {
         const Json text = reference("text");
         const Json lines{{"type", "array"}, {"items", {{"type", "string"}}}};
-        return {{"type", "object"}, {"additionalProperties", {{"anyOf", {text, lines}}}}};
+        const Json empty_or_removed{{"enum", Json::array({"", nullptr})}};
+        return {{"type", "object"}, {"additionalProperties", {{"anyOf", {text, lines, empty_or_removed}}}}};
       }
     }
     return Json::object();
