@@ -27,9 +27,11 @@ def power_failure(at: str) -> dict:
 class Configuration(ImageRuns):
     def test_a_node_needs_no_command_line(self) -> None:
         entry = script("/entry", 'echo "$$ $PWD $(id) $HOME $COLOR $HOSTNAME $1"; exec sleep 1000')
-        image = self.image([entry], Entrypoint=["/entry"], Cmd=["a b"], User="app", WorkingDir="/new", Env=["COLOR=red"])
+        image = self.image([entry], Entrypoint=["/entry"], Cmd=["a b"], User="app", WorkingDir="/new",
+                           Env=["COLOR=red"])
         self.passes_for_all_users({"images": {"n1": image}})
-        self.assertEqual(self.printed(), ["1 /new uid=1000(app) gid=1000(app) groups=50(staff),1000(app) /app red n1 a b"])
+        self.assertEqual(self.printed(),
+                         ["1 /new uid=1000(app) gid=1000(app) groups=50(staff),1000(app) /app red n1 a b"])
 
     def test_the_command_and_the_entry_point_are_replaced_as_in_docker(self) -> None:
         image = self.image([SHOW], Entrypoint=["show", "entry"], Cmd=["cmd"])
@@ -50,10 +52,12 @@ class Configuration(ImageRuns):
 
     def test_the_hosts_devices_and_settings_cannot_be_changed(self) -> None:
         commands = ("touch /dev/null", "mknod /disk b 8 0", "echo 1 > /proc/sys/vm/swappiness")
-        self.expect(self.image(), "".join(f"({each}) 2> /dev/null || echo refused\n" for each in commands), ["refused"] * 3)
+        self.expect(self.image(), "".join(f"({each}) 2> /dev/null || echo refused\n" for each in commands),
+                    ["refused"] * 3)
 
     def test_the_health_check_decides_readiness(self) -> None:
-        image = self.image(Cmd=["sh", "-c", "sleep 3; touch /up; sleep 1000"], Healthcheck={"Test": ["CMD", "ls", "/up"]})
+        image = self.image(Cmd=["sh", "-c", "sleep 3; touch /up; sleep 1000"],
+                           Healthcheck={"Test": ["CMD", "ls", "/up"]})
         system = {"images": {"n1": image}, "drivers": {"d": "echo begins"}}
         self.passes(system)
         self.assertAlmostEqual(self.times("| begins")[0], 3.05, delta=0.1)
@@ -89,7 +93,8 @@ class Configuration(ImageRuns):
             ({"nodes": {"n1": "true"}, "user": "absent"}, 'the user "absent" is not in /etc/passwd'),
             ({"nodes": {"n1": "true"}, "volumes": {"/data": "./absent"}}, "absent does not exist"),
             ({"nodes": {"n1": "true"}, "volumes": {"data": "x"}}, "expected an absolute path"),
-            ({"nodes": {"n1": "true"}, "volumes": {"/etc": "./s.json"}}, "cannot mount /etc in its image: Is a directory"),
+            ({"nodes": {"n1": "true"}, "volumes": {"/etc": "./s.json"}},
+             "cannot mount /etc in its image: Is a directory"),
             ({"nodes": {"n1": "true", "n2": "true"}, "workdir": "/"}, 'only to nodes in "images", and n2 is not'),
         ]:
             with self.subTest(message):
@@ -105,14 +110,16 @@ class Configuration(ImageRuns):
         self.write({"images": {"n1": self.image(Cmd=["false"])}})
         self.fuzz("1..1", "--no-shrink", status=1)
         saved = next((self.directory / "out").glob("programs.runs_on*.json"))
-        self.assertRegex(json.loads(saved.read_text())["origin"]["programs"][0], "^image image.tar: sha256:[0-9a-f]{64}$")
+        self.assertRegex(json.loads(saved.read_text())["origin"]["programs"][0],
+                         "^image image.tar: sha256:[0-9a-f]{64}$")
         self.image(Cmd=["false", "other"])
         self.assertIn("image image.tar was sha256:", self.call("run", str(saved), status=0))
 
     def test_a_shell_opens_in_the_image_also_after_its_command_has_ended(self) -> None:
         self.write({"images": {"n1": self.image(Cmd=["sh", "-c", "echo kept > /file; sleep 2"])}}, check=[])
         for at in ("1s", "3s"):
-            self.assertIn("kept", self.call("shell", "s.json", "--at", at, "--node", "n1", "--", "cat", "/file", status=0))
+            self.assertIn("kept",
+                          self.call("shell", "s.json", "--at", at, "--node", "n1", "--", "cat", "/file", status=0))
         self.call("run", "s.json", "--keep-files", "files", status=0)
         self.assertEqual((self.directory / "files/n1/file").read_text(), "kept\n")
 
@@ -125,7 +132,8 @@ class Users(ImageRuns):
         self.expect(image, "credentials", native.stdout.splitlines())
 
     def test_files_have_the_owners_of_the_image(self) -> None:
-        layer = [directory("/data", 0o2500, POSTGRES), file("/data/f", "", 0o4000, (5, 6)), symlink("/data/l", "f", (7, 8))]
+        layer = [directory("/data", 0o2500, POSTGRES), file("/data/f", "", 0o4000, (5, 6)),
+                 symlink("/data/l", "f", (7, 8))]
         show = "stat -c '%u:%g %a' /data /data/f /data/l"
         self.expect(self.image(layer), f"{show}; mv /data/f /data/g; mv /data/g /data/f; {show}",
                     ["999:999 2500", "5:6 4000", "7:8 777"] * 2)
@@ -140,7 +148,8 @@ class Users(ImageRuns):
 
     def test_owners_survive_a_power_failure(self) -> None:
         self.expect(self.image(), """
-            [ -e /app/f ] || { touch /app/f /other; chown app: /app/f; chown 5:6 /other; sync; sleep 1.5; rm /app/f; sleep 1000; }
+            [ -e /app/f ] || { touch /app/f /other; chown app: /app/f; chown 5:6 /other; sync
+                               sleep 1.5; rm /app/f; sleep 1000; }
             stat -c %u:%g /app/f /other""", ["1000:1000", "5:6"], (power_failure("2s"),))
 
     def test_setpriv_and_chroot_switch_users(self) -> None:

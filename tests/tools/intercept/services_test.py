@@ -33,7 +33,8 @@ class Services(ScenarioRuns):
         self.assertEqual(len(self.times("| 10.0.0.1 my-db 2")), 1)
 
     def test_the_host_name_and_the_environment(self) -> None:
-        system = {"nodes": {"n1": 'echo "$(uname -n) $A $B $(getent hosts my-db)"; sleep 1000'}, "environment": {"A": "1"}}
+        system = {"nodes": {"n1": 'echo "$(uname -n) $A $B $(getent hosts my-db)"; sleep 1000'},
+                  "environment": {"A": "1"}}
         self.passes(system, per_node={"n1": {"hostname": "my-db", "environment": {"B": "$(x) {node}"}}})
         self.assertEqual(len(self.times("| my-db 1 $(x) {node} 10.0.0.1 my-db")), 1)
 

@@ -67,7 +67,7 @@ class Client final : public Process {
   bool is_greeted_ = false;  // the server has confirmed that it accepts requests
   std::string came_;
   std::optional<Operation> operation_;
-  bool asked_ = false;  // the request has been sent
+  bool asked_ = false;           // the request has been sent
   std::uint32_t redirects_ = 0;  // of the operation
   std::string preface_;          // of the last redirect, until its response has arrived
   Monotonic deadline_ = Monotonic::max();

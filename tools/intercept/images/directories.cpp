@@ -124,7 +124,8 @@ std::string read_image_passwd(const std::string& root) {
 }
 
 std::string directory_image_digest(const std::string& tree, const ImageConfig& config) {
-  const auto list = [](const auto& items) { return fmt::format("{}:{}", items.size(), fmt::join(items, {"", 1})); };
+  const std::string zero(1, '\0');
+  const auto list = [&](const auto& items) { return fmt::format("{}:{}", items.size(), fmt::join(items, zero)); };
   return digest_of(list(std::array{tree, list(config.command), list(config.environment), config.working_directory,
                                    config.user, list(config.volumes), config.stop_signal, list(config.tcp_ports)}));
 }

@@ -92,7 +92,7 @@ int query_interface(const Interface& interface, std::uint32_t command, ifreq& re
 
 Interfaces interfaces_of(const IpAddress& address) {
   constexpr std::uint32_t up = IFF_UP | IFF_RUNNING | 1U << 16U;  // the last is IFF_LOWER_UP, which the C library lacks
-  std::array<std::uint8_t, 6> mac{0x02, 0x00};  // locally administered
+  std::array<std::uint8_t, 6> mac{0x02, 0x00};                    // locally administered
   std::copy(address.bytes.end() - 4, address.bytes.end(), mac.end() - 4);
   return {{{1, "lo", up | IFF_LOOPBACK, ARPHRD_LOOPBACK, {}, 65'536, IpAddress::loopback(true).v4_number()},
            {2, "eth0", up | IFF_BROADCAST | IFF_MULTICAST, ARPHRD_ETHER, mac, 1500, address.v4_number()}}};

@@ -30,7 +30,7 @@ struct Surroundings {
   std::string name;
   NodeId self = no_node;
   Hosts hosts{};
-  std::uint64_t seed = 0;            ///< of its random bytes
+  std::uint64_t seed = 0;  ///< of its random bytes
   ThreadOrder order{ThreadStrategy::in_turn, 0};
   std::uint32_t first_connection = 0;  ///< must differ from the connection numbers of earlier starts
   std::uint64_t boot_seed = 0;         ///< stays the same until the power fails
@@ -38,7 +38,7 @@ struct Surroundings {
   bool runs_command = true;  ///< otherwise it has no process until a further command is started
   std::string host_name = name;
   std::shared_ptr<DnsFaults> dns_faults = std::make_shared<DnsFaults>();
-  SyscallTraps* traps = nullptr;     ///< its machine's, if it has one
+  SyscallTraps* traps = nullptr;  ///< its machine's, if it has one
 };
 
 struct Kernel {

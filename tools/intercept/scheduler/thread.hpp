@@ -161,9 +161,9 @@ struct Thread {
   std::uint32_t idle_polls = 0;  ///< clock reads, yields and empty polls since it last did anything else
   std::uint64_t calls_since_exec = 0;
   std::uint32_t timestamp_reads = 0;
-  std::uint32_t spin_period = 0;    ///< in instructions, if it was preempted in a loop
-  std::uint64_t spin_progress = 0;  ///< the scheduler's count of progress when that happened
-  std::uint32_t recent_calls = 0;   ///< the numbers of the last two that showed work, 16 bits each
+  std::uint32_t spin_period = 0;             ///< in instructions, if it was preempted in a loop
+  std::uint64_t spin_progress = 0;           ///< the scheduler's count of progress when that happened
+  std::uint32_t recent_calls = 0;            ///< the numbers of the last two that showed work, 16 bits each
   std::optional<std::uint64_t> paused_by{};  ///< the key of the fault that keeps it from running
 
   Duration cpu_time{};

@@ -62,7 +62,7 @@ class Register(Workload):
     def write(self, client: Client) -> Outcome:
         self.writes += 1
         key, new = self.key(), next(self.values)
-        if (old := self.last_seen.pop(key, None)) is None:
+        if (old := self.last_seen.pop(key, 0)) == 0:  # values start at 1
             return client.perform("write", lambda driver: driver.write(key, new), key=key, value=new)
         return client.perform("cas", lambda driver: require(driver.compare_and_set(key, old, new)), key=key,
                               value=[old, new])
