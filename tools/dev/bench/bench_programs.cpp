@@ -52,7 +52,7 @@ void answer_all() {
   programs::Folders folders;
   programs::Sandbox sandbox(many_calls(folders));
   programs::NodeDisk disk(programs::FileSystemKind::ext4, sandbox.places());
-  programs::Program program({"n1", {0}, {"n1"}}, {}, sandbox, disk);
+  programs::Program program({"n1", {0}, {.names = {"n1"}}}, {}, sandbox, disk);
   UsualLuck luck;
   while (!program.exit_code()) program.run(program.next_time(), {}, luck);
 }
