@@ -48,7 +48,7 @@ class DnsFaults {
     std::optional<DnsError> error{};
   };
 
-  /// `addresses`: as they are now.
+  /// `addresses`: the nodes' current addresses.
   void begin(const MachineFault& fault, const AddressBook& addresses) { active_.push_back({fault, addresses}); }
   void end(std::uint64_t key);
 
