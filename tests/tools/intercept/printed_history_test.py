@@ -111,6 +111,10 @@ class ErrorLines(ScenarioRuns):
         self.assertEqual(self.status("true", "sleep 15; for i in 1 2 3 4; do echo ERROR: timeout; done"), "held")
         self.assertEqual(self.status("true", self.REPEATED, harmless_errors="bad page"), "held")
 
+    def test_an_error_that_stops_before_the_run_ends_was_part_of_the_recovery(self) -> None:
+        self.assertEqual(self.status("true", self.REPEATED, wait=35, exits=1, final_timeout="1m"), "violated")
+        self.assertEqual(self.status("true", self.REPEATED, wait=45, final_timeout="1m"), "held")
+
     def test_it_is_off_by_default_and_a_short_run_does_not_check_it(self) -> None:
         self.assertEqual(self.status("true", self.REPEATED, check="programs"), "ignored")
         self.assertEqual(self.status("true", self.REPEATED, wait=1), "not_judged")

@@ -4,14 +4,11 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <map>
-#include <set>
 #include <variant>
 
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
-#include "tools/intercept/nodes/line_patterns.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -21,6 +18,7 @@ constexpr std::array<ClaimInfo, 1> error_infos{{
      "after the faults have healed, no server keeps logging a kind of error that none logged before them"},
 }};
 constexpr Duration error_grace = std::chrono::seconds(10);
+constexpr Duration error_silence = std::chrono::seconds(10);  // after which an error has stopped
 constexpr Duration error_spacing = std::chrono::seconds(1);  // a burst counts once
 constexpr int error_repeats = 3;
 
@@ -50,12 +48,7 @@ std::optional<LinePattern> optional_pattern(const std::string& name, const std::
 
 class ErrorChecker final : public Judge {
  public:
-  ErrorChecker(const Config& config, const Coordinator& coordinator, RunNotes& notes)
-      : servers_(config.servers),
-        coordinator_(&coordinator),
-        notes_(&notes),
-        errors_(optional_pattern("errors", config.options.errors)),
-        harmless_(optional_pattern("harmless_errors", config.options.harmless_errors)) {}
+  explicit ErrorChecker(std::shared_ptr<ErrorLines> lines) : lines_(std::move(lines)) {}
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return error_infos; }
   [[nodiscard]] bool concerns(const Step&) const override { return !is_ignored_; }
@@ -63,65 +56,71 @@ class ErrorChecker final : public Judge {
 
   void judge(const Step& step, Verdicts& verdicts) override {
     is_ignored_ = verdicts.marks().front().ignored;
-    if (is_ignored_) return;
-    if (coordinator_->is_test_over()) watched_from_ = std::min(watched_from_, step.now + error_grace);
-    was_disturbed_ = was_disturbed_ || (!coordinator_->is_setting_up() && is_any_server_faulty(step.world));
-    if (was_disturbed_ && step.now - error_repeats * error_spacing >= watched_from_)
+    if (!is_ignored_ && lines_->observe(step))
       verdicts.check(std::size_t{0}, true, no_node, [] { return std::string(); });
-    if (std::ranges::count(servers_, step.node) == 0) return;
-    for (const Effect& effect : step.effects)
-      if (const auto* const observed = std::get_if<Observe>(&effect)) {
-        was_disturbed_ = was_disturbed_ || observed->fact.as<Stopped>() != nullptr;
-        if (const auto* const printed = observed->fact.as<Printed>()) take(step, printed->line, verdicts);
-      }
   }
 
  private:
-  struct Repeats {
-    int count = 0;
-    Duration next{};  // when another occurrence counts
-  };
-
-  [[nodiscard]] bool is_any_server_faulty(const WorldView& world) const {
-    for (const NodeId one : servers_)
-      for (const NodeId other : servers_)
-        if (world.parted(one, other)) return true;
-    return false;
-  }
-
-  void take(const Step& step, const std::string& line, Verdicts& verdicts) {
-    if (errors_ ? !errors_->match(line) : !has_error_level(line)) return;
-    const std::string kind = kind_of_error(line);
-    if (!was_disturbed_) usual_.insert(kind);
-    if (step.now < watched_from_ || usual_.contains(kind) || (harmless_ && harmless_->match(line))) return;
-    Repeats& repeats = repeats_[{step.node, kind}];
-    if (step.now < repeats.next) return;
-    repeats = {repeats.count + 1, step.now + error_spacing};
-    verdicts.check(std::size_t{0}, repeats.count < error_repeats, step.node, [&] {
-      notes_->blame(step.node, kind);
-      return fmt::format(
-          "{} after the faults and drivers ended, {} keeps logging an error that no server logged before "
-          "the faults: {}",
-          print_duration(step.now - watched_from_ + error_grace), step.world.name(step.node), excerpt_of(line, 500));
-    });
-  }
-
-  std::vector<NodeId> servers_;
-  const Coordinator* coordinator_;
-  RunNotes* notes_;
-  std::optional<LinePattern> errors_;
-  std::optional<LinePattern> harmless_;
+  std::shared_ptr<ErrorLines> lines_;
   bool is_ignored_ = false;
-  bool was_disturbed_ = false;
-  Duration watched_from_ = Duration::max();
-  std::set<std::string> usual_;
-  std::map<std::pair<NodeId, std::string>, Repeats> repeats_;
 };
 
 }  // namespace
 
-std::unique_ptr<Judge> make_error_checker(const Config& config, const Coordinator& coordinator, RunNotes& notes) {
-  return std::make_unique<ErrorChecker>(config, coordinator, notes);
+ErrorLines::ErrorLines(const Config& config, const Coordinator& coordinator, RunNotes& notes)
+    : servers_(config.servers),
+      coordinator_(&coordinator),
+      notes_(&notes),
+      errors_(optional_pattern("errors", config.options.errors)),
+      harmless_(optional_pattern("harmless_errors", config.options.harmless_errors)) {}
+
+bool ErrorLines::observe(const Step& step) {
+  now_ = step.now;
+  if (coordinator_->is_test_over()) watched_from_ = std::min(watched_from_, now_ + error_grace);
+  was_disturbed_ = was_disturbed_ || (!coordinator_->is_setting_up() && is_any_server_faulty(step.world));
+  if (std::ranges::count(servers_, step.node) != 0)
+    for (const Effect& effect : step.effects)
+      if (const auto* const observed = std::get_if<Observe>(&effect)) {
+        was_disturbed_ = was_disturbed_ || observed->fact.as<Stopped>() != nullptr;
+        if (const auto* const printed = observed->fact.as<Printed>()) take(step, printed->line);
+      }
+  return was_disturbed_ && now_ - error_repeats * error_spacing >= watched_from_;
+}
+
+std::optional<Phases::Overdue> ErrorLines::conclude() const {
+  for (const auto& [source, repeats] : repeats_) {
+    if (repeats.count < error_repeats || now_ - repeats.last > error_silence) continue;
+    const auto& [node, kind] = source;
+    notes_->blame(node, kind);
+    return Phases::Overdue{error_infos.front().name, node, repeats.evidence};
+  }
+  return std::nullopt;
+}
+
+bool ErrorLines::is_any_server_faulty(const WorldView& world) const {
+  for (const NodeId one : servers_)
+    for (const NodeId other : servers_)
+      if (world.parted(one, other)) return true;
+  return false;
+}
+
+void ErrorLines::take(const Step& step, const std::string& line) {
+  if (errors_ ? !errors_->match(line) : !has_error_level(line)) return;
+  const std::string kind = kind_of_error(line);
+  if (!was_disturbed_) usual_.insert(kind);
+  if (now_ < watched_from_ || usual_.contains(kind) || (harmless_ && harmless_->match(line))) return;
+  Repeats& repeats = repeats_[{step.node, kind}];
+  if (repeats.count > 0 && now_ < repeats.last + error_spacing) return;
+  repeats = {
+      repeats.count + 1, now_,
+      fmt::format("{} after the faults and drivers ended, {} keeps logging an error that no server logged before "
+                  "the faults: {}",
+                  print_duration(now_ - watched_from_ + error_grace), step.world.name(step.node),
+                  excerpt_of(line, 500))};
+}
+
+std::unique_ptr<Judge> make_error_checker(std::shared_ptr<ErrorLines> lines) {
+  return std::make_unique<ErrorChecker>(std::move(lines));
 }
 
 }  // namespace orrery::programs

@@ -120,7 +120,11 @@ Parts bind(const SystemSetup& setup) {
   const auto park = std::make_shared<Park>(setup, false);
   const std::shared_ptr<const Config> config(park, &park->config());
   const auto printed = std::make_shared<PrintedHistory>(config->options, park->notes());
-  park->coordinator().check_at_end = [printed] { return printed->conclude(); };
+  const auto errors = std::make_shared<ErrorLines>(*config, park->coordinator(), park->notes());
+  park->coordinator().check_at_end = [printed, errors] {
+    std::optional<Phases::Overdue> anomaly = printed->conclude();
+    return anomaly ? anomaly : errors->conclude();
+  };
   Parts parts;
   parts.server = [park](NodeId node) { return park->boot(node); };
   parts.added = parts.server;
@@ -137,14 +141,14 @@ Parts bind(const SystemSetup& setup) {
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();
     return std::make_unique<Client>(config, static_cast<std::uint32_t>(rank));
   };
-  parts.judges = [park, config, printed] {
+  parts.judges = [park, config, printed, errors] {
     std::vector<std::unique_ptr<Judge>> judges;
     // Of several violations in one event the first is reported, and an assertion says the most.
     judges.push_back(make_assertion_checker(config->options.assertions, park->notes()));
     judges.push_back(make_judge(*config, &park->notes(), &park->answers()));
     judges.push_back(make_job_checker(park->notes()));
     judges.push_back(make_history_checker(printed));
-    judges.push_back(make_error_checker(*config, park->coordinator(), park->notes()));
+    judges.push_back(make_error_checker(errors));
     return judges;
   };
   return parts;
