@@ -93,6 +93,16 @@ class Restarts(ImageRuns):
                             faults=[{"at": "3s", verb: "servers", "rolling": True, "for": "1s"}])
                 self.assertEqual([round(time) for time in self.times("| starts")], [0, 0, 0, 4, 7, 10])
 
+    def test_a_server_can_count_against_the_budget_until_it_is_ready_again(self) -> None:
+        system = {"nodes": {"n1..n3": "exec sleep 1000"}, "ready": {"n1..n3": "sleep 2"}}
+        second = {"every": "1s", "from": "4200ms", "crash": "n2", "for": "100ms"}
+        for verb in ("crash", "terminate", "pause", "isolate"):
+            for option, expected in ((False, 5), (True, 6)):
+                with self.subTest(verb=verb, option=option):
+                    self.passes({**system, "faulty_until_ready": option}, duration="15s", calm="5s",
+                                faults=[{"at": "3s", verb: "n1", "for": "1s"}, second])
+                    self.assertEqual(int(self.times("* crash n2")[0]), expected)
+
     def test_the_former_address_is_dead(self) -> None:
         steps = ("old = connect('n1'); time.sleep(3); old.send(b'x'); attempt(old.recv, 1)\n"
                  "attempt(connect, '10.0.0.1')\n"

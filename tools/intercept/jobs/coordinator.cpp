@@ -47,7 +47,8 @@ Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : c
   awaits_setup_message_ = config.options.wait_for_setup;
   has_final_ = has_final_ || !tests_.empty();
   has_rolling_restart_ = std::ranges::any_of(config.faults, &MachineFault::rolling);
-  is_active_ = is_active_ || has_final_ || has_rolling_restart_ || awaits_setup_message_;
+  is_active_ =
+      is_active_ || has_final_ || has_rolling_restart_ || config.options.faulty_until_ready || awaits_setup_message_;
 }
 
 void Coordinator::use_container(NodeId node, const Container& container) {
@@ -119,15 +120,29 @@ void Coordinator::start_those_due(NodeKind kind) {
   }
 }
 
+void Coordinator::poll_server(const WorldView& world, NodeId server, Duration now) {
+  Member& member = members_.at(server);
+  if (member.state != State::running || member.readiness.is_ready() || !world.up(server)) return;
+  const Node& node = *world.process(server).as<Node>();
+  const bool listens = std::ranges::any_of(
+      node.ports(), [&](std::uint16_t port) { return member.plan->image.empty() || node.is_reachable_at(port); });
+  member.readiness.poll(now, listens, orders_);
+  next_poll_ = std::min(next_poll_, member.readiness.next_time());
+}
+
 void Coordinator::poll_servers(const WorldView& world, Duration now) {
+  for (const NodeId server : config_.servers) poll_server(world, server, now);
+}
+
+/// The others may have evicted a server that was paused or partitioned, so it has to pass its check again.
+void Coordinator::poll_recovering_servers(const WorldView& world, Duration now) {
   for (const NodeId server : config_.servers) {
-    Member& member = members_.at(server);
-    if (member.state != State::running || member.readiness.is_ready() || !world.up(server)) continue;
-    const Node& node = *world.process(server).as<Node>();
-    const bool listens = std::ranges::any_of(
-        node.ports(), [&](std::uint16_t port) { return member.plan->image.empty() || node.is_reachable_at(port); });
-    member.readiness.poll(now, listens, orders_);
-    next_poll_ = std::min(next_poll_, member.readiness.next_time());
+    const auto reached =
+        std::ranges::count_if(config_.servers, [&](NodeId peer) { return !world.parted(server, peer); });
+    if (reached > std::ssize(config_.servers) / 2)
+      poll_server(world, server, now);
+    else
+      members_.at(server).readiness.doubt();
   }
 }
 
@@ -140,7 +155,10 @@ bool Coordinator::run_setup(const WorldView& world, Duration now) {
 }
 
 bool Coordinator::run_test(const WorldView& world, const Progress& progress) {
-  if (has_rolling_restart_) poll_servers(world, progress.now);
+  if (config_.options.faulty_until_ready)
+    poll_recovering_servers(world, progress.now);
+  else if (has_rolling_restart_)
+    poll_servers(world, progress.now);
   start_those_due(NodeKind::driver);
   const bool tests_are_done = tests_.empty() || (!progress.time_is_up && tests_.drive(world, progress.now, orders_));
   return has_final_ && progress.faults_healed &&

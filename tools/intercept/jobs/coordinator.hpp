@@ -45,7 +45,7 @@ class Coordinator final : public Phases {
   void use_container(NodeId node, const Container& container);
   /// For a node without an image: expands the placeholders of its readiness check again.
   void renew_check(NodeId node);
-  /// During the faults, this is kept up to date only in a scenario with a rolling restart.
+  /// During the faults, this is kept up to date only with a rolling restart or the option `faulty_until_ready`.
   [[nodiscard]] bool is_ready(NodeId node) const;
 
   /// Called when the setup is over, before the first fault.
@@ -80,7 +80,9 @@ class Coordinator final : public Phases {
   [[nodiscard]] bool is_done(NodeId node) const;
   [[nodiscard]] bool all_done(NodeKind kind) const;
   void start_those_due(NodeKind kind);
+  void poll_server(const WorldView& world, NodeId server, Duration now);
   void poll_servers(const WorldView& world, Duration now);
+  void poll_recovering_servers(const WorldView& world, Duration now);
   [[nodiscard]] bool run_setup(const WorldView& world, Duration now);
   [[nodiscard]] bool run_test(const WorldView& world, const Progress& progress);
   void begin_recovery(Duration now);

@@ -60,6 +60,7 @@ struct Options {
   Texts assertions;                                ///< kinds, keyed by name
   Duration final_timeout = std::chrono::seconds(30);
   bool wait_for_setup = false;
+  bool faulty_until_ready = false;
   std::string image;          ///< for a node that is not in `images`
   Texts images, aliases;      ///< keyed by lists of nodes
   std::string missing_image;  ///< the command that gets the image which this machine's programs stand in for

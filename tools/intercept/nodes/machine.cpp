@@ -42,7 +42,9 @@ void Machine::end_fault(std::uint64_t key) {
   if (program_) program_->resume_thread(key);
 }
 
-bool Machine::is_impaired() const { return is_terminated() || (program_ && program_->has_paused_thread()); }
+bool Machine::is_impaired() const {
+  return is_terminated() || (program_ && program_->has_paused_thread()) || (is_impaired_until_ready && !is_ready());
+}
 
 std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
   has_power_ = lose == Lose::nothing;

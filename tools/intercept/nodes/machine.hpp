@@ -38,6 +38,7 @@ class Machine final : public NodeMachine {
   [[nodiscard]] bool is_ready() const override { return program_ && passes_readiness_check(); }
 
   std::function<bool()> passes_readiness_check = [] { return true; };
+  bool is_impaired_until_ready = false;
 
   /// Starts the command, first booting the kernel if it is not running. `wall` is the time of day. Throws NotAllowed.
   void start(const Command& command, Surroundings surroundings, Wall wall);

@@ -147,6 +147,7 @@ Machine* Park::machine(NodeId node) {
   Machine& added =
       machines_.try_emplace(node, options->second.file_system, pause, places, *config_.addresses).first->second;
   if (!config_.talks) added.passes_readiness_check = [this, node] { return coordinator_.is_ready(node); };
+  added.is_impaired_until_ready = config_.options.faulty_until_ready;
   return &added;
 }
 

@@ -58,6 +58,9 @@ std::vector<OptionSpec> option_specs() {
       option("waits_for", &Options::waits_for,
              "for each of these nodes, the nodes that must be ready and the jobs that must have ended before it first "
              "starts"),
+      option(
+          "faulty_until_ready", &Options::faulty_until_ready,
+          "after a crash, stop, pause or partition, a server counts against the fault budget until it is ready again"),
       option("final_timeout", &Options::final_timeout,
              "how long the final checks may take, including the wait for nodes to be ready"),
       option(std::string(assertions_option), &Options::assertions,
