@@ -2,7 +2,8 @@
 """Fetches the server of each shipped database scenario, and runs the scenario with one server killed.
 
 That tests the recipes, the drivers and the checkers. The scenarios' random faults are left to fuzzing campaigns,
-because they find real bugs in these servers. `.ci/run databases` runs this; tools/test does not.
+because they find real bugs in these servers. `galera-view-id` replays one of those bugs.
+`.ci/run databases` runs this; tools/test does not.
 """
 
 import argparse
@@ -11,6 +12,8 @@ import json
 import pathlib
 import subprocess
 import sys
+import tempfile
+import unittest
 
 sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -33,10 +36,27 @@ def shipped_images():
     return {path.stem: image for path in sorted(PROGRAMS.glob("*.json")) if (image := image_of(path))}
 
 
-def check(orrery, name):
+def fetch(orrery, name):
+    """Returns the directory of the scenario's image."""
     needs.seccomp(orrery)
     needs.mounts(orrery)
-    subprocess.run([PROGRAMS / "fetch.py", shipped_images()[name]], check=True)
+    fetched = subprocess.run([PROGRAMS / "fetch.py", shipped_images()[name]], stdout=subprocess.PIPE, text=True,
+                             check=True)
+    return pathlib.Path(fetched.stdout.rpartition(" is in ")[2].strip())
+
+
+def check_galera_view_id(orrery):
+    if "26.4.27" not in (fetch(orrery, "galera") / "packages.txt").read_text(encoding="utf-8"):
+        raise unittest.SkipTest("the bug is known in Galera 26.4.27, which Debian testing no longer has")
+    with tempfile.TemporaryDirectory() as directory:
+        log = pathlib.Path(directory, "run.log")
+        subprocess.run([orrery, "run", ROOT / "tests/data/findings/galera-view-id.json", "--log", log],
+                       stdout=subprocess.DEVNULL, timeout=SECONDS_PER_SCENARIO_MAX, check=True)
+        assert "failed to form singleton view" in log.read_text(encoding="utf-8", errors="replace")
+
+
+def check(name, orrery):
+    fetch(orrery, name)
     ran = subprocess.run([orrery, "run", PROGRAMS / f"{name}.json", "--set", f"faults={json.dumps(KILL)}", "--json"],
                          capture_output=True, text=True, timeout=SECONDS_PER_SCENARIO_MAX, check=False)
     assert ran.returncode == 0, ran.stdout + ran.stderr
@@ -46,7 +66,8 @@ def check(orrery, name):
 
 
 def main():
-    known = list(shipped_images())
+    known = {name: functools.partial(check, name) for name in shipped_images()}
+    known["galera-view-id"] = check_galera_view_id
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", type=pathlib.Path, metavar="ORRERY")
     parser.add_argument("names", nargs="*", default=[], metavar="NAME", help=f"default: {', '.join(known)}")
@@ -55,7 +76,7 @@ def main():
         parser.error(f"unknown scenario: {', '.join(unknown)}; expected one of: {', '.join(known)}")
     orrery = arguments.orrery.resolve()
     names = arguments.names or known
-    return run_and_summarise(suite_of({name: functools.partial(check, orrery, name) for name in names}))
+    return run_and_summarise(suite_of({name: functools.partial(known[name], orrery) for name in names}))
 
 
 if __name__ == "__main__":
