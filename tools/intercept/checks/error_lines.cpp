@@ -19,7 +19,7 @@ constexpr std::array<ClaimInfo, 1> error_infos{{
 }};
 constexpr Duration error_grace = std::chrono::seconds(10);
 constexpr Duration error_silence = std::chrono::seconds(10);  // after which an error has stopped
-constexpr Duration error_spacing = std::chrono::seconds(1);  // a burst counts once
+constexpr Duration error_spacing = std::chrono::seconds(1);   // a burst counts once
 constexpr int error_repeats = 3;
 
 bool has_error_level(std::string_view line) {
