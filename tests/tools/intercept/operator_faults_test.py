@@ -74,6 +74,23 @@ class Restarts(ImageRuns):
                                           for at, change in enumerate(changes, 1)])
                 self.assertEqual(self.printed(), ["first", "first n1", "first n1", "first third"])
 
+    def test_processes_and_threads_report_when_they_started(self) -> None:
+        """Patroni compares this time with the one in a PID file, to recognize a PID that has been reused."""
+        program = """if True:
+            import threading, time
+            def show(task):
+                ticks = int(open(f"/proc/{task}/stat").read().split()[21])
+                print(round(float(open("/proc/uptime").read().split()[0]) - ticks / 100), flush=True)
+            time.sleep(1)
+            show("self")
+            threading.Thread(target=lambda: show(threading.get_native_id())).start()
+            time.sleep(1000)"""
+        system = {"nodes": {"n1": f"exec {sys.executable} -S ages.py"}, "files": {"ages.py": program}}
+        for restart in RESTARTS:
+            with self.subTest(restart):
+                self.passes(system, faults=[{"at": "3s", "for": "2s", **restart}])
+                self.assertEqual(self.printed(), ["1", "0", "1", "0"])
+
     def test_a_new_image_keeps_only_the_volumes(self) -> None:
         body = 'echo $V "$@" $(stat -c %n:%u /data/* /left 2>&-); touch /data/a /left; chown 7 /data/a; sync; sleep 99'
         old, new = (self.image([script(f"/{name}", body), directory("/data")], name=f"{name}.tar", Env=[f"V={name}"],

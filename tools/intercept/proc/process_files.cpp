@@ -66,7 +66,7 @@ TaskSummary summarize_task(const Kernel& kernel, const Thread& reader, const Pro
   const Thread* const thread = kernel.processes.find(file.id);
   if (thread == nullptr) return file.id == 1 ? init_summary : TaskSummary{};
   return {task_state(*thread, reader),
-          thread->process->started,
+          thread->started,
           file.is_task ? thread->cpu_time : thread->process->cpu_time,
           thread->nice,
           machine_model::virtual_bytes,

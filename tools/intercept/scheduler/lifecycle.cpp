@@ -95,7 +95,7 @@ void start_main_process(Kernel& kernel) { kernel.main_process = adopt_process(ke
 
 TracedProcess& adopt_process(Kernel& kernel, pid_t id) {
   Thread& main = kernel.processes.add(id);
-  main.process->started = kernel.clock.now;
+  main.started = kernel.clock.now;
   if (const auto& container = kernel.sandbox.command().container) main.credentials = container->credentials;
   do {  // through execve() of the shell; until then the process is a copy of the simulator
     if (main.tracee.stop() != Tracee::Stop::running) main.tracee.resume();
@@ -130,6 +130,7 @@ void signal_main_command(Kernel& kernel, int signal) {
 Thread& add_child(Kernel& kernel, Thread& parent) {
   Thread& child = kernel.processes.add(parent.tracee.child());
   child.tracee.wait_forever();
+  child.started = kernel.clock.now;
   child.nice = parent.nice;
   child.credentials = parent.credentials;
   if (TracedProcess& process = *child.process; &process != parent.process) {
@@ -138,7 +139,6 @@ Thread& add_child(Kernel& kernel, Thread& parent) {
     process.vdso = original.vdso;
     inherit_syscall_buffer(process, parent);
     process.descriptors.inherit(original.descriptors);
-    process.started = kernel.clock.now;
     process.last_timestamp = original.last_timestamp;
     process.segv_action = original.segv_action;
     process.files_before_libc = original.files_before_libc;

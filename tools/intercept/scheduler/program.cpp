@@ -92,6 +92,8 @@ void Program::run(Monotonic now, Wall wall, Picker& random) {
   if (is_finished()) return;
   kernel_.random = &random;
   kernel_.clock.now = std::max(kernel_.clock.now, now.time_since_epoch() + uptime_at_start_);
+  if (!std::exchange(has_run_, true))  // the constructor, which created the main process, did not know the time
+    for (const std::unique_ptr<Thread>& thread : kernel_.processes.threads()) thread->started = kernel_.clock.now;
   set_time_of_day(now, wall);
   if (kernel_.streams.feed_input()) ++kernel_.host_changes;
   kernel_.commands.serve_requests();

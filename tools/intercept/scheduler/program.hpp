@@ -78,6 +78,7 @@ class Program {
   Kernel kernel_;
   Duration uptime_at_start_;
   int signal_to_send_ = 0;
+  bool has_run_ = false;
 };
 
 }  // namespace orrery::programs

@@ -90,7 +90,6 @@ struct TracedProcess {
   std::shared_ptr<SyscallBuffer> buffer{};  ///< null until its first execve()
   GoMonitor go_monitor{};
   DescriptorTable descriptors{};
-  Duration started{};
   Duration cpu_time{};
   std::uint64_t random_draws = 0;
   std::uint64_t last_timestamp = 0;                           ///< of RDTSC
@@ -170,6 +169,7 @@ struct Thread {
   std::uint32_t recent_calls = 0;            ///< the numbers of the last two that showed work, 16 bits each
   std::optional<std::uint64_t> paused_by{};  ///< the key of the fault that keeps it from running
 
+  Duration started{};  ///< the node's uptime when the thread was created
   Duration cpu_time{};
   int nice = 0;
   Credentials credentials{};        ///< only in a container image
