@@ -97,12 +97,19 @@ class Nats(Driver):
     def dequeue(self) -> int | None:
         try:
             message = self.request("$JS.API.CONSUMER.MSG.NEXT.queue.workers", '{"batch": 1, "no_wait": true}')
-            consumer = self.call("$JS.API.CONSUMER.INFO.queue.workers") if message.status else None
+            if message.status:
+                self.confirm_empty()
+                return None
         except (OSError, RuntimeError) as error:
             raise Unavailable(error) from error  # nothing was acknowledged, so nothing was consumed
-        if consumer is None:
-            self.send(f"PUB {message.reply_to} 0", "")  # if this acknowledgment is lost, the value is delivered again
-            return int(message.body)
+        self.send(f"PUB {message.reply_to} 0", "")  # if this acknowledgment is lost, the value is delivered again
+        return int(message.body)
+
+    def confirm_empty(self) -> None:
+        """The consumer's leader counts the messages in its own replica, which can lag behind the stream's leader."""
+        stream = self.call("$JS.API.STREAM.INFO.queue")["state"]
+        consumer = self.call("$JS.API.CONSUMER.INFO.queue.workers")
         if consumer["num_pending"] or consumer["num_ack_pending"]:
             raise Rejected(f"{consumer['num_pending']} values await delivery, {consumer['num_ack_pending']} an ack")
-        return None
+        if stream["messages"] and consumer["delivered"]["stream_seq"] < stream["last_seq"]:
+            raise Rejected(f"the consumer has not yet seen message {stream['last_seq']}")
