@@ -4,6 +4,7 @@ sim_shrink_sources = files(
   'shrinker.cpp',
   'shrinker_invent.cpp',
   'shrinker_merge.cpp',
+  'shrinker_search.cpp',
   'step_recorder.cpp',
   'step_replayer.cpp',
 )

@@ -291,15 +291,19 @@ bool Shrinker::remove_nodes() {
   return any;
 }
 
-bool Shrinker::rename(std::span<const std::uint32_t> place_of) {
-  std::vector<ReplayStep> steps = steps_;
+void Shrinker::renumber(ReplayCast& cast, std::span<ReplayStep> steps, std::span<const std::uint32_t> place_of) {
   for (ReplayStep& step : steps) {
     step.nodes = renamed(step.nodes, place_of);
     step.from = renamed(step.from, place_of);
     if (step.to != no_node) step.to = {place_of[step.to.value]};
   }
-  ReplayCast cast = cast_;
   for (NodeSet& act : cast.acts) act = renamed(act, place_of);
+}
+
+bool Shrinker::rename(std::span<const std::uint32_t> place_of) {
+  std::vector<ReplayStep> steps = steps_;
+  ReplayCast cast = cast_;
+  renumber(cast, steps, place_of);
   std::optional<World> world = world_of(cast, luck_);
   if (!world) return false;
   Replay same = replay(*world, steps);

@@ -53,6 +53,9 @@ class Shrinker {
   [[nodiscard]] bool reproduces();
   /// Minimizes until done or out of time. `backwards`: tries the last steps first. REQUIRES: reproduces() was true.
   void shorten(bool backwards);
+  /// Searches at random for another short list that fails, made of the same timers, operations and faults. The steps
+  /// need not reproduce the failure; on success they do, and can be shortened. Each `round` tries other lists.
+  [[nodiscard]] bool search(std::uint64_t round);
   /// Replaces the command of step `index` with `command`, if the failure still occurs.
   bool try_command(std::size_t index, const Message& command);
   /// Whether the last shorten() finished, so that nothing more can be removed.
@@ -90,6 +93,7 @@ class Shrinker {
   bool remove_groups();  // pairs and triples
   bool remove_nodes();
   bool remove_node(NodeSet gone);
+  static void renumber(ReplayCast& cast, std::span<ReplayStep> steps, std::span<const std::uint32_t> place_of);
   bool rename(std::span<const std::uint32_t> place_of);
   bool try_default_choices(std::span<const ReplayStep> steps);
   void forget_times();

@@ -42,6 +42,18 @@ while time.monotonic() < end:
     time.sleep(0.2)
 open("done", "w").close()
 """
+COUNTED_DRIVER = """
+import socket, sys, time
+failed = False
+for _ in range(int(sys.argv[1])):
+    try:
+        with socket.create_connection(("n1", 80), timeout=0.3) as server:
+            server.recv(2)
+    except OSError:
+        failed = True
+    time.sleep(0.002)
+sys.exit(failed)
+"""
 NO_TIMEOUT = "test ! -e timeout"
 
 
@@ -78,6 +90,16 @@ class Minimizing(ScenarioRuns):
         self.assertNotIn('"system"', text)
         self.assertRegex(self.call("shrink", "s.json", "--set", "duration=9s", status=0),
                          r"programs.runs_on is violated at .*\n.*run s.json --seed 1 --set duration=9s --log run.log")
+
+    def test_a_fault_moves_into_the_few_requests_that_are_left(self) -> None:
+        needs.file("/usr/bin/python3")
+        (self.directory / "server.py").write_text(SERVER)
+        (self.directory / "driver.py").write_text(COUNTED_DRIVER)
+        self.write({"nodes": {"n1": "exec /usr/bin/python3 -S {cwd}/server.py"},
+                    "drivers": {"load": "/usr/bin/python3 -S {cwd}/driver.py 160"}},
+                   network={"latency": "0.5ms"}, faults=[{"at": "450ms", "pause": "n1", "for": "1s"}], budget="none")
+        _, small = self.shrink("--jobs", "1")
+        self.assertLessEqual(int(small["system"]["drivers"]["load"].split()[-1]), 10)
 
     def test_a_drivers_count_is_lowered_unless_it_causes_the_failure(self) -> None:
         # The first argument counts rounds. With another second argument, the driver fails even without a fault.

@@ -1,4 +1,4 @@
-// The passes that record a run as steps. The steps are minimized in two ways, and the shorter result is offered.
+// The passes that record a run as steps. Each works on the steps in two ways, and offers the shorter result.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -82,33 +82,64 @@ void lower_counts(Draft& draft, const Task& task, const Start& start) {
   }
 }
 
-/// The rank and the candidate that one approach gives; null if its file does not fail.
+/// The rank and the candidate of a finished attempt; null if its file does not fail.
+Json result_of(const Attempt& attempt) {
+  const std::optional<Candidate> candidate = attempt.candidate();
+  return candidate ? Json::array({Json(attempt.rank()), json_of(candidate)}) : Json();
+}
+
+bool is_better_result(const Json& a, const Json& b) {
+  return !a.is_null() && (b.is_null() || a[0].get<Rank>() < b[0].get<Rank>());
+}
+
+/// Removes and merges steps.
 Json shortened_by(const Way& way, const Task& task, const Start& start) {
   Draft draft = draft_of(task, start);
   if (way.lower) lower_counts(draft, task, start);
   for (const Attempt::Care care : cares) {
     Attempt attempt(task, start, draft, care);
     if (!attempt.reproduces() || !attempt.shorten(way.backwards)) continue;
-    const std::optional<Candidate> candidate = attempt.candidate();
-    return candidate ? Json::array({Json(attempt.rank()), json_of(candidate)}) : Json();
+    return result_of(attempt);
   }
   return nullptr;
 }
 
-/// Returns nullopt if replaying the recorded steps does not reproduce the failure.
-std::optional<Candidate> shortest_steps(const Task& task) {
+/// Searches for other lists near the start, and minimizes each. The search continues from the best one so far.
+Json searched_by(const Way& way, const Task& task, const Start& first) {
+  constexpr std::uint64_t rounds = 12;
+  constexpr std::uint64_t misses_in_a_row = 3;
+  Draft draft = draft_of(task, first);
+  for (const std::string& count : way.lower ? draft.counts() : std::vector<std::string>()) draft.lower(count);
+  Start start = first;
+  Json best;
+  for (std::uint64_t round = 0, misses = 0; round < rounds && misses < misses_in_a_row; ++round) {
+    if (task.out_of_time() || (!best.is_null() && best[0].get<Rank>().front() <= few_steps)) break;
+    Attempt attempt(task, start, draft, Attempt::Care::at_each_step);
+    const bool is_hit = attempt.search(round) && attempt.shorten(way.backwards);
+    misses = is_hit ? 0 : misses + 1;
+    if (Json found = is_hit ? result_of(attempt) : Json(); is_better_result(found, best)) {
+      best = std::move(found);
+      start = attempt.progress(start.keep);
+    }
+  }
+  return best;
+}
+
+using Method = Json (*)(const Way&, const Task&, const Start&);
+
+/// Applies the method in each way. Returns nullopt if replaying the recorded steps does not reproduce the failure.
+std::optional<Candidate> shortest_steps(const Task& task, Method method) {
   for (const Start& start : starts_of(task.recorded)) {
     if (task.out_of_time()) break;
     if (!Attempt(task, start, draft_of(task, start)).reproduces()) continue;
     Json best;
     const auto take = [&](std::size_t, Json result) {
-      if (!result.is_null() && (best.is_null() || result[0].get<Rank>() < best[0].get<Rank>()))
-        best = std::move(result);
+      if (is_better_result(result, best)) best = std::move(result);
       return false;
     };
     task.wanted.budget().run_in_order({.count = ways.size(),
                                        .are_long = true,
-                                       .work = [&](std::size_t way) { return shortened_by(ways.at(way), task, start); },
+                                       .work = [&](std::size_t way) { return method(ways.at(way), task, start); },
                                        .take = take,
                                        .is_over = [&] { return task.wanted.budget().is_out_of_time(); }});
     if (!best.is_null()) return read_candidate(std::move(best[1]));
@@ -116,38 +147,48 @@ std::optional<Candidate> shortest_steps(const Task& task) {
   return std::nullopt;
 }
 
-void offer_steps(Reduction& reduction, const Recorded& recorded, const ShrinkRequest& request) {
+void offer_steps(Reduction& reduction, const Recorded& recorded, const ShrinkRequest& request, Method method) {
   const Task& outer = reduction.task();
-  std::optional<Candidate> steps = shortest_steps({recorded, request, outer.wanted, outer.out_of_time});
+  std::optional<Candidate> steps = shortest_steps({recorded, request, outer.wanted, outer.out_of_time}, method);
   if (!steps && !reduction.is_over() && !recorded.failure.claim.empty()) {
     Recorded alone = recorded;
     check_only(alone.document, recorded.failure.claim);
-    steps = shortest_steps({alone, request, outer.wanted, outer.out_of_time});
+    steps = shortest_steps({alone, request, outer.wanted, outer.out_of_time}, method);
   }
   if (steps) reduction.offer(*std::move(steps));
+}
+
+/// Records the candidate's run, and applies the method to its steps.
+void offer_steps_of(Reduction& reduction, const Candidate& candidate, Method method) {
+  const Task& task = reduction.task();
+  Json file = candidate.file;
+  file["seed"] = candidate.seed;
+  const std::vector<scenario::Scenario> small =
+      scenario::load_scenarios("small.json", file.dump(), std::span(&task.recorded.plan.system, 1));
+  ShrinkRequest again = task.request;
+  again.scenario = &small.front();
+  again.seed = candidate.seed;
+  again.strategy = {};
+  again.mutations.clear();
+  again.picks.reset();
+  offer_steps(reduction, record(again, reduction.budget()), again, method);
 }
 
 }  // namespace
 
 void pass::original_as_steps(Reduction& reduction) {
-  offer_steps(reduction, reduction.task().recorded, reduction.task().request);
+  offer_steps(reduction, reduction.task().recorded, reduction.task().request, shortened_by);
 }
 
 void pass::current_as_steps(Reduction& reduction) {
   if (reduction.is_over() || reduction.file() == reduction.tried_as_steps) return;
   reduction.tried_as_steps = reduction.file();
-  const Task& task = reduction.task();
-  Json file = reduction.file();
-  file["seed"] = reduction.current().seed;
-  const std::vector<scenario::Scenario> small =
-      scenario::load_scenarios("small.json", file.dump(), std::span(&task.recorded.plan.system, 1));
-  ShrinkRequest again = task.request;
-  again.scenario = &small.front();
-  again.seed = reduction.current().seed;
-  again.strategy = {};
-  again.mutations.clear();
-  again.picks.reset();
-  offer_steps(reduction, record(again, reduction.budget()), again);
+  offer_steps_of(reduction, reduction.current(), shortened_by);
+}
+
+void pass::search_steps(Reduction& reduction) {
+  if (reduction.is_over()) return;
+  if (const std::optional<Candidate> steps = reduction.take_new_steps()) offer_steps_of(reduction, *steps, searched_by);
 }
 
 }  // namespace orrery::tools

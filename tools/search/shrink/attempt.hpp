@@ -54,9 +54,15 @@ class Attempt {
   Attempt& operator=(const Attempt&) = delete;
 
   [[nodiscard]] bool reproduces() { return shrinker_.reproduces() && is_meant(); }
+  /// As Shrinker::search().
+  [[nodiscard]] bool search(std::uint64_t round) { return shrinker_.search(round); }
   /// As Shrinker::shorten(). Returns false if the result shows a different failure. REQUIRES: reproduces() was true.
   [[nodiscard]] bool shorten(bool backwards);
 
+  /// The current steps, from which another attempt can start.
+  [[nodiscard]] Start progress(Draft::Keep keep) const {
+    return {keep, shrinker_.steps(), shrinker_.cast(), shrinker_.luck()};
+  }
   /// REQUIRES: shorten() was called.
   [[nodiscard]] Rank rank() const;
   /// The file, or nullopt if an ordinary run of it does not show the failure. REQUIRES: shorten() was called.

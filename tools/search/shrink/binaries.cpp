@@ -114,18 +114,40 @@ std::vector<sim::Halving::Chunk> numbers_in(const std::string& command) {
   return places;
 }
 
+std::uint64_t number_at(const std::string& command, sim::Halving::Chunk place) {
+  return std::stoull(command.substr(place.begin, place.end - place.begin));
+}
+
+std::string with_number(const std::string& command, sim::Halving::Chunk place, std::uint64_t number) {
+  return fmt::format("{}{}{}", command.substr(0, place.begin), number, command.substr(place.end));
+}
+
+/// For each number in a driver's command that looks like a count of requests, the file with a sixteenth of it.
+std::vector<Json> with_few_requests(const Json& file) {
+  constexpr std::uint64_t fraction = 16;
+  constexpr std::uint64_t first_port = 1'024;
+  std::vector<Json> files;
+  const Json drivers = file["system"].value("drivers", Json::object());
+  for (const auto& [name, value] : drivers.items()) {
+    const std::string command = value.is_string() ? value.get<std::string>() : "";
+    for (const sim::Halving::Chunk place : numbers_in(command))
+      if (const std::uint64_t number = number_at(command, place); number >= 2 * fraction && number < first_port)
+        files.emplace_back(file)["system"]["drivers"][name] = with_number(command, place, number / fraction);
+  }
+  return files;
+}
+
 /// Lowers one number of a driver's command. The number may be a port, or one that a check relies on, so the scenario
 /// must still pass without its faults.
 void lower_argument(Reduction& reduction, const std::string& driver, std::size_t index) {
   const std::string command = reduction.file()["system"]["drivers"][driver];
   const sim::Halving::Chunk place = numbers_in(command).at(index);
-  const std::uint64_t number = std::stoull(command.substr(place.begin, place.end - place.begin));
+  const std::uint64_t number = number_at(command, place);
   std::vector<Json> files;
   for (const std::uint64_t lower : {number / 16, number / 4, number / 2}) {
     if (lower == 0) continue;
     files.push_back(reduction.file());
-    files.back()["system"]["drivers"][driver] =
-        fmt::format("{}{}{}", command.substr(0, place.begin), lower, command.substr(place.end));
+    files.back()["system"]["drivers"][driver] = with_number(command, place, lower);
   }
   reduction.take_first(files, {.fewer_events = true, .needs_faults = true});
 }
@@ -191,6 +213,21 @@ void pass::remove_faults(Reduction& reduction) {
   if (faults != reduction.file().value("faults", Json::array()) &&
       take_faults(reduction, faults, end_of_faults(faults)))
     remove_entries();
+}
+
+/// A fault must often hit a request at the right moment. Short runs are cheap enough to try many moments.
+void pass::try_few_requests(Reduction& reduction) {
+  constexpr std::size_t attempts = 12;
+  constexpr Duration spacing = std::chrono::microseconds(3'300);
+  const Recorded& recorded = reduction.task().recorded;
+  const Json faults = current_faults(reduction);
+  const std::vector<Json> files = with_few_requests(reduction.file());
+  if (files.empty() || recorded.eventual || !recorded.phases.load_start || !end_of_faults(faults)) return;
+  const auto file_at = [&](std::size_t i) {
+    const Duration start = *recorded.phases.load_start + spacing * static_cast<std::int64_t>(1 + i / files.size());
+    return with_faults(files[i % files.size()], moved_earlier(faults, start, load_margin));
+  };
+  reduction.take_first(attempts, file_at, {.fewer_events = true, .needs_faults = true});
 }
 
 void pass::shorten_load(Reduction& reduction) {

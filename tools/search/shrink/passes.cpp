@@ -36,12 +36,20 @@ bool unless_steps_suffice(const Reduction& reduction) {
   return !(best->minimal && best->actions() <= 2 * few_steps && !reduction.task().request.other_seeds);
 }
 
-bool until_good(const Reduction& reduction) { return reduction.has_begun() && !reduction.has_good_result(); }
+bool unless_good(const Reduction& reduction) { return !reduction.has_good_result(); }
+
+bool until_good(const Reduction& reduction) { return reduction.has_begun() && unless_good(reduction); }
 
 bool until_ideal(const Reduction& reduction) { return reduction.has_begun() && !reduction.has_ideal_result(); }
 
 bool if_good_but_long(const Reduction& reduction) {
   return reduction.has_good_result() && !reduction.has_ideal_result();
+}
+
+/// A pass that ran out of its part of the budget has left a result from which more can be removed.
+bool if_best_is_unfinished(const Reduction& reduction) {
+  const std::optional<Candidate>& best = reduction.best();
+  return best && !best->minimal && best->needs_no_seed() && !best->is_short() && !is_list_of_steps(best->file);
 }
 
 bool if_rare(const Reduction& reduction) {
@@ -68,14 +76,21 @@ void shorten_best_run(Reduction& reduction) {
   pass::check_seeds(reduction);
 }
 
+void simplify_best(Reduction& reduction) {
+  if (const std::optional<Candidate>& best = reduction.best()) reduction.set_current(*best);
+  pass::simplify(reduction);
+  pass::check_seeds(reduction);
+}
+
 void remove_workloads(Reduction& reduction) {
   reduction.remove_from("workload", {.longest = length_of(reduction.file(), "workload")});
 }
 
 void note_if_finished(Reduction& reduction) { reduction.set_minimal(!reduction.is_over()); }
 
-constexpr std::array<ShrinkPass, 18> passes_for_simulated{{
+constexpr std::array<ShrinkPass, 22> passes_for_simulated{{
     {"minimizing the run's steps", pass::original_as_steps, in_any_case, 25},
+    {"searching for other steps", pass::search_steps, unless_good, 10},
     {"listing the faults", pass::list_faults, unless_steps_suffice, 100},
     {"removing faults, load and options", pass::simplify, once_begun, 50},
     {"minimizing the smaller run's steps", pass::current_as_steps, once_begun, 15},
@@ -83,23 +98,27 @@ constexpr std::array<ShrinkPass, 18> passes_for_simulated{{
     {"shortening the run", pass::shorten_run, until_ideal, 25},
     {"minimizing the smaller run's steps", pass::current_as_steps, until_ideal, 15},
     {"trying other seeds", pass::check_seeds, until_ideal, 100},
+    {"searching for other steps", pass::search_steps, unless_good, 15},
     {"listing the operations", pass::list_operations, until_good, 50},
     {"minimizing the smaller run's steps", pass::current_as_steps, until_good, 15},
     {"searching for a run with default choices", pass::guess_default_run, until_good, 40},
     {"minimizing the smaller run's steps", pass::current_as_steps, until_good, 15},
+    {"searching for other steps", pass::search_steps, unless_good, 25},
     {"removing faults, load and options", simplify_within_input, until_good, 50},
     {"trying other seeds", pass::check_seeds, until_good, 100},
+    {"removing faults, load and options", simplify_best, if_best_is_unfinished, 60},
     {"giving the failure more time", pass::give_more_time, if_rare, 30},
     {"varying times and numbers", pass::vary_numbers, if_rare, 30},
     {"shortening the run", shorten_best_run, if_good_but_long, 25},
     {"minimizing the smaller run's steps", pass::current_as_steps, if_good_but_long, 15},
 }};
 
-constexpr std::array<ShrinkPass, 17> passes_for_binaries{{
+constexpr std::array<ShrinkPass, 18> passes_for_binaries{{
     {"removing late faults", pass::remove_late_faults, in_any_case, 60},
     {"trying the last faults alone", pass::keep_last_faults, in_any_case, 60},
     {"listing the faults", pass::keep_all_faults, unless_begun, 100},
     {"removing faults", pass::remove_faults, once_begun, 60},
+    {"trying a few requests", pass::try_few_requests, once_begun, 60},
     {"shortening the load", pass::shorten_load, once_begun, 70},
     {"lowering the load", pass::lower_kit_load, once_begun, 50},
     {"removing workloads", remove_workloads, once_begun, 100},

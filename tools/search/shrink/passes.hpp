@@ -16,6 +16,8 @@ namespace pass {
 void original_as_steps(Reduction& reduction);
 /// The same for the run of the current candidate.
 void current_as_steps(Reduction& reduction);
+/// Searches at random near the shortest list of steps so far.
+void search_steps(Reduction& reduction);
 
 // timed.cpp: scenarios that keep their clock
 /// Makes the first candidate, in which the faults that fired replace the random schedule if possible.
@@ -50,6 +52,8 @@ void keep_last_faults(Reduction& reduction);
 void keep_all_faults(Reduction& reduction);
 /// Removes faults in chunks.
 void remove_faults(Reduction& reduction);
+/// Lowers a count in a driver's command sharply, and moves the faults into the load that is left.
+void try_few_requests(Reduction& reduction);
 /// Moves the faults to the start of the drivers' load, and ends the load after them.
 void shorten_load(Reduction& reduction);
 /// Gives the driver kit a single workload and fewer clients.

@@ -169,6 +169,10 @@ Json Reduction::without(const char* list, sim::Halving::Chunk chunk) const {
 }
 
 void Reduction::offer(Candidate candidate) {
+  if (is_list_of_steps(candidate.file) && candidate.actions() < fewest_steps_) {
+    fewest_steps_ = candidate.actions();
+    new_steps_ = candidate;
+  }
   if (candidate.is_within(input_) && (!best_ || is_better(candidate, *best_))) best_ = std::move(candidate);
 }
 

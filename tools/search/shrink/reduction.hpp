@@ -9,6 +9,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "sim/shrink/halving.hpp"
 #include "tools/search/shrink/attempt.hpp"
@@ -81,6 +82,8 @@ class Reduction {
   /// Keeps a finished candidate if it is the best so far and not larger than the input.
   void offer(Candidate candidate);
   [[nodiscard]] const std::optional<Candidate>& best() const { return best_; }
+  /// The shortest list of steps that has been offered, unless it was already returned.
+  [[nodiscard]] std::optional<Candidate> take_new_steps() { return std::exchange(new_steps_, std::nullopt); }
   [[nodiscard]] bool has_good_result() const { return best_ && best_->is_good(); }
   [[nodiscard]] bool has_ideal_result() const { return best_ && best_->is_ideal(); }
 
@@ -101,6 +104,8 @@ class Reduction {
   bool last_has_begun_ = false;  // has_begun_ of that candidate
   std::optional<Candidate> too_large_;
   std::optional<Candidate> best_;
+  std::optional<Candidate> new_steps_;
+  std::uint64_t fewest_steps_ = ~std::uint64_t{0};
   std::set<std::uint64_t> rejected_;  // by key_of()
 };
 

@@ -62,7 +62,8 @@ void pass::shorten_run(Reduction& reduction) {
         plan_with_seed(*recorded.plan.system, reduction.file(), reduction.current().seed).system_setup.options;
     for (const OptionSpec& option : recorded.plan.system->options)
       if (!is_done()) change_option(reduction, option, current);
-    if (is_list_of_steps(reduction.file()) || reduction.current().events() == before) continue;
+    if (is_list_of_steps(reduction.file())) continue;
+    if (reduction.current().events() == before && !is_quiet(reduction.file())) continue;
     start_faults_earlier(reduction);
     lower_load(reduction);
     reduction.take(with_early_end(reduction, reduction.file()));

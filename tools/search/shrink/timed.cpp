@@ -89,6 +89,26 @@ void simplify_values(Reduction& reduction, const Pointer& path) {
   }
 }
 
+/// The file without the faults and operations that would start after its run has failed.
+Json without_late_entries(const Reduction& reduction) {
+  Json kept = Json::array();
+  for (const Json& entry : reduction.file().value("faults", Json::array()))
+    if (duration_in(entry, "at").value_or(Duration(0)) <= reduction.current().fell.ended) kept.push_back(entry);
+  return kept.size() < length_of(reduction.file(), "faults") ? with_faults(reduction.file(), kept) : Json();
+}
+
+/// By how much to shorten an idle time. With default choices timers repeat at round intervals, so a round shift may
+/// keep the phase that the failure needs.
+std::vector<Duration> shifts_within(Duration idle, const Reduction& reduction) {
+  constexpr std::int64_t round_shifts = 10;
+  const Duration unit = std::chrono::milliseconds(reduction.runs_are_slow() ? 250 : 50);
+  if (idle < 2 * unit) return {};
+  std::vector<Duration> shifts{idle / 2 / unit * unit};
+  const std::int64_t most = reduction.runs_are_slow() || !is_quiet(reduction.file()) ? 0 : idle / (2 * unit);
+  for (std::int64_t count = most; count > 0 && count > most - round_shifts; --count) shifts.push_back(count * 2 * unit);
+  return shifts;
+}
+
 /// The whole number of operations per second of a workload; 0 if it has no such rate.
 std::uint64_t rate_per_second(const Json& workload) {
   const Json rate = workload.value("rate", Json());
@@ -140,6 +160,7 @@ void pass::simplify(Reduction& reduction) {
   reduction.take(with_one_check(reduction, reduction.file()));
   for (bool again = true; again && !reduction.is_over();) {
     const std::size_t before = reduction.file().dump().size();
+    reduction.take(without_late_entries(reduction), {.seeds = 1});
     reduction.take(with_early_end(reduction, reduction.file()));
     for (const char* list : {"faults", "workload"})
       reduction.remove_from(list, {.longest = length_of(reduction.file(), list), .backwards = true});
@@ -183,25 +204,27 @@ void pass::remove_nodes(Reduction& reduction) {
   });
 }
 
-/// Halves the idle time before each entry, and moves the later entries with it.
+/// Shortens the idle time before each entry, and moves the later entries with it.
 void pass::start_faults_earlier(Reduction& reduction) {
   // A program that generates its own load does all its work wherever the faults are; see shorten_load().
   if (reduction.runs_are_slow() && !reduction.file().contains("workload")) return;
-  const Duration unit = std::chrono::milliseconds(reduction.runs_are_slow() ? 250 : 50);
-  const auto halved = [&](std::size_t first) -> Json {
-    Json file = reduction.file();
-    Json& faults = file["faults"];
+  const auto take_earlier = [&](std::size_t first) {
+    const Json faults = reduction.file()["faults"];
     const std::optional<Duration> start = duration_in(faults[first], "at");
     const std::optional<Duration> previous = first == 0 ? Duration(0) : duration_in(faults[first - 1], "at");
-    if (!start || !previous || *start - *previous < 2 * unit) return nullptr;
-    const Duration shift = (*start - *previous) / 2 / unit * unit;
-    for (std::size_t i = first; i < faults.size(); ++i)
-      if (const std::optional<Duration> at = duration_in(faults[i], "at"))
-        faults[i]["at"] = print_duration(std::max(*at - shift, Duration(0)));
-    return file;
+    if (!start || !previous) return false;
+    const std::vector<Duration> shifts = shifts_within(*start - *previous, reduction);
+    const auto shifted = [&](std::size_t shift) {
+      Json file = reduction.file();
+      for (std::size_t i = first; i < faults.size(); ++i)
+        if (const std::optional<Duration> at = duration_in(faults[i], "at"))
+          file["faults"][i]["at"] = print_duration(std::max(*at - shifts[shift], Duration(0)));
+      return file;
+    };
+    return reduction.take_first(shifts.size(), shifted, {.fewer_events = true}).has_value();
   };
   for (std::size_t i = 0; i < length_of(reduction.file(), "faults");)
-    if (!reduction.take(halved(i), {.fewer_events = true})) ++i;
+    if (!take_earlier(i)) ++i;
 }
 
 void pass::lower_load(Reduction& reduction) {

@@ -105,6 +105,17 @@ TEST_CASE("a failure that needs many steps keeps its clock, lists its operations
   CHECK(file.at("origin").at("events").at("after") <= 300);
 }
 
+TEST_CASE("a random search finds few steps where removing steps leaves dozens") {
+  NEEDS(need::no_sanitizer());
+  const Folder folder;
+  const std::string small = folder.at("small.json");
+  const Ran shrunk = orrery({"shrink", "scenarios/raft/chaos-full.json", "--mutant", "raft.config_not_rolled_back",
+                             "--seed", "1", "-o", small, "--jobs", "1"});
+  REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
+  CHECK(Json::parse(read_file(small).value()).at("steps").size() <= 12);
+  CHECK(orrery({"run", small}).status == 0);
+}
+
 TEST_CASE("a file's random choices are made again for each seed that is tried") {
   const Json file = Json::parse(
       R"({"name": "Drift", "system": {"kind": "lease-lock"}, "clock": {"drift_ppm": "-500..500"}, "duration": "1s"})");
