@@ -112,6 +112,7 @@ struct Question {
   bool extends = false;
   Duration owed{};  ///< as far as Belief::owed, if it is answered
   std::vector<NodeId> agreed;
+  std::vector<NodeId> refused;
 };
 /// One attempt of a client to take a lock, at several servers.
 struct OpenAttempt {
@@ -499,7 +500,7 @@ void LockJudge::note_question(const Step& step, std::uint64_t round, const Owner
     // A new attempt replaces the client's earlier ones. A renewal does not: it may overlap an attempt at another lock.
     return each.owner == owner || (!extends && each.owner.client == owner.client && !believed);
   });
-  questions.push_back({owner, round, extends, owed, {}});
+  questions.push_back({owner, round, extends, owed, {}, {}});
 }
 
 void LockJudge::note_answer(const Step& step, const LeaseReply& reply) {
@@ -507,7 +508,11 @@ void LockJudge::note_answer(const Step& step, const LeaseReply& reply) {
   Question* question = find_where(ghost.questions, [&](const Question& each) {
     return each.extends && each.owner.client == step.node && each.round == reply.round;
   });
-  if (question == nullptr || reply.status != LeaseStatus::done) return;
+  if (question == nullptr) return;
+  // A server may answer a duplicated request differently. The client counts only the first answer.
+  if (std::ranges::find(question->refused, step.from) != question->refused.end()) return;
+  if (reply.status == LeaseStatus::refused) question->refused.push_back(step.from);
+  if (reply.status != LeaseStatus::done) return;
   auto& agreed = question->agreed;
   if (std::find(agreed.begin(), agreed.end(), step.from) == agreed.end()) agreed.push_back(step.from);
   if (agreed.size() < config_->quorum) return;

@@ -13,10 +13,16 @@ from unittest_summary import run_and_summarise  # noqa: E402
 
 
 class FalseAlarms(unittest.TestCase):
-    def test_a_renewal_does_not_extend_the_lease_of_a_redirected_attempt(self):
-        done = subprocess.run([sys.argv[1], "run", TESTS / "data/renewal-during-acquire.json", "--json"],
+    def passes(self, name):
+        done = subprocess.run([sys.argv[1], "run", TESTS / "data" / name, "--json"],
                               capture_output=True, text=True, check=False)
         self.assertEqual([result["outcome"] for result in json.loads(done.stdout)["results"]], ["pass"])
+
+    def test_a_renewal_does_not_extend_the_lease_of_a_redirected_attempt(self):
+        self.passes("renewal-during-acquire.json")
+
+    def test_only_the_first_answer_of_a_server_counts_for_a_renewal(self):
+        self.passes("renewal-answered-twice.json")
 
 
 if __name__ == "__main__":
