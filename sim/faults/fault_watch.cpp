@@ -21,14 +21,10 @@ void Faults::take_down(World& world, const Happening& happening) {
     const Type& type = happening.event->message.type();
     if (lately_delivered_[type.id % lately_delivered_.size()] != &type) note_delivered(type);
   }
-  bool has_facts = false;
-  for (const Effect& effect : happening.effects) {
-    if (effect.index() != effect_index<Observe>) [[likely]]
-      continue;
-    has_facts = true;
-    note_fact(world, happening.node, std::get<Observe>(effect).fact);
-  }
-  if (has_facts || faces_may_differ(world, happening)) state_.meter->after(world, happening);
+  if (faces_may_differ(world, happening)) state_.meter->after(world, happening);
+  for (const Effect& effect : happening.effects)
+    if (const auto* observed = std::get_if<Observe>(&effect)) [[unlikely]]
+      note_fact(world, happening.node, observed->fact);
   if (!plan_->scripts.empty()) scripts_.follow(world, state_, happening);
 }
 
@@ -45,6 +41,7 @@ void Faults::take_down(World& world, const Happening& happening) {
   auto count = std::ranges::find_if(facts, [&](const FactCount& each) { return each.type == type; });
   if (count == facts.end()) count = facts.insert(count, {type, 0});
   ++count->count;
+  state_.meter->on_fact(world, node, fact);
 }
 
 void Faults::watch(World& world, const Happening& happening, bool roles_differ) {

@@ -80,27 +80,20 @@ MeasureRecorder::MeasureRecorder(std::shared_ptr<const Plan> plan) : plan_(std::
   std::sort(taking_.begin(), taking_.end(), TypeFirst{});
 }
 
-void MeasureRecorder::after(const World& world, const Director::Happening& happening) {
-  if (happening.event == nullptr || series_.empty()) return;
-  const bool fault = happening.event->kind == EventKind::fault;
-  const bool differs = happening.face_changed || happening.event->kind == EventKind::start ||
-                       (!fault && world.node(happening.node).status != Status::up);
-  for (std::size_t place = 0; (fault || differs) && place < looking_.size(); ++place) {
-    const std::size_t i = looking_[place];
-    const MeasureSpec& spec = plan_->system->measures[i];
-    if (fault)
-      for (std::uint32_t node = 0; node < world.node_count(); ++node) look(world, spec, series_[i], {node});
-    else
-      look(world, spec, series_[i], happening.node);
-  }
-  for (const Effect& effect : happening.effects) {
-    const auto* observed = std::get_if<Observe>(&effect);
-    if (observed == nullptr) continue;
-    const Type* const type = &observed->fact.type();
-    auto each = std::lower_bound(taking_.begin(), taking_.end(), std::pair(type, std::size_t{0}), TypeFirst{});
-    for (; each != taking_.end() && each->first == type; ++each)
-      take(plan_->system->measures[each->second], series_[each->second], world, happening.node, observed->fact);
-  }
+[[gnu::flatten]] void MeasureRecorder::after(const World& world, const Director::Happening& happening) {
+  if (happening.event == nullptr) return;
+  const bool is_fault = happening.event->kind == EventKind::fault;
+  const std::uint32_t first = is_fault ? 0 : happening.node.value;
+  const std::uint32_t end = is_fault ? world.node_count() : first + 1;
+  for (const std::size_t i : looking_)
+    for (std::uint32_t node = first; node < end; ++node) look(world, plan_->system->measures[i], series_[i], {node});
+}
+
+void MeasureRecorder::on_fact(const World& world, NodeId by, const Message& fact) {
+  const Type* const type = &fact.type();
+  auto each = std::lower_bound(taking_.begin(), taking_.end(), std::pair(type, std::size_t{0}), TypeFirst{});
+  for (; each != taking_.end() && each->first == type; ++each)
+    take(plan_->system->measures[each->second], series_[each->second], world, by, fact);
 }
 
 void MeasureRecorder::take(const MeasureSpec& spec, Series& series, const World& world, NodeId by,

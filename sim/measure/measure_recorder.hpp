@@ -21,8 +21,10 @@ class MeasureRecorder {
  public:
   explicit MeasureRecorder(std::shared_ptr<const Plan> plan);
 
-  /// Call after every event that reported a fact or may have changed a node's status or observable state.
+  /// Call after every event that may have changed a node's status or observable state.
   void after(const World& world, const Director::Happening& happening);
+  /// Call for each fact of an event, after after().
+  void on_fact(const World& world, NodeId by, const Message& fact);
   /// By name. A vacancy that still lasts counts as long as it has lasted.
   [[nodiscard]] std::map<std::string, Measurement> measurements(Duration now) const;
   /// One of them, by its place in System::measures.

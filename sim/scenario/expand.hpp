@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/system.hpp"
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/json_document.hpp"
 
@@ -34,6 +35,7 @@ struct LoadOptions {
   std::vector<std::string> mutants;                        ///< switched on as well
   std::vector<std::string> faults;                         ///< actions as JSON, appended to the file's
   std::string variant;                                     ///< only this one; empty: all
+  std::function<void(const System&)> before_binding{};     ///< receives the system that the file names; may throw
 };
 
 struct Document {

@@ -58,7 +58,7 @@ struct Bound {
 
 /// One binding of a document, with this luck.
 Bound bind_document(const Document& document, const std::string& file, std::span<const System* const> systems,
-                    Luck luck, ErrorList& errors) {
+                    Luck luck, ErrorList& errors, const LoadOptions& options = {}) {
   Document own = document;
   const std::size_t before = errors.errors().size();
   Bound result;
@@ -69,6 +69,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
   read.check_keys(own.root, top_level_keys());
   if (!is_elsewhere) result.system = find_system(own, systems, read);
   if (result.system != nullptr) {
+    if (options.before_binding) options.before_binding(*result.system);
     Binding binding{own.root, *result.system, read, luck, Names(*result.system), {}, {}, {}, {}, {}, {}, {}};
     binding.plan.file = file;
     binding.plan.variant = own.variant;
@@ -116,9 +117,9 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
   ErrorList errors;
   std::vector<Scenario> scenarios;
   for (Document& document : expand(file, text, read_file, options, errors)) {
-    Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors);
+    Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors, options);
     for (std::uint32_t i = 0; i < std::min(bound.alternatives, kMostAlternatives); ++i)
-      (void)bind_document(document, file, systems, Luck::always(i), errors);
+      (void)bind_document(document, file, systems, Luck::always(i), errors, options);
     if (!bound.plan) continue;
     scenarios.push_back(
         {std::move(document), file, bound.system, std::move(*bound.plan), bound.varies, std::move(bound.warnings)});

@@ -21,6 +21,21 @@ constexpr std::array<const char*, 17> commands{"catalogue", "figures", "hash", "
                                                "mutants",   "show",    "list", "describe", "validate", "fmt",
                                                "new",       "draw",    "diff", "bench",    "doctor"};
 
+TEST_CASE("a scenario is refused if its own system has an invalid declaration") {
+  System invalid = echo::system();
+  invalid.name = "invalid";
+  invalid.bind = nullptr;
+  const Folder folder;
+  const auto run = [&](const std::string& kind) {
+    const std::string text = R"({"name": "Idle", "duration": "1s", "system": {"kind": ")" + kind + R"("}})";
+    return testbed({&echo::system(), &invalid}, {"run", folder.write("idle.json", text)});
+  };
+  const Ran refused = run("invalid");
+  CHECK(refused.status == 2);
+  CHECK(has(refused.err, "invalid: bind() is missing"));
+  CHECK(run("echo").status == 0);
+}
+
 TEST_CASE("without arguments it says what it can do") {
   const Ran ran = orrery({});
   CHECK(ran.status == 0);

@@ -141,15 +141,21 @@ void add_changes(Arguments& command, Overrides& into) {
   command.repeatable("--fault JSON", into.faults, "add a fault, written as in a scenario's `faults`; repeatable");
 }
 
+namespace {
+
+void validate_declaration(const System& system) {
+  static std::vector<const System*> valid;  // systems never change
+  if (sim::contains(valid, &system)) return;
+  const std::vector<std::string> problems = check_system(system);
+  if (!problems.empty())
+    throw BadInput(fmt::format("a system's declaration is invalid\n{}", fmt::join(problems, "\n")));
+  valid.push_back(&system);
+}
+
+}  // namespace
+
 const std::vector<const System*>& systems_of(const Console& console) {
-  static std::vector<const System*> sound;  // already validated; systems never change
-  for (const System* system : console.systems) {
-    if (sim::contains(sound, system)) continue;
-    const std::vector<std::string> problems = check_system(*system);
-    if (!problems.empty())
-      throw BadInput(fmt::format("a system's declaration is invalid\n{}", fmt::join(problems, "\n")));
-    sound.push_back(system);
-  }
+  for (const System* system : console.systems) validate_declaration(*system);
   return console.systems;
 }
 
@@ -169,8 +175,10 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   const std::string text = text_of(target.file, console);
   if (const std::string traced = traced_target(text); !traced.empty())
     throw BadInput(fmt::format("{}: this is a trace, but this command needs its scenario: {}", target.file, traced));
+  scenario::LoadOptions options = options_of(target, overrides);
+  options.before_binding = validate_declaration;  // validating all systems takes longer than a short run
   std::vector<scenario::Scenario> scenarios =
-      scenario::load_scenarios(target.file, text, systems_of(console), extended_file, options_of(target, overrides));
+      scenario::load_scenarios(target.file, text, console.systems, extended_file, options);
   for (const scenario::Scenario& each : scenarios)
     if (const std::string_view package = guest::missing_package(each.system->name); !package.empty())
       throw BadInput(

@@ -12,6 +12,7 @@
 #include <ostream>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -36,6 +37,61 @@ struct Common {
   Colors color = Colors::automatic;
 };
 
+struct CommandEntry {
+  const char* group;
+  const char* name;
+  Action (*declare)(Program&);
+  bool is_available = true;
+};
+
+/// Declaring all commands takes longer than a short run, so a command that is named first is declared alone.
+std::map<std::string, Action> declare_commands(Program& program, const std::vector<std::string>& words,
+                                               const Console& console) {
+  const bool has_shipped_systems = program_name() == "orrery";
+  const bool runs_programs = has_shipped_systems || std::ranges::any_of(console.systems, &System::runs_programs);
+  std::vector<CommandEntry> commands{
+      {"Everyday commands", "run", add_run},
+      {"Everyday commands", "fuzz", add_fuzz},
+      {"Everyday commands", "shrink", add_shrink},
+      {"Everyday commands", "why", add_why},
+      {"Everyday commands", "draw", add_draw},
+      {"Everyday commands", "new", add_new},
+      {"Everyday commands", "list", add_list},
+      {"Everyday commands", "describe", add_describe},
+      {"Debugging commands", "play", add_play},
+      {"Debugging commands", "show", add_show},
+      {"Debugging commands", "shell", add_shell, runs_programs},
+      {"Debugging commands", "debug", add_debug, runs_programs},
+      {"Debugging commands", "diff", add_diff},
+      {"Further testing commands", "explore", add_explore},
+      {"Further testing commands", "check", add_check},
+      {"Further testing commands", "mutants", add_mutants},
+      {"Further testing commands", "merge", add_merge},
+      {"Further testing commands", "maelstrom", add_maelstrom, has_shipped_systems},
+      {"Further testing commands", "live", add_live},
+      {"Further testing commands", "serve", add_serve},
+      {"Scenario file commands", "validate", add_validate},
+      {"Scenario file commands", "fmt", add_fmt},
+      {"Scenario file commands", "schema", add_schema},
+      {"Teaching commands", "catalogue", add_catalogue},
+      {"Teaching commands", "lab", add_lab, has_shipped_systems},
+      {"Teaching commands", "figures", add_figures},
+      {"Other commands", "doctor", add_doctor, runs_programs},
+      {"Other commands", "hash", add_hash},
+      {"Other commands", "bench", add_bench, has_shipped_systems},
+  };
+  std::erase_if(commands, [](const CommandEntry& command) { return !command.is_available; });
+  const auto is_named = [&](const CommandEntry& command) { return !words.empty() && words.front() == command.name; };
+  const bool is_any_named = std::ranges::any_of(commands, is_named);
+  std::map<std::string, Action> actions;
+  for (const CommandEntry& command : commands) {
+    if (is_any_named && !is_named(command)) continue;
+    program.begin_group(command.group);
+    actions.emplace(command.name, command.declare(program));
+  }
+  return actions;
+}
+
 int run_parsed(std::vector<std::string> words, Console& console) {
   Program program(
       fmt::format("{}: deterministic simulation testing for distributed systems. The same scenario and seed always "
@@ -55,46 +111,7 @@ int run_parsed(std::vector<std::string> words, Console& console) {
                            {{"auto", Colors::automatic}, {"always", Colors::always}, {"never", Colors::never}},
                            "auto uses color on a terminal unless NO_COLOR is set (default: auto)");
   program.answer("--version", version_text(), "print the version and exit");
-  const bool has_shipped_systems = program_name() == "orrery";
-  std::map<std::string, Action> actions;
-  program.begin_group("Everyday commands");
-  actions.emplace("run", add_run(program));
-  actions.emplace("fuzz", add_fuzz(program));
-  actions.emplace("shrink", add_shrink(program));
-  actions.emplace("why", add_why(program));
-  actions.emplace("draw", add_draw(program));
-  actions.emplace("new", add_new(program));
-  actions.emplace("list", add_list(program));
-  actions.emplace("describe", add_describe(program));
-  program.begin_group("Debugging commands");
-  actions.emplace("play", add_play(program));
-  actions.emplace("show", add_show(program));
-  if (has_shipped_systems || std::ranges::any_of(console.systems, &System::runs_programs)) {
-    actions.emplace("shell", add_shell(program));
-    actions.emplace("debug", add_debug(program));
-  }
-  actions.emplace("diff", add_diff(program));
-  program.begin_group("Further testing commands");
-  actions.emplace("explore", add_explore(program));
-  actions.emplace("check", add_check(program));
-  actions.emplace("mutants", add_mutants(program));
-  actions.emplace("merge", add_merge(program));
-  if (has_shipped_systems) actions.emplace("maelstrom", add_maelstrom(program));
-  actions.emplace("live", add_live(program));
-  actions.emplace("serve", add_serve(program));
-  program.begin_group("Scenario file commands");
-  actions.emplace("validate", add_validate(program));
-  actions.emplace("fmt", add_fmt(program));
-  actions.emplace("schema", add_schema(program));
-  program.begin_group("Teaching commands");
-  actions.emplace("catalogue", add_catalogue(program));
-  if (has_shipped_systems) actions.emplace("lab", add_lab(program));
-  actions.emplace("figures", add_figures(program));
-  program.begin_group("Other commands");
-  if (has_shipped_systems || std::ranges::any_of(console.systems, &System::runs_programs))
-    actions.emplace("doctor", add_doctor(program));
-  actions.emplace("hash", add_hash(program));
-  if (has_shipped_systems) actions.emplace("bench", add_bench(program));
+  const std::map<std::string, Action> actions = declare_commands(program, words, console);
   const Asked asked = program.parse(std::move(words));
   if (asked.text) {
     console.out << *asked.text;
