@@ -69,7 +69,7 @@ class Referee::Review {
 
   void start(const Config& config);
   void take_event();
-  void take_effects();
+  void take_effects(const State& state);
 
  private:
   [[nodiscard]] bool leads() const { return server_.role == reference::Role::leader; }
@@ -112,7 +112,7 @@ class Referee::Review {
   void take(const CancelTimer& cancel);
   void settle_duty();
   void settle_choices();
-  [[gnu::cold]] void report_departure(const Face& face);
+  [[gnu::cold]] void report_departure(const StateDifference& difference);
 
   Referee& referee_;
   const Step& step_;
@@ -261,7 +261,11 @@ bool Referee::Review::hears_leader(const PreVote& question) {
 
 // Its effects ---------------------------------------------------------------------------------------------------------
 
-[[gnu::always_inline]] inline void Referee::Review::take_effects() {
+[[gnu::always_inline]] inline void Referee::Review::take_effects(const State& state) {
+  // A wrong belief about what is replicated is the cause of the effects that follow from it.
+  if (leads())
+    if (const auto difference = difference_in_replication(state, server_, elected_, step_)) [[unlikely]]
+      report_departure(*difference);
   for (const Effect& effect : step_.effects) {
     if (!referee_.follows_) return;
     switch (effect.index()) {
@@ -292,7 +296,9 @@ bool Referee::Review::hears_leader(const PreVote& question) {
   }
   if (referee_.follows_) settle_duty();
   if (const Face& face = *step_.after.get<Face>(); !matches_model(face, server_)) [[unlikely]]
-    report_departure(face);
+    report_departure(difference_from_model(face, server_, elected_, step_.world));
+  if (may_load_snapshot(step_)) [[unlikely]]
+    if (const auto difference = difference_from_snapshot(state, server_, step_)) report_departure(*difference);
   if (referee_.follows_) settle_choices();
 }
 
@@ -511,8 +517,7 @@ void Referee::Review::take(const CancelTimer& cancel) {
 }
 
 /// The model goes on unless a violation ends the run, so that the other rules are still checked.
-void Referee::Review::report_departure(const Face& face) {
-  const StateDifference difference = difference_from_model(face, server_, elected_, step_.world);
+void Referee::Review::report_departure(const StateDifference& difference) {
   if (!may_know_more() && !verdicts_.marks()[mark_of(difference.rule)].ignored)
     object({difference.rule, difference.how.c_str()}, nullptr, nullptr);
 }
@@ -542,7 +547,7 @@ void Referee::judge(const Step& step, const Server* server, Verdicts& verdicts) 
   } else {
     review.take_event();
   }
-  review.take_effects();
+  review.take_effects(server->state);
 }
 
 void Referee::judge_client(const Step& step, Verdicts& verdicts) {

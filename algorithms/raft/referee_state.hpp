@@ -2,6 +2,7 @@
 // otherwise be reported at some later step, under that step's rule.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "algorithms/process/claim.hpp"
@@ -30,5 +31,20 @@ struct StateDifference {
 /// The first difference. `elected`: the model became leader in this step. REQUIRES: !matches_model(face, model).
 [[nodiscard, gnu::cold]] StateDifference difference_from_model(const Face& face, const reference::Server& model,
                                                                bool elected, const WorldView& world);
+
+/// Whether a leader counts more of a follower's log, or of its own as committed, than the model does after this step's
+/// event. REQUIRES: the model is a leader.
+[[nodiscard]] std::optional<StateDifference> difference_in_replication(const State& state,
+                                                                       const reference::Server& model, bool elected,
+                                                                       const Step& step);
+
+[[nodiscard, gnu::always_inline]] inline bool may_load_snapshot(const Step& step) {
+  return step.kind == EventKind::start || (step.message != nullptr && step.message->as<InstallSnapshot>() != nullptr);
+}
+
+/// Whether a server that is at the index of its snapshot has another state. A part that was lost in loading would
+/// otherwise show only when it is next used.
+[[nodiscard]] std::optional<StateDifference> difference_from_snapshot(const State& state,
+                                                                      const reference::Server& model, const Step& step);
 
 }  // namespace orrery::raft

@@ -9,8 +9,8 @@ namespace orrery::raft {
 std::span<const ClaimInfo> rule_infos() {
   static constexpr std::array infos{
       rule_claim("raft.starts_from_its_journal", "A server starts from an intact disk",
-                 "A server halts only if its disk is damaged, and takes a new replica identity if and only if its disk "
-                 "is empty."),
+                 "A server starts with the state in its snapshot, halts only if its disk is damaged, and takes a new "
+                 "replica identity if and only if its disk is empty."),
       rule_claim("raft.writes_term_and_vote", "Term and vote are written when they change",
                  "After each step, the last term and vote in the write-ahead log are those that Raft's rules require "
                  "(Ongaro's thesis, figure 3.1)."),
@@ -56,8 +56,9 @@ std::span<const ClaimInfo> rule_infos() {
       rule_claim(
           "raft.commits_what_a_quorum_has", "Leaders commit what a quorum has",
           "A leader's commit index is the last entry of its term that is durable on a quorum. Until there is "
-          "such an entry, it keeps its previous commit index. A follower commits what its leader has committed, as "
-          "far as their logs are known to match (Raft paper §5.3, §5.4.2)."),
+          "such an entry, it keeps its previous commit index. It counts only what followers have acknowledged in its "
+          "term. A follower commits what its leader has committed, as far as their logs are known to match (Raft paper "
+          "§5.3, §5.4.2)."),
       rule_claim("raft.snapshots_its_state", "A snapshot matches its last included entry",
                  "A snapshot has the term, configuration and sessions as of a committed entry, and the server's own "
                  "current term and vote. It replaces the records up to that entry (Ongaro's thesis §5.1).",

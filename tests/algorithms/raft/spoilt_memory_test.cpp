@@ -101,3 +101,40 @@ TEST_CASE("a deposed leader that believes its lease is valid serves reads under 
   cluster.deliver(to(0) && type<kv::Request>());
   CHECK(cluster.broken() == "raft.lease_safety");
 }
+
+TEST_CASE("a match index that no follower acknowledged is reported before it leads to a commit") {
+  Cluster cluster({5, 1, {}, {}, {}});
+  cluster.elect(0, {1, 2});
+  cluster.settle();
+  cluster.heartbeat(0);
+  cluster.deliver(type<AppendEntries>() && to(1));
+  cluster.ask(5, put_command("x", "v"), {0});
+  cluster.deliver(type<kv::Request>());
+  REQUIRE(cluster.broken() == "");
+  cluster.memory(0).match_index[1] = {2};
+  cluster.deliver(type<AppendEntriesReply>());
+  CHECK(cluster.broken() == "raft.commits_what_a_quorum_has");
+  CHECK(cluster.evidence().find("has match index 2") != std::string::npos);
+  CHECK(cluster.server(0).commit_index == LogIndex{1});
+}
+
+TEST_CASE("a state that differs from the installed snapshot is reported before it is used") {
+  Cluster cluster({3, 1, {}, {{"snapshot_every", std::int64_t{2}}, {"keep_entries", std::int64_t{0}}}, {}});
+  cluster.elect(0, {1});
+  cluster.settle(among({0, 1}));
+  cluster.ask(3, put_command("x", "v"), {0});
+  cluster.settle(among({0, 1, 3}));
+  cluster.drop();
+  cluster.heartbeat(0);
+  std::vector<Flight> again;
+  for (int i = 0; i < 10 && again.empty(); ++i) {
+    again = cluster.copies(type<InstallSnapshot>());
+    cluster.deliver(among({0, 2}));
+  }
+  REQUIRE(cluster.server(2).applied_index == LogIndex{2});
+  REQUIRE(cluster.broken() == "");
+  ++cluster.memory(2).machine.sessions_opened;
+  cluster.put(again);
+  cluster.deliver(type<InstallSnapshot>());
+  CHECK(cluster.broken() == "raft.snapshots_travel_whole");
+}
