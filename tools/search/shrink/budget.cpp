@@ -70,6 +70,8 @@ std::function<bool()> Budget::part(std::uint64_t percent) {
   return [this, events, time] { return spent_.events >= events || is_past(time); };
 }
 
+void Budget::add_reserve() { events_ = std::max(events_, spent_.events) + events_ / 4; }
+
 void Budget::reserve_time() { time_ -= std::min(time_used(), time_); }
 
 void Budget::set_hang_time(std::chrono::nanoseconds time) {

@@ -34,6 +34,9 @@ class Budget final : public sim::Trials {
   /// A function that returns true once this percentage of what is left now has been used.
   [[nodiscard]] std::function<bool()> part(std::uint64_t percent);
 
+  /// Adds a quarter to the budget, for the last passes. What was overspent before does not count against it.
+  void add_reserve();
+
   /// Sets aside as much time as has been used so far, for the last attempt and the summary. Call it after the failing
   /// run has been recorded.
   void reserve_time();

@@ -11,8 +11,6 @@
 namespace orrery::tools {
 namespace {
 
-constexpr std::uint64_t events_to_read = 300;  // a run of this length fits in one diagram
-
 bool has_timed_steps(const Json& file) {
   const Json steps = file.value("steps", Json::array());
   return std::any_of(steps.begin(), steps.end(), [](const Json& step) { return step.contains("at"); });

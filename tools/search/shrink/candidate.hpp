@@ -13,6 +13,8 @@
 namespace orrery::tools {
 
 using sim::few_steps;
+/// A run of this length fits in one diagram.
+inline constexpr std::uint64_t events_to_read = 300;
 
 /// How far a run got before it failed.
 struct Fell {

@@ -101,6 +101,11 @@ Json moved_earlier(Json faults, Duration start, Duration gap) {
   return faults;
 }
 
+void sort_by_start(Json& lines) {
+  const auto at = [](const Json& line) { return duration_in(line, "at").value_or(Duration(0)); };
+  std::stable_sort(lines.begin(), lines.end(), [&](const Json& a, const Json& b) { return at(a) < at(b); });
+}
+
 Json with_faults(Json file, Json faults) {
   if (faults.empty())
     file.erase("faults");

@@ -29,6 +29,9 @@ namespace orrery::tools {
 /// earlier faults and the start of the next. REQUIRES: end_of_faults() has a value.
 [[nodiscard]] Json moved_earlier(Json faults, Duration start, Duration gap);
 
+/// Entries without a fixed time come first.
+void sort_by_start(Json& lines);
+
 /// The file with this list, or without a list if it is empty.
 [[nodiscard]] Json with_faults(Json file, Json faults);
 

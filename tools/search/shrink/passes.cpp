@@ -113,6 +113,38 @@ constexpr std::array<ShrinkPass, 22> passes_for_simulated{{
     {"minimizing the smaller run's steps", pass::current_as_steps, if_good_but_long, 15},
 }};
 
+bool unless_ideal(const Reduction& reduction) { return !reduction.has_ideal_result(); }
+
+bool if_best_has_steps(const Reduction& reduction) {
+  const std::optional<Candidate>& best = reduction.best();
+  return best && !best->is_ideal() && is_list_of_steps(best->file);
+}
+
+/// The walk adds options that the failure does not need, so what it finds is simplified before it is offered.
+void change_best_at_random(Reduction& reduction) {
+  if (const std::optional<Candidate>& best = reduction.best()) reduction.set_current(*best);
+  const Json before = reduction.file();
+  pass::change_at_random(reduction);
+  if (reduction.file() == before) return;
+  reduction.stop_when(reduction.budget().part(60));
+  reduction.limit_events(std::max(reduction.current().events(), events_to_read));
+  if (is_list_of_steps(reduction.file()))
+    pass::current_as_steps(reduction);
+  else
+    pass::simplify(reduction);
+  reduction.limit_events(~std::uint64_t{0});
+  reduction.offer(reduction.current());
+}
+
+constexpr std::array<ShrinkPass, 6> last_passes{{
+    {"minimizing the steps again", pass::current_as_steps, if_best_has_steps, 10},
+    {"searching for other steps", pass::search_steps, if_best_has_steps, 15},
+    {"trying random changes", change_best_at_random, unless_ideal, 60},
+    {"minimizing the smaller run's steps", pass::current_as_steps, unless_ideal, 15},
+    {"trying random changes", change_best_at_random, unless_ideal, 70},
+    {"searching for other steps", pass::search_steps, unless_good, 50},
+}};
+
 constexpr std::array<ShrinkPass, 18> passes_for_binaries{{
     {"removing late faults", pass::remove_late_faults, in_any_case, 60},
     {"trying the last faults alone", pass::keep_last_faults, in_any_case, 60},
@@ -134,12 +166,9 @@ constexpr std::array<ShrinkPass, 18> passes_for_binaries{{
     {"trying other seeds", pass::check_seeds, once_begun, 100},
 }};
 
-}  // namespace
-
-void run_passes(Reduction& reduction) {
-  const bool can_fork = reduction.task().recorded.backend().can_fork;
+void run_each(std::span<const ShrinkPass> passes, Reduction& reduction) {
   Budget& budget = reduction.budget();
-  for (const ShrinkPass& each : can_fork ? std::span<const ShrinkPass>(passes_for_simulated) : passes_for_binaries) {
+  for (const ShrinkPass& each : passes) {
     if (!each.is_needed(reduction)) continue;
     const Candidate& current = reduction.current();
     budget.report(fmt::format("{} ({}, {})", each.work, counted(current.actions(), "action"),
@@ -148,5 +177,14 @@ void run_passes(Reduction& reduction) {
     each.run(reduction);
   }
 }
+
+}  // namespace
+
+void run_passes(Reduction& reduction) {
+  const bool can_fork = reduction.task().recorded.backend().can_fork;
+  run_each(can_fork ? std::span<const ShrinkPass>(passes_for_simulated) : passes_for_binaries, reduction);
+}
+
+void run_last_passes(Reduction& reduction) { run_each(last_passes, reduction); }
 
 }  // namespace orrery::tools

@@ -8,6 +8,9 @@ namespace orrery::tools {
 
 /// Runs all passes that suit the system. The result is Reduction::best(), if there is one.
 void run_passes(Reduction& reduction);
+/// Runs the last passes, for a result that is still long or depends on its seed. REQUIRES: that result is the
+/// reduction's best, and reruns are cheap.
+void run_last_passes(Reduction& reduction);
 
 namespace pass {
 
@@ -36,6 +39,10 @@ void use_default_choices(Reduction& reduction);
 // shorter_run.cpp
 /// Changes the system's timeouts, intervals and sizes so that the run has fewer events.
 void shorten_run(Reduction& reduction);
+
+// random_changes.cpp
+/// Changes several options and times at once, in search of a smaller file with default choices.
+void change_at_random(Reduction& reduction);
 
 // written_out.cpp: explicit entries in place of random choices
 /// Replaces the workloads by the operations that they invoked, and removes those that are not needed.

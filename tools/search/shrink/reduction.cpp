@@ -64,7 +64,7 @@ sim::RunLimits Reduction::limits() const {
 std::optional<Candidate> Reduction::attempt(const Json& file, const Demands& demands) const {
   if (order_in(file) != order_in(task_.recorded.document)) return std::nullopt;
   const bool stays_within = !may_grow_ && current_.is_within(input_);
-  std::uint64_t events = stays_within ? input_.events : ~std::uint64_t{0};
+  std::uint64_t events = stays_within ? std::min(input_.events, events_max_) : events_max_;
   if (demands.fewer_events) events = current_.events() - std::min<std::uint64_t>(current_.events(), 1);
   if (demands.events_percent > 0) events = std::min(events, current_.events() * demands.events_percent / 100);
   sim::RunLimits own = limits();

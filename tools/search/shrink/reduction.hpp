@@ -55,6 +55,9 @@ class Reduction {
   /// scenario. Returns whether it did so. From now on no larger candidate is accepted.
   bool return_within_input();
 
+  /// From now on no run with more events is accepted.
+  void limit_events(std::uint64_t events) { events_max_ = events; }
+
   /// Of the candidates that were larger than the input, the first with the fewest actions.
   [[nodiscard]] const std::optional<Candidate>& too_large() const { return too_large_; }
 
@@ -97,6 +100,7 @@ class Reduction {
   Task task_;
   Shrunk::Size input_;
   bool may_grow_ = true;  // fewer faults often mean more events, until the load is cut too
+  std::uint64_t events_max_ = ~std::uint64_t{0};
   bool needs_mutants_;
   bool has_begun_ = false;
   Candidate current_;

@@ -106,6 +106,20 @@ std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Rec
   return best;
 }
 
+/// Gives a result that is still long, or depends on its seed, to the last passes.
+void improve(BestOfSeeds& best, const ShrinkRequest& request, const Recorded& found, const Wanted& wanted) {
+  const sim::Backend& backend = found.backend();
+  if (best.candidate.is_ideal() || !backend.can_fork || !backend.reruns_are_cheap() || found.failure.death == hang)
+    return;
+  wanted.budget().add_reserve();
+  Reduction reduction(found, request, wanted, found.size);
+  reduction.offer(best.candidate);
+  reduction.set_current(best.candidate);
+  run_last_passes(reduction);
+  best.candidate = reduction.best().value_or(best.candidate);
+  if (!best.candidate.is_within(best.before)) best.before = found.size;
+}
+
 void describe_seeds(const Candidate& candidate, Shrunk& report) {
   const Candidate::Seeds& others = candidate.others;
   report.rare = candidate.is_rare();
@@ -172,7 +186,8 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
   else
     budget.reserve_time();
   const Wanted wanted(request, found, budget);
-  if (const std::optional<BestOfSeeds> best = best_of_seeds(request, found, wanted)) {
+  if (std::optional<BestOfSeeds> best = best_of_seeds(request, found, wanted)) {
+    improve(*best, request, found, wanted);
     write_minimized(*best, found, wanted, report);
   } else {
     report.outcome = Shrunk::Outcome::not_shrunk;

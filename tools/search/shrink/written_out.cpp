@@ -18,6 +18,7 @@
 #include "sim/language/text_values.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/search/executor/run_here.hpp"
+#include "tools/search/shrink/fault_list.hpp"
 #include "tools/search/shrink/passes.hpp"
 #include "tools/search/shrink/schedule.hpp"
 
@@ -77,11 +78,6 @@ void rename_in(Json& value, const std::map<std::string, std::string>& names) {
     at = end;
   }
   value = renamed;
-}
-
-void sort_by_start(Json& lines) {
-  const auto at = [](const Json& line) { return duration_in(line, "at").value_or(Duration(0)); };
-  std::stable_sort(lines.begin(), lines.end(), [&](const Json& a, const Json& b) { return at(a) < at(b); });
 }
 
 /// One variation of a run, with default choices. The same number gives the same variation.

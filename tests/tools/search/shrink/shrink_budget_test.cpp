@@ -79,7 +79,7 @@ TEST_CASE("a budget that runs out gives the same file with any number of jobs") 
   std::vector<std::string> results;
   for (const char* jobs : {"1", "3"}) {
     Json report = Json::parse(orrery({"shrink", file, "-o", small, "--jobs", jobs, "--time", "4s", "--json"}).out);
-    NEEDS(need::Need{report.at("timed_out") == false, "a machine that simulates 200,000 events per second"});
+    NEEDS(need::Need{report.at("timed_out") == false, "a machine that simulates 250,000 events per second"});
     CHECK(report.at("events").at("after") <= report.at("events").at("before"));
     report.erase("timing");
     results.push_back(report.dump() + read_file(small).value());

@@ -116,6 +116,24 @@ TEST_CASE("a random search finds few steps where removing steps leaves dozens") 
   CHECK(orrery({"run", small}).status == 0);
 }
 
+TEST_CASE("random changes shorten a run in which several times must change together") {
+  NEEDS(need::no_sanitizer());
+  const Folder folder;
+  const std::string file = folder.write("long.json", R"({"name": "A second failover", "duration": "1.1s",
+    "luck": "quiet", "mutants": ["failover.block_ignored"], "check": ["failover.one_per_block_period"],
+    "system": {"kind": "failover", "nodes": 4, "shards": 2, "fencing": "controller", "recovery_block": "3s"},
+    "faults": [{"at": "0s", "cut": "primary->monitors", "for": "600ms"}, {"at": "600ms", "replace": "n4"}]})");
+  const std::string small = folder.at("small.json");
+  const Ran shrunk = orrery({"shrink", file, "-o", small, "--jobs", "1", "--json"});
+  REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
+  const Json report = Json::parse(shrunk.out);
+  NEEDS(need::Need{report.at("timed_out") == false, "a machine that simulates 250,000 events per second"});
+  CHECK(report.at("events").at("before") > 500);
+  CHECK(report.at("events").at("after") <= 300);
+  CHECK(orrery({"run", small}).status == 0);
+  CHECK(orrery({"run", small, "--set", "mutants=[]", "--expect", "pass"}).status == 0);
+}
+
 TEST_CASE("a file's random choices are made again for each seed that is tried") {
   const Json file = Json::parse(
       R"({"name": "Drift", "system": {"kind": "lease-lock"}, "clock": {"drift_ppm": "-500..500"}, "duration": "1s"})");
