@@ -122,8 +122,10 @@ TEST_CASE("a state that differs from the installed snapshot is reported before i
   Cluster cluster({3, 1, {}, {{"snapshot_every", std::int64_t{2}}, {"keep_entries", std::int64_t{0}}}, {}});
   cluster.elect(0, {1});
   cluster.settle(among({0, 1}));
-  cluster.ask(3, put_command("x", "v"), {0});
-  cluster.settle(among({0, 1, 3}));
+  for (int i = 0; i < 5; ++i) {
+    cluster.ask(3, put_command("x", "v"), {0});
+    cluster.settle(among({0, 1, 3}));
+  }
   cluster.drop();
   cluster.heartbeat(0);
   std::vector<Flight> again;
@@ -131,7 +133,8 @@ TEST_CASE("a state that differs from the installed snapshot is reported before i
     again = cluster.copies(type<InstallSnapshot>());
     cluster.deliver(among({0, 2}));
   }
-  REQUIRE(cluster.server(2).applied_index == LogIndex{2});
+  REQUIRE(again.size() == 1);
+  REQUIRE(cluster.server(2).applied_index == cluster.server(0).snapshots->last_index);
   REQUIRE(cluster.broken() == "");
   ++cluster.memory(2).machine.sessions_opened;
   cluster.put(again);
