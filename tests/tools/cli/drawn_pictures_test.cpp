@@ -12,6 +12,7 @@
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
@@ -217,6 +218,15 @@ TEST_CASE("the sheet of a scenario with variants uses the first variant") {
   CHECK_MESSAGE(ran.status == 0, ran.err);
   CHECK(has(ran.err, "swim-suspicion-refute.json#suspicion"));
   CHECK(has(read_file(folder.at("s.html")).value_or(""), "By whom is it suspected when"));
+}
+
+TEST_CASE("the diagram of a tiny counterexample has the reply that was sent too early") {
+  const Folder folder;
+  const Ran ran = orrery(
+      {"fuzz", folder.write("broken.json", broken_scenario), "--jobs", "1", "--out", folder.at("out"), "--json"});
+  REQUIRE(ran.status == 1);
+  const std::string name = nlohmann::json::parse(ran.out).at("groups").at(0).at("diagram");
+  CHECK(has(read_file(folder.at("out/" + name)).value(), "the whole run of"));
 }
 
 }  // namespace orrery::tools::drawn_pictures_test

@@ -157,8 +157,13 @@ bool draw_reproduction(const std::string& text, std::span<const System* const> s
   std::vector<Subject> subjects;
   subjects.push_back({group.reproduction.file, std::move(recorded.recording)});
   DrawingWords words;
-  if (recorded.result.outcome == sim::RunOutcome::violation)
-    words.view = traffic::has_packets(subjects.front().recording.trace.header) ? "requests" : "past";
+  if (recorded.result.outcome == sim::RunOutcome::violation) {
+    // The causal past of a violation may lack part of the story, such as a reply that was sent too early.
+    constexpr std::uint64_t events_to_draw_whole = 60;
+    const bool is_tiny = group.reproduction.shrunk && recorded.result.events <= events_to_draw_whole;
+    words.view = is_tiny ? "space-time" : "past";
+    if (traffic::has_packets(subjects.front().recording.trace.header)) words.view = "requests";
+  }
   draw_to(path, drawing_of(&scenario, words), subjects, nullptr);
   return true;
 }

@@ -35,8 +35,8 @@ namespace orrery::tools {
 /// do. False for scenarios that depend on their seed, since another build may make different random choices.
 [[nodiscard]] bool is_mended(const std::string& file, std::span<const System* const> systems);
 
-/// Draws the scenario's run, or the causal past of its violation. A run that crashes its process or hangs is not
-/// repeated here; then this writes nothing and returns false.
+/// Draws the scenario's run or, unless that is tiny, the causal past of its violation. A run that crashes its process
+/// or hangs is not repeated here; then this writes nothing and returns false.
 bool draw_reproduction(const std::string& text, std::span<const System* const> systems, const sim::Strategy& strategy,
                        const campaign::Group& group, const std::string& path);
 
