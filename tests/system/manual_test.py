@@ -11,7 +11,7 @@ A comment on the line before a block, such as <!-- test: needs=seccomp status=1 
 
     file=PATH      write the block to this file
     excerpt=PATH   the block must occur in this file
-    needs=WHAT     skip the rest of the page without it: "seccomp", "mounts" or a program; may be repeated
+    needs=WHAT     skip the rest of the page without it: "seccomp", "mounts", "no-sanitizer" or a program; repeatable
     status=N       the exit status of the block's last command; all others must exit with 0
 
 --update rewrites the output that differs in blocks without a "..." line. The other blocks must be edited by hand.
@@ -110,6 +110,8 @@ def require(need: str, orrery: pathlib.Path) -> None:
         needs.seccomp(orrery)
     elif need == "mounts":
         needs.mounts(orrery)
+    elif need == "no-sanitizer":  # for output that changes if a limit on CPU time is reached
+        needs.no_sanitizer(orrery)
     else:
         needs.program(need)
 
