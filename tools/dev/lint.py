@@ -8,6 +8,7 @@ every new file that has changed since that commit.
 """
 
 import concurrent.futures
+import itertools
 import json
 import os
 import pathlib
@@ -15,6 +16,7 @@ import re
 import shlex
 import subprocess
 import sys
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from changed_tests import changed_files
@@ -22,6 +24,8 @@ from changed_tests import changed_files
 BASE = "8385e27"  # the last commit before these checks
 # Each assertion of a test doubles the paths through it, so on tests the static analyzer follows fewer calls.
 SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
+# The analyzer follows pointers through gigabytes of small objects, which is faster in transparent huge pages.
+HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=268435456"}
 CPP = (".cpp", ".hpp")
 KIT = "tools/teach/labs/kit/"  # its solutions are built next to the framework
 
@@ -105,7 +109,8 @@ def tidy(unit: Unit) -> dict[str, list[str]]:
     """Returns the findings of each file of the unit."""
     depth = SHALLOW_ANALYSIS if unit.files[0].startswith("tests/") else []
     done = subprocess.run(["clang-tidy", "--quiet", str(unit.source), "--", *unit.flags, *depth],
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+                          env={**HUGE_PAGES, **os.environ}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          check=False)
     said = done.stdout
     findings: dict[str, list[str]] = {path: [] for path in unit.files}
     for place, rest in re.findall(r"^([^\s:]+)(:\d+:\d+: (?:warning|error): .*)$", said, re.MULTILINE):
@@ -119,10 +124,33 @@ def tidy(unit: Unit) -> dict[str, list[str]]:
     return findings
 
 
-def tidy_all(paths: list[str], folder: str) -> dict[str, list[str]]:
-    """Returns the findings of each file."""
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count() or 1) as pool:
-        return {path: lines for found in pool.map(tidy, units_of(folder, paths)) for path, lines in found.items()}
+def cpp_findings(paths: list[str], folder: str) -> Iterator[list[str]]:
+    """Yields the findings of each C++ file as soon as its unit is analyzed, and reports progress on stderr."""
+    # Code that is built in other projects includes Orrery's headers by the paths that those projects use.
+    others = ("tools/cli/templates/project/", "tests/outside/", "tests/data/")
+    sources = [path for path in paths if path.endswith(CPP) and not path.startswith(others)]
+    checked = 0
+    pool = concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1))
+    try:
+        for done in concurrent.futures.as_completed([pool.submit(tidy, unit) for unit in units_of(folder, sources)]):
+            yield from done.result().values()
+            checked += len(done.result())
+            print(f"orrery: clang-tidy has checked {checked} of {len(sources)} files", file=sys.stderr)
+    finally:
+        pool.shutdown(cancel_futures=True)
+
+
+def script_findings(paths: list[str]) -> Iterator[list[str]]:
+    """Yields the findings of each Python or shell script."""
+    for path in paths:
+        if is_script(path, "python"):
+            output = output_of("flake8", path, check=False)
+            if not path.startswith("tests/"):
+                output += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
+                                    "--no-error-summary", path, check=False)
+            yield output.splitlines()
+        elif is_script(path, "bash"):
+            yield output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
 
 
 def format_findings() -> list[str]:
@@ -138,25 +166,15 @@ def main() -> int:
     added = added_files()
     if sys.argv[2:]:
         added = sorted(set(added).intersection(changed_files(sys.argv[2])))
-    # Code that is built in other projects includes Orrery's headers by the paths that those projects use.
-    others = ("tools/cli/templates/project/", "tests/outside/", "tests/data/")
-    sources = [path for path in added if path.endswith(CPP) and not path.startswith(others)]
-    findings = tidy_all(sources, sys.argv[1])
-    python = [path for path in added if is_script(path, "python")]
-    for path in python:
-        said = output_of("flake8", path, check=False)
-        if not path.startswith("tests/"):
-            said += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
-                              "--no-error-summary", path, check=False)
-        findings[path] = said.splitlines()
-    for path in (path for path in added if is_script(path, "bash")):
-        findings[path] = output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
-    findings["changed lines"] = format_findings()
-    for lines in findings.values():
-        for line in lines:
-            print(line)
-    failed = sum(1 for lines in findings.values() if lines)
-    print(f"{len(findings) - failed} passed, {failed} failed")
+    passed = failed = 0
+    # The quick checks come first, and findings are printed at once: clang-tidy can take more than an hour.
+    for findings in itertools.chain([format_findings()], script_findings(added), cpp_findings(added, sys.argv[1])):
+        if findings:
+            print(*findings, sep="\n", flush=True)
+            failed += 1
+        else:
+            passed += 1
+    print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
 
