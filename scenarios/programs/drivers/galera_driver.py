@@ -4,7 +4,7 @@ import contextlib
 from collections.abc import Iterator
 from typing import Any
 
-import pymysql  # type: ignore
+import pymysql
 
 from orrery_kit import Driver, Rejected, Unavailable
 

@@ -3,7 +3,7 @@
 import socket
 from typing import Any
 
-import redis  # type: ignore
+import redis
 
 from orrery_kit import Rejected
 from redis_driver import OPTIONS, Redis, connect, digest

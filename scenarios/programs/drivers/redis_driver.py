@@ -2,9 +2,9 @@
 
 from typing import Any
 
-import redis  # type: ignore
-from redis.backoff import NoBackoff  # type: ignore
-from redis.retry import Retry  # type: ignore
+import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
 
 from orrery_kit import Driver, Rejected, Step, Unavailable
 
