@@ -123,8 +123,11 @@ class Schema {
         return one_of({number("integer", 0), words({"minority"})});
       case Value::clients:
         return one_of({number("integer", 1), reference("name"), list_of(reference("name"), false)});
-      case Value::servers:
-        return one_of({number("integer", 1), list_of(reference("name"), false), map_of(reference("text"))});
+      case Value::servers: {
+        // An empty command stands for the image's own, and null removes the node.
+        const Json command = one_of({Json{{"type", "string"}}, reference("instead")});
+        return one_of({number("integer", 1), list_of(reference("name"), false), map_of(command)});
+      }
       case Value::system_kind:
         return one_of({Json{{"enum", kinds_}}, matching(kKindPattern)});
       case Value::workload_kind:

@@ -37,6 +37,8 @@ GOOD = [
      '"n1.x#1", "to": "1ms"}],'),
     '"faults": [{"at": "1s", "op": "put x 1", "client": "c1"}],',
     '"system": {"kind": "another-one", "whatever": [1]}, "check": ["another.claim", "linearizable"],',
+    '"system": {"kind": "programs", "nodes": {"a": "", "b": {"pick": ["true", "false"]}}, "image": "redis"},',
+    '"variants": {"fewer": {"system": {"nodes": {"b": null}}}},',
     ('"workload": [{"kind": "kv", "rate": "0.5/ms"}, {"clients": "me", "ops": [{"op": ["put", "a b", '
      '"1"], "expect": "ok | fail no"}]}],'),
     '"check": ["raft", {"claim": "raft", "within": "500ms"}, {"id": "a", "never": "count(leader) == 2"}],',
@@ -74,6 +76,7 @@ BAD = [
     '"system": {"kind": "raft", "heartbeat": 50},',
     '"system": {"kind": "raft", "hartbeat": "50ms"},',
     '"system": {"kind": "raft", "nodes": 0},',
+    '"system": {"kind": "programs", "nodes": {"a": 1}},',
     '"network": {"loss": 1.5},',
     '"network": {"latency": "1ms-5ms"},',
     '"network": {"los": 0.1},',
