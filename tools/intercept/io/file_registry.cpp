@@ -68,6 +68,7 @@ std::shared_ptr<File> FileRegistry::identify(Kernel& kernel, Descriptor duplicat
   if (is_random_device(status)) return std::make_shared<RandomDevice>(std::move(duplicate), status);
   // Anonymous files have no type, or on some kernels that of an empty regular file.
   if ((status.st_mode & S_IFMT) == 0 || (S_ISREG(status.st_mode) && status.st_size == 0)) {
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.Move): streams.open() takes the descriptor only if it returns a file
     const std::string name = link_target(fmt::format("/proc/self/fd/{}", duplicate.get()));
     if (name.starts_with("anon_inode:")) status.st_mode = 0;
     if (name == "anon_inode:[eventpoll]") return identify_epoll(std::move(duplicate), status);
