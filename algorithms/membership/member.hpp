@@ -76,13 +76,14 @@ struct MemberState {
   std::uint32_t sent = 0;    ///< messages, in this period
   std::uint32_t tried = 0;   ///< the last place in `founders` or in `view` that was asked to connect
   bool in_period = false;
+  bool awaits_list = false;  ///< it requested a full membership list after a refutation, and none has arrived yet
   Probe probe;
   ProbeOrder order;
   Rumours rumours;
   std::vector<Suspicion> suspicions;
   std::vector<Relay> relays;
   ORRERY_DESCRIBE_AS("SwimMemberState", MemberState, role, incarnation, view, present, dead, health, number, sent,
-                     tried, in_period, probe, order, rumours, suspicions, relays);
+                     tried, in_period, awaits_list, probe, order, rumours, suspicions, relays);
 };
 
 class Member final : public ProcessOf<Member, MemberWire> {

@@ -11,6 +11,7 @@ namespace orrery::membership {
 
 namespace {
 constexpr Site site_farewell("swim.farewell");
+constexpr Site site_list_request("swim.list_request");
 }  // namespace
 
 void Member::forget_others(Context& context) {
@@ -41,6 +42,12 @@ NodeId Member::next_contact() {
 
 void Member::look_for_others(Context& context) {
   const bool joining = state.role == MemberRole::joining;
+  // The request after a refutation may have been lost, or its receiver may be gone. Without `push_pull`, nothing else
+  // would bring the updates that this member has missed. A joining member repeats its request below anyway.
+  if (const auto& others = state.order.members; state.awaits_list && !joining && !others.empty()) {
+    const NodeId other = others[context.pick(site_list_request, static_cast<std::uint32_t>(others.size()))];
+    say(context, other, Join{whole_view()});
+  }
   if (const NodeId contact = next_contact(); contact != no_node) say(context, contact, Join{whole_view()});
   context.set_timer(timers::connect, joining ? options().period : options().reconnect);
 }
@@ -53,6 +60,7 @@ void Member::on(Context& context, NodeId from, const Join& join) {
 
 void Member::on(Context& context, NodeId from, const Welcome& welcome) {
   if (!takes_part()) return;
+  state.awaits_list = false;
   hear(context, from, welcome.updates, true);
   if (state.role != MemberRole::joining) return;
   state.role = MemberRole::member;

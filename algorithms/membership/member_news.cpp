@@ -47,6 +47,7 @@ void Member::hear_of_self(Context& context, NodeId from, const Update& update) {
   context.observe(Refuted{state.incarnation});
   // Who was taken for dead may have been out for longer than news lives.
   say(context, from, Join{whole_view()});
+  state.awaits_list = !wrong(SwimMutant::list_requested_once);
 }
 
 void Member::raise(Context& context, Incarnation above) {

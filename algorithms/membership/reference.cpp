@@ -93,6 +93,7 @@ struct Rules {
       merge(join->updates);
       owed.send(exchanges_lists, from, Welcome{list()});
     } else if (const auto* welcome = event.brings<Welcome>()) {
+      me.needs_list = false;
       merge(welcome->updates);
       if (!std::exchange(me.welcomed, true)) owed.wake(exchanges_lists, timers::connect, now + options.reconnect);
     }
@@ -260,6 +261,7 @@ struct Rules {
     owed.write(lives_by_its_journal, Lived{me.incarnation, true});
     spread({self, me.incarnation, alive, self});
     owed.send(exchanges_lists, from, Join{list()});
+    me.needs_list = true;
   }
 
   /// Lifeguard: each independent confirmation, up to this many, shortens the suspicion timeout.
@@ -373,9 +375,10 @@ struct Rules {
   }
 
   /// Contacts one node at a time: the founders until it is welcomed, then dead members and founders that it has never
-  /// heard from.
+  /// heard from. A member that still needs a list also requests it from a random member.
   void reconnect() {
     owed.wake(exchanges_lists, timers::connect, now + (me.welcomed ? options.reconnect : options.period));
+    if (me.needs_list && me.welcomed && me.members > 1) owed.send(exchanges_lists, choose({}), Join{list()});
     for (std::uint32_t i = 1; i <= config.node_count; ++i) {
       const NodeId other{(me.contact.value + i) % config.node_count};
       const Standing standing = of(other).standing;

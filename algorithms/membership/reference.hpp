@@ -74,6 +74,7 @@ struct Member {
   Incarnation incarnation{};
   bool inside = false;
   bool welcomed = false;      ///< it has received a membership list, or is a founder
+  bool needs_list = false;    ///< it has refuted a suspicion since it last received a membership list
   std::vector<Known> known;   ///< by node; itself stays unknown
   std::uint32_t members = 1;  ///< itself and those that it considers alive or suspect
   std::uint32_t dead = 0;

@@ -78,7 +78,8 @@ std::span<const ClaimInfo> swim_rule_infos() {
       rule_claim("swim.exchanges_lists", "A member that may have missed updates gets the full list",
                  "A member sends its full membership list to a member that requests it, to an unknown sender, to one "
                  "that tells it that it is suspected or dead, to each dead member in turn, and, with the option "
-                 "`push_pull`, to a random member."),
+                 "`push_pull`, to a random member. After a refutation, it sends the list to a random member once every "
+                 "`reconnect` until it gets a list in reply."),
       rule_claim("swim.gossips", "Gossip is sent while there are updates",
                  "Once every `gossip_interval`, a member sends its pending updates, if it has any, to `gossip_nodes` "
                  "distinct members (as in HashiCorp's memberlist).",

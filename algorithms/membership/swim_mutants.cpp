@@ -61,6 +61,9 @@ std::vector<MutantSpec> swim_mutant_specs() {
        "swim.suspects_the_silent", "invented for Orrery; it confuses two similar message types"},
       {"swim.denial_not_written", "the incarnation number of a refutation is not written to disk",
        "swim.lives_by_its_journal", "invented for Orrery, not taken from a bug report"},
+      {"swim.list_requested_once",
+       "after a refutation, a member requests the full membership list once, even if no reply arrives",
+       "swim.exchanges_lists", "a bug that Orrery's own SWIM implementation once had"},
   };
 }
 

@@ -33,6 +33,7 @@ enum class SwimMutant : std::uint8_t {
   health_never_recovers,
   any_word_saves,
   denial_not_written,
+  list_requested_once,
 };
 
 [[nodiscard]] std::vector<MutantSpec> swim_mutant_specs();

@@ -21,7 +21,9 @@ std::span<const OptionSpec> swim_option_specs() {
              "how probe targets are chosen: round-robin, at random, or round-robin in the same order for all members"),
       option("lambda", &O::lambda, "each update is sent lambda * ceil(ln(members + 1)) times", 1, 100),
       option("piggyback", &O::piggyback, "maximum number of updates that are piggybacked on one message", 1, 1000),
-      option("reconnect", &O::reconnect, "how often a member tries to contact one of the dead members"),
+      option("reconnect", &O::reconnect,
+             "how often a member tries to contact one of the dead members, and repeats an unanswered request for the "
+             "membership list"),
       option("local_health", &O::local_health,
              "a member whose own probes keep failing assumes that it may be the slow one, and lengthens its timeouts "
              "(from Lifeguard, an extension of SWIM)"),

@@ -67,6 +67,23 @@ TEST_CASE("two halves that have buried each other find together again") {
   CHECK(reached(result, "swim.accuracy"));
 }
 
+TEST_CASE("a member that was considered dead requests the membership list until it gets one") {
+  // n2's restart is old news when n3 resumes, and n3's first requests are lost.
+  const std::string faults = R"("duration": "150s", "budget": {"nodes": 2},
+      "faults": [{"at": "1s", "pause": "n3", "for": "45s"}, {"at": "20s", "crash": "n2", "for": "100ms"},
+                 {"at": "1s", "drop": "Join all->n3", "for": "55s"}, {"at": "1s", "drop": "Join n3->all", "for": "55s"}])";
+  const auto run_with = [&](const std::string& more) {
+    const std::string text =
+        R"({"name": "story", "luck": "quiet", "system": {"kind": "swim", "nodes": 4}, )" + faults + ", " + more + "}";
+    return sim::run(scenario::load("story.json", text, catalog()).front(), 1);
+  };
+  const auto result = run_with(R"("check": ["swim"])");
+  CHECK(end_of_members(result) == "pass");
+  CHECK(reached(result, "swim.dissemination"));
+  CHECK(end_of_members(run_with(R"("check": ["swim.dissemination"], "mutants": ["swim.list_requested_once"])")) ==
+        "swim.dissemination");
+}
+
 TEST_CASE("a spare that joins is a member for all, and one that leaves is not suspected") {
   const auto result = sim::run(member_story(R"("nodes": 4, "spares": 1)",
                                             R"("faults": [{"at": "5s", "op": "join", "client": "admin", "to": "spare1"},
