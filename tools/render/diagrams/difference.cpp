@@ -35,12 +35,12 @@ struct NodeEvent {
 
 class Telling {
  public:
-  explicit Telling(const TraceFile& trace) : trace_(trace), events_(trace.header.nodes.size()) {
+  Telling(const TraceFile& trace, const Comparison& comparison) : trace_(trace), events_(trace.header.nodes.size()) {
     std::vector<std::string> last_role(events_.size());
     for (std::size_t i = 0; i < trace.records.size(); ++i) {
       const TraceRecord& record = trace.records[i];
       if (const auto* sent = std::get_if<Sent>(&record.what)) sent_[sent->message] = i;
-      if (!record.node) continue;
+      if (!record.node || (!comparison.violations && std::holds_alternative<ClaimViolated>(record.what))) continue;
       if (const auto* face = std::get_if<FaceChanged>(&record.what)) {
         std::string role = face->role.empty() ? std::string() : face->role + rank_of(*face);
         std::string& last = last_role[*record.node];
@@ -208,8 +208,8 @@ bool differ(const std::vector<Field>& a, const std::vector<Field>& b, Difference
     }
     // One run does something that the other does not, or something else.
     into.field = i < a.size() ? a[i].name : b[i].name;
-    into.a.value = i < a.size() ? a[i].value : "nothing";
-    into.b.value = i < b.size() ? b[i].value : "nothing";
+    into.a.value = i < a.size() ? a[i].value : std::string(missing_field);
+    into.b.value = i < b.size() ? b[i].value : std::string(missing_field);
     if (i < a.size() && i < b.size()) {
       into.field = "the next event";
       into.a.value = a[i].name + " " + a[i].value;
@@ -283,8 +283,8 @@ auto when(const Difference& difference) {
 }  // namespace
 
 std::optional<Difference> first_difference(const TraceFile& a, const TraceFile& b, const Comparison& comparison) {
-  const Telling telling_a(a);
-  const Telling telling_b(b);
+  const Telling telling_a(a, comparison);
+  const Telling telling_b(b, comparison);
   std::optional<Difference> first;
   const auto consider = [&first](std::optional<Difference> found) {
     if (found && (!first || when(*found) < when(*first))) first = std::move(found);

@@ -5,11 +5,15 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/render/diagrams/records.hpp"
 
 namespace orrery::diagrams {
+
+// The value on the side whose event has no such field, because it does less than the other run's.
+inline constexpr std::string_view missing_field = "nothing";
 
 struct Difference {
   // One run's side of it.
@@ -28,7 +32,8 @@ struct Difference {
 };
 
 struct Comparison {
-  bool times = true;  // false: when things happened is no difference
+  bool times = true;       // false: when things happened is no difference
+  bool violations = true;  // false: a violation that only one run reports is no difference
 };
 
 // The difference that happened first, or nothing. Nodes are matched by name; numbers of messages and of events are no

@@ -33,8 +33,9 @@ bool is_before(const diagrams::Difference& difference, std::uint64_t violating_e
     return side.present && side.event < violating_event;
   };
   if (is_earlier(difference.a) || is_earlier(difference.b)) return true;
-  const bool is_the_violation = difference.field == "violated" || difference.a.value.starts_with("violated ");
-  return difference.a.present && difference.b.present && difference.a.event == difference.b.event && !is_the_violation;
+  // A violation ends the run in the middle of its event, for example before a client invokes its next operation.
+  const bool ends_early = difference.a.value == diagrams::missing_field;
+  return difference.a.present && difference.b.present && difference.a.event == difference.b.event && !ends_early;
 }
 
 }  // namespace
@@ -48,7 +49,7 @@ diagrams::Recording with_fall(const sim::Plan& plan, const RunSpec& spec, diagra
   std::vector<TraceRecord>& records = longer.records;
   std::erase_if(records, is_property_check);
   // The digests of a run and of a longer one cannot be compared, so their records are.
-  if (const auto difference = diagrams::first_difference(fallen, longer);
+  if (const auto difference = diagrams::first_difference(fallen, longer, {.violations = false});
       difference && fall != fallen.records.end() && is_before(*difference, fall->event))
     throw_nondeterminism(plan, spec, *difference);
   const auto is_end = [](const TraceRecord& record) { return std::holds_alternative<diagrams::RunEnded>(record.what); };

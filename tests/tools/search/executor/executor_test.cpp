@@ -1,7 +1,9 @@
 // The executor's outputs describe the run whose result it returns, and a repeated run is compared with the first.
 #include "tools/search/executor/executor.hpp"
 
+#include <algorithm>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include <doctest/doctest.h>
@@ -112,6 +114,33 @@ TEST_CASE("the continuation of a run for a diagram must begin like the run") {
   };
   CHECK(continued_by(scenario.plan) == "none");
   CHECK(continued_by(planted_with("canary").plan).find("first difference: face.broken of n") != std::string::npos);
+}
+
+TEST_CASE("the continuation may do more in the event of the violation, but not less") {
+  const sim::Plan plan = planted_with("claim").plan;
+  const RunSpec spec = spec_of(plan, failing_seed());
+  trace::TraceFile failed = recorded_run(plan, spec).recording.trace;
+  // A linearizability violation can name another client than the one whose event reveals it.
+  const auto violation = std::ranges::find_if(failed.records, [](const trace::TraceRecord& record) {
+    return std::holds_alternative<trace::ClaimViolated>(record.what);
+  });
+  REQUIRE(violation != failed.records.end());
+  const std::uint64_t event = violation->event;
+  violation->node = 1 - violation->node.value();
+  const auto with_more = [event](trace::TraceFile trace) {
+    const auto last = std::find_if(trace.records.rbegin(), trace.records.rend(), [&](const auto& record) {
+      return record.event == event && record.node && !std::holds_alternative<trace::ClaimViolated>(record.what);
+    });
+    REQUIRE(last != trace.records.rend());
+    trace.records.insert(last.base(),
+                         {event, last->time, last->node, {}, trace::OperationStep{"next", "get k", {}, {}}});
+    return trace;
+  };
+  const trace::TraceFile longer = recorded_run(unjudged(plan), spec).recording.trace;
+  CHECK(nondeterminism_in([&] { static_cast<void>(with_fall(plan, spec, with_more(longer), failed)); }) == "none");
+  CHECK(nondeterminism_in([&] {
+          static_cast<void>(with_fall(plan, spec, longer, with_more(failed)));
+        }).find("two runs differ") != std::string::npos);
 }
 
 TEST_CASE("commands that repeat a run in one process report a difference") {
