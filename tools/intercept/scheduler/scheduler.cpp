@@ -324,6 +324,7 @@ bool Scheduler::handle_stop(Thread& thread) {
       wake(add_child(kernel_, thread));
       return false;
     case Tracee::Stop::executed:
+      kernel_.log.record(kernel_, thread, thread.call.request, 0);
       after_exec(kernel_, thread);
       return true;
     case Tracee::Stop::exiting:

@@ -120,6 +120,9 @@ void SyscallLog::record_boundary(const Kernel& kernel, Thread& thread) const {
   if (!is_on() || !thread.tracee.is_leaving_call()) return;
   const auto result = static_cast<std::int64_t>(thread.tracee.load_registers().rax);
   const SyscallRequest request = thread.tracee.request();
+  // Whether a thread stops here after a successful execve() depends on whether CPUID is intercepted, which the first
+  // execve() of a simulator finds out. The scheduler records that call at the stop that always precedes this one.
+  if (result == 0 && (request.number == SYS_execve || request.number == SYS_execveat)) return;
   // A restart here is the watchdog's doing, and depends on real time.
   if (request.number >= 0 && !is_restart_code(result)) append(kernel, thread, request, result);
 }

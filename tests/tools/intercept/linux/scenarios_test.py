@@ -233,6 +233,14 @@ class Determinism(Case):
         self.passes(scenario_of({"n1": f"exec python3 -c '{program}'"}), ORRERY_SYSCALL_LOG=str(log))
         self.assertTrue("mmap(0x0, 0x7b000," in log.read_text(encoding="utf-8"))
 
+    def test_the_system_call_log_has_each_execve_once(self) -> None:
+        log = self.directory / "calls.log"
+        self.passes(scenario_of({"n1..n2": "exec /usr/bin/env /bin/true"}), ORRERY_SYSCALL_LOG=str(log))
+        lines = log.read_text(encoding="utf-8").splitlines()
+        for node in ("n1", "n2"):
+            own = [line for line in lines if line.startswith(f"{node} ") and " execve(" in line]
+            self.assertEqual([line.rsplit(" = ", 1)[1] for line in own], ["0", "0"], own)
+
     def test_the_system_call_log_is_appended_to_and_leaves_the_digest_alone(self) -> None:
         scenario, log = scenario_of({"n1": "echo hello; sleep 1; echo again"}), self.directory / "calls.log"
         log.write_text("an earlier line\n", encoding="utf-8")
