@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstdint>
+#include <iterator>
+#include <numeric>
 
 namespace orrery::diagrams {
 namespace {
@@ -19,28 +22,31 @@ constexpr int kAdvanceBeyondAscii = 900;
 constexpr double kBoldFactor = 1.07;
 
 [[nodiscard]] bool is_continuation(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
+[[nodiscard]] bool is_capital(char letter) { return std::isupper(static_cast<unsigned char>(letter)) != 0; }
 
 }  // namespace
 
 double text_width(std::string_view text, double size, bool bold) {
-  int thousandths = 0;
+  std::int64_t thousandths = 0;
   for (const char byte : text) {
     const auto code = static_cast<unsigned char>(byte);
     if (is_continuation(byte)) continue;
     thousandths += code >= 32 && code < 127 ? kAdvance[code - 32U] : kAdvanceBeyondAscii;
   }
-  return thousandths * size / 1000.0 * (bold ? kBoldFactor : 1.0);
+  return static_cast<double>(thousandths) * size / 1000.0 * (bold ? kBoldFactor : 1.0);
 }
 
 std::string fit_text(std::string_view text, double width, double size, bool bold) {
   if (text_width(text, size, bold) <= width) return std::string(text);
   static constexpr std::string_view kEllipsis = "\xE2\x80\xA6";
   const double room = width - text_width(kEllipsis, size, bold);
-  std::size_t length = text.size();
-  while (length > 0 && (text_width(text.substr(0, length), size, bold) > room ||
-                        (length < text.size() && is_continuation(text[length])))) {
-    --length;
+  // A binary search for the longest prefix that fits, because a label can hold a value of megabytes.
+  std::size_t length = 0;
+  for (std::size_t too_long = text.size(); too_long - length > 1;) {
+    const std::size_t middle = std::midpoint(length, too_long);
+    (text_width(text.substr(0, middle), size, bold) > room ? too_long : length) = middle;
   }
+  while (length > 0 && is_continuation(text[length])) --length;
   while (length > 0 && text[length - 1] == ' ') --length;
   return std::string(text.substr(0, length)) + std::string(kEllipsis);
 }
@@ -71,18 +77,20 @@ std::string brief_text(const std::string& label) {
   std::string out;
   std::size_t brackets = 0;
   bool skipping = false;  // the words of an entry
+  std::size_t end = 0;    // of the last word that was examined
   for (std::size_t at = 0; at < label.size();) {
     const char c = label[at];
-    std::size_t end = at;
-    while (end < label.size() && std::isalpha(static_cast<unsigned char>(label[end])) != 0) ++end;
-    std::string capitals;
-    for (std::size_t i = at; i < end; ++i)
-      if (std::isupper(static_cast<unsigned char>(label[i])) != 0) capitals += label[i];
-    if (brackets == 0 && std::isupper(static_cast<unsigned char>(c)) != 0 && capitals.size() >= 2 &&
-        end - at > capitals.size()) {
-      out += capitals;
-      at = end;
-      continue;
+    // If a word cannot be abbreviated from its first capital letter on, it cannot be from a later one either.
+    if (brackets == 0 && at >= end && is_capital(c)) {
+      end = at;
+      while (end < label.size() && std::isalpha(static_cast<unsigned char>(label[end])) != 0) ++end;
+      std::string capitals;
+      std::ranges::copy_if(std::string_view(label).substr(at, end - at), std::back_inserter(capitals), is_capital);
+      if (capitals.size() >= 2 && end - at > capitals.size()) {
+        out += capitals;
+        at = end;
+        continue;
+      }
     }
     if (c == '[') ++brackets;
     if (c == ']' && brackets > 0) --brackets;

@@ -28,6 +28,13 @@ TEST_CASE("a text that does not fit ends in an ellipsis and never inside a chara
   CHECK(text_width(fit_text("AppendEntries T2 [2:noop]", 60, 9), 9) <= 60);
 }
 
+TEST_CASE("a label of megabytes is measured and cut like a short one") {
+  const std::string value(3'000'000, 'W');
+  CHECK(text_width(value, 10) == doctest::Approx(28'320'000));
+  CHECK(fit_text(value, 40, 10) == "WWW\xE2\x80\xA6");
+  CHECK(brief_text("AppendEntries " + value) == "AE " + value);
+}
+
 TEST_CASE("lines are broken between words and at newlines") {
   CHECK(wrap_text("one two three", 40, 10) == std::vector<std::string>{"one two", "three"});
   CHECK(wrap_text("one\ntwo", 400, 10) == std::vector<std::string>{"one", "two"});
