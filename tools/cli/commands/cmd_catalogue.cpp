@@ -12,6 +12,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/targets.hpp"
 #include "tools/cli/commands/command.hpp"
@@ -66,6 +67,8 @@ void print_site_problems(const CatalogueMade& made, std::ostream& err) {
   if (!made.failed.empty())
     err << fmt::format("{} could not be shown; the pages show a notice instead\n",
                        counted(made.failed.size(), "scenario"));
+  for (const std::string& target : made.unexpected_targets)
+    err << fmt::format("not as expected: {} run {}\n", program_name(), target);
   if (made.unexpected > 0) err << fmt::format("{} did not end as expected\n", counted(made.unexpected, "scenario"));
 }
 

@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <fstream>
 #include <iostream>
 #include <new>
 
@@ -42,15 +43,23 @@ void set_termination_signals(bool handles_them) {
   }
 }
 
+/// In bytes; 0 if /proc is not mounted.
+std::uint64_t address_space_in_use() {
+  std::uint64_t pages = 0;
+  std::ifstream("/proc/self/statm") >> pages;
+  return pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+}
+
 /// Sanitizers report fatal signals themselves, and reserve more address space than any limit allows.
-void set_crash_behavior_and_memory(std::uint64_t memory) {
+void set_crash_behavior_and_memory(const ProcessLimits& limits) {
   if (campaign::has_sanitizer()) return;
   for (const int fatal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT}) std::signal(fatal, SIG_DFL);
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
   rlimit limit{};
-  if (memory == 0 || getrlimit(RLIMIT_AS, &limit) != 0) return;
-  limit.rlim_cur = memory;  // the hard limit stays, for binaries that this process starts
+  if (limits.memory == 0 || getrlimit(RLIMIT_AS, &limit) != 0) return;
+  // The hard limit stays, for binaries that this process starts.
+  limit.rlim_cur = limits.memory + (limits.memory_is_extra ? address_space_in_use() : 0);
   setrlimit(RLIMIT_AS, &limit);
 }
 
@@ -82,7 +91,7 @@ ChildChannel::ChildChannel(ChildState& state, int socket, const CapturedOutput& 
   own_channel = this;
   sim::whereabouts = &state.at;
   set_termination_signals(limits.forwards_signals);
-  set_crash_behavior_and_memory(limits.memory);
+  set_crash_behavior_and_memory(limits);
   dup2(output.descriptor(), STDERR_FILENO);
   if (limits.captures_stdout) dup2(output.descriptor(), STDOUT_FILENO);
 }

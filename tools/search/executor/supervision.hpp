@@ -31,6 +31,7 @@ struct ProcessLimits {
   /// is killed after ten times as long. 0: no limit.
   std::chrono::nanoseconds time{0};
   std::uint64_t memory = 0;         ///< bytes of address space; 0: no limit. Ignored under sanitizers
+  bool memory_is_extra = false;     ///< `memory` is in addition to the address space that the child inherits
   bool (*interrupted)() = nullptr;  ///< polled; once it returns true the work is abandoned
   bool captures_stdout = false;     ///< stderr is always captured
   bool forwards_signals = false;    ///< the child handles SIGINT, SIGTERM and SIGHUP; otherwise it ignores them

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "algorithms/catalog.hpp"
@@ -24,6 +25,11 @@ namespace {
 constexpr std::size_t kRecordMemory = 220;              // without its clock
 constexpr std::size_t kMemoryBeforeSieve = 30'000'000;  // more does not improve a load diagram
 
+bool is_of_message(const trace::TraceRecord& record) {
+  return std::holds_alternative<trace::Sent>(record.what) || std::holds_alternative<trace::Delivered>(record.what) ||
+         std::holds_alternative<trace::Lost>(record.what);
+}
+
 class RecordKeeper {
  public:
   /// `less` is what to keep if the whole trace does not fit.
@@ -35,13 +41,15 @@ class RecordKeeper {
     if (kept_ != KeptOfRun::beginning) keep(record);
   }
   void keep(trace::TraceRecord record) {
-    if (kept_ == KeptOfRun::beginning) return;
+    if (kept_ == KeptOfRun::beginning || (!has_messages_ && is_of_message(record))) return;
     if (kept_ == KeptOfRun::without_clocks) record.clock = std::vector<std::uint64_t>();
     clocks_ += record.clock.size() * sizeof(std::uint64_t);
+    if (const auto* sent = std::get_if<trace::Sent>(&record.what)) contents_ += sent->body.text().size();
     records_.push_back(std::move(record));
-    if (records_.size() * kRecordMemory + clocks_ > memory_) keep_less();
+    if (records_.size() * kRecordMemory + clocks_ > memory_ || contents_ > memory_) keep_less();
   }
   [[nodiscard]] KeptOfRun kept() const { return kept_; }
+  [[nodiscard]] bool has_messages() const { return has_messages_; }
 
  private:
   void keep_less() {
@@ -53,6 +61,11 @@ class RecordKeeper {
     }
     for (trace::TraceRecord& each : records_) each.clock = std::vector<std::uint64_t>();
     clocks_ = 0;
+    if (contents_ > memory_) {
+      std::erase_if(records_, is_of_message);
+      contents_ = 0;
+      has_messages_ = false;
+    }
     if (records_.size() * kRecordMemory <= memory_) return;
     kept_ = KeptOfRun::beginning;
     records_.back() = {records_.back().event, records_.back().time, {}, {}, trace::RunEnded{}};
@@ -63,7 +76,9 @@ class RecordKeeper {
   std::size_t memory_;
   KeptOfRun less_;
   KeptOfRun kept_ = KeptOfRun::all;
-  std::size_t clocks_ = 0;  // memory used by vector clocks
+  bool has_messages_ = true;
+  std::size_t clocks_ = 0;    // memory used by vector clocks
+  std::size_t contents_ = 0;  // memory used by the contents of messages
   std::optional<LoadSieve> sieve_;
 };
 
@@ -72,7 +87,7 @@ BoundedRun kept_run(const sim::Plan& plan, const RunSpec& spec, std::size_t memo
   RecordKeeper keeper(trace, memory, KeptOfRun::without_clocks);
   RecordOutput output([&](trace::TraceRecord record) { keeper.keep(std::move(record)); });
   sim::RunResult result = Executor(silent_process()).run(plan, spec, {&output}).result;
-  return {diagrams::recording_of(std::move(trace)), std::move(result), keeper.kept()};
+  return {diagrams::recording_of(std::move(trace)), std::move(result), keeper.kept(), keeper.has_messages()};
 }
 
 /// Filters the records in the process of the run, so that few have to leave it. An empty message says that some were

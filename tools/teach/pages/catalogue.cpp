@@ -38,7 +38,7 @@ namespace fs = std::filesystem;
 using scenario::JsonValue;
 using scenario::Scenario;
 
-constexpr std::uint64_t kMemoryOfProcess = 900'000'000;  // address space; only about half is ever used
+constexpr std::uint64_t kMemoryOfProcess = 900'000'000;  // the address space that one run may add
 constexpr std::string_view kRefused = "refused: ";       // begins the answer of a job whose scenario can't be shown
 
 std::string page_name_part(const std::string& text) {
@@ -254,6 +254,7 @@ class Catalogue {
       for (const LessonVariant& variant : lesson.variants) {
         const ShownRun& shown = variant.shown;
         made_.unexpected += shown.unexpected;
+        if (shown.unexpected > 0) made_.unexpected_targets.push_back(lesson_target(lesson.file, variant.name));
         made_.notes.insert(made_.notes.end(), shown.notes.begin(), shown.notes.end());
         made_.undrawn.insert(made_.undrawn.end(), shown.undrawn.begin(), shown.undrawn.end());
       }
@@ -264,6 +265,7 @@ class Catalogue {
     WorkerLimits limits;
     limits.workers = wish_.jobs;
     limits.memory = kMemoryOfProcess;
+    limits.memory_is_extra = true;  // a worker inherits every scenario of the site, and the lessons built so far
     limits.second_chance = false;
     limits.fresh = true;
     limits.interrupted = &InterruptWatch::interrupted;

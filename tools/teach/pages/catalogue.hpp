@@ -35,6 +35,8 @@ struct CatalogueMade {
   std::vector<std::string> undrawn;       ///< a line for each figure that Graphviz rejected; its page shows a notice
   std::vector<std::string> notes;         ///< on scenarios, for their authors
   std::vector<std::string> failed;        ///< a line for each variant whose process died; its page has no diagrams
+  /// The variants with a run that did not end as expected, as arguments for `orrery run`.
+  std::vector<std::string> unexpected_targets;
 };
 
 /// Runs each scenario once with its first seed, starting with those in courses, plus the sweep points that its `draw`

@@ -41,7 +41,8 @@ constexpr std::uint32_t kMostRunsOfPoint = 100;
 // These views are uninformative for most runs. A scenario that needs one names it in its `draw`.
 constexpr std::array<std::string_view, 3> kSeldomTelling{"links", "load", "states"};
 
-constexpr std::string_view kCauses = "past";  // the view that follows the vector clocks
+constexpr std::string_view kCauses = "past";               // the view that follows the vector clocks
+constexpr std::string_view kWithoutMessages = "timeline";  // the view for a run whose messages were dropped
 
 std::string sentence_of(const sim::Plan& plan, const sim::RunResult& result) {
   if (!result.violation)
@@ -111,6 +112,8 @@ VariantRuns run_variant(const std::vector<scenario::Scenario>& points, SiteReade
     for (std::size_t i = 1; i < points.size(); ++i)
       runs.unexpected += Executor().run(points[i].plan, spec_of(points[i].plan)).result.as_expected ? 0U : 1U;
   runs.first = bounded_run(first.plan, runs.own);
+  if (!runs.first.has_messages && runs.own.view->name != kWithoutMessages)
+    runs.own = {diagrams::find_view(kWithoutMessages), {}};
   runs.unexpected += runs.first.result.as_expected ? 0U : 1U;
   return runs;
 }
@@ -133,7 +136,7 @@ class LessonRun {
       remark_on(run);
       if (runs_.sweep) add_sweep(*runs_.sweep);
       add_own(run.recording, runs_.own);
-      if (run.kept != KeptOfRun::load) add_others(run, runs_.own);
+      if (run.kept != KeptOfRun::load && run.has_messages) add_others(run, runs_.own);
     }
     if (shown_.questions > 0) shown_.student = add_sheet(run.recording, SheetKind::student);
     if (shown_.questions > 0 && place_.readers == SiteReaders::lecturers)
@@ -172,6 +175,9 @@ class LessonRun {
       shown_.remark =
           fmt::format("This run has too many events to draw, so the diagram shows only its beginning, up to {}.",
                       diagrams::time_text(run.recording.story.end));
+    if (!run.has_messages)
+      shown_.remark += fmt::format("{}The nodes exchange too much data to draw, so the diagram shows no messages.",
+                                   shown_.remark.empty() ? "" : " ");
   }
 
   /// All points in one picture.

@@ -51,6 +51,7 @@ std::string obey(std::string_view job) {
     while (one == 1) {
     }
   if (job == "eat") eat_memory();
+  if (job == "allocate") sink = std::string(std::size_t{256} << 20, 'x').find('y');
   if (job == "throw") throw std::runtime_error("no reason");
   if (job == "throw 3") throw 3;
   if (job == "speak") {
@@ -146,6 +147,26 @@ TEST_CASE("one who eats all memory is out of memory, and the next has all of it"
   auto answers = all_answers(pool);
   CHECK(answers[0].death.value().how == "out of memory");
   CHECK(answers[1].text == "did a");
+}
+
+TEST_CASE("a memory limit can leave out what a worker inherits") {
+  NEEDS(need::no_sanitizer());
+  constexpr std::size_t limit = std::size_t{512} << 20;
+  std::string inherited;
+  inherited.reserve(limit);  // address space alone
+  const auto answer_with = [](bool is_extra, const std::string& job) {
+    WorkerLimits all = limits(1);
+    all.memory = limit;
+    all.memory_is_extra = is_extra;
+    WorkerPool pool(all, obey);
+    pool.submit(job);
+    const JobResult answer = all_answers(pool).at(0);
+    return answer.death ? answer.death->how : answer.text;
+  };
+  CHECK(answer_with(false, "allocate") == "out of memory");
+  CHECK(answer_with(true, "allocate") == "did allocate");
+  CHECK(answer_with(true, "eat") == "out of memory");
+  CHECK(inherited.capacity() >= limit);
 }
 
 TEST_CASE("last words: the end of both streams, readable, only of this job") {

@@ -174,6 +174,8 @@ TEST_CASE("a catalog is complete, works offline and is reproducible") {
   CHECK(made.status == 1);  // the variant that expects a violation has none
   CHECK(has(made.err, "2 lessons, 3 runs\n"));
   CHECK(has(made.err, "1 scenario did not end as expected"));
+  CHECK(has(made.err, "not as expected: orrery run "));
+  CHECK(has(made.err, "asks.json#wrong"));
   const auto files = contents_of(site);
   for (const char* name :
        {"index.html", "words.html", "asks.html", "deep/plain.html", "asks-right-student.html",

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include <doctest/doctest.h>
@@ -129,6 +130,28 @@ TEST_CASE("with less memory a run drops its clocks, then its end; a load diagram
   CHECK(load.kept == KeptOfRun::load);
   CHECK(load.recording.trace.records.size() < records);
   CHECK(load.recording.story.end == all.recording.story.end);
+}
+
+TEST_CASE("a run whose messages carry too much data is kept to its end, without them") {
+  const std::string text = R"({"name": "Large", "duration": "2s", "system": {"kind": "raft", "nodes": 3},
+      "faults": [{"at": "1500ms", "crash": "n1"}, {"at": "1s", "client": "c1", "op": "put k )" +
+                           std::string(400'000, 'x') + R"("}]})";
+  const sim::Plan plan = scenario::load_scenarios("large.json", text, catalog()).front().plan;
+  const Drawing own{diagrams::find_view("space-time"), {}};
+  const auto sends = [](const BoundedRun& run) {
+    return std::ranges::count_if(run.recording.trace.records,
+                                 [](const auto& record) { return std::holds_alternative<trace::Sent>(record.what); });
+  };
+  const BoundedRun all = bounded_run(plan, own);
+  CHECK(all.has_messages);
+  CHECK(sends(all) > 0);
+
+  const BoundedRun less = bounded_run(plan, own, 500'000);
+  CHECK(!less.has_messages);
+  CHECK(sends(less) == 0);
+  CHECK(less.kept == KeptOfRun::without_clocks);
+  CHECK(less.recording.story.end == all.recording.story.end);
+  CHECK(has(diagrams::find_view("timeline")->draw(less.recording, {}).at(0).dot, "crash n1"));
 }
 
 TEST_CASE("the text beside a script becomes a list of who did what, under the script's own notes") {
