@@ -2,7 +2,8 @@
 
 Usage: applications_test.py ORRERY
 
-Which seeds fail depends on the installed interpreters and servers, so a campaign runs until its first failure.
+Which seeds fail depends on the installed interpreters and servers, so a campaign runs until its first failure. The
+seed of each variant `buggy` must show the bug whatever the exact timing, so that it does so on other machines too.
 """
 
 import functools
@@ -48,6 +49,10 @@ def check_application(path: pathlib.Path) -> None:
     require_programs(scenario["system"])
     found = violated_properties(f"{path}#buggy", "--set", "expect=pass", "--seeds", "1..50", "--max-failures", "1")
     assert found == [scenario["variants"]["buggy"]["expect"]["violates"]], found
+    for latency in ("1000us", "1101us", "1202us"):  # each makes every random choice about a message anew
+        ran = subprocess.run([ORRERY, "run", f"{path}#buggy", "--set", f"network.latency={latency}"], cwd=ROOT,
+                             capture_output=True, text=True, check=False)
+        assert ran.returncode == 0, ran.stdout + ran.stderr
     assert violated_properties(f"{path}#fixed", "--seeds", "1..3") == []
 
 

@@ -147,11 +147,16 @@ TEST_CASE("a reply that is ready after its server became a candidate names no le
 TEST_CASE(
     "a change of members inside a batch is noted under another entry, and a server goes back to members of long ago") {
   NEEDS(libraft("0.22"));
-  NEEDS(need::no_sanitizer());
-  const scenario::Scenario swarm = swarm::load("scenarios/guests/canonical-raft-members.json", {}, "old-members");
-  std::uint64_t seed = 1;
-  while (seed < 1'000 && !sim::run(scenario::plan_of(swarm, seed), seed).violation) ++seed;
-  CHECK(seed < 1'000);
+  const sim::Plan plan = swarm::load("scenarios/guests/canonical-raft-members.json", {}, "old-members").plan;
+  const sim::RunResult result = sim::run(plan, plan.seed);
+  REQUIRE(result.violation);
+  CHECK(result.violation->claim == "raft.configuration_of_log");
+}
+
+TEST_CASE("the seed for the membership bug of version 0.22 does not run into another bug of version 0.15") {
+  NEEDS(libraft("0.15"));
+  const sim::Plan plan = swarm::load("scenarios/guests/canonical-raft-members.json", {}, "old-members").plan;
+  CHECK(sim::run(plan, plan.seed).outcome == sim::RunOutcome::pass);
 }
 
 TEST_CASE("the only voter leads in a term that had a leader") {
