@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
+#include <unistd.h>
 
 #include "sim/language/nearest.hpp"
 
@@ -110,6 +111,7 @@ int bench_main(const BenchOptions& options, const std::string& build) {
   if (options.earlier && !options.json) fmt::print("old: {}\nnew: {}\n", options.earlier->build, build);
   for (const Named& each : benchmarks) {
     if (!names.empty() && std::find(names.begin(), names.end(), each.name) == names.end()) continue;
+    if (isatty(STDERR_FILENO) != 0) fmt::print(stderr, "measuring {} ...\n", each.name);  // some take minutes
     std::vector<Figure> figures;
     each.run(figures);
     for (const Figure& figure : figures) {
