@@ -69,7 +69,8 @@ COMPONENTS = {
     "render": Component("diagrams, exports", ("base",),
                         ("traffic", "diagrams", "diagrams/requests", "diagrams/views", "exports")),
     "check": Component("recorded histories", ("base", "render"), ("checkers", "")),
-    "intercept": Component("unmodified binaries", ("base", "check"), ("", "maelstrom", "compose")),
+    "intercept": Component("unmodified binaries", ("base", "check"),
+                           ("linux", "images", "", "debug", "doctor", "maelstrom", "compose")),
     "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render", "check"),
                         ("executor", "campaign", "shrink", "reports", "runs", "explore")),
     "real": Component("nodes outside the simulator", ("base", "render", "check", "search"), ("host", "serve", "live")),
@@ -174,7 +175,7 @@ MAY_START_RUNS = (
     "tools/dev/bench/",
     "tools/teach/web/core/",  # a browser has no processes
     # These start the process of one node, within a run.
-    "tools/intercept/sandbox/",
+    "tools/intercept/linux/sandbox/",
     "tools/real/live/real_nodes.cpp",
 )
 

@@ -13,7 +13,7 @@ import textwrap
 from collections.abc import Callable, Iterable
 
 REFERENCE = pathlib.Path(__file__).resolve().parents[1] / "docs/reference"
-SYSCALL_TABLE = REFERENCE.parents[1] / "intercept/syscalls/table.cpp"
+SYSCALL_TABLE = REFERENCE.parents[1] / "intercept/linux/syscalls/table.cpp"
 GENERATED = "<!-- Written by tools/dev/reference.py. Change the program's text, not this page. -->\n"
 
 Term = dict[str, str]

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/intercept/scheduler/program.hpp"
+#include "tools/intercept/linux/scheduler/program.hpp"
 
 namespace orrery::programs {
 

@@ -1,6 +1,6 @@
 // Tests the states that each file system can leave after a power failure. Each sequence of operations runs with many
 // seeds, and the resulting states must be exactly those that the file system's rules allow.
-#include "tools/intercept/fs/file_system.hpp"
+#include "tools/intercept/linux/fs/file_system.hpp"
 
 #include <filesystem>
 #include <fstream>

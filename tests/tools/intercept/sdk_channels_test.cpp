@@ -9,7 +9,7 @@
 
 #include "tests/support/needs.hpp"
 #include "tests/tools/intercept/driven_program.hpp"
-#include "tools/intercept/io/sdk_messages.hpp"
+#include "tools/intercept/linux/io/sdk_messages.hpp"
 
 namespace orrery::programs::sdk_channels_test {
 namespace {

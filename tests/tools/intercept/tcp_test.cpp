@@ -1,6 +1,6 @@
 // Tests TCP between two nodes over a network that the test controls: retransmission, reordering, flow control,
 // keepalive, timeouts and the end of a connection.
-#include "tools/intercept/net/tcp.hpp"
+#include "tools/intercept/linux/net/tcp.hpp"
 
 #include <algorithm>
 #include <chrono>

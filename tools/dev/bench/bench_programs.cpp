@@ -14,9 +14,9 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "tools/base/input/needed_programs.hpp"
+#include "tools/intercept/linux/scheduler/processor.hpp"
+#include "tools/intercept/linux/scheduler/program.hpp"
 #include "tools/intercept/nodes/system.hpp"
-#include "tools/intercept/scheduler/processor.hpp"
-#include "tools/intercept/scheduler/program.hpp"
 
 namespace orrery::bench {
 namespace {

@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "algorithms/process/phases.hpp"
-#include "tools/intercept/net/segment.hpp"
+#include "tools/intercept/linux/net/segment.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
 namespace orrery::programs {

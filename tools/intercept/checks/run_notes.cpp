@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "tools/intercept/net/segment.hpp"
+#include "tools/intercept/linux/net/segment.hpp"
 
 namespace orrery::programs {
 

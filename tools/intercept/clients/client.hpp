@@ -11,7 +11,7 @@
 
 #include "algorithms/process/process.hpp"
 #include "tools/intercept/clients/protocols.hpp"
-#include "tools/intercept/net/tcp.hpp"
+#include "tools/intercept/linux/net/tcp.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
 namespace orrery::programs {

@@ -7,9 +7,9 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/shell_words.hpp"
-#include "tools/intercept/containers/image_paths.hpp"
 #include "tools/intercept/containers/image_users.hpp"
 #include "tools/intercept/containers/volumes.hpp"
+#include "tools/intercept/linux/containers/image_paths.hpp"
 #include "tools/intercept/nodes/config.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
@@ -96,18 +96,6 @@ Container container_of(const Config& config, NodeId node) {
   container.has_shell = exists_in_image(image, "/bin/sh");
   container.will_listen = !image.config.tcp_ports.empty() && runs_own_program(container.arguments, image.config);
   return container;
-}
-
-std::vector<std::string> arguments_for_line(const Container& container, const std::string& line) {
-  if (container.has_shell) return {"/bin/sh", "-c", line};
-  try {
-    std::vector<std::string> words = tools::words_in(line);
-    if (words.size() > 1 && words.front() == "exec") words.erase(words.begin());
-    if (words.empty()) throw tools::BadText("the command is empty");
-    return words;
-  } catch (const tools::BadText& bad) {
-    throw tools::BadInput(fmt::format("cannot run `{}` in an image that has no /bin/sh: {}", line, bad.what()));
-  }
 }
 
 std::string line_for_arguments(const std::vector<std::string>& words) {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/intercept/containers/credentials.hpp"
+#include "tools/intercept/linux/containers/credentials.hpp"
 
 namespace orrery::programs {
 

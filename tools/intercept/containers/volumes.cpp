@@ -10,7 +10,7 @@
 
 #include "algorithms/process/digest.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/intercept/containers/image_paths.hpp"
+#include "tools/intercept/linux/containers/image_paths.hpp"
 #include "tools/intercept/nodes/config.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "algorithms/process/types.hpp"
-#include "tools/intercept/fs/folders.hpp"
+#include "tools/intercept/linux/fs/folders.hpp"
 
 namespace orrery::programs {
 

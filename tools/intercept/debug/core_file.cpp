@@ -17,7 +17,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/intercept/debug/thread_registers.hpp"
-#include "tools/intercept/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -22,8 +22,8 @@
 #include <unistd.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/intercept/scheduler/lifecycle.hpp"
-#include "tools/intercept/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/lifecycle.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "sim/language/words.hpp"
 #include "sim/world/world.hpp"
-#include "tools/intercept/scheduler/lifecycle.hpp"
-#include "tools/intercept/scheduler/syscall_buffer.hpp"
+#include "tools/intercept/linux/scheduler/lifecycle.hpp"
+#include "tools/intercept/linux/scheduler/syscall_buffer.hpp"
 
 namespace orrery::programs {
 namespace {

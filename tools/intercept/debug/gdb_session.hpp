@@ -12,7 +12,7 @@
 #include "tools/intercept/debug/gdb_connection.hpp"
 #include "tools/intercept/debug/gdb_target.hpp"
 #include "tools/intercept/debug/session.hpp"
-#include "tools/intercept/scheduler/debugger.hpp"
+#include "tools/intercept/linux/scheduler/debugger.hpp"
 
 namespace orrery::programs {
 

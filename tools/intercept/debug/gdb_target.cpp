@@ -12,8 +12,8 @@
 
 #include "tools/intercept/debug/gdb_connection.hpp"
 #include "tools/intercept/debug/thread_registers.hpp"
-#include "tools/intercept/scheduler/proc_files.hpp"
-#include "tools/intercept/scheduler/program.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/program.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/intercept/scheduler/thread.hpp"
+#include "tools/intercept/linux/scheduler/thread.hpp"
 
 namespace orrery::programs {
 

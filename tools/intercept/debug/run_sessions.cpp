@@ -3,7 +3,7 @@
 #include "tools/intercept/debug/run_sessions.hpp"
 
 #include "sim/world/world.hpp"
-#include "tools/intercept/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -11,8 +11,8 @@
 #include "sim/world/world.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/intercept/scheduler/lifecycle.hpp"
-#include "tools/intercept/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/lifecycle.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -16,7 +16,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/intercept/debug/continuation.hpp"
 #include "tools/intercept/debug/stream_relay.hpp"
-#include "tools/intercept/scheduler/signal_delivery.hpp"
+#include "tools/intercept/linux/scheduler/signal_delivery.hpp"
 
 namespace orrery::programs {
 namespace {

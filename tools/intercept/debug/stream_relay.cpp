@@ -12,9 +12,9 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include "tools/intercept/io/epoll.hpp"
-#include "tools/intercept/net/socket.hpp"
-#include "tools/intercept/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/io/epoll.hpp"
+#include "tools/intercept/linux/net/socket.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {

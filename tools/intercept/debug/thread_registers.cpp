@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <sys/ptrace.h>
 
-#include "tools/intercept/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 

@@ -3,7 +3,7 @@
 
 #include <sys/user.h>
 
-#include "tools/intercept/scheduler/thread.hpp"
+#include "tools/intercept/linux/scheduler/thread.hpp"
 
 namespace orrery::programs {
 

@@ -15,14 +15,14 @@
 #include <sys/utsname.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/intercept/fs/folders.hpp"
 #include "tools/intercept/images/archives.hpp"
 #include "tools/intercept/images/cache.hpp"
 #include "tools/intercept/images/engines.hpp"
 #include "tools/intercept/images/fetch.hpp"
-#include "tools/intercept/sandbox/isolation.hpp"
-#include "tools/intercept/sandbox/probes.hpp"
-#include "tools/intercept/sandbox/sandbox.hpp"
+#include "tools/intercept/linux/fs/folders.hpp"
+#include "tools/intercept/linux/sandbox/isolation.hpp"
+#include "tools/intercept/linux/sandbox/probes.hpp"
+#include "tools/intercept/linux/sandbox/sandbox.hpp"
 
 namespace orrery::programs::doctor {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "tools/intercept/images/cache.hpp"
-#include "tools/intercept/io/descriptor.hpp"
+#include "tools/intercept/linux/io/descriptor.hpp"
 
 namespace orrery::programs::image_store {
 

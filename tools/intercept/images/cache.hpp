@@ -17,7 +17,7 @@
 #include "tools/base/input/fetched_servers.hpp"
 #include "tools/intercept/images/file_tree.hpp"
 #include "tools/intercept/images/image.hpp"
-#include "tools/intercept/io/descriptor.hpp"
+#include "tools/intercept/linux/io/descriptor.hpp"
 
 namespace orrery::programs::image_store {
 

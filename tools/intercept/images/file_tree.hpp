@@ -16,7 +16,7 @@
 
 #include "tools/intercept/images/archives.hpp"
 #include "tools/intercept/images/limits.hpp"
-#include "tools/intercept/io/descriptor.hpp"
+#include "tools/intercept/linux/io/descriptor.hpp"
 
 namespace orrery::programs::image_store {
 

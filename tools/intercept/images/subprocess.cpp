@@ -17,7 +17,7 @@
 
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/needed_programs.hpp"
-#include "tools/intercept/io/descriptor.hpp"
+#include "tools/intercept/linux/io/descriptor.hpp"
 
 namespace orrery::programs::image_store {
 namespace {

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "tools/intercept/checks/unreached_commands.hpp"
+#include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/nodes/node.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 

@@ -10,11 +10,11 @@
 
 #include "algorithms/process/node_machine.hpp"
 #include "algorithms/process/options.hpp"
-#include "tools/intercept/fs/survival.hpp"
 #include "tools/intercept/jobs/node_plan.hpp"
-#include "tools/intercept/net/addresses.hpp"
-#include "tools/intercept/sandbox/sandbox.hpp"
-#include "tools/intercept/scheduler/thread_order.hpp"
+#include "tools/intercept/linux/fs/survival.hpp"
+#include "tools/intercept/linux/net/addresses.hpp"
+#include "tools/intercept/linux/sandbox/sandbox.hpp"
+#include "tools/intercept/linux/scheduler/thread_order.hpp"
 
 namespace orrery::programs {
 

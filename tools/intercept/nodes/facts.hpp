@@ -6,6 +6,7 @@
 #include <string>
 
 #include "algorithms/process/message.hpp"
+#include "tools/intercept/linux/syscalls/facts.hpp"
 
 namespace orrery::programs {
 
@@ -114,18 +115,6 @@ struct Uncaught {
   std::string line;  ///< its type and message
   std::string location;
   ORRERY_DESCRIBE(Uncaught, line, location);
-};
-/// An unsupported system call failed.
-struct UnknownCall {
-  std::string program;
-  std::string call;
-  ORRERY_DESCRIBE(UnknownCall, program, call);
-};
-/// The simulator refused an optional system call, one that programs can work without.
-struct RefusedCall {
-  std::string program;
-  std::string call;
-  ORRERY_DESCRIBE(RefusedCall, program, call);
 };
 /// Threads wait for each other, and nothing can wake any thread of the node.
 struct Deadlocked {

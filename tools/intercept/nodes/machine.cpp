@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "tools/intercept/containers/volumes.hpp"
-#include "tools/intercept/net/tcp_socket.hpp"
+#include "tools/intercept/linux/net/tcp_socket.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "algorithms/process/node_machine.hpp"
-#include "tools/intercept/fs/node_disk.hpp"
+#include "tools/intercept/linux/fs/node_disk.hpp"
+#include "tools/intercept/linux/scheduler/program.hpp"
 #include "tools/intercept/nodes/config.hpp"
-#include "tools/intercept/scheduler/program.hpp"
 
 namespace orrery::programs {
 

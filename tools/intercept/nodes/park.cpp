@@ -12,6 +12,7 @@
 #include <pwd.h>
 
 #include "tools/intercept/clients/operations.hpp"
+#include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/containers/volumes.hpp"
 #include "tools/intercept/jobs/preparation.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"

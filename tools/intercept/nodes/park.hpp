@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "algorithms/process/system.hpp"
+#include "tools/intercept/linux/scheduler/processor.hpp"
 #include "tools/intercept/nodes/node.hpp"
-#include "tools/intercept/scheduler/processor.hpp"
 
 namespace orrery::programs {
 

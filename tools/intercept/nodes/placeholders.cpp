@@ -13,7 +13,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/input/shipped.hpp"
 #include "tools/intercept/containers/volumes.hpp"
-#include "tools/intercept/net/addresses.hpp"
+#include "tools/intercept/linux/net/addresses.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/nodes/config.hpp"
-#include "tools/intercept/scheduler/kernel.hpp"
 
 namespace orrery::programs {
 

@@ -10,6 +10,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/intercept/containers/container.hpp"
 
 namespace orrery::programs {
 namespace {

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/intercept/net/name_server.hpp"
+#include "tools/intercept/linux/net/name_server.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
 namespace orrery::programs {

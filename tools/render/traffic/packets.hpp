@@ -1,5 +1,5 @@
 // The TCP segments and UDP datagrams that unmodified binaries exchanged, read from the records of a run. The fields are
-// those of tools/intercept/net/segment.hpp, as traces store them.
+// those of tools/intercept/linux/net/segment.hpp, as traces store them.
 #pragma once
 
 #include <compare>

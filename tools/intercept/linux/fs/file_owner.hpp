@@ -1,0 +1,33 @@
+// The simulated owner of a file in a node with a container image. See containers/credentials.hpp.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string_view>
+
+#include <sys/types.h>
+
+#include "tools/intercept/linux/containers/image.hpp"
+#include "tools/intercept/linux/fs/inode_numbers.hpp"
+
+namespace orrery::programs {
+
+struct FileOwner {
+  uid_t user = 0;
+  gid_t group = 0;
+  std::optional<mode_t> permissions{};  ///< nothing: those of the host's file
+};
+
+/// The owners of the files that several nodes can see, keyed by the host's IDs.
+using SharedOwners = std::map<FileId, FileOwner>;
+
+/// The owner of the file at a path of the host. Files outside the image belong to root.
+[[nodiscard]] inline FileOwner owner_in_image(const ContainerImage& image, const std::string& path) {
+  if (!path.starts_with(image.root)) return {};
+  const std::string_view inside = std::string_view(path).substr(image.root.size());
+  const auto found = image.owners.find(inside.empty() ? "/" : inside);
+  if (found == image.owners.end()) return {};
+  return {found->second.user, found->second.group, found->second.permissions};
+}
+
+}  // namespace orrery::programs
