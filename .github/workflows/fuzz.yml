@@ -31,7 +31,7 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - name: Install the hosted library
@@ -53,7 +53,7 @@ jobs:
         run: tools/dev/swarms --seeds "$SEEDS" --shard ${{ matrix.shard }}/4
       - name: Keep what was found
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: shard-${{ matrix.shard }}
           path: |
@@ -70,14 +70,14 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - name: Install the hosted library
         run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build
         run: tools/run scenarios/echo/remembers.json
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: build-swarms
           pattern: shard-*
@@ -90,7 +90,7 @@ jobs:
           exit "$status"
       - name: Keep the reports
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: report
           path: |

@@ -31,7 +31,7 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - name: Build the package
@@ -43,7 +43,7 @@ jobs:
         run: apt-get install -y --no-install-recommends ./dist/*.deb
       - name: Run the installed program
         run: cd / && orrery run leader-crash
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ env.SYSTEM }}
           path: dist
@@ -54,8 +54,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: debian-12
           path: build-image
@@ -64,7 +64,7 @@ jobs:
           docker build -t orrery:latest -f tools/cluster/Dockerfile build-image
           docker run --rm orrery:latest fuzz /scenarios/raft/chaos.json --seeds 1..10 --out /out
           docker save orrery:latest | gzip > orrery_image_amd64.tar.gz
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: image
           path: orrery_image_amd64.tar.gz
@@ -78,7 +78,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: dist
           merge-multiple: true

@@ -32,20 +32,20 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # lint-all and wrap need the history
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Run the stage
         run: .ci/run ${{ matrix.stage }}
       - name: Keep what the swarms found
         if: failure() && matrix.stage == 'swarms'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: swarms
           path: |

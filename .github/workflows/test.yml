@@ -31,13 +31,13 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # the history determines which files are linted and sanitized
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Choose the base commit

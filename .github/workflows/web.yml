@@ -28,14 +28,14 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - name: Ask where it is published
         id: pages
         if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
         continue-on-error: true  # without Pages it is built and tested all the same
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Build and test the page
         run: .ci/run web
         env:
@@ -51,7 +51,7 @@ jobs:
           cp build-web/orrery.html public/index.html
           cp build-web/orrery.html public/orrery.html
       - if: steps.pages.outputs.base_url
-        uses: actions/upload-pages-artifact@v3
+        uses: actions/upload-pages-artifact@v5
         with:
           path: public
 
@@ -69,4 +69,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -21,7 +21,7 @@ jobs:
         --shm-size 4g
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Install the servers and Orrery
         run: |
           apt-get update
@@ -39,7 +39,7 @@ jobs:
         working-directory: @WHERE@
       - name: Keep the failures and their diagrams
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: orrery-out
           path: @FOUND@

@@ -27,6 +27,6 @@ jobs:
           apt-get install -y ./orrery.deb
         env:
           PACKAGE: ${{ vars.ORRERY_PACKAGE }}
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: meson setup build
       - run: meson test -C build --print-errorlogs

@@ -16,7 +16,7 @@ jobs:
       options: --security-opt seccomp=unconfined --cap-add SYS_PTRACE
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Install the language and Orrery
         run: |
           apt-get update
@@ -31,7 +31,7 @@ jobs:
           sed 's/^/| /' /tmp/grade.txt  # the prefix keeps a submission's output from being read as a workflow command
           sed 's/^/    /' /tmp/grade.txt >> "$GITHUB_STEP_SUMMARY"
           mkdir -p results && cp /tmp/grade.json results/
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: results
           path: results/
