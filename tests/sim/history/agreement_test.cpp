@@ -1,5 +1,5 @@
 // The checkers against a judge that tries every order, on small histories of each model: the search, the frontier and
-// the shortcuts give its verdict each time. ORRERY_HISTORIES=1000000 makes it a million of each.
+// the shortcuts give its verdict each time. ORRERY_HISTORY_COUNT=1000000 makes it a million of each.
 #include <cstdlib>
 #include <string>
 
@@ -16,7 +16,7 @@ using namespace orrery::history::test;
 namespace {
 
 std::uint64_t histories_of_each() {
-  const char* asked = std::getenv("ORRERY_HISTORIES");
+  const char* asked = std::getenv("ORRERY_HISTORY_COUNT");
   return asked != nullptr ? std::stoull(asked) : 4'000;
 }
 

@@ -14,6 +14,7 @@
 
 #include "tests/support/needs.hpp"
 #include "tests/tools/check/etcd_cluster.hpp"
+#include "tests/tools/check/public_histories.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
@@ -197,9 +198,9 @@ TEST_CASE("the current format is read, and anything else is rejected with the lo
 
 TEST_CASE("the report that etcd ships is linearizable, and no longer once an answer is changed") {
   namespace etcd = history::etcd;
-  // The public data of etcd-io/etcd, where it was put beside the project.
-  const std::filesystem::path folder = "../shared/histories/etcd-robustness";
-  NEEDS(need::file(folder.string()));
+  // The public data of etcd-io/etcd.
+  NEEDS(need::variable(public_histories_variable));
+  const std::filesystem::path folder = public_histories("etcd-robustness");
   JudgedEtcd judged = judge_etcd(files_of_etcd_report(folder),
                                  [](const std::string& file) { return read_file(file).value_or(""); }, {});
   REQUIRE(judged.judgement.verdict == history::Verdict::yes);

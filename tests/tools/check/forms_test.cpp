@@ -8,6 +8,7 @@
 
 #include "sim/history/explain.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/tools/check/public_histories.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/check/reader.hpp"
@@ -76,9 +77,9 @@ TEST_CASE("every history format is parsed correctly, or identified and rejected"
 
 TEST_CASE("Knossos's histories get Knossos's verdicts, with its initial value and ignored nil reads") {
   namespace fs = std::filesystem;
-  // The public data of jepsen-io/knossos, where it was put beside the project.
-  const fs::path folder = "../shared/histories/knossos/cas-register";
-  NEEDS(need::file(folder.string()));
+  // The public data of jepsen-io/knossos.
+  NEEDS(need::variable(public_histories_variable));
+  const fs::path folder = public_histories("knossos/cas-register");
   for (const bool good : {true, false})
     for (const auto& entry : fs::directory_iterator(folder / (good ? "good" : "bad"))) {
       CAPTURE(entry.path());

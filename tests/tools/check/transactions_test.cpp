@@ -7,6 +7,7 @@
 
 #include "sim/trace/json_value.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/tools/check/public_histories.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::transactions_test {
@@ -124,8 +125,8 @@ TEST_CASE("the anomaly is drawn, and names from the file are escaped") {
 }
 
 TEST_CASE("Elle's own histories, if available, get the verdicts of its tests") {
-  const std::filesystem::path folder = "../shared/histories/elle";
-  NEEDS(need::file(folder.string()));
+  NEEDS(need::variable(public_histories_variable));
+  const std::filesystem::path folder = public_histories("elle");
   const auto judged = [&](const char* name) {
     return result_of(orrery({"check", (folder / name).string(), "--json"}));
   };
