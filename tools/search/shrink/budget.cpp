@@ -37,7 +37,7 @@ Budget::Budget(ProcessPair& pair, const ShrinkRequest& request)
     : pair_(pair),
       processes_(request.jobs),
       events_per_second_(events_per_second_of(*request.scenario->system)),
-      events_(events_in(request.time_limit, events_per_second_)),
+      events_(request.events.value_or(events_in(request.time_limit, events_per_second_))),
       time_(request.time_limit) {}
 
 const std::string* Budget::take(const std::function<void()>& work) {

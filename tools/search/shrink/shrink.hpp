@@ -30,7 +30,8 @@ struct ShrinkRequest : RunSpec {
   std::optional<std::uint64_t> found_at{};  ///< likewise: the seed of the original run; nullopt: `seed`
   std::string build;                        ///< for the `origin`
   unsigned jobs = 1;                        ///< the number of parallel processes
-  /// Determines the budget of events, and is an upper limit on CPU time.
+  std::optional<std::uint64_t> events{};    ///< the budget of simulated events; nullopt: derived from `time_limit`
+  /// An upper limit on CPU time.
   std::chrono::nanoseconds time_limit = std::chrono::seconds(60);
   std::chrono::nanoseconds run_time{0};            ///< CPU time after which a run is a hang; 0: a part of the limit
   std::uint64_t memory = std::uint64_t{4} << 30U;  ///< bytes of address space that a process may have; 0: no limit

@@ -1,13 +1,15 @@
 // Tests what the shrinker promises about any failure: the same result with any number of jobs, a budget that is kept,
 // honest sizes, progress in logs, and output that is safe for any bytes.
 #include <chrono>
+#include <cstdint>
 #include <sstream>
 #include <string>
-#include <vector>
 
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/catalog.hpp"
+#include "sim/scenario/load.hpp"
 #include "sim/scenario/source_text.hpp"
 #include "sim/shrink/halving.hpp"
 #include "tests/support/needs.hpp"
@@ -15,6 +17,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/search/shrink/progress_line.hpp"
+#include "tools/search/shrink/shrink.hpp"
 
 namespace orrery::tools::shrink_budget_test {
 namespace {
@@ -71,20 +74,38 @@ TEST_CASE("a failure whose evidence quotes binary data is reported and minimized
   CHECK(orrery({"run", small}).status == 0);
 }
 
+/// The time limit is out of reach, so only the budget can end the work, however slow the machine is.
+Shrunk shrink_pieces(std::uint64_t budget, unsigned jobs) {
+  const scenario::Scenario scenario = scenario::load_scenarios("pieces.json", snapshot_pieces, catalog()).front();
+  ShrinkRequest request = request_for(scenario, 2, {});
+  request.jobs = jobs;
+  request.events = budget;
+  request.time_limit = std::chrono::hours(24);
+  Shrunk shrunk = shrink(request);
+  REQUIRE_MESSAGE(shrunk.outcome == Shrunk::Outcome::shrunk, shrunk.why);
+  CHECK_FALSE(shrunk.timed_out);
+  CHECK(shrunk.after.events <= shrunk.before.events);
+  return shrunk;
+}
+
+void check_equal(const Shrunk& one, const Shrunk& other) {
+  CHECK(one.text == other.text);  // which includes the seed, the property and the sizes
+  CHECK(one.tries == other.tries);
+  CHECK(one.minimal == other.minimal);
+  CHECK(one.depends == other.depends);
+  CHECK(one.without_mutants == other.without_mutants);
+}
+
 TEST_CASE("a budget that runs out gives the same file with any number of jobs") {
-  NEEDS(need::no_sanitizer());  // the time limit would end it first
-  const Folder folder;
-  const std::string file = folder.write("pieces.json", snapshot_pieces);
-  const std::string small = folder.at("small.json");
-  std::vector<std::string> results;
-  for (const char* jobs : {"1", "3"}) {
-    Json report = Json::parse(orrery({"shrink", file, "-o", small, "--jobs", jobs, "--time", "4s", "--json"}).out);
-    NEEDS(need::Need{report.at("timed_out") == false, "a machine that simulates 250,000 events per second"});
-    CHECK(report.at("events").at("after") <= report.at("events").at("before"));
-    report.erase("timing");
-    results.push_back(report.dump() + read_file(small).value());
-  }
-  CHECK(results.front() == results.back());
+  const Shrunk shrunk = shrink_pieces(400'000, 1);
+  CHECK_FALSE(shrunk.minimal);
+  check_equal(shrunk, shrink_pieces(400'000, 3));
+}
+
+TEST_CASE("a budget that suffices gives the same file with any number of jobs") {
+  const Shrunk shrunk = shrink_pieces(800'000, 1);
+  CHECK(shrunk.minimal);
+  check_equal(shrunk, shrink_pieces(800'000, 3));
 }
 
 TEST_CASE("every operation of a workload that stays counts as an action") {
