@@ -1,5 +1,5 @@
-# Orrery's build. Each directory lists its sources, one a line and sorted; algorithms/, sim/ and tools/ group them into a few
-# static libraries, each compiled as one unit. Which directory may include which is enforced by tools/dev/layout_check.py.
+# Orrery's build. Each directory lists its sources, one a line and sorted. tools/meson.build groups them into static libraries,
+# each compiled as one unit, and those into the core and its components. tools/dev/layout_check.py enforces who may include whom.
 project('orrery', 'cpp',
   version: '0.1.0',
   meson_version: '>=1.0.0',
@@ -7,7 +7,7 @@ project('orrery', 'cpp',
     'cpp_std=c++20',
     'warning_level=3',
     'buildtype=release',
-    'optimization=g',
+    'optimization=2',
     'b_ndebug=false',
     'b_lundef=false',
     'b_pch=false',
@@ -44,20 +44,14 @@ else
   add_project_arguments('-ffile-prefix-map=' + meson.project_build_root() + '=.', language: 'cpp')
 endif
 if cpp.get_id() == 'gcc'
-  # One event runs through more code than the processor's first cache holds: without gaps between functions and loops it is
-  # 3 % quicker.
-  add_project_arguments('-fno-align-functions', '-fno-align-loops', '-fno-align-jumps', '-fno-align-labels',
-    language: 'cpp')
   # A tenth of the compiling went into looking for memory that could be freed, of which there was little: KiB before it looks.
   add_project_arguments('--param=ggc-min-heapsize=524288', language: 'cpp')
   # g++ 12 warns wrongly, after inlining, about std::string's own copies (GCC bug 105651) and about counted references, where
   # it can't see that the count was not 0.
   # -O3 adds writes behind the end of fmt's buffers that can't happen.
   add_project_arguments('-Wno-restrict', '-Wno-use-after-free', '-Wno-stringop-overflow', language: 'cpp')
-  if get_option('optimization') == '3'
-    # Inlined that far, it takes the unused alternatives of a variant for uninitialised.
-    add_project_arguments('-Wno-maybe-uninitialized', language: 'cpp')
-  endif
+  # With inlining or sanitizers, it takes checked optionals and the unused alternatives of a variant for uninitialized.
+  add_project_arguments('-Wno-maybe-uninitialized', language: 'cpp')
 endif
 if get_option('b_sanitize') != 'none'
   add_project_arguments('-fno-sanitize-recover=all', '-fno-omit-frame-pointer', language: 'cpp')
@@ -68,36 +62,22 @@ if get_option('b_sanitize') != 'none'
   if cpp.get_id() == 'gcc'
     # AddressSanitizer checks in calls instead of inline: a quarter less to compile.
     add_project_arguments('--param=asan-instrumentation-with-call-threshold=0', language: 'cpp')
-    # The sanitizers' own branches make g++ 12 see uninitialised reads that are not there.
-    add_project_arguments('-Wno-maybe-uninitialized', language: 'cpp')
   endif
 endif
 
-# Optimization is spent where simulated runs spend their time. A library takes one of three levels:
+# By default everything is compiled with -O2. A checkout's scripts pass -Doptimization=g to build faster. Then, and in a
+# subproject, optimization is spent where simulated runs spend their time, and a library takes one of three levels:
 #   hot   small libraries: a system of your own, benchmarks
-#   warm  the simulator, algorithms and the system-call layer; they run no faster at -O2, which compiles 40% longer
+#   warm  the simulator, algorithms and the system-call layer
 #   cool  the rest; -Og compiles no slower than -O0
-# -Doptimization=N sets one level for all, and so do sanitizers.
+# With sanitizers there is one level for all.
 hot = []
 warm = []
 cool = []
-warm_args = []
-cool_args = []
 if within or (get_option('optimization') == 'g' and get_option('b_sanitize') == 'none')
   hot = ['optimization=2']
   warm = ['optimization=1']
   cool = ['optimization=g']
-  if cpp.get_id() == 'gcc'
-    # The passes of -O2 that gain much for little compile time.
-    warm_args = ['-fstrict-aliasing', '-foptimize-sibling-calls', '-freorder-blocks-algorithm=stc', '-fstore-merging',
-      '-fpeephole2', '-fipa-ra', '-fcaller-saves', '-foptimize-strlen', '-fdevirtualize', '-ftree-switch-conversion',
-      '-finline-small-functions']
-    warm_args += '-Wno-maybe-uninitialized'  # at -O1 it reports optionals that were checked
-    # The passes of -Og that take the most time. What remains inlines small functions, which leaves less to compile.
-    cool_args = ['-fno-tree-fre', '-fno-tree-ccp', '-fno-forward-propagate', '-fno-guess-branch-probability',
-      '-fno-reorder-blocks', '-fno-shrink-wrap', '-fno-cprop-registers', '-fno-dse', '-fno-ipa-reference',
-      '-fno-ipa-pure-const', '-fira-algorithm=priority', '-fstack-reuse=none']
-  endif
 endif
 # A library is compiled as one file, because much of the compile time goes into parsing the same headers and instantiating the
 # same templates. -Dunity=off compiles each file by itself. A subproject gets its parent's options, so each library repeats ours.

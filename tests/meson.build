@@ -42,9 +42,9 @@ doctest_main_lib = static_library('orrery_doctest_main', 'main.cpp', 'support/ne
   include_directories: root_include)
 doctest_main_dep = declare_dependency(link_with: doctest_main_lib)
 foreach name, parts : runners
-  # Without a handler around each CHECK there is a tenth less to compile; what is thrown in one still fails its test case.
+  # Each CHECK is one call without an exception handler, which compiles faster; what is thrown in one still fails its test case.
   runner = executable(name + '_tests', parts[0], include_directories: root_include,
-    cpp_args: '-DDOCTEST_CONFIG_NO_TRY_CATCH_IN_ASSERTS', cpp_pch: pch,
+    cpp_args: ['-DDOCTEST_CONFIG_NO_TRY_CATCH_IN_ASSERTS', '-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'], cpp_pch: pch,
     override_options: quick, dependencies: [parts[1], doctest_main_dep, json_dep])
   # From the root: tests read scenarios/ and tests/data/ by relative path.
   test(name, runner, suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
@@ -73,6 +73,21 @@ foreach version : ['9c976f2', '1209208']
     timeout: test_time, workdir: meson.current_source_dir() / kept)
 endforeach
 test('files of 1209208', python, args: [files('tools/cli/kept_files_test.py'), orrery], suite: 'unit', timeout: test_time)
+test('files of 28a3d85', python, args: [files('tools/cli/kept_28a3d85_test.py'), orrery], suite: 'unit', timeout: test_time)
+
+# The core alone, and with each component alone. A program that links has all that it calls.
+partial_programs = []
+foreach component, added : {'core': []} + (get_option('b_sanitize') == 'none' ? components : {})
+  if component not in ['all', 'bench']
+    partial_libs = []
+    foreach name, lib : libs
+      partial_libs += name in core + added ? lib : []
+    endforeach
+    partial_programs += executable('orrery-' + component, link_whole: [partial_libs, main_lib], dependencies: common_dep)
+  endif
+endforeach
+test('components', python, args: [files('layout/components_test.py'), orrery, partial_programs], suite: 'unit',
+  timeout: test_time)
 
 # What looks at the sources alone, whatever the compiler.
 test('layout', python, args: files('../tools/dev/layout_check.py'), suite: 'tree', timeout: 120)
@@ -85,6 +100,9 @@ test('layout check', python, args: files('layout/layout_check_test.py'), suite: 
 test('public headers', python, args: files('layout/public_headers_test.py'), suite: 'tree', timeout: 120)
 test('golden scripts check', python, args: files('layout/golden_scripts_test.py'), suite: 'tree', timeout: 120)
 test('changed tests', python, args: files('layout/changed_tests_test.py'), suite: 'tree', timeout: 120)
+foreach name : ['build_progress', 'ci_base', 'resuming']
+  test(name, python, args: files('layout' / name + '_test.py'), suite: 'tree', timeout: 120)
+endforeach
 # libclang's bindings are a package of Debian's python3 (python3-clang).
 debian_python = find_program('/usr/bin/python3', 'python3')
 test('random mistakes', debian_python, args: files('layout/mutate_test.py'), suite: 'tree', timeout: 120)

@@ -5,6 +5,7 @@ subdir('base/scaffold')
 subdir('render/traffic')
 subdir('render/diagrams')
 subdir('render/exports')
+subdir('render/html')
 subdir('check')
 subdir('intercept')
 subdir('intercept/maelstrom')
@@ -14,42 +15,106 @@ subdir('search/campaign')
 subdir('search/shrink')
 subdir('search/reports')
 subdir('search/runs')
+subdir('search/why')
 subdir('search/explore')
 subdir('real/host')
 subdir('real/serve')
 subdir('real/live')
 subdir('teach/pages')
-subdir('teach/why')
 subdir('teach/labs')
 subdir('teach/web/core')
 subdir('dev/bench')
 subdir('cli/templates')
 subdir('cli/commands')
+subdir('check/commands')
+subdir('intercept/commands')
+subdir('real/commands')
+subdir('teach/commands')
+subdir('dev/commands')
 
-# What talks to the kernel or parses large files.
-runtime_lib = static_library('orrery_runtime',
-  trace_sources, programs_sources, maelstrom_sources, host_sources, serve_sources, histories_sources,
-  override_options: warm, cpp_args: warm_args, cpp_pch: pch, dependencies: common_dep)
-# What the commands are built on.
-base_lib = static_library('orrery_base',
-  scenario_sources, console_sources, input_sources, diagrams_sources, exports_sources, executor_sources, campaign_sources,
-  compose_sources, traffic_sources, bench_report_sources,
-  override_options: cool, cpp_pch: pch, dependencies: common_dep,
-  cpp_args: cool_args + traffic_args +
-    ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'])
-commands_lib = static_library('orrery_commands',
-  reports_sources, runs_sources, shrink_sources, scaffold_sources, templates_sources, embedded_source, commands_sources,
-  pages_sources, why_sources, explore_sources, labs_sources, live_sources,
-  override_options: cool, cpp_args: cool_args, cpp_pch: pch, dependencies: common_dep)
+# Each library is one compile step. A larger one takes more memory and keeps other processors waiting; each further one costs
+# about as much as 2,000 lines. The linker keeps the first copy of an inline function, so the optimized libraries come first.
+libraries = {
+  'sim': {'level': warm, 'args': xxhash_dispatches ? ['-DORRERY_XXHASH_DISPATCHES'] : [],
+    'sources': [process_sources, sim_world_sources, sim_plan_sources, sim_faults_sources, sim_run_sources]},
+  'sim_checks': {'level': warm,
+    'sources': [history_sources, sim_language_sources, sim_measure_sources, sim_search_sources, sim_shrink_sources]},
+  'raft': {'level': warm, 'sources': [kv_sources, raft_sources]},
+  'trace': {'level': warm, 'sources': trace_sources},
+  'hashing': {'level': warm, 'sources': [hashing_sources, placement_sources, store_sources, hash_command_sources]},
+  'locking': {'level': warm, 'sources': [locking_sources, locking_lease_sources, locking_service_sources]},
+  'failover': {'level': warm, 'sources': failover_sources},
+  'membership': {'level': warm, 'sources': membership_sources},
+  'cluster': {'level': warm, 'sources': [monitoring_sources, balancing_sources, cluster_sources]},
+  'explore': {'level': warm, 'sources': [sim_explore_sources, explore_sources, explore_command_sources]},
+  'isolation': {'level': warm, 'sources': [recorded_history_sources, isolation_sources, transactions_sources]},
+  'check': {'level': warm, 'sources': [histories_sources, check_command_sources]},
+  'keyspace': {'level': warm, 'uses': lua_dep, 'sources': [keyspace_sources, lua_dep.found() ? lua_sources : no_lua_sources]},
+  'real': {'level': warm, 'sources': [host_sources, serve_sources, live_sources, real_command_sources]},
+  'linux': {'level': warm, 'sources': linux_sources},
+  'nodes': {'level': warm, 'sources': [programs_sources, maelstrom_sources]},
+  'bench': {'level': warm, 'sources': [bench_sources, bench_command_sources]},
+  'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
+    'sources': [scenario_sources, console_sources, input_sources, scaffold_sources]},
+  'render': {'level': cool, 'args': traffic_args,
+    'sources': [traffic_sources, diagrams_sources, views_sources, exports_sources, html_sources]},
+  'search': {'level': cool, 'sources': [executor_sources, campaign_sources, shrink_sources]},
+  'cli': {'level': cool, 'uses': own_systems,
+    'sources': [reports_sources, runs_sources, why_sources, guest_words_sources, catalog_sources, templates_sources,
+      embedded_source, commands_sources]},
+  'program_tools': {'level': cool, 'sources': [program_tools_sources, compose_sources, programs_command_sources]},
+  'lessons': {'level': cool, 'sources': [pages_sources, lessons_command_sources]},
+  'labs': {'level': cool, 'sources': [labs_sources, labs_command_sources]},
+}
+core = ['sim', 'sim_checks', 'raft', 'trace', 'base', 'render', 'search', 'cli', 'packages', 'commit']
+# The libraries that each component adds to the core. cli/commands/stand_ins.cpp says which commands and systems need it.
+components = {
+  'hashing': ['hashing'],
+  'locking': ['locking'],
+  'failover': ['failover'],
+  'membership': ['membership'],
+  'clusters': ['cluster', 'failover', 'hashing'],
+  'hosted': ['guest'],
+  'explore': ['explore'],
+  'histories': ['check', 'isolation'],
+  'lessons': ['lessons'],
+}
+components += {
+  'store': components['histories'] + ['keyspace', 'real'],
+  'programs': components['histories'] + ['linux', 'nodes', 'program_tools', 'locking'],
+}
+components += {'labs': components['programs'] + ['labs']}
 
-# The linker keeps the first copy of an inline function, so the libraries are named in order of optimization.
-optimized_libs = [core_lib, consensus_lib, clusters_lib, runtime_lib, scripting_lib]
-other_libs = [base_lib, commands_lib, catalog_lib, commit_lib]
+libs = {}
+installed_libs = []
+foreach name, library : libraries
+  if has_programs or name not in ['linux', 'nodes']
+    libs += {name: static_library('orrery_' + name, library['sources'], override_options: library['level'], cpp_pch: pch,
+      cpp_args: library.get('args', []), dependencies: [common_dep, library.get('uses', [])])}
+    installed_libs += libs[name]
+  endif
+endforeach
 # All of Orrery but main().
-tools_dep = declare_dependency(link_with: optimized_libs + other_libs + [guest_lib, bench_launcher_lib], dependencies: common_dep)
+tools_dep = declare_dependency(link_with: installed_libs + [guest_lib, packages_lib, peers_lib, commit_lib],
+  dependencies: common_dep)
+# What is installed has neither the adapters of hosted libraries nor the peers of benchmarks.
+installed_libs += [echo_lib, plain_guest_lib, no_packages_lib, no_peers_lib, commit_lib]
+libs += {'guest': guest_lib, 'packages': packages_lib, 'peers': peers_lib, 'commit': commit_lib}
+components += {'bench': libs.keys(), 'all': libs.keys()}
 
-main_lib = static_library('orrery_main', 'cli/commands/main.cpp', override_options: cool, dependencies: common_dep)
-orrery = executable('orrery', link_whole: [main_lib, optimized_libs], dependencies: tools_dep)
-# The same program with the benchmarks in place of their launcher. `orrery bench` builds and starts it.
-orrery_bench = executable('orrery-bench', build_by_default: false,
-  link_whole: [main_lib, optimized_libs, bench_lib, peers_lib], dependencies: tools_dep)
+# tools/dev/build.py keeps this property in the build directory, and adds to it when a component is first used.
+linked = core
+foreach component : meson.get_external_property('orrery_components', ['all'])
+  linked += components[component]
+endforeach
+linked_libs = []
+foreach name, lib : libs
+  linked_libs += name in linked ? lib : []
+endforeach
+main_source = files('cli/commands/main.cpp')
+main_lib = static_library('orrery_main', main_source, 'cli/commands/stand_ins.cpp', override_options: cool,
+  dependencies: common_dep)
+linked_program = executable('orrery-linked', link_whole: [linked_libs, main_lib], dependencies: common_dep)
+# Renamed into place, so that a command which starts during a build never finds half a program.
+orrery = custom_target('orrery', input: linked_program, output: 'orrery', build_by_default: true,
+  command: ['sh', '-c', 'cp -- "$0" "$1.new" && mv -f -- "$1.new" "$1"', '@INPUT@', '@OUTPUT@'])

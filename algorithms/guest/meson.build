@@ -5,9 +5,15 @@ guest_sources = files(
   'caches_system.cpp',
   'dht_claims.cpp',
   'dht_system.cpp',
-  'library_words.cpp',
   'memory.cpp',
   'system.cpp',
+)
+# The core has these.
+guest_words_sources = files(
+  'library_words.cpp',
+)
+guest_packages_sources = files(
+  'packages.cpp',
 )
 guest_args = []
 adapter_sources = []
@@ -36,10 +42,13 @@ if opendht_dep.found()
   guest_args += meson.get_compiler('cpp').get_supported_arguments('-Wno-mismatched-new-delete')
 endif
 # Without any of them: what is installed must not depend on their packages.
-plain_guest_lib = static_library('orrery_plain_guest', guest_sources, build_by_default: false,
-  override_options: warm, cpp_args: warm_args, dependencies: common_dep)
+plain_guest_lib = static_library('orrery_plain_guest', guest_sources, build_by_default: false, override_options: warm,
+  dependencies: common_dep)
+no_packages_lib = static_library('orrery_no_packages', guest_packages_sources, build_by_default: false, dependencies: common_dep)
 guest_lib = plain_guest_lib
+packages_lib = no_packages_lib
 if guest_args != []
-  guest_lib = static_library('orrery_guest', guest_sources, adapter_sources, override_options: warm,
-    cpp_args: warm_args + guest_args, dependencies: [canonical_raft_dep, common_dep, libmemcached_dep, opendht_dep])
+  guest_lib = static_library('orrery_guest', guest_sources, adapter_sources, override_options: warm, cpp_args: guest_args,
+    dependencies: [canonical_raft_dep, common_dep, libmemcached_dep, opendht_dep])
+  packages_lib = static_library('orrery_packages', guest_packages_sources, cpp_args: guest_args, dependencies: common_dep)
 endif

@@ -2,8 +2,7 @@
 // run only if its package was found when this program was built.
 #pragma once
 
-#include <string_view>
-
+#include "algorithms/guest/packages.hpp"
 #include "algorithms/process/system.hpp"
 
 namespace orrery::guest {
@@ -16,13 +15,5 @@ namespace orrery::guest {
 
 /// `kind: "opendht"`: a distributed hash table whose peers are OpenDHT nodes.
 [[nodiscard]] const System& opendht_system();
-
-/// The package of the library that the named system hosts; empty if it hosts none.
-[[nodiscard]] std::string_view package_of(std::string_view system);
-/// The package that the named system needs but that was missing at build time; empty if the system can run.
-[[nodiscard]] std::string_view missing_package(std::string_view system);
-
-/// The version of the library that the named system hosts; empty if it hosts none.
-[[nodiscard]] std::string_view hosted_version(std::string_view system);
 
 }  // namespace orrery::guest

@@ -1,5 +1,17 @@
 # Histories of operations and the checkers that judge them.
+# What checks a history while a run goes on.
 history_sources = files(
+  'demands.cpp',
+  'fenced_mutex.cpp',
+  'frontier.cpp',
+  'history.cpp',
+  'models.cpp',
+  'monitor.cpp',
+  'search.cpp',
+  'values.cpp',
+)
+# What checks and explains a recorded history.
+recorded_history_sources = files(
   'beginning.cpp',
   'check.cpp',
   'decide_counter.cpp',
@@ -10,7 +22,6 @@ history_sources = files(
   'decide_nowhere.cpp',
   'decide_queue.cpp',
   'decide_register.cpp',
-  'demands.cpp',
   'etcd_check.cpp',
   'etcd_explain.cpp',
   'etcd_record.cpp',
@@ -20,15 +31,8 @@ history_sources = files(
   'etcd_survey.cpp',
   'explain.cpp',
   'explain_long.cpp',
-  'fenced_mutex.cpp',
-  'frontier.cpp',
-  'history.cpp',
-  'models.cpp',
-  'monitor.cpp',
   'nowhere.cpp',
-  'search.cpp',
   'sequential.cpp',
   'sessions.cpp',
   'structure.cpp',
-  'values.cpp',
 )

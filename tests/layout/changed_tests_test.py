@@ -24,8 +24,8 @@ class Selection(unittest.TestCase):
         self.assertIn("tests/system_tests", select(ROOT, ["algorithms/catalog.cpp"])[0])
 
     def test_a_program_with_several_directories_runs_the_mirrored_one_or_all(self):
-        self.assertEqual(select(ROOT, ["tools/teach/why/why_page.cpp"])[1], {"tests/tools/teach/why/why_test.cpp"})
-        self.assertLessEqual({"tests/tools/cli/run_test.cpp", "tests/tools/teach/why/why_test.cpp"},
+        self.assertEqual(select(ROOT, ["tools/search/why/why_page.cpp"])[1], {"tests/tools/search/why/why_test.cpp"})
+        self.assertLessEqual({"tests/tools/cli/run_test.cpp", "tests/tools/search/why/why_test.cpp"},
                              select(ROOT, ["tools/base/console/text.cpp"])[1])
 
     def test_every_test_file_selects_a_program_that_lists_it(self):

@@ -177,9 +177,16 @@ class Includes(unittest.TestCase):
         ("tools/render/diagrams", "tools/render/diagrams/views", False),
         ("tools/search/campaign", "tools/search/executor", True),
         ("tools/search/executor", "tools/search/campaign", False),
-        ("tools/intercept/net", "tools/intercept/fs", True), ("tools/intercept/net", "tools/search/executor", False),
+        ("tools/intercept/linux/net", "tools/intercept/linux/fs", True),
+        ("tools/intercept/nodes", "tools/intercept/linux/net", True),
+        ("tools/intercept/nodes", "tools/search/executor", False),
+        *(("tools/intercept/linux/fs", f"tools/intercept/{above}", False)
+          for above in ("nodes", "checks", "containers", "images", "compose")),
+        *((core, f"tools/{component}", False) for core in ("tools/cli/commands", "tools/search/runs")
+          for component in ("check", "intercept/nodes", "real/serve", "teach/pages", "dev/bench")),
+        ("tools/real/commands", "tools/cli/commands", True), ("tools/real/serve", "tools/cli/commands", False),
         ("tools/teach/labs", "tools/cli/templates", False),
-        ("tools/cli/commands", "tools/teach/why", True), ("tools/base/console", "tools/cli/commands", False),
+        ("tools/cli/commands", "tools/search/why", True), ("tools/base/console", "tools/cli/commands", False),
         ("tools/base/input", "tools/render/diagrams", False),
     ]
 

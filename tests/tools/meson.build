@@ -35,6 +35,7 @@ runners += {'tools': [files(
   'search/shrink/shrink_nature_test.cpp',
   'search/shrink/shrink_test.cpp',
   'search/shrink/shrink_time_test.cpp',
+  'search/why/why_test.cpp',
   'teach/pages/catalogue_test.cpp',
   'teach/pages/courses_test.cpp',
   'teach/pages/figures_test.cpp',
@@ -43,5 +44,4 @@ runners += {'tools': [files(
   'teach/pages/sheet_test.cpp',
   'teach/pages/site_test.cpp',
   'teach/pages/slides_test.cpp',
-  'teach/why/why_test.cpp',
 ), [tools_dep]]}

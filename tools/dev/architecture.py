@@ -12,12 +12,12 @@ import subprocess
 import sys
 import textwrap
 
-from layout_rules import COMPONENTS, MAY_INCLUDE
+from layout_rules import COMPONENTS, CORE, MAY_INCLUDE
 
 DIAGRAM = pathlib.Path(__file__).resolve().parents[1] / "docs/explanation/architecture.dot"
 PROCESS = "algorithms/process"
 # The boxes below tools/. These directories are deterministic.
-CORE = {
+DETERMINISTIC = {
     "sim": "simulated network, disks and clocks; faults, scenarios, traces",
     "algorithms": "Raft, hashing, locks, clusters, with their invariants",
     PROCESS: "the interface between an algorithm and its runtime",
@@ -53,8 +53,9 @@ def diagram() -> str:
     text = ("// Written by tools/dev/architecture.py from tools/dev/layout_rules.py.\n"
             'digraph architecture {\n  ranksep=0.35; nodesep=0.3;\n  edge [color="#666666", arrowsize=0.7];\n'
             '  node [shape=box, style="filled,rounded", color="#666666", fontname="Liberation Sans", fontsize=13];\n')
-    text += "".join(node(f"tools/{name}", component.purpose, "#E8F0FA") for name, component in COMPONENTS.items())
-    text += "".join(node(name, purpose, "#FDF1D6") for name, purpose in CORE.items())
+    text += "".join(node(f"tools/{name}", component.purpose, "#E8F0FA" if name in CORE else "#FFFFFF")
+                    for name, component in COMPONENTS.items())
+    text += "".join(node(name, purpose, "#FDF1D6") for name, purpose in DETERMINISTIC.items())
     text += "".join(f'  "{user}" -> "{used}";\n' for user, used in sorted(direct_edges(allowed_edges())))
     return text + "}\n"
 

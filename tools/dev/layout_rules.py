@@ -63,23 +63,26 @@ class Component(NamedTuple):
     layers: tuple[str, ...] = ("",)  # its subdirectories; each may include those before it. "" is all the rest of it
 
 
+# The core includes none of the other directories. Those add to it through their layer `commands`, which may include
+# all of the core.
+CORE = ("base", "render", "search", "sdk", "cli")
 # tools/dev/architecture.py draws this table.
 COMPONENTS = {
     "base": Component("console, input files", (), ("console", "input", "scaffold")),
     "render": Component("diagrams, exports", ("base",),
-                        ("traffic", "diagrams", "diagrams/requests", "diagrams/views", "exports")),
-    "check": Component("recorded histories", ("base", "render"), ("checkers", "")),
-    "intercept": Component("unmodified binaries", ("base", "check"),
-                           ("linux", "images", "", "debug", "doctor", "maelstrom", "compose")),
-    "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render", "check"),
-                        ("executor", "campaign", "shrink", "reports", "runs", "explore")),
-    "real": Component("nodes outside the simulator", ("base", "render", "check", "search"), ("host", "serve", "live")),
-    "teach": Component("lessons, labs, the web page", ("base", "render", "intercept", "search"),
-                       ("pages", "why", "labs", "web")),
+                        ("traffic", "diagrams", "diagrams/requests", "diagrams/views", "exports", "html")),
+    "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render"),
+                        ("executor", "campaign", "shrink", "reports", "runs", "why", "explore")),
     "sdk": Component("the installed library", ()),
-    "dev": Component("benchmarks, build scripts", ("base", "render", "check", "intercept", "real")),
-    "cli": Component("the commands", ("base", "render", "check", "intercept", "search", "real", "teach", "sdk", "dev"),
-                     ("templates", "commands")),
+    "cli": Component("the command line", ("base", "render", "search", "sdk"), ("templates", "commands")),
+    "check": Component("recorded histories", ("base", "render"), ("checkers", "", "commands")),
+    "intercept": Component("unmodified binaries", ("base", "check"),
+                           ("linux", "images", "", "debug", "doctor", "maelstrom", "compose", "commands")),
+    "real": Component("nodes outside the simulator", ("base", "render", "check", "search"),
+                      ("host", "serve", "live", "commands")),
+    "teach": Component("lessons, labs, the web page", ("base", "render", "intercept", "search"),
+                       ("pages", "labs", "web", "commands")),
+    "dev": Component("benchmarks, build scripts", ("base", "render", "check", "intercept", "real"), ("", "commands")),
 }
 
 
@@ -92,6 +95,9 @@ MAY_INCLUDE |= {
     unit: _BELOW | set(_units_of(name)[:place]) | {each for used in component.uses for each in _units_of(used)}
     for name, component in COMPONENTS.items() for place, unit in enumerate(_units_of(name))
 }
+for _name in COMPONENTS.keys() - CORE:
+    MAY_INCLUDE[f"tools/{_name}/commands"] |= {unit for part in CORE for unit in _units_of(part)}
+MAY_INCLUDE["tools/intercept/linux"] = {_PROCESS, _LANGUAGE, _PLAN, *_units_of("base")}
 
 _HEADERS_BY_RULE = {
     "wall-clock": "ctime time.h sys/time.h",

@@ -95,18 +95,6 @@ require_tools() {
   fi
 }
 
-# logged LOG COMMAND... : on a terminal the command speaks; elsewhere it writes to LOG, which is shown if it fails.
-logged() {
-  local log=$1
-  shift
-  if [ -t 2 ]; then
-    "$@" >&2
-  elif ! "$@" >"$log" 2>&1; then
-    cat -- "$log" >&2
-    return 1
-  fi
-}
-
 # optional_libraries: the versions of what not every build has, a line each: where tools/run has built, they may have come
 # since.
 optional_libraries() {
@@ -122,9 +110,12 @@ optional_libraries() {
 
 # configure FOLDER COMPILER [MESON OPTION...] : a Meson build folder below the root. Configured again from nothing when
 # the place, the compiler, Meson or the options are not those of the last time.
-configure() {
+configure() (
   local folder=$root/$1 compiler=$2 launcher=() linker=${CXX_LD-} wanted
   shift 2
+  mkdir -p -- "$folder" && exec 9<"$folder" || return 1
+  flock --nonblock 9 || { say "waiting for another build in ${folder##*/}" && flock 9; }  # as build.py locks it
+  [[ $* == *-Doptimization* ]] || set -- -Doptimization=g "$@"  # see meson.build
   # CI packages the objects that it tests.
   if [ "${CI-}" = true ] && [ "$folder" = "$root/build" ]; then set -- "${package_options[@]}" "$@"; fi
   [[ $* == *b_staticpic* ]] || set -- -Db_staticpic=false "$@"  # what is not installed can be quicker
@@ -133,7 +124,7 @@ configure() {
   [ -n "$linker" ] || ! command -v ld.gold >/dev/null || linker=gold  # Debian's binutils have it; half the linking
   command -v ccache >/dev/null && [ "${compiler%% *}" != ccache ] && launcher=(ccache)
   wanted=$(printf '%s\n' "$root" "${launcher[*]} $compiler $linker" "$(${compiler} --version | head -n 1)" \
-    "$(meson --version)" "$*")
+    "$(meson --version)" "$*" components.ini)
   if [ -f "$folder/build.ninja" ] && [ "$(cat -- "$folder/configured-for" 2>/dev/null)" = "$wanted" ]; then
     # What is compiled stays; what they are for joins it.
     [ "$(cat -- "$folder/optional-libraries" 2>/dev/null)" = "$(optional_libraries)" ] && return 0
@@ -147,48 +138,25 @@ configure() {
     exit 2
   fi
   say "configuring ${folder##*/} ($compiler${*:+ $*})"
-  rm -rf -- "$folder"
-  mkdir -p -- "$folder/meson-private"
+  find "$folder/" -mindepth 1 -delete  # the directory stays, with its lock
+  mkdir -- "$folder/meson-private"
+  # Only the program in `build` starts without components.
+  echo '[properties]' >"$folder/components.ini"
+  [ "$folder" != "$root/build" ] || echo 'orrery_components = []' >>"$folder/components.ini"
   if ! env CXX="${launcher[*]} $compiler" ${linker:+CXX_LD="$linker"} \
-    meson setup --native-file "$root/tools/dev/with_tests.ini" "$@" "$folder" "$root" >"$folder/configure.log" 2>&1; then
+    meson setup --native-file "$root/tools/dev/with_tests.ini" --native-file "$folder/components.ini" \
+    "$@" "$folder" "$root" >"$folder/configure.log" 2>&1; then
     cat -- "$folder/configure.log" >&2
     say "configuring failed"
     return 1
   fi
   printf '%s\n' "$wanted" >"$folder/configured-for"
   optional_libraries >"$folder/optional-libraries"
-}
+)
 
-# tell_progress LOG: every half minute how far ninja is that writes to LOG, until this script ends.
-tell_progress() {
-  while sleep 30 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
-    say "$(grep -o '^\[[0-9]*/[0-9]*\]' "$1" | tail -n 1 | tr -d '[]' | sed 's,/, of ,') steps done"
-  done
-}
-
-# compile_jobs: one for each processor, as far as memory allows. A library takes up to 2.5 GB to compile.
-compile_jobs() {
-  local jobs fit
-  jobs=$(nproc)
-  fit=$(awk '/^MemAvailable:/ { print int($2 / 2500000) }' /proc/meminfo 2>/dev/null || true)
-  [ "${fit:-$jobs}" -ge "$jobs" ] || jobs=$fit
-  echo $((jobs > 0 ? jobs : 1))
-}
-
-# compile FOLDER [TARGET...] : builds the targets (all of them by default). JOBS=N limits the parallel jobs.
+# compile FOLDER [TARGET...] [--add=COMPONENT...] : builds the targets (all of them by default), with these components
+# in the program besides those that it has. JOBS=N limits the parallel jobs.
 compile() {
-  local folder=$root/$1
-  shift
-  say "building ${folder##*/}"
-  local watcher='' status=0
-  if [ ! -t 2 ]; then
-    tell_progress "$folder/compile.log" &
-    watcher=$!
-  fi
-  logged "$folder/compile.log" ninja -C "$folder" -j "${JOBS:-$(compile_jobs)}" "$@" || status=$?
-  [ -z "$watcher" ] || kill "$watcher" 2>/dev/null || true
-  if [ "$status" -ne 0 ]; then
-    say "building ${folder##*/} failed"
-    return 1
-  fi
+  say "building $1"
+  python3 "$root/tools/dev/build.py" "$root/$1" "${@:2}" || { say "building $1 failed"; return 1; }
 }

@@ -1,10 +1,12 @@
 # Runs unmodified binaries with a simulated clock and network. Only built on Linux for x86-64.
+linux_sources = []
 programs_sources = []
+program_tools_sources = []
 if not has_programs
   subdir_done()
 endif
 subdir('linux')
-programs_sources = linux_sources + files(
+programs_sources = files(
   'checks/assertion_checker.cpp',
   'checks/assertion_lines.cpp',
   'checks/client_answers.cpp',
@@ -26,6 +28,27 @@ programs_sources = linux_sources + files(
   'containers/container.cpp',
   'containers/image_users.cpp',
   'containers/volumes.cpp',
+  'jobs/coordinator.cpp',
+  'jobs/node_plan.cpp',
+  'jobs/preparation.cpp',
+  'jobs/readiness.cpp',
+  'jobs/test_commands.cpp',
+  'nodes/claims.cpp',
+  'nodes/line_patterns.cpp',
+  'nodes/machine.cpp',
+  'nodes/node.cpp',
+  'nodes/node_orders.cpp',
+  'nodes/node_output.cpp',
+  'nodes/node_restarts.cpp',
+  'nodes/park.cpp',
+  'nodes/placeholders.cpp',
+  'nodes/restart_changes.cpp',
+  pcre2_dep.found() ? 'nodes/regex.cpp' : 'nodes/no_regex.cpp',
+  'nodes/service_options.cpp',
+  'nodes/system.cpp',
+)
+# What no event passes through.
+program_tools_sources = files(
   'debug/continuation.cpp',
   'debug/core_file.cpp',
   'debug/gdb_connection.cpp',
@@ -55,22 +78,4 @@ programs_sources = linux_sources + files(
   'images/streams.cpp',
   'images/subprocess.cpp',
   'images/unpack.cpp',
-  'jobs/coordinator.cpp',
-  'jobs/node_plan.cpp',
-  'jobs/preparation.cpp',
-  'jobs/readiness.cpp',
-  'jobs/test_commands.cpp',
-  'nodes/claims.cpp',
-  'nodes/line_patterns.cpp',
-  'nodes/machine.cpp',
-  'nodes/node.cpp',
-  'nodes/node_orders.cpp',
-  'nodes/node_output.cpp',
-  'nodes/node_restarts.cpp',
-  'nodes/park.cpp',
-  'nodes/placeholders.cpp',
-  'nodes/restart_changes.cpp',
-  pcre2_dep.found() ? 'nodes/regex.cpp' : 'nodes/no_regex.cpp',
-  'nodes/service_options.cpp',
-  'nodes/system.cpp',
 )

@@ -7,8 +7,6 @@ if meson.is_subproject()
   subdir_done()
 endif
 
-# The objects are those that the tests run, but for the adapters of hosted libraries and the peers of benchmarks.
-installed_libs = optimized_libs + other_libs + [echo_lib, plain_guest_lib, bench_lib, no_peers_lib]
 orrery_lib = library('orrery', link_whole: installed_libs,  # whole: what no command needs is there for those who embed it
   link_args: ['-Wl,-Bsymbolic-functions'],  # its own calls don't ask where a function is
   dependencies: [archive_dep, fmt_dep, lua_dep, nettle_dep, nghttp2_dep, pcre2_dep, threads_dep, xxhash_lib_dep, yaml_dep,
@@ -63,8 +61,9 @@ configure_file(input: '../real/serve/orrery.service', output: 'orrery.service', 
   configuration: {'BINDIR': get_option('prefix') / get_option('bindir')})
 
 # From --help: orrery.1, a page for each command, completions.
-manual_commands = ['bench', 'catalogue', 'check', 'describe', 'diff', 'draw', 'explore', 'figures', 'fmt', 'fuzz', 'hash', 'lab', 'list',
-  'live', 'maelstrom', 'merge', 'mutants', 'new', 'play', 'run', 'schema', 'serve', 'show', 'shrink', 'validate', 'why']
+manual_commands = ['bench', 'catalogue', 'check', 'debug', 'describe', 'diff', 'doctor', 'draw', 'explore', 'figures', 'fmt',
+  'fuzz', 'hash', 'lab', 'list', 'live', 'maelstrom', 'merge', 'mutants', 'new', 'play', 'run', 'schema', 'serve', 'shell', 'show',
+  'shrink', 'validate', 'why']
 manual_pages = ['orrery.1']
 foreach command : manual_commands
   manual_pages += 'orrery-' + command + '.1'

@@ -160,6 +160,10 @@ void Arguments::shorthand(const char* name, std::vector<std::string>& into, cons
   choice_of(name, words, about, [&into, prefix, words](std::size_t index) { into.push_back(prefix + words[index]); });
 }
 
+void Arguments::on_selected(std::function<void()> selected) {
+  app_->preparse_callback([selected = std::move(selected)](std::size_t) { selected(); });
+}
+
 void Arguments::choice_of(const char* name, std::vector<std::string> words, const char* about,
                           std::function<void(std::size_t index)> set) {
   const std::string all = fmt::format("{}", fmt::join(words, "|"));

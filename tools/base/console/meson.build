@@ -5,6 +5,7 @@ console_sources = files(
   'console.cpp',
   'encodings.cpp',
   'interrupt.cpp',
+  'not_built.cpp',
   'progress.cpp',
   'text.cpp',
   'version.cpp',

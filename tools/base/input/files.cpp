@@ -70,10 +70,14 @@ ReadBytes read_all(int file, std::size_t expected, std::size_t most) {
   }
 }
 
+auto& pipe_contents() {
+  static std::map<std::tuple<std::string, dev_t, ino_t>, ReadBytes> all;
+  return all;
+}
+
 /// Caches a pipe's contents: it can be read only once, but several parts of a command read the same file.
 const ReadBytes& read_pipe(const std::filesystem::path& path, int file, const struct stat& about) {
-  static std::map<std::tuple<std::string, dev_t, ino_t>, ReadBytes> all;
-  const auto [kept, is_new] = all.try_emplace({path.string(), about.st_dev, about.st_ino});
+  const auto [kept, is_new] = pipe_contents().try_emplace({path.string(), about.st_dev, about.st_ino});
   if (is_new) kept->second = read_all(file, 0, most_of_a_pipe);
   if (kept->second.bytes == "") kept->second = {std::nullopt, "is an empty pipe; use - to read standard input"};
   return kept->second;
@@ -100,6 +104,17 @@ ReadBytes read_bytes(const std::filesystem::path& path, std::size_t most) {
   if (!read.bytes) return read;
   note_read(path.string(), read.bytes->size());
   return read.bytes->size() > most ? refused(too_large) : read;
+}
+
+std::map<std::string, std::string_view> consumed_pipes() {
+  std::map<std::string, std::string_view> pipes;
+  for (const auto& [pipe, content] : pipe_contents())
+    if (content.bytes) pipes[std::get<std::string>(pipe)] = *content.bytes;
+  return pipes;
+}
+
+void note_standard_input(std::string bytes) {
+  if (!bytes.empty()) pipe_contents()[{"-", 0, 0}] = {std::move(bytes), ""};
 }
 
 std::string read_beginning(const std::filesystem::path& path, std::size_t most) {

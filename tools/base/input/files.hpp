@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <istream>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,6 +24,11 @@ struct ReadBytes {
 /// devices, which may never end, pipes without a writer, and input larger than `most` bytes, of which it reads no more
 /// than that.
 [[nodiscard]] ReadBytes read_bytes(const std::filesystem::path& path, std::size_t most = most_bytes);
+
+/// The contents of the pipes that have been read, by path; `-` is standard input. A restarted command needs them again.
+[[nodiscard]] std::map<std::string, std::string_view> consumed_pipes();
+/// Adds what was read from standard input to consumed_pipes().
+void note_standard_input(std::string bytes);
 
 /// The first `most` bytes of a file or a pipe; empty: it can't be read.
 [[nodiscard]] std::string read_beginning(const std::filesystem::path& path, std::size_t most);

@@ -17,6 +17,7 @@
 #include "sim/trace/json_value.hpp"
 #include "sim/trace/trace_reader.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/console/not_built.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -83,7 +84,9 @@ void prepare_programs(const Target& target, const std::vector<scenario::Scenario
 }  // namespace
 
 std::string text_of(const std::string& file, Console& console) {
-  return plain_input(console.in, file, most_bytes, located(file));
+  std::string text = plain_input(console.in, file, most_bytes, located(file));
+  if (file == "-") note_standard_input(text);
+  return text;
 }
 
 scenario::FileText extended_file(const std::string& path) {
@@ -146,17 +149,45 @@ namespace {
 void validate_declaration(const System& system) {
   static std::vector<const System*> valid;  // systems never change
   if (sim::contains(valid, &system)) return;
+  require_built(missing_components(system));
   const std::vector<std::string> problems = check_system(system);
   if (!problems.empty())
     throw BadInput(fmt::format("a system's declaration is invalid\n{}", fmt::join(problems, "\n")));
   valid.push_back(&system);
 }
 
+/// Nothing is built inside a run, so the store must be there before a node starts `orrery serve`.
+void require_store_for_nodes(const sim::Plan& plan, const Console& console) {
+  for (const std::string& command : commands_of(plan))
+    for (const std::vector<std::string>& call : calls_in(command))
+      if (std::filesystem::path(call.front()).filename() == "orrery" && sim::contains(call, "serve"))
+        require_system(console, "keyspace");
+}
+
 }  // namespace
 
 const std::vector<const System*>& systems_of(const Console& console) {
-  for (const System* system : console.systems) validate_declaration(*system);
+  ComponentNames missing;
+  for (const System* system : console.systems) missing.merge(missing_components(*system));
+  require_built(std::move(missing));
+  return known_systems(console);
+}
+
+const std::vector<const System*>& known_systems(const Console& console) {
+  for (const System* system : console.systems)
+    if (missing_components(*system).empty()) validate_declaration(*system);
   return console.systems;
+}
+
+std::vector<const System*> built_systems(const Console& console) {
+  std::vector<const System*> built = known_systems(console);
+  std::erase_if(built, [](const System* system) { return !missing_components(*system).empty(); });
+  return built;
+}
+
+void require_system(const Console& console, std::string_view name) {
+  for (const System* system : console.systems)
+    if (system->name == name) require_built(missing_components(*system));
 }
 
 std::vector<Target> targets_of(const std::vector<std::string>& arguments, Console& console) {
@@ -187,6 +218,7 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   for (const scenario::Scenario& each : scenarios)
     if (const std::string missing = missing_program(each.plan); !missing.empty())
       throw BadInput(fmt::format("{}: {}", target.file, missing));
+  for (const scenario::Scenario& each : scenarios) require_store_for_nodes(each.plan, console);
   std::vector<std::string> told;
   for (const scenario::Scenario& each : scenarios)
     for (const scenario::ScenarioError& warning : each.warnings) {
@@ -209,6 +241,7 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
 std::vector<scenario::Scenario> load_all(const Selection& selection, Console& console) {
   std::vector<scenario::Scenario> all;
   std::vector<std::string> errors;
+  ComponentNames missing;  // of all targets, so that they are built in parallel
   for (const Target& target : targets_of(selection.targets, console)) {
     try {
       std::vector<scenario::Scenario> found = load_target(target, selection.overrides, console);
@@ -217,8 +250,11 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
     } catch (const scenario::BadScenario& bad) {
       // A bad command-line override fails in every file, so report it once.
       if (!sim::contains(errors, bad.what())) errors.emplace_back(bad.what());
+    } catch (const NotBuilt& needed) {
+      missing.insert(needed.components().begin(), needed.components().end());
     }
   }
+  require_built(std::move(missing));
   if (!errors.empty()) throw BadInput(fmt::format("invalid scenario\n{}", fmt::join(errors, "\n")));
   std::erase_if(all, [&](const scenario::Scenario& each) { return !mentions(each.plan, selection.keyword); });
   if (all.empty()) throw BadInput(fmt::format("nothing selected: no scenario matches \"{}\"", selection.keyword));

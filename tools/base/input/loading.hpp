@@ -37,8 +37,14 @@ void add_changes(Arguments& command, Overrides& into);
 /// The same and `--seed`.
 void add_overrides(Arguments& command, Overrides& into);
 
-/// The systems that the commands are about. Throws BadInput when one of them contradicts itself.
+/// The systems that the commands are about. Throws BadInput when one of them contradicts itself, and NotBuilt.
 [[nodiscard]] const std::vector<const System*>& systems_of(const Console& console);
+/// The same for a caller that does not need them all: those that are not built have only their names.
+[[nodiscard]] const std::vector<const System*>& known_systems(const Console& console);
+/// Only those that are built.
+[[nodiscard]] std::vector<const System*> built_systems(const Console& console);
+/// Throws NotBuilt if this is the name of a system that is not built.
+void require_system(const Console& console, std::string_view name);
 
 /// The text of a file, or of standard input: `-`. Throws BadInput.
 [[nodiscard]] std::string text_of(const std::string& file, Console& console);

@@ -122,6 +122,15 @@ int run_parsed(std::vector<std::string> words, Console& console) {
   return actions.at(asked.command)(console);
 }
 
+int run_or_build(std::vector<std::string> words, Console& console, const OnMissing& on_missing) {
+  try {
+    return run_parsed(std::move(words), console);
+  } catch (const NotBuilt& missing) {
+    if (on_missing) on_missing(missing);
+    throw BadInput(missing.what());
+  }
+}
+
 /// Why a stream failed. Writes one more character to get errno.
 std::string why_not_written(std::ostream& out) {
   out.clear();
@@ -132,13 +141,13 @@ std::string why_not_written(std::ostream& out) {
 
 }  // namespace
 
-int run_program(std::vector<std::string> arguments, Console& console) {
+int run_program(std::vector<std::string> arguments, Console& console, const OnMissing& on_missing) {
   const auto complain = [&console](std::string_view text) {
     console.err << program_name() << ": ";
     for (const std::string_view line : sim::parts_of(text, '\n')) console.err << visible(line) << '\n';
   };
   try {
-    const int status = run_parsed(std::move(arguments), console);
+    const int status = run_or_build(std::move(arguments), console, on_missing);
     console.out.flush();
     if (console.out) return status;
     complain("cannot write to standard output" + why_not_written(console.out));

@@ -2,14 +2,19 @@
 // failures become words and an exit status.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "tools/base/console/console.hpp"
+#include "tools/base/console/not_built.hpp"
 
 namespace orrery::tools {
 
-/// Runs the program with the arguments after its name. Returns the exit status; throws nothing.
-[[nodiscard]] int run_program(std::vector<std::string> arguments, Console& console);
+using OnMissing = std::function<void(const NotBuilt&)>;
+
+/// Runs the program with the arguments after its name. Returns the exit status; throws nothing. If the command needs a
+/// component that is not built, `on_missing` may replace the process; otherwise that is an error.
+[[nodiscard]] int run_program(std::vector<std::string> arguments, Console& console, const OnMissing& on_missing = {});
 
 }  // namespace orrery::tools

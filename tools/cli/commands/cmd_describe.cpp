@@ -117,8 +117,9 @@ std::string_view last_step(std::string_view path) { return path.substr(path.rfin
 
 int describe_command(Console& console, DescribeOptions options) {
   for (const std::string& word : options.more_words) options.name += " " + word;
-  const std::vector<const System*> known = systems_of(console);
-  const std::vector<Term> all = glossary(known);
+  require_system(console, options.name.substr(0, options.name.find('.')));
+  // A person gets an answer from what is built, if there is one. A script gets the same answer from every build.
+  const std::vector<Term> all = glossary(options.json ? systems_of(console) : built_systems(console));
   std::vector<std::string> names;
   std::vector<Term> found;
   for (const Term& term : all) {
@@ -131,6 +132,7 @@ int describe_command(Console& console, DescribeOptions options) {
       if (term.kind == "field" && last_step(term.name) == options.name) found.push_back(term);
   if (std::optional<Term> term = standard_term(options.name)) found.push_back(*std::move(term));
   for (const Term& term : standard_terms()) names.push_back(term.name);
+  if (found.empty()) static_cast<void>(systems_of(console));
   if (found.empty())
     throw BadInput(fmt::format("unknown name \"{}\"{}; `{} list` shows the known names", options.name,
                                did_you_mean(options.name, names), program_name()));

@@ -15,24 +15,25 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/trace_file.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/cli/commands/extensions.hpp"
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/exports/exports.hpp"
 #include "tools/search/runs/drawing.hpp"
 #include "tools/search/runs/picture_runs.hpp"
 #include "tools/search/runs/sweeping.hpp"
 #include "tools/search/runs/tracing.hpp"
-#include "tools/teach/pages/sheet.hpp"
-#include "tools/teach/pages/sheet_check.hpp"
 
 namespace orrery::tools {
 namespace {
+
+enum class SheetFor { student, answers };
 
 struct DrawOptions {
   std::vector<std::string> subjects;
   std::string output;
   std::string until;
   const exports::Export* as = nullptr;  ///< null: a picture
-  std::optional<SheetKind> sheet;       ///< nothing: no exercise
+  std::optional<SheetFor> sheet;        ///< nothing: no exercise
   Overrides overrides;
   DrawingWords words;
 };
@@ -40,8 +41,8 @@ struct DrawOptions {
 /// `scenario`: what a trace has not. Absent: nothing more.
 std::string sheet_text(const DrawOptions& options, const Subject& subject,
                        const std::optional<scenario::Scenario>& scenario) {
-  const SheetWords words = scenario ? sheet_words(*scenario) : SheetWords();
-  return sheet_page(subject.recording, *options.sheet, words, figures_within(options.output));
+  return exercise_sheet(subject.recording, scenario ? &*scenario : nullptr, options.sheet == SheetFor::answers,
+                        options.output);
 }
 
 /// A text for another tool, or a page. `make` may throw std::invalid_argument; `name` is for that error.
@@ -113,8 +114,7 @@ int draw_command(Console& console, const DrawOptions& options) {
       throw BadInput(fmt::format("--as {} exports a distribution; use it with --view cdf", options.as->name));
     if (of_results || (picture && is_of_results(drawing))) return draw_sweep(options, scenarios, drawing, console);
     if (options.sheet && console.verbosity >= 0)
-      for (const SheetFinding& each : sheet_findings(scenarios))
-        console.err << "warning: " << finding_text(each) << '\n';
+      for (const SheetProblem& each : sheet_problems(scenarios)) console.err << "warning: " << each.text << '\n';
     if (options.sheet) scenarios = {first_run(scenarios, console)};
     if (!picture || drawing.view->draw == nullptr) {
       Taken taken = taken_of(scenarios, options.overrides, options.until, "a diagram needs");
@@ -172,8 +172,8 @@ Action add_draw(Program& program) {
     about += fmt::format("\n{}: {}", format.name, format.help);
   }
   command.choice<const exports::Export*>("--as", options->as, std::move(formats), about.c_str());
-  command.choice<std::optional<SheetKind>>(
-      "--sheet", options->sheet, {{"student", SheetKind::student}, {"answers", SheetKind::answers}},
+  command.choice<std::optional<SheetFor>>(
+      "--sheet", options->sheet, {{"student", SheetFor::student}, {"answers", SheetFor::answers}},
       "instead of a diagram, write an exercise sheet (.html) with the scenario's questions");
   add_drawing(command, options->words);
   add_overrides(command, options->overrides);

@@ -363,6 +363,14 @@ void clean_up_earlier_campaign(const Prepared& prepared, const campaign::Report&
                                prepared.aside.string(), counted(missing.size(), "distinct failure"));
 }
 
+/// A line such as `explored: 40,000 states from 20 starting points`, or empty without --explore.
+std::string explored_text(const campaign::Report& report) {
+  std::optional<campaign::Explored> all;
+  for (const campaign::ScenarioTally& each : report.scenarios) campaign::add_explored(all, each.explored);
+  if (!all) return "";
+  return fmt::format("explored: {} from {}\n", counted(all->states, "state"), counted(all->moments, "starting point"));
+}
+
 int fuzz_command(Console& console, const FuzzOptions& given) {
   const Prepared prepared = prepare(given, console);
   const FuzzOptions& options = prepared.options;

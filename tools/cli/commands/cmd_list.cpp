@@ -93,14 +93,15 @@ std::vector<Term> scenario_terms(const ListOptions& options, Console& console) {
 
 int list_command(Console& console, const ListOptions& options) {
   if (!options.kind.empty()) check_kind(options.kind);
-  const std::vector<const System*> known = systems_of(console);
+  require_system(console, options.system);
+  const std::vector<const System*>& known = known_systems(console);
   std::vector<Term> terms;
   if (options.kind == "scenarios" || options.kind == "scenario") {
     terms = scenario_terms(options, console);
   } else if (options.kind == "terms" || options.kind == "term") {
     terms = standard_terms();
   } else {
-    for (Term& term : glossary(known))
+    for (Term& term : glossary(options.system.empty() ? systems_of(console) : built_systems(console)))
       if (is_listed_under(term, options.kind)) terms.push_back(std::move(term));
   }
   if (!options.system.empty()) {

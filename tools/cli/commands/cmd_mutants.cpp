@@ -109,7 +109,7 @@ struct Hunt {
 };
 
 const System* system_named(const Console& console, std::string_view name) {
-  for (const System* system : systems_of(console))
+  for (const System* system : known_systems(console))
     if (system->name == name) return system;
   return nullptr;
 }
@@ -129,11 +129,11 @@ std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console) {
   std::vector<const System*> chosen;
   std::vector<std::string> others;
   std::vector<std::string> names;
-  for (const System* system : systems_of(console))
+  for (const System* system : known_systems(console))
     if (!system->mutants.empty()) names.push_back(system->name);
   for (const std::string& target : options.targets) {
     bool known = false;
-    for (const System* system : systems_of(console)) {
+    for (const System* system : known_systems(console)) {
       if (system->mutants.empty() || !belongs(*system, target)) continue;
       if (!chaos.contains(system->name))
         throw BadInput(
@@ -150,7 +150,7 @@ std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console) {
     others.push_back(target);
   }
   if (options.targets.empty())
-    for (const System* system : systems_of(console))
+    for (const System* system : known_systems(console))
       if (!system->mutants.empty() && chaos.contains(system->name)) chosen.push_back(system);
   if (chosen.empty() && others.empty())
     throw BadInput("no system has both mutants and a scenarios/TOPIC/chaos.json here; name a TARGET");
@@ -226,10 +226,29 @@ std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
   return swarms;
 }
 
+/// Throws NotBuilt for the systems that the targets need. A family of mutants can belong to any system.
+void require_target_systems(const MutantsOptions& options, Console& console) {
+  const std::map<std::string, std::vector<std::string>> chaos = chaos_files();
+  if (options.targets.empty()) static_cast<void>(systems_of(console));
+  for (const std::string& target : options.targets) {
+    bool is_known = system_named(console, target) != nullptr;
+    require_system(console, target);
+    for (const auto& [system, files] : chaos) {
+      if (std::filesystem::path(files.front()).parent_path().filename() != target) continue;
+      require_system(console, system);
+      is_known = true;
+    }
+    if (!is_known && !std::filesystem::exists(located(target.substr(0, target.find('#')))))
+      static_cast<void>(systems_of(console));
+  }
+}
+
 /// The canary and then each mutant, with each strategy, in each swarm.
 std::vector<MutantCell> cells_of(const MutantsOptions& options, Console& console) {
+  require_target_systems(options, console);
+  const std::vector<Swarm> swarms = swarms_of(options, console);
   std::vector<std::string> names;
-  for (const System* system : systems_of(console))
+  for (const System* system : known_systems(console))
     for (const MutantSpec& spec : system->mutants) names.push_back(spec.name);
   for (const std::string& name : options.mutants)
     if (!sim::contains(names, name))
@@ -237,7 +256,7 @@ std::vector<MutantCell> cells_of(const MutantsOptions& options, Console& console
 
   std::vector<MutantCell> cells;
   std::set<std::string> looked_for;
-  for (const Swarm& swarm : swarms_of(options, console)) {
+  for (const Swarm& swarm : swarms) {
     std::vector<MutantSpec> mutants{{std::string(canary), "", "", "an invariant that every run violates"}};
     for (const MutantSpec* spec : swarm.mutants) mutants.push_back(*spec);
     std::vector<std::shared_ptr<const scenario::Scenario>> right;

@@ -17,11 +17,9 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/base/input/needed_programs.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/cli/templates/new_programs.hpp"
+#include "tools/cli/commands/extensions.hpp"
 #include "tools/cli/templates/new_system.hpp"
-#include "tools/intercept/compose/given.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -40,8 +38,9 @@ struct NewOptions {
 
 /// The default is raft, or the first system in a testbed without raft.
 const System& system_called(const Console& console, const std::string& asked) {
+  require_system(console, asked);
   std::vector<std::string> names;
-  const std::vector<const System*>& systems = systems_of(console);
+  const std::vector<const System*>& systems = known_systems(console);
   const bool has_raft =
       std::any_of(systems.begin(), systems.end(), [](const System* system) { return system->name == "raft"; });
   if (asked.empty() && !has_raft && !systems.empty()) return *systems.front();
@@ -105,30 +104,6 @@ int new_algorithm(Console& console, const NewOptions& options) {
   return as_expected;
 }
 
-/// Creates a directory with a project that tests unmodified servers.
-int new_servers(Console& console, const NewOptions& options) {
-  const std::vector<const System*>& systems = systems_of(console);
-  if (std::none_of(systems.begin(), systems.end(), [](const System* system) { return system->name == "programs"; }))
-    throw BadInput("--programs: this build cannot run unmodified binaries; use orrery itself, on x86-64 Linux");
-  const std::string folder = options.output.empty() ? options.name : options.output;
-  if (std::filesystem::exists(folder)) throw BadInput(fmt::format("{}: already exists and was not changed", folder));
-  const std::filesystem::path here = std::filesystem::current_path();
-  const GivenPrograms given = given_programs(console.in, options.servers, here);
-  const ServersProject project = servers_project({options.name, folder, given.source, here}, given.nodes);
-  for (const NewFile& file : project.files)
-    if (file.path.ends_with(".json"))
-      static_cast<void>(scenario::load_scenarios(fmt::format("{}/{}", folder, file.path), file.text, systems));
-  write_files(folder, project.files);
-  if (console.verbosity < 0) return as_expected;
-  for (const std::string& note : project.notes) console.err << fmt::format("note: {}\n", visible(note));
-  for (const ProgramNode& node : given.nodes.nodes)
-    if (const std::string missing = missing_program(node.command); node.image.empty() && !missing.empty())
-      console.err << fmt::format("note: {}: {}\n", node.names, missing);
-  console.err << fmt::format("wrote {0}; next: {1} fuzz {0}/scenario.json --seeds 1..50\n", shell_word(folder),
-                             program_name());
-  return as_expected;
-}
-
 void check_name(const NewOptions& options) {
   if (!scenario::is_name(options.name, true))
     throw BadInput(fmt::format("\"{}\" is not a valid name: expected a letter followed by letters, digits, _ or -{}",
@@ -148,7 +123,8 @@ int new_command(Console& console, const NewOptions& options) {
   if (!options.project.empty()) return new_project(console, options);
   if (!options.algorithm.empty()) return new_algorithm(console, options);
   check_name(options);
-  if (has_servers) return new_servers(console, options);
+  if (has_servers)
+    return new_servers(console, options.name, options.output.empty() ? options.name : options.output, servers);
   const System& system = system_called(console, options.system);
   const std::string text = formatted("new", trace::line_of(scenario_json(options.name, system)));
   if (options.output == "-") {

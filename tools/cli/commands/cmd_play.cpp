@@ -9,13 +9,14 @@
 
 #include "tools/base/console/browser.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/console/not_built.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/render/html/web_page.hpp"
 #include "tools/search/reports/report_json.hpp"
 #include "tools/search/shrink/failing_seed.hpp"
-#include "tools/teach/pages/web_page.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -54,7 +55,7 @@ int play_command(Console& console, PlayOptions options) {
   std::string name = "orrery";
   const std::string block = run_block(console, options, name);
   std::string page = web_page().value_or("");
-  if (page.empty()) throw BadInput("the web page has not been built; run tools/web/build");
+  if (page.empty()) throw NotBuilt({web_component});
   page.replace(page.find(place_of_run), place_of_run.size(), block);
   const bool shown = options.output.empty();
   const std::string path = shown ? place_for_browser(name).string() : options.output;

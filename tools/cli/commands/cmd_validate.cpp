@@ -4,15 +4,14 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/process/enum_names.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/cli/commands/extensions.hpp"
 #include "tools/search/reports/report_json.hpp"
-#include "tools/teach/pages/sheet_check.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -29,14 +28,14 @@ struct Checked {
   Target target;
   std::vector<scenario::Scenario> scenarios;
   std::vector<scenario::ScenarioError> errors;
-  std::vector<SheetFinding> findings{};
+  std::vector<SheetProblem> findings{};
 };
 
 Checked check(const Target& target, const Overrides& overrides, bool sheets, Console& console) {
   Checked checked{target, {}, {}};
   try {
     checked.scenarios = load_target(target, overrides, console);
-    if (sheets) checked.findings = sheet_findings(checked.scenarios);
+    if (sheets) checked.findings = sheet_problems(checked.scenarios);
   } catch (const scenario::BadScenario& bad) {
     checked.errors = bad.errors();
   } catch (const BadInput& bad) {
@@ -50,11 +49,11 @@ Checked check(const Target& target, const Overrides& overrides, bool sheets, Con
   return checked;
 }
 
-Json findings_json(const std::vector<SheetFinding>& findings) {
+Json findings_json(const std::vector<SheetProblem>& findings) {
   Json list = Json::array();
-  for (const SheetFinding& each : findings) {
-    Json item{{"kind", name_of(each.flaw)}, {"variant", each.variant},     {"path", each.where.path},
-              {"line", each.where.line},    {"column", each.where.column}, {"message", each.where.message}};
+  for (const SheetProblem& each : findings) {
+    Json item{{"kind", each.kind},       {"variant", each.variant},     {"path", each.where.path},
+              {"line", each.where.line}, {"column", each.where.column}, {"message", each.where.message}};
     list.push_back(std::move(item));
   }
   return list;
@@ -84,7 +83,7 @@ Json json_of(const Checked& checked, const ValidateOptions& options) {
 }
 
 void write_checked(Console& console, const Checked& checked, bool quiet) {
-  for (const SheetFinding& each : checked.findings) console.err << finding_text(each) << '\n';
+  for (const SheetProblem& each : checked.findings) console.err << each.text << '\n';
   if (!checked.errors.empty())
     console.err << scenario::text_of(checked.errors) << '\n';
   else if (!quiet)
@@ -115,8 +114,9 @@ int validate_command(Console& console, const ValidateOptions& options) {
     all.push_back(check(target, overrides, options.sheets, console));
     found = found || !all.back().findings.empty();
     good = good && all.back().errors.empty();
-    if (!options.json) write_checked(console, all.back(), options.resolve || console.verbosity < 0);
   }
+  if (!options.json)  // only now: a later file may need a component, and then the command starts again
+    for (const Checked& checked : all) write_checked(console, checked, options.resolve || console.verbosity < 0);
   if (options.json) {
     Json files = Json::array();
     for (const Checked& checked : all) files.push_back(json_of(checked, options));

@@ -19,6 +19,7 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/html/placed_figures.hpp"
 #include "tools/search/executor/outlive.hpp"
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/reports/report_json.hpp"
@@ -27,10 +28,9 @@
 #include "tools/search/shrink/failing_seed.hpp"
 #include "tools/search/shrink/progress_line.hpp"
 #include "tools/search/shrink/shrink.hpp"
-#include "tools/teach/pages/sheet.hpp"
-#include "tools/teach/why/decision_words.hpp"
-#include "tools/teach/why/request_words.hpp"
-#include "tools/teach/why/why_page.hpp"
+#include "tools/search/why/decision_words.hpp"
+#include "tools/search/why/request_words.hpp"
+#include "tools/search/why/why_page.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -72,7 +72,7 @@ std::optional<AnalyzedRun> minimized_run(const scenario::Scenario& scenario, std
     console.err << fmt::format("not minimized: {}\n", visible_lines(shrunk.why));
   if (shrunk.outcome != Shrunk::Outcome::shrunk) return std::nullopt;
   std::vector<scenario::Scenario> small =
-      scenario::load_scenarios("small.json", shrunk.text, systems_of(console), extended_file);
+      scenario::load_scenarios("small.json", shrunk.text, known_systems(console), extended_file);
   const std::uint64_t own_seed = small.front().plan.seed;
   return AnalyzedRun{std::move(small.front()), own_seed, shrunk.text};
 }

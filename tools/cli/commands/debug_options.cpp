@@ -1,7 +1,6 @@
-// Sessions run in the executor's child process, where the nodes are, and use the user's streams directly.
+// Checks the debugging options against the scenario. The sessions themselves are in tools/intercept.
 #include "tools/cli/commands/debug_options.hpp"
 
-#include <filesystem>
 #include <utility>
 
 #include <fmt/format.h>
@@ -11,46 +10,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/picks_file.hpp"
-
-#ifdef ORRERY_PROGRAMS
-#include "tools/intercept/debug/run_sessions.hpp"
-#endif
+#include "tools/cli/commands/extensions.hpp"
 
 namespace orrery::tools {
-namespace {
-
-#ifdef ORRERY_PROGRAMS
-
-class TerminalOutput final : public Output {
- public:
-  TerminalOutput(NodeId node, bool is_json)
-      : session_(node, {user_.input.get(), (is_json ? user_.error : user_.output).get()}) {}
-  [[nodiscard]] sim::Observer& start(const sim::Plan&, Sender) override { return session_; }
-  void receive(std::string_view) override {}
-
- private:
-  programs::UserStreams user_;
-  programs::TerminalSession session_;
-};
-
-class KeptFilesOutput final : public Output {
- public:
-  explicit KeptFilesOutput(const std::string& directory) : session_(directory) {
-    if (std::filesystem::exists(directory) &&
-        !(std::filesystem::is_directory(directory) && std::filesystem::is_empty(directory)))
-      throw BadInput(fmt::format("--keep-files {}: expected a new or empty directory", directory));
-    std::filesystem::create_directories(directory);
-  }
-  [[nodiscard]] sim::Observer& start(const sim::Plan&, Sender) override { return session_; }
-  void receive(std::string_view) override {}
-
- private:
-  programs::KeepFilesSession session_;
-};
-
-#endif
-
-}  // namespace
 
 NodeId node_called(const sim::Plan& plan, const std::string& name) {
   std::vector<std::string> names;
@@ -93,21 +55,17 @@ void add_run_aids(Arguments& command, RunAids& into) {
 }
 
 std::vector<std::unique_ptr<Output>> outputs_of(const RunAids& aids, const std::vector<scenario::Scenario>& scenarios,
-                                                bool is_repeated, [[maybe_unused]] bool is_json) {
+                                                bool is_repeated, bool is_json) {
   std::vector<std::unique_ptr<Output>> outputs;
   if (!aids.terminal.empty()) {
-    [[maybe_unused]] const NodeId node = node_called(the_one_run_of_binaries(scenarios, "--terminal"), aids.terminal);
+    const NodeId node = node_called(the_one_run_of_binaries(scenarios, "--terminal"), aids.terminal);
     if (is_repeated)
       throw BadInput("--terminal cannot be used with --verify-determinism or --diagram, which repeat the run");
-#ifdef ORRERY_PROGRAMS
-    outputs.push_back(std::make_unique<TerminalOutput>(node, is_json));
-#endif
+    outputs.push_back(terminal_output(node, is_json));
   }
   if (!aids.keep_files.empty()) {
     static_cast<void>(the_one_run_of_binaries(scenarios, "--keep-files"));
-#ifdef ORRERY_PROGRAMS
-    outputs.push_back(std::make_unique<KeptFilesOutput>(aids.keep_files));
-#endif
+    outputs.push_back(kept_files_output(aids.keep_files));
   }
   return outputs;
 }

@@ -65,11 +65,4 @@ void look_from_rare_moments(std::uint64_t states, const std::vector<scenario::Sc
   };
 }
 
-std::string explored_text(const campaign::Report& report) {
-  std::optional<campaign::Explored> all;
-  for (const campaign::ScenarioTally& each : report.scenarios) campaign::add_explored(all, each.explored);
-  if (!all) return "";
-  return fmt::format("explored: {} from {}\n", counted(all->states, "state"), counted(all->moments, "starting point"));
-}
-
 }  // namespace orrery::tools

@@ -15,7 +15,4 @@ namespace orrery::tools {
 void look_from_rare_moments(std::uint64_t states, const std::vector<scenario::Scenario>& scenarios,
                             campaign::CampaignLimits& limits);
 
-/// A line such as `explored: 40,000 states from 20 starting points`, or empty without --explore.
-[[nodiscard]] std::string explored_text(const campaign::Report& report);
-
 }  // namespace orrery::tools

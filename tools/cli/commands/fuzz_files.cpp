@@ -18,16 +18,16 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/render/html/placed_figures.hpp"
+#include "tools/render/html/web_page.hpp"
 #include "tools/search/campaign/earlier.hpp"
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/reports/fuzz_summary.hpp"
 #include "tools/search/reports/program_log.hpp"
 #include "tools/search/runs/reproduction.hpp"
 #include "tools/search/shrink/progress_line.hpp"
-#include "tools/teach/pages/sheet.hpp"
-#include "tools/teach/pages/web_page.hpp"
-#include "tools/teach/why/decision_words.hpp"
-#include "tools/teach/why/why_page.hpp"
+#include "tools/search/why/decision_words.hpp"
+#include "tools/search/why/why_page.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -191,7 +191,7 @@ void FailureFiles::keep_log(const std::string& text, campaign::Group& group, Con
   workers.time = diagram_time_limit;
   const auto answer = outside(workers, diagram_grace_period, [&]() -> std::string {
     const std::vector<scenario::Scenario> saved =
-        scenario::load_scenarios(group.reproduction.file, text, systems_of(console), extended_file);
+        scenario::load_scenarios(group.reproduction.file, text, known_systems(console), extended_file);
     const sim::Plan& plan = saved.front().plan;
     std::string lines;
     ProgramLog log(plan, [&](std::string_view line) { lines += line; });
@@ -214,8 +214,8 @@ void FailureFiles::draw(const std::string& text, campaign::Group& group, Console
   workers.time = diagram_time_limit;
   const auto answer = outside(workers, diagram_grace_period, [&]() -> std::string {
     try {
-      return draw_reproduction(text, systems_of(console), limits.strategy, group, (folder / name).string()) ? "drawn"
-                                                                                                            : "";
+      return draw_reproduction(text, known_systems(console), limits.strategy, group, (folder / name).string()) ? "drawn"
+                                                                                                               : "";
     } catch (const BadInput& error) {  // no Graphviz: the scenario is still written
       return std::string("not drawn: ") + error.what();
     }
@@ -234,7 +234,7 @@ void FailureFiles::explain(const std::string& text, bool has_web_page, campaign:
   const std::string page = group.id + ".html";
   const auto explained = [&]() -> std::string {
     const std::vector<scenario::Scenario> loaded =
-        scenario::load_scenarios(group.reproduction.file, text, systems_of(console), extended_file);
+        scenario::load_scenarios(group.reproduction.file, text, known_systems(console), extended_file);
     const scenario::Scenario& small = loaded.front();
     sim::FutureLimits futures;
     futures.events = most_events;

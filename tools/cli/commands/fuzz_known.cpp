@@ -61,8 +61,9 @@ bool KnownFailures::has(const campaign::Failure& failure) {
 
 bool KnownFailures::saved_failure_reproduces(const std::string& file) {
   if (const auto known = tried_.find(file); known != tried_.end()) return known->second;
-  const auto answer = outside(limits_, std::chrono::milliseconds(0),
-                              [&]() -> std::string { return is_mended(file, systems_of(console_)) ? "mended" : ""; });
+  const auto answer = outside(limits_, std::chrono::milliseconds(0), [&]() -> std::string {
+    return is_mended(file, known_systems(console_)) ? "mended" : "";
+  });
   const bool mended = answer && answer->text == "mended";
   if (mended)
     console_.err << fmt::format(

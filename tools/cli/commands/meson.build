@@ -1,38 +1,34 @@
 # The command line: one file for each command.
 commands_sources = files(
   'cli.cpp',
-  'cmd_bench.cpp',
-  'cmd_catalogue.cpp',
-  'cmd_check.cpp',
   'cmd_describe.cpp',
   'cmd_diff.cpp',
-  'cmd_doctor.cpp',
   'cmd_draw.cpp',
-  'cmd_explore.cpp',
-  'cmd_figures.cpp',
   'cmd_fmt.cpp',
   'cmd_fuzz.cpp',
-  'cmd_hash.cpp',
-  'cmd_lab.cpp',
   'cmd_list.cpp',
-  'cmd_live.cpp',
-  'cmd_maelstrom.cpp',
   'cmd_merge.cpp',
   'cmd_mutants.cpp',
   'cmd_new.cpp',
   'cmd_play.cpp',
   'cmd_run.cpp',
   'cmd_schema.cpp',
-  'cmd_serve.cpp',
-  'cmd_shell.cpp',
   'cmd_show.cpp',
   'cmd_shrink.cpp',
   'cmd_validate.cpp',
   'cmd_why.cpp',
   'debug_options.cpp',
-  'fuzz_explore.cpp',
+  'first_use.cpp',
   'fuzz_files.cpp',
   'fuzz_known.cpp',
   'fuzz_options.cpp',
   'testbed.cpp',
+)
+# These are compiled with their components.
+hash_command_sources = files(
+  'cmd_hash.cpp',
+)
+explore_command_sources = files(
+  'cmd_explore.cpp',
+  'fuzz_explore.cpp',
 )

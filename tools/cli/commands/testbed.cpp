@@ -15,11 +15,10 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/cli/commands/cli.hpp"
-#include "tools/intercept/maelstrom/system.hpp"
-#include "tools/intercept/nodes/system.hpp"
+#include "tools/cli/commands/extensions.hpp"
+#include "tools/cli/commands/first_use.hpp"
 #include "tools/sdk/include/orrery/main.hpp"
 #include "tools/sdk/include/orrery/serve.hpp"
-#include "tools/teach/labs/systems.hpp"
 
 namespace orrery {
 namespace {
@@ -47,6 +46,7 @@ void add_own_folder_to_path() {
 }  // namespace
 
 int main(int argc, char** argv, std::vector<const System*> systems, const ProgramInfo& program) {
+  const tools::Invocation invocation = tools::current_invocation(argc, argv);  // before PATH changes
   keep_freed_memory();
   add_own_folder_to_path();
   tools::end_as_first_process();
@@ -58,7 +58,9 @@ int main(int argc, char** argv, std::vector<const System*> systems, const Progra
   const char* no_color = std::getenv("NO_COLOR");
   console.terminal = isatty(STDOUT_FILENO) != 0 && (no_color == nullptr || *no_color == '\0');
   console.progress = isatty(STDERR_FILENO) != 0;
-  return tools::run_program(std::vector<std::string>(argv + std::min(argc, 1), argv + argc), console);
+  return tools::run_program(
+      std::vector<std::string>(argv + std::min(argc, 1), argv + argc), console,
+      [&](const tools::NotBuilt& missing) { tools::build_and_restart(missing, invocation, console.err); });
 }
 
 int serve(int argc, char** argv, const System& system) {
@@ -71,10 +73,8 @@ int serve(int argc, char** argv, const System& system) {
 std::vector<const System*> with_shipped(std::vector<const System*> own) {
   const std::size_t count = own.size();
   std::vector<const System*> shipped(catalog().begin(), catalog().end());
-#ifdef ORRERY_PROGRAMS
-  shipped.insert(shipped.end(), {&programs::system(), &maelstrom::system()});
-  for (const System* lab : labs::systems()) shipped.push_back(lab);
-#endif
+  for (const System* system : tools::programs_systems()) shipped.push_back(system);
+  for (const System* system : tools::lab_systems()) shipped.push_back(system);
   for (const System* system : shipped) {
     const auto end = own.begin() + static_cast<std::ptrdiff_t>(count);
     if (std::none_of(own.begin(), end, [&](const System* each) { return each->name == system->name; }))

@@ -1,9 +1,6 @@
 # `orrery new`.
 templates_sources = files(
-  'new_programs.cpp',
   'new_system.cpp',
-  'programs_dependencies.cpp',
-  'programs_scenario.cpp',
 )
 
 # What `orrery new` writes: the echo system under another name, and what a project has around it.

@@ -51,7 +51,6 @@ void bench_ketama(std::vector<Figure>& figures);    ///< of these, ketama beside
 struct EarlierReport {
   std::string build;
   std::map<std::string, double> values;
-  std::string text;  ///< the report as it was read
 };
 /// Reads what `bench --json` has written; nothing if the text is no such report.
 [[nodiscard]] std::optional<EarlierReport> read_report(std::string_view text);
@@ -67,7 +66,7 @@ struct BenchOptions {
 };
 
 /// Runs the benchmarks; returns the exit status: 0, or 2 for a name that is none or a debug build. `build` names what
-/// is measured. A program that is linked without the benchmarks gets the definition in launcher.cpp.
+/// is measured.
 [[nodiscard]] int bench_main(const BenchOptions& options, const std::string& build);
 
 /// Seconds that `work` takes.

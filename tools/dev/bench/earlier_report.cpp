@@ -18,7 +18,6 @@ std::optional<EarlierReport> read_report(std::string_view text) {
   const nlohmann::ordered_json json = scenario::guarded_json(text);
   if (!json.is_object() || json.value("schema", "") != "orrery.bench/1") return std::nullopt;
   EarlierReport report;
-  report.text = text;
   if (const auto build = json.find("build"); build != json.end() && build->is_string()) report.build = *build;
   const auto figures = json.find("figures");
   if (figures == json.end() || !figures->is_array()) return std::nullopt;

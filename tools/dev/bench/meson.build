@@ -15,10 +15,10 @@ bench_sources = files(
   'bench_seeds.cpp',
   'bench_serve.cpp',
   'bench_transactions.cpp',
+  'earlier_report.cpp',
   'plain_search.cpp',
   'raft_world.cpp',
 )
-bench_lib = static_library('orrery_bench', bench_sources, build_by_default: false, override_options: hot, dependencies: common_dep)
 
 peers_sources = files(
   'bench_canonical.cpp',
@@ -33,7 +33,3 @@ if peers_args != []
   peers_lib = static_library('orrery_peers', peers_sources, build_by_default: false, override_options: hot,
     cpp_args: peers_args, dependencies: [canonical_raft_dep, common_dep, libmemcached_dep])
 endif
-
-# A first build leaves the benchmarks out. The program has only these two files of this directory.
-bench_report_sources = files('earlier_report.cpp')
-bench_launcher_lib = static_library('orrery_bench_launcher', 'launcher.cpp', override_options: cool, dependencies: common_dep)

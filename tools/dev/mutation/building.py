@@ -41,7 +41,7 @@ def copy_tree(root: pathlib.Path, copy: pathlib.Path, chosen: Sequence[Place]) -
 
 
 def configure(copy: pathlib.Path) -> None:
-    script = '. tools/dev/setup.sh; configure build "$(default_compiler)"'
+    script = '. tools/dev/setup.sh; configure build "$(default_compiler)"; compile build build.ninja --add=all'
     subprocess.run(["bash", "-ec", script], cwd=copy, check=True)
 
 

@@ -70,7 +70,7 @@ def program(family: Family, options: argparse.Namespace, copy: pathlib.Path, rec
     order = [place for place in drawn(places_of(copy, copy / "build", family.folder), options.seed)
              if place.key not in record.known]
     libraries = [line.split(":")[0].split(" ")[1] for line in (copy / "build/build.ninja").read_text().splitlines()
-                 if line.startswith(("build algorithms/lib", "build sim/liborrery_core")) and ".a: " in line]
+                 if line.startswith("build tools/liborrery_") and ".a: " in line]
     most = SPARE * (options.count - record.counted())
     changes, refused = build(ROOT, copy, order, most, libraries, targets, options.jobs, say)
     for place in refused:

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/base/input/program_arguments.hpp"
 #include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
@@ -14,24 +15,6 @@ namespace orrery::tools {
 struct GivenPrograms {
   ProgramNodes nodes;
   std::string source;  ///< the first Compose file, or `-`; empty: there is none
-};
-
-/// The values of the command-line options.
-struct ProgramArguments {
-  std::vector<std::string> programs;
-  std::vector<std::string> setup{};  ///< like the next two: `NAME=COMMAND`, or the name of a service
-  std::vector<std::string> drivers{};
-  std::vector<std::string> final_checks{};
-  std::vector<std::string> files{};  ///< further Compose files
-  std::vector<std::string> env_files{};
-  std::vector<std::string> profiles{};
-  std::vector<std::string> without{};
-  std::vector<std::string> images{};
-  bool no_images = false;
-
-  [[nodiscard]] bool has_compose_options() const {
-    return !env_files.empty() || !profiles.empty() || !without.empty() || !images.empty() || no_images;
-  }
 };
 
 /// All of them together: a node or job that is given with its command takes the place of a service of its name. `-` is

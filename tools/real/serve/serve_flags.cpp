@@ -98,7 +98,8 @@ sim::Plan load_plan(const ServeFlags& flags, const System& system, const std::st
 }  // namespace
 
 const System& system_of(const ServeFlags& flags, const tools::Console& console) {
-  const std::vector<const System*>& systems = tools::systems_of(console);
+  tools::require_system(console, flags.system);
+  const std::vector<const System*>& systems = tools::known_systems(console);
   if (flags.system.empty()) return tools::program_name() == "orrery" ? keyspace::system() : *systems.at(0);
   std::vector<std::string> names;
   for (const System* system : systems) {

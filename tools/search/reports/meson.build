@@ -3,7 +3,6 @@ reports_sources = files(
   'fuzz_progress.cpp',
   'fuzz_summary.cpp',
   'glossary.cpp',
-  'history_report.cpp',
   'markdown.cpp',
   'mutant_report.cpp',
   'mutant_score.cpp',

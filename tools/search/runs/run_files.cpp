@@ -9,10 +9,10 @@
 
 #include "sim/plan/backend.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/check/writer.hpp"
 #include "tools/render/diagrams/render.hpp"
 #include "tools/search/executor/outputs.hpp"
 #include "tools/search/reports/program_log.hpp"
+#include "tools/search/runs/history_output.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -62,13 +62,14 @@ void check_diagram_path(const std::string& path) {
 RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides)
     : paths_(std::move(paths)) {
   check_run_files(paths_, scenarios);
+  if (!paths_.history.empty()) {
+    outputs_.push_back(history_output([this](std::string_view line) { history_->write(line); }));
+    history_.emplace(paths_.history);
+  }
   if (!paths_.diagram.empty()) picture_.emplace(scenarios, DrawingWords{}, overrides);
   if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap)));
   if (!paths_.trace.empty())
     outputs_.push_back(std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace))));
-  if (!paths_.history.empty())
-    outputs_.push_back(
-        std::make_unique<LineOutput<HistoryWriter>>(sink_into(history_.emplace(paths_.history)), Delivery::buffered));
   if (!paths_.log.empty())
     outputs_.push_back(std::make_unique<LineOutput<ProgramLog>>(
         [this](std::string_view line) { log_file().write(line); }, Delivery::line_by_line));

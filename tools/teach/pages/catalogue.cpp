@@ -23,13 +23,13 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/render/html/web_page.hpp"
 #include "tools/search/executor/worker_pool.hpp"
 #include "tools/search/runs/drawing.hpp"
 #include "tools/teach/pages/lesson.hpp"
 #include "tools/teach/pages/site_folder.hpp"
 #include "tools/teach/pages/site_pages.hpp"
 #include "tools/teach/pages/site_progress.hpp"
-#include "tools/teach/pages/web_page.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -9,7 +9,7 @@
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/render/diagrams/page.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/teach/pages/site_pages.hpp"
 
 namespace orrery::tools {

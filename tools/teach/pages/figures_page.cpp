@@ -21,9 +21,9 @@
 #include "tools/base/console/version.hpp"
 #include "tools/render/diagrams/sweep_axes.hpp"
 #include "tools/render/exports/formats.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/search/runs/drawing.hpp"
 #include "tools/search/runs/sweeping.hpp"
-#include "tools/teach/pages/html.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -12,7 +12,7 @@
 #include "tools/base/console/version.hpp"
 #include "tools/render/diagrams/view.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/teach/pages/site_pages.hpp"
 #include "tools/teach/pages/site_parts.hpp"
 #include "tools/teach/pages/told_text.hpp"

@@ -6,7 +6,6 @@ pages_sources = files(
   'courses.cpp',
   'deck_page.cpp',
   'figures_page.cpp',
-  'html.cpp',
   'lesson_page.cpp',
   'lesson_run.cpp',
   'lesson_slides.cpp',
@@ -26,6 +25,5 @@ pages_sources = files(
   'site_progress.cpp',
   'slide.cpp',
   'told_text.cpp',
-  'web_page.cpp',
   'wording.cpp',
 )

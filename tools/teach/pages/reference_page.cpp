@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/encodings.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/teach/pages/site_pages.hpp"
 #include "tools/teach/pages/site_parts.hpp"
 

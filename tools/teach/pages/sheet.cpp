@@ -18,7 +18,7 @@
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/teach/pages/printed_page.hpp"
 #include "tools/teach/pages/sheet_pictures.hpp"
 
@@ -320,19 +320,6 @@ std::size_t questions_of(const Recording& recording) {
   const std::vector<const diagrams::Asked*> all = asked_in(recording);
   return static_cast<std::size_t>(
       std::count_if(all.begin(), all.end(), [](const diagrams::Asked* one) { return is_told(*one); }));
-}
-
-PlaceFigures figures_within(const std::string& page) {
-  return [page](const std::string& name, const std::vector<Figure>& figures) {
-    std::vector<std::string> addresses;
-    try {
-      for (const Figure& figure : figures)
-        addresses.push_back(data_uri("image/svg+xml", diagrams::drawn(figure, fmt::format("{}.{}.svg", page, name))));
-    } catch (const diagrams::RenderError& error) {
-      throw BadInput(error.what());
-    }
-    return addresses;
-  };
 }
 
 std::string pages_together(const std::string& title, const std::vector<PlacedSheet>& sheets) {

@@ -9,6 +9,7 @@
 
 #include "sim/scenario/load.hpp"
 #include "tools/render/diagrams/view.hpp"
+#include "tools/render/html/placed_figures.hpp"
 #include "tools/search/runs/drawing.hpp"
 
 namespace orrery::tools {
@@ -36,11 +37,6 @@ struct SheetWords {
 /// scenario's. Throws BadInput for an unknown view or one that aggregates many runs.
 [[nodiscard]] SheetWords sheet_words(const scenario::Scenario& scenario);
 
-/// Stores the figures of a diagram. Called once per diagram, with a name such as `question-1`. Returns a URL for each
-/// figure, which is empty if the figure cannot be drawn.
-using PlaceFigures =
-    std::function<std::vector<std::string>(const std::string& name, const std::vector<diagrams::Figure>& figures)>;
-
 /// How many questions were asked and evaluated in the run.
 [[nodiscard]] std::size_t questions_of(const diagrams::Recording& recording);
 
@@ -59,9 +55,6 @@ struct PlacedSheet {
 /// Combines several sheets into one page. In print, each answer sheet starts a new page. Exercises follow each other
 /// and show only their first diagram, because a later one would reveal what happened.
 [[nodiscard]] std::string pages_together(const std::string& title, const std::vector<PlacedSheet>& sheets);
-
-/// Embeds the diagrams in the page, whose name is used in errors. The callback throws BadInput if one cannot be drawn.
-[[nodiscard]] PlaceFigures figures_within(const std::string& page);
 
 /// What a diagram must hide.
 struct Withheld {

@@ -8,7 +8,7 @@
 
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 
 namespace orrery::tools {
 namespace {

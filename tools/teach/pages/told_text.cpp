@@ -10,7 +10,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/encodings.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -1,5 +1,4 @@
 runners += {'explore': [files(
-  '../../../../tools/dev/bench/plain_search.cpp',
   'campaign_test.cpp',
   'command_test.cpp',
   'plain_test.cpp',

@@ -15,7 +15,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/teach/pages/site_progress.hpp"
 
 namespace orrery::tools::catalogue_test {

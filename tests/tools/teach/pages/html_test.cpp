@@ -1,5 +1,5 @@
-// Tests the diagram descriptions for screen readers in tools/teach/pages/html.hpp.
-#include "tools/teach/pages/html.hpp"
+// Tests the diagram descriptions for screen readers in tools/render/html/html.hpp.
+#include "tools/render/html/html.hpp"
 
 #include <string>
 

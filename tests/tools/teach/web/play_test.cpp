@@ -9,7 +9,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/console/browser.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/teach/pages/web_page.hpp"
+#include "tools/render/html/web_page.hpp"
 
 namespace orrery::tools {
 

@@ -1,7 +1,7 @@
 // Builds the page as one self-contained file: build.js CORE_DIR SCENARIOS_DIR OUTPUT. ORRERY_PUBLISHED is the URL at
 // which it will be published; a local copy uses it for links.
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative, resolve, sep } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -107,5 +107,6 @@ const parts = {
   scenarios: packed(JSON.stringify(files)),
 };
 const page = readFileSync(here("src/index.html"), "utf8").replaceAll(/@(\w+)@/g, (whole, name) => parts[name] ?? whole);
-writeFileSync(output, page);
+writeFileSync(`${output}.new`, page);
+renameSync(`${output}.new`, output);  // `orrery play` may be reading it
 console.log(`${output}: ${(page.length / 1e6).toFixed(2)} MB, ${(gzipSync(page, { level: 9 }).length / 1e6).toFixed(2)} MB compressed`);

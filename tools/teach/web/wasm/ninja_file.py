@@ -4,7 +4,9 @@
 LEVEL, such as -O0, replaces the optimization levels below.
 Each folder of sources is compiled as one file, as the native build does; objects stay in FOLDER between builds."""
 
+import os
 import pathlib
+import shutil
 import sys
 
 # What the page needs of the repository; the linker leaves out what is not called.
@@ -24,7 +26,8 @@ HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft", "sim/explore", 
 LIBRARY_HEADERS = ["fmt", "nlohmann", "xxhash.h", "xxh3.h"]
 
 COMPILE = ["-std=c++20", "-fwasm-exceptions", "-ffp-contract=off", "-w", "-DFMT_HEADER_ONLY", "-DXXH_INLINE_ALL",
-           "-include tools/teach/web/wasm/missing_library.hpp", "-I.", "-isystem tools/teach/web/wasm/headers"]
+           "-include $root/tools/teach/web/wasm/missing_library.hpp", "-I$root",
+           "-isystem $root/tools/teach/web/wasm/headers"]
 LINK = ["-fwasm-exceptions", "-sALLOW_MEMORY_GROWTH=1", "-sMAXIMUM_MEMORY=2GB", "-sTOTAL_STACK=4MB",
         "-sINITIAL_MEMORY=64MB", "-sMODULARIZE=1", "-sEXPORT_NAME=makeOrrery", "-sENVIRONMENT=web,worker,node",
         "-sFILESYSTEM=0", "-sEXPORTED_FUNCTIONS=_orrery_ask,_malloc,_free",
@@ -64,21 +67,22 @@ def main() -> None:
                 by_folder.setdefault(place, []).append(source.relative_to(root).as_posix())
     for single in SINGLE_SOURCES:
         by_folder[single.removesuffix(".cpp")] = [single]
-    flags = " ".join([*COMPILE, "$optimisation", f"-isystem {folder}/headers"])
-    # The paths in dependency files begin at the root, where ninja is started.
-    lines = [f"root = {root}", f"builddir = {folder}", "ninja_required_version = 1.5",
-             "rule compile", f"  command = cd $root && em++ {flags} -MMD -MF $out.d -c $in -o $out",
-             "  depfile = $out.d", "  deps = gcc", "  description = $in",
+    flags = " ".join([*COMPILE, "$optimisation", "-isystem headers"])
+    compiler = "EM_COMPILER_WRAPPER=ccache em++" if shutil.which("ccache") else "em++"
+    up = os.path.relpath(root, folder)  # Ninja runs in FOLDER
+    lines = [f"root = {up}", "ninja_required_version = 1.5",
+             "rule compile", f"  command = {compiler} {flags} -MMD -MF $out.d -c $in -o $out",
+             "  depfile = $out.d", "  deps = gcc", "  description = $out",
              "rule link", f"  command = em++ {level or '-O2'} {' '.join(LINK)} $in -o $out",
              "  description = $out", ""]
     objects = []
     for place, sources in by_folder.items():
         name = place.replace("/", "-")
-        write_if_new(folder / "joined" / f"{name}.cpp", "".join(f'#include "{source}"\n' for source in sources))
-        lines.append(f"build {folder}/objects/{name}.o: compile {folder}/joined/{name}.cpp")
+        write_if_new(folder / f"{name}.cpp", "".join(f'#include "{up}/{source}"\n' for source in sources))
+        lines.append(f"build objects/{name}.o: compile {name}.cpp")
         lines.append(f"  optimisation = {level or ('-O2' if place in HOT else '-O1')}")
-        objects.append(f"{folder}/objects/{name}.o")
-    lines += [f"build {folder}/orrery.js | {folder}/orrery.wasm: link {' '.join(objects)}", ""]
+        objects.append(f"objects/{name}.o")
+    lines += [f"build orrery.js | orrery.wasm: link {' '.join(objects)}", ""]
     write_if_new(folder / "build.ninja", "\n".join(lines))
 
 

@@ -1,5 +1,5 @@
 // A node inherits only PATH, so everything is installed where a program finds it without any other variable.
-#include "tools/cli/templates/programs_dependencies.hpp"
+#include "tools/intercept/commands/programs_dependencies.hpp"
 
 #include <algorithm>
 #include <array>

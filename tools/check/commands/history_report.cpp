@@ -1,6 +1,6 @@
 // Formats the results of `orrery check` as text and as JSON, which hold the same facts. Indices are resolved to names
 // and line numbers.
-#include "tools/search/reports/history_report.hpp"
+#include "tools/check/commands/history_report.hpp"
 
 #include <algorithm>
 

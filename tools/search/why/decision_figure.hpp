@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "tools/render/diagrams/view.hpp"
-#include "tools/teach/why/decision_words.hpp"
+#include "tools/search/why/decision_words.hpp"
 
 namespace orrery::tools {
 

@@ -6,7 +6,7 @@
 
 #include "sim/scenario/load.hpp"
 #include "sim/search/futures.hpp"
-#include "tools/teach/pages/sheet.hpp"
+#include "tools/render/html/placed_figures.hpp"
 
 namespace orrery::tools {
 

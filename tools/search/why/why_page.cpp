@@ -1,5 +1,5 @@
 // The page is built from one run, so its diagrams and its text describe the same events.
-#include "tools/teach/why/why_page.hpp"
+#include "tools/search/why/why_page.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,11 +16,11 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/html/html.hpp"
 #include "tools/search/runs/tracing.hpp"
-#include "tools/teach/pages/html.hpp"
-#include "tools/teach/why/decision_figure.hpp"
-#include "tools/teach/why/decision_words.hpp"
-#include "tools/teach/why/request_words.hpp"
+#include "tools/search/why/decision_figure.hpp"
+#include "tools/search/why/decision_words.hpp"
+#include "tools/search/why/request_words.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -1,5 +1,5 @@
 // Most events of a binary deliver an ACK or fire a timer. Those are described by the node's last message before them.
-#include "tools/teach/why/request_words.hpp"
+#include "tools/search/why/request_words.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,5 +1,5 @@
 // One style sheet for all pages. Figures keep a light ground: their colours are chosen for it.
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 
 #include <cstdint>
 

@@ -1,5 +1,5 @@
 // The README explains the scenario that was generated, and what its owner still has to add.
-#include "tools/cli/templates/new_programs.hpp"
+#include "tools/intercept/commands/new_programs.hpp"
 
 #include <algorithm>
 #include <map>
@@ -13,8 +13,8 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/scaffold/filled_template.hpp"
-#include "tools/cli/templates/programs_dependencies.hpp"
-#include "tools/cli/templates/programs_scenario.hpp"
+#include "tools/intercept/commands/programs_dependencies.hpp"
+#include "tools/intercept/commands/programs_scenario.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -1,5 +1,5 @@
 // All text about a decision is produced here, so that the console, reports and pages agree.
-#include "tools/teach/why/decision_words.hpp"
+#include "tools/search/why/decision_words.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // The URLs that are built here are parsed by tools/teach/web/page/src/address.ts.
-#include "tools/teach/pages/web_page.hpp"
+#include "tools/render/html/web_page.hpp"
 
 #include <array>
 #include <filesystem>
@@ -10,7 +10,7 @@
 #include <zlib.h>
 
 #include "tools/base/input/files.hpp"
-#include "tools/teach/pages/html.hpp"
+#include "tools/render/html/html.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -22,13 +22,13 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/check/anomaly_picture.hpp"
+#include "tools/check/commands/history_report.hpp"
 #include "tools/check/micro_ops.hpp"
 #include "tools/check/picture.hpp"
 #include "tools/check/second_opinion.hpp"
 #include "tools/check/workload_request.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/render/diagrams/render.hpp"
-#include "tools/search/reports/history_report.hpp"
 
 namespace orrery::tools {
 namespace {

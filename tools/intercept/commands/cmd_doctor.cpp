@@ -98,8 +98,8 @@ void print_loaded_image(Console& console, const Json& image) {
 }
 
 int doctor_command(Console& console, const DoctorOptions& options) {
-  Json images = Json::array();
-  for (const std::string& source : options.images) images.push_back(loaded_image_json(source));
+  Json loaded = Json::array();
+  for (const std::string& source : options.images) loaded.push_back(loaded_image_json(source));
   const std::vector<MachineCheck> checks = check_this_machine();
   const MachineVerdict worst = std::ranges::max_element(checks, {}, &MachineCheck::verdict)->verdict;
   const bool can_run_binaries = worst < MachineVerdict::no_binaries;
@@ -116,12 +116,12 @@ int doctor_command(Console& console, const DoctorOptions& options) {
                       {"can_run_binaries", can_run_binaries},
                       {"can_run_images", can_run_images},
                       {"checks", std::move(list)},
-                      {"images", std::move(images)}};
+                      {"images", std::move(loaded)}};
     console.out << report.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   } else {
     for (const MachineCheck& check : checks) print_machine_check(console, check);
     if (console.verbosity >= 0) {
-      for (const Json& image : images) print_loaded_image(console, image);
+      for (const Json& image : loaded) print_loaded_image(console, image);
       console.out << (can_run_images ? "\nThis machine can run unmodified binaries and container images.\n"
                       : can_run_binaries
                           ? "\nThis machine can run unmodified binaries, but not container images.\n"

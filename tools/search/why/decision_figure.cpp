@@ -1,6 +1,6 @@
 // Each step gets its own row, so that its text fits. The failure rates are joined into a curve that runs downward, as
 // time does in the other diagrams.
-#include "tools/teach/why/decision_figure.hpp"
+#include "tools/search/why/decision_figure.hpp"
 
 #include <algorithm>
 

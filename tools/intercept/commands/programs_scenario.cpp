@@ -1,6 +1,6 @@
 // Faults are injected for 10 seconds. scenarios/applications/_faults.json has the same ones, and its examples show
 // which bugs they find.
-#include "tools/cli/templates/programs_scenario.hpp"
+#include "tools/intercept/commands/programs_scenario.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,0 +1,116 @@
+// tools/dev/build.py locks the build directory, and the new program is renamed into place. So commands that start at
+// the same time wait for each other, and those that are running keep their old program.
+#include "tools/cli/commands/first_use.hpp"
+
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+#include <ostream>
+#include <string_view>
+#include <system_error>
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <spawn.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "tools/base/console/failure.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/render/html/web_page.hpp"
+
+namespace orrery::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* own_executable = "/proc/self/exe";
+
+/// The sandbox sets this variable in every node, for Antithesis' SDKs.
+bool is_simulated_node() { return std::getenv("ANTITHESIS_OUTPUT_DIR") != nullptr; }
+
+std::vector<char*> null_terminated(std::vector<std::string>& words) {
+  std::vector<char*> pointers;
+  pointers.reserve(words.size() + 1);
+  for (std::string& word : words) pointers.push_back(word.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+/// Returns whether the script succeeded. It gets neither standard input nor standard output, which are the command's.
+bool run_build_script(std::vector<std::string> words) {
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+  posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
+  pid_t script = 0;
+  const int error = posix_spawn(&script, words[0].c_str(), &actions, nullptr, null_terminated(words).data(), environ);
+  posix_spawn_file_actions_destroy(&actions);
+  int status = 0;
+  return error == 0 && waitpid(script, &status, 0) == script && status == 0;
+}
+
+/// Also checks that the build had an effect, so that a command cannot restart forever.
+bool build_components(const ComponentNames& components, const fs::path& build, const fs::path& program) {
+  const fs::path scripts = build.parent_path() / "tools";
+  if (components.contains(web_component)) return run_build_script({scripts / "web/build"}) && web_page().has_value();
+  std::vector<std::string> words{scripts / "dev/build.py", build, "tools/orrery"};
+  for (const std::string& name : components) words.push_back("--add=" + name);
+  return run_build_script(words) && !fs::equivalent(own_executable, program);
+}
+
+/// Returns a descriptor that survives `execve`, positioned at the start of `bytes`.
+int inherited_copy(std::string_view bytes) {
+  const int file = memfd_create("input", 0);
+  if (file < 0 || pwrite(file, bytes.data(), bytes.size(), 0) != static_cast<ssize_t>(bytes.size()))
+    throw std::system_error(errno, std::generic_category(), "cannot keep the input for the new program");
+  return file;
+}
+
+/// A pipe can be read only once, so the new program gets a copy of each that was read.
+void replace_consumed_pipes(std::vector<std::string>& arguments) {
+  for (const auto& [path, bytes] : consumed_pipes()) {
+    const int copy = inherited_copy(bytes);
+    if (path == "-") {
+      dup2(copy, STDIN_FILENO);
+      close(copy);
+      continue;
+    }
+    for (std::string& argument : arguments) {  // PATH, PATH#variant, --option=PATH or @PATH
+      const bool is_first = argument == path || argument.starts_with(path + "#");
+      if (is_first || argument.ends_with("=" + path) || argument.ends_with("@" + path))
+        argument.replace(is_first ? 0 : argument.size() - path.size(), path.size(), fmt::format("/dev/fd/{}", copy));
+    }
+  }
+}
+
+}  // namespace
+
+Invocation current_invocation(int argc, char** argv) {
+  Invocation invocation{{argv, argv + argc}, {}};
+  for (char** variable = environ; variable != nullptr && *variable != nullptr; ++variable)
+    invocation.environment.emplace_back(*variable);
+  return invocation;
+}
+
+void build_and_restart(const NotBuilt& missing, Invocation invocation, std::ostream& messages) {
+  std::error_code unknown;
+  // Not the link's own file name, which ends in " (deleted)" if another command has replaced the program.
+  const fs::path program = fs::read_symlink(own_executable, unknown).replace_filename("orrery");
+  const fs::path build = program.parent_path().parent_path();
+  const bool is_in_checkout = !unknown && fs::exists(program, unknown) && fs::exists(build / "build.ninja", unknown) &&
+                              fs::exists(build.parent_path() / "tools/dev/build.py", unknown);
+  if (!is_in_checkout || is_simulated_node()) return;
+
+  const std::string names = fmt::format("{}", fmt::join(missing.components(), ", "));
+  messages << fmt::format("orrery: building on first use: {} (tools/build-all builds everything)\n", names)
+           << std::flush;
+  if (!build_components(missing.components(), build, program)) throw BadInput("could not build: " + names);
+  replace_consumed_pipes(invocation.arguments);
+  execve(program.c_str(), null_terminated(invocation.arguments).data(), null_terminated(invocation.environment).data());
+  throw BadInput(fmt::format("{}: {}", program.string(), std::generic_category().message(errno)));
+}
+
+}  // namespace orrery::tools

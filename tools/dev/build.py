@@ -1,0 +1,127 @@
+#!/usr/bin/env python3
+"""Runs Ninja in a configured build directory, one build at a time, and reports the time left on stderr.
+
+Ninja's output goes to DIRECTORY/compile.log, which is shown if the build fails. JOBS=N limits the parallel jobs.
+"""
+
+import argparse
+import contextlib
+import fcntl
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import time
+from collections.abc import Iterator, Sequence
+
+from build_progress import STATUS, Progress
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+KILOBYTES_PER_JOB = 2_000_000
+COMPONENTS = re.compile(r"^orrery_components = .*$", re.MULTILINE)
+REPORT_SECONDS = 30  # when stderr is not a terminal
+
+
+class BuildFailed(Exception):
+    """Its text is Ninja's output."""
+
+
+def default_jobs() -> int:
+    """One for each processor, as far as memory allows."""
+    available = re.search(r"^MemAvailable: *(\d+)", pathlib.Path("/proc/meminfo").read_text(), re.MULTILINE)
+    processors = len(os.sched_getaffinity(0))
+    return max(1, min(processors, int(available[1]) // KILOBYTES_PER_JOB)) if available else processors
+
+
+def lock(directory: pathlib.Path) -> int:
+    """Returns a descriptor that holds the lock until every process has closed it."""
+    descriptor = os.open(directory, os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        print(f"orrery: waiting for another build in {directory.name}", file=sys.stderr)
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+    return descriptor
+
+
+@contextlib.contextmanager
+def components_added(directory: pathlib.Path, names: Sequence[str]) -> Iterator[None]:
+    """Adds to the list that tools/meson.build reads. A failed or interrupted build leaves the list as it was."""
+    file = directory / "components.ini"
+    before = file.read_text() if names else ""
+    wanted = sorted({*re.findall(r"'(\w+)'", before), *names})
+    after = COMPONENTS.sub(f"orrery_components = {wanted}", before)  # without that line, the program has them all
+    if after != before:
+        file.write_text(after)
+    try:
+        yield
+    except BaseException:
+        if after != before:
+            file.write_text(before)
+        raise
+
+
+def report_until_done(ninja: subprocess.Popen[bytes], progress: Progress, log: pathlib.Path) -> None:
+    terminal = sys.stderr.isatty()
+    started, pause = time.monotonic(), 2
+    try:
+        while True:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                ninja.wait(pause)
+                return
+            line = "orrery: " + progress.describe(log.read_text(errors="replace"), time.monotonic() - started)
+            print(f"\r{line}\x1b[K" if terminal else f"{line}\n", end="", file=sys.stderr, flush=True)
+            pause = 1 if terminal else REPORT_SECONDS
+    finally:
+        if terminal:
+            print("\r\x1b[K", end="", file=sys.stderr, flush=True)
+
+
+def build(directory: pathlib.Path, targets: Sequence[str], jobs: int, held_lock: int) -> None:
+    log = directory / "compile.log"
+    with log.open("w") as output:
+        def start(*arguments: str) -> subprocess.Popen[bytes]:
+            # Ninja inherits the lock, so it is held even if this script is killed.
+            return subprocess.Popen(["ninja", *arguments], cwd=directory, stdout=output, stderr=output,
+                                    pass_fds=[held_lock])
+
+        # Meson updates the Ninja file first, or the steps could not be listed.
+        if (directory / "meson-private").is_dir() and start("build.ninja").wait() != 0:
+            raise BuildFailed(log.read_text(errors="replace"))
+        progress = Progress.of_build(directory, targets, jobs)
+        with start(f"-j{jobs}", *targets) as ninja:
+            report_until_done(ninja, progress, log)
+    text = log.read_text(errors="replace")
+    if ninja.returncode != 0:
+        raise BuildFailed(text)
+    if "warning: " in text:
+        print(f"orrery: the compiler's warnings are in {log}", file=sys.stderr)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("directory", type=pathlib.Path, metavar="DIRECTORY")
+    parser.add_argument("targets", nargs="*", metavar="TARGET", help="default: all")
+    parser.add_argument("--add", action="append", default=[], metavar="COMPONENT",
+                        help="link this component into the program from now on; `all` adds every one")
+    options = parser.parse_intermixed_args()
+    jobs = os.environ.get("JOBS") or str(default_jobs())
+    if not jobs.isdecimal():
+        parser.error(f'JOBS: expected a number, found "{jobs}"')
+    os.environ["NINJA_STATUS"] = STATUS
+    os.environ.setdefault("CCACHE_BASEDIR", str(ROOT))  # so that clones and worktrees share compiled objects
+    try:
+        held_lock = lock(options.directory)
+        with components_added(options.directory, options.add):
+            build(options.directory, options.targets, int(jobs), held_lock)
+    except (BuildFailed, OSError) as error:
+        print(error, file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        return 130
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,12 @@
+# What this component adds to the command line.
+programs_command_sources = files(
+  'cmd_doctor.cpp',
+  'cmd_maelstrom.cpp',
+  'cmd_shell.cpp',
+  'new_programs.cpp',
+  'new_servers.cpp',
+  'programs_dependencies.cpp',
+  'programs_scenario.cpp',
+  'run_aids.cpp',
+  'systems.cpp',
+)

@@ -1,0 +1,41 @@
+// orrery new --programs: writes a project that tests unmodified servers, after checking that its scenarios load.
+#include <algorithm>
+#include <filesystem>
+#include <ostream>
+
+#include <fmt/format.h>
+
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/base/console/version.hpp"
+#include "tools/base/input/loading.hpp"
+#include "tools/base/input/needed_programs.hpp"
+#include "tools/cli/commands/extensions.hpp"
+#include "tools/intercept/commands/new_programs.hpp"
+#include "tools/intercept/compose/given.hpp"
+
+namespace orrery::tools {
+
+int new_servers(Console& console, const std::string& name, const std::string& folder, const ProgramArguments& servers) {
+  const std::vector<const System*>& systems = known_systems(console);
+  if (std::none_of(systems.begin(), systems.end(), [](const System* system) { return system->name == "programs"; }))
+    throw BadInput("--programs: this build cannot run unmodified binaries; use orrery itself, on x86-64 Linux");
+  if (std::filesystem::exists(folder)) throw BadInput(fmt::format("{}: already exists and was not changed", folder));
+  const std::filesystem::path here = std::filesystem::current_path();
+  const GivenPrograms given = given_programs(console.in, servers, here);
+  const ServersProject project = servers_project({name, folder, given.source, here}, given.nodes);
+  for (const NewFile& file : project.files)
+    if (file.path.ends_with(".json"))
+      static_cast<void>(scenario::load_scenarios(fmt::format("{}/{}", folder, file.path), file.text, systems));
+  write_files(folder, project.files);
+  if (console.verbosity < 0) return as_expected;
+  for (const std::string& note : project.notes) console.err << fmt::format("note: {}\n", visible(note));
+  for (const ProgramNode& node : given.nodes.nodes)
+    if (const std::string missing = missing_program(node.command); node.image.empty() && !missing.empty())
+      console.err << fmt::format("note: {}: {}\n", node.names, missing);
+  console.err << fmt::format("wrote {0}; next: {1} fuzz {0}/scenario.json --seeds 1..50\n", shell_word(folder),
+                             program_name());
+  return as_expected;
+}
+
+}  // namespace orrery::tools
