@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Selects the tests of the C++ code that has changed since a commit: changed_tests.py COMMIT   (from the root)
+"""Selects the tests of the C++ code that has changed since a commit: changed_tests.py COMMIT [--slice]
+
+Run it from the root. --slice adds a slice of the new code, which the hash of HEAD chooses.
 
 tests/ mirrors the tree. A changed source selects the tests of its directory, or of the nearest directory above it that
 has tests. A changed test selects itself. Prints "target NINJA_TARGET" for each program to build, and "test PATH" for
@@ -12,15 +14,10 @@ import subprocess
 import sys
 from collections.abc import Iterable
 
+from new_code import changed_files, current_slice, new_files
+
 NOT_COMPILED_WITH_THE_TESTS = ("tests/data/", "tests/fuzz/", "tests/outside/", "tools/teach/labs/kit/")
 TEST_PROGRAM = re.compile(r"'(\w+)' *: *\[ *files\(")
-
-
-def changed_files(commit: str) -> list[str]:
-    """Returns the files that differ from `commit`, including uncommitted and untracked ones."""
-    commands = (["git", "diff", "--name-only", "-z", commit, "--"],
-                ["git", "ls-files", "-z", "--others", "--exclude-standard"])
-    return [path for command in commands for path in subprocess.check_output(command, text=True).split("\0") if path]
 
 
 def programs_in(directory: pathlib.Path) -> list[str]:
@@ -61,9 +58,10 @@ def select(root: pathlib.Path, changed: Iterable[str]) -> tuple[set[str], set[st
     return targets, {test.relative_to(root).as_posix() for test in tests}
 
 
-def main(commit: str) -> int:
+def main(commit: str, with_slice: bool) -> int:
     try:
-        targets, tests = select(pathlib.Path.cwd(), changed_files(commit))
+        paths = changed_files(commit) + (current_slice(new_files()) if with_slice else [])
+        targets, tests = select(pathlib.Path.cwd(), paths)
     except subprocess.CalledProcessError:
         print(f"{commit}: expected a commit of this clone", file=sys.stderr)
         return 2
@@ -73,4 +71,4 @@ def main(commit: str) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]))
+    sys.exit(main(sys.argv[1], sys.argv[2:] == ["--slice"]))

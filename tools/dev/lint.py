@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Looks at new code only: the second half of tools/lint.
 
-Usage: lint.py FOLDER [COMMIT]     (from the root; FOLDER is configured)
+Usage: lint.py FOLDER [COMMIT [--slice]]     (from the root; FOLDER is configured)
 
 New is what came after BASE; a file that was only moved or copied is not. Every new file is checked, or with COMMIT
-every new file that has changed since that commit.
+every new file that has changed since that commit. --slice adds a slice of the others.
 """
 
 import concurrent.futures
@@ -19,14 +19,15 @@ import sys
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from changed_tests import changed_files
+from lint_records import LintRecords
+from new_code import BASE, changed_files, current_slice, new_files
 
-BASE = "8385e27"  # the last commit before these checks
-# Each assertion of a test doubles the paths through it, so on tests the static analyzer follows fewer calls.
+# The static analyzer follows only calls of small functions. Its deep mode takes hours on this tree.
 SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 # The analyzer follows pointers through gigabytes of small objects, which is faster in transparent huge pages.
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=268435456"}
 CPP = (".cpp", ".hpp")
+PAGE = "tools/teach/web/page"
 KIT = "tools/teach/labs/kit/"  # its solutions are built next to the framework
 
 
@@ -41,13 +42,6 @@ def require_commit(commit: str) -> None:
     if subprocess.run(["git", "cat-file", "-e", f"{commit}^{{commit}}"], stderr=subprocess.DEVNULL).returncode != 0:
         print(f"commit {commit} is not in this clone; expected the full history (git fetch --unshallow)")
         sys.exit(2)
-
-
-def added_files() -> list[str]:
-    """Returns the files added since BASE that are still there."""
-    added = output_of("git", "diff", "--diff-filter=A", "-M30%", "-C50%", "-l0", "--name-only", BASE, "--").split()
-    added += output_of("git", "ls-files", "--others", "--exclude-standard").split()
-    return sorted(path for path in added if os.path.isfile(path))
 
 
 def is_script(path: str, language: str) -> bool:
@@ -107,8 +101,7 @@ def units_of(folder: str, new: list[str]) -> list[Unit]:
 
 def tidy(unit: Unit) -> dict[str, list[str]]:
     """Returns the findings of each file of the unit."""
-    depth = SHALLOW_ANALYSIS if unit.files[0].startswith("tests/") else []
-    done = subprocess.run(["clang-tidy", "--quiet", str(unit.source), "--", *unit.flags, *depth],
+    done = subprocess.run(["clang-tidy", "--quiet", str(unit.source), "--", *unit.flags, *SHALLOW_ANALYSIS],
                           env={**HUGE_PAGES, **os.environ}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False)
     said = done.stdout
@@ -129,28 +122,42 @@ def cpp_findings(paths: list[str], folder: str) -> Iterator[list[str]]:
     # Code that is built in other projects includes Orrery's headers by the paths that those projects use.
     others = ("tools/cli/templates/project/", "tests/outside/", "tests/data/")
     sources = [path for path in paths if path.endswith(CPP) and not path.startswith(others)]
-    checked = 0
+    settings = output_of("clang-tidy", "--version") + output_of("cat", ".clang-tidy", "meson.build", __file__)
+    records = LintRecords(pathlib.Path(folder, "passed"), settings)
+    left = [path for path in sources if not records.has_passed(path)]
+    checked = len(sources) - len(left)
+    if checked:
+        print(f"orrery: {checked} files have passed clang-tidy before, and have not changed", file=sys.stderr)
+    yield from ([] for _ in range(checked))
     pool = concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1))
     try:
-        for done in concurrent.futures.as_completed([pool.submit(tidy, unit) for unit in units_of(folder, sources)]):
-            yield from done.result().values()
+        for done in concurrent.futures.as_completed([pool.submit(tidy, unit) for unit in units_of(folder, left)]):
+            is_clean = not any(done.result().values())  # a compile error in one file hides the findings of the others
+            for path, findings in done.result().items():
+                if is_clean:
+                    records.add(path)
+                yield findings
             checked += len(done.result())
             print(f"orrery: clang-tidy has checked {checked} of {len(sources)} files", file=sys.stderr)
     finally:
         pool.shutdown(cancel_futures=True)
 
 
-def script_findings(paths: list[str]) -> Iterator[list[str]]:
-    """Yields the findings of each Python or shell script."""
-    for path in paths:
-        if is_script(path, "python"):
-            output = output_of("flake8", path, check=False)
-            if not path.startswith("tests/"):
-                output += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
-                                    "--no-error-summary", path, check=False)
-            yield output.splitlines()
-        elif is_script(path, "bash"):
-            yield output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
+def findings_of_script(path: str) -> list[str]:
+    if not is_script(path, "python"):
+        return output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
+    output = output_of("flake8", path, check=False)
+    if not path.startswith("tests/"):
+        output += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
+                            "--no-error-summary", path, check=False)
+    return output.splitlines()
+
+
+def page_findings(*command: str) -> list[str]:
+    """Runs one of the web page's npm tools on all of its code."""
+    done = subprocess.run(["npx", "--no-install", *command], cwd=PAGE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                          text=True, check=False)
+    return [f"{PAGE}: {command[0]} failed", *done.stdout.splitlines()] if done.returncode != 0 else []
 
 
 def format_findings() -> list[str]:
@@ -161,14 +168,18 @@ def format_findings() -> list[str]:
 
 
 def main() -> int:
-    for commit in [BASE, *sys.argv[2:]]:
+    since = sys.argv[2:3]
+    for commit in [BASE, *since]:
         require_commit(commit)
-    added = added_files()
-    if sys.argv[2:]:
-        added = sorted(set(added).intersection(changed_files(sys.argv[2])))
+    paths = new_files()
+    if since:
+        also = current_slice(paths) if sys.argv[3:] == ["--slice"] else []
+        paths = sorted(set(paths).intersection(changed_files(since[0])).union(also))
+    scripts = [path for path in paths if is_script(path, "python") or is_script(path, "bash")]
+    whole_tree = [format_findings(), page_findings("tsc", "--noEmit"), page_findings("eslint", ".")]
     passed = failed = 0
-    # The quick checks come first, and findings are printed at once: clang-tidy can take more than an hour.
-    for findings in itertools.chain([format_findings()], script_findings(added), cpp_findings(added, sys.argv[1])):
+    # The quick checks come first, and findings are printed at once.
+    for findings in itertools.chain(whole_tree, map(findings_of_script, scripts), cpp_findings(paths, sys.argv[1])):
         if findings:
             print(*findings, sep="\n", flush=True)
             failed += 1

@@ -10,14 +10,16 @@ once.
 import argparse
 import concurrent.futures
 import os
+import pathlib
 import signal
 import sys
 import tempfile
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from testing import durations, expected_skips, process, shards
+from testing.checkpoint import Checkpoint, state_of_tree
 from testing.results import Result
 
 EXPECTED_SKIPS = "tests/expected_skips.txt"
@@ -40,6 +42,8 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--only", action="append", default=[], metavar="PATTERN",
                         help="run only this Meson test, or the test sources with this path prefix; repeatable, and "
                              "wildcards are allowed")
+    parser.add_argument("--resume", action="store_true",
+                        help="if the last run with this option was stopped, and no source has changed, continue it")
     parser.add_argument("--times", action="store_true", help=f"list the {SLOWEST_SHOWN} shards that use the most CPU")
     return parser.parse_intermixed_args(arguments)
 
@@ -57,13 +61,14 @@ def print_shard(done: Finished) -> None:
         print(done.result.output.rstrip(), flush=True)
 
 
-def run_all(selected: Sequence[shards.Shard]) -> list[Finished]:
+def run_all(selected: Sequence[shards.Shard], on_done: Callable[[Finished], None] = lambda _: None) -> list[Finished]:
     finished = []
     with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1)) as pool:
         try:
             running = [pool.submit(run_shard, shard) for shard in durations.slowest_first(selected)]
             for future in concurrent.futures.as_completed(running):
                 finished.append(future.result())
+                on_done(finished[-1])
                 print_shard(finished[-1])
         except BaseException:
             process.cancelled.set()
@@ -72,6 +77,17 @@ def run_all(selected: Sequence[shards.Shard]) -> list[Finished]:
     for build in {shard.build for shard in selected}:
         durations.save(build, {done.shard.source: done.seconds for done in finished if done.shard.build == build})
     return sorted(finished, key=lambda done: done.shard.label)
+
+
+def resume_all(selected: Sequence[shards.Shard], checkpoint: Checkpoint) -> list[Finished]:
+    """Runs the shards that the checkpoint lacks, and returns the results of all."""
+    earlier = [Finished(each, checkpoint.passed[each.key], 0.0) for each in selected if each.key in checkpoint.passed]
+    if earlier:
+        print(f"continuing a stopped run, in which {len(earlier)} of {len(selected)} shards have passed", flush=True)
+    rest = run_all([shard for shard in selected if shard.key not in checkpoint.passed],
+                   lambda done: checkpoint.add(done.shard.key, done.result))
+    checkpoint.discard()
+    return earlier + rest
 
 
 def print_times(finished: Sequence[Finished]) -> None:
@@ -116,7 +132,11 @@ def main(arguments: Sequence[str]) -> int:
             print(f"note: --only={pattern} matches no test")
     if not selected:
         errors.append("no test was selected")
-    finished = run_all(selected)
+    if options.resume and options.ready:
+        file = pathlib.Path(options.ready[0], "test-checkpoint.json")
+        finished = resume_all(selected, Checkpoint(file, state_of_tree(shards.ROOT)))
+    else:
+        finished = run_all(selected)
     if options.times:
         print_times(finished)
     return report(finished, errors, allowed)

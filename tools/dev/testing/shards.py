@@ -29,6 +29,11 @@ class Shard:
     def label(self) -> str:
         return f"{self.build}: {self.source}"
 
+    @property
+    def key(self) -> str:
+        """Unique, unlike the label: several tests can run one script."""
+        return f"{self.label}: {self.name}"
+
     def matches(self, pattern: str) -> bool:
         return fnmatch.fnmatchcase(self.name, pattern) or fnmatch.fnmatchcase(self.source, pattern + "*")
 

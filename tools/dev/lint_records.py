@@ -1,0 +1,32 @@
+"""Remembers the C++ files that clang-tidy has passed, so that tools/lint continues where it was stopped.
+
+A record holds until the file, a header of the project that it includes, or the settings change.
+"""
+
+import hashlib
+import pathlib
+import re
+
+
+class LintRecords:
+    def __init__(self, directory: pathlib.Path, settings: str) -> None:
+        """`settings` is all else that a verdict depends on. Paths are relative to the current directory."""
+        self.directory = directory
+        self.settings = settings
+        self.digests: dict[str, str] = {}  # as first read, so an edit during the check is not recorded as passed
+        directory.mkdir(exist_ok=True)
+
+    def digest(self, path: str) -> str:
+        if path not in self.digests:
+            self.digests[path] = ""  # ends an include cycle
+            file = pathlib.Path(path)
+            text = file.read_text(encoding="utf-8", errors="replace") if file.is_file() else ""
+            included = map(self.digest, re.findall(r'^#include "(.+?)"', text, re.MULTILINE))
+            self.digests[path] = hashlib.sha256("\0".join([self.settings, path, text, *included]).encode()).hexdigest()
+        return self.digests[path]
+
+    def has_passed(self, path: str) -> bool:
+        return (self.directory / self.digest(path)).exists()
+
+    def add(self, path: str) -> None:
+        (self.directory / self.digest(path)).touch()
