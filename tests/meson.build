@@ -41,13 +41,36 @@ test_time = get_option('b_sanitize') == 'none' ? 600 : 1200
 doctest_main_lib = static_library('orrery_doctest_main', 'main.cpp', 'support/needs.cpp', 'support/results.cpp',
   include_directories: root_include)
 doctest_main_dep = declare_dependency(link_with: doctest_main_lib)
-foreach name, parts : runners
+# Half of a small test program's compile time goes into the same headers, so tools/test runs them joined into a few. Each can
+# still be built alone, as tools/build and the sanitizers do. Tests with conflicting using-directives stay apart.
+joined_runners = get_option('unity') == 'off' or get_option('b_sanitize') != 'none' ? {} : {
+  'joined_consensus': ['isolation', 'keyspace', 'transactions', 'kv', 'raft'],
+  'joined_sim': ['echo', 'history', 'process', 'sim', 'trace'],
+  'joined_scenarios': ['scenario', 'system'],
+  'joined_search': ['campaign', 'explore', 'guest'],
+  'joined_render': ['decoders', 'diagrams', 'exports', 'histories', 'web'],
+  'joined_programs': ['compose', 'executor', 'grader', 'labs', 'programs', 'serve'],
+}
+test_programs = {}
+in_joined = []
+foreach name, members : joined_runners
+  parts = [[], []]
+  foreach member : members
+    own = runners.get(member, [[], []])  # some exist only on x86-64
+    parts = [parts[0] + own[0], parts[1] + own[1]]
+  endforeach
+  test_programs += {name: parts}
+  in_joined += members
+endforeach
+foreach name, parts : test_programs + runners
   # Each CHECK is one call without an exception handler, which compiles faster; what is thrown in one still fails its test case.
-  runner = executable(name + '_tests', parts[0], include_directories: root_include,
+  runner = executable(name + '_tests', parts[0], include_directories: root_include, build_by_default: name not in in_joined,
     cpp_args: ['-DDOCTEST_CONFIG_NO_TRY_CATCH_IN_ASSERTS', '-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'], cpp_pch: pch,
     override_options: quick, dependencies: [parts[1], doctest_main_dep, json_dep])
-  # From the root: tests read scenarios/ and tests/data/ by relative path.
-  test(name, runner, suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
+  if name not in in_joined
+    # From the root: tests read scenarios/ and tests/data/ by relative path.
+    test(name, runner, suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
+  endif
 endforeach
 if not has_programs
   test('programs and labs', python, args: [files('support/report_skip.py'), 'programs and labs', 'x86-64 Linux'],

@@ -138,7 +138,8 @@ OtherLuck AnswerTrials::with_other_luck(std::size_t question, bool is_past_seen)
   const std::optional<Duration> seen_until = is_past_seen ? own.asked : std::nullopt;
   LastTimeouts running;
   const sim::RunResult past =
-      run_with_choices(plan_, limits_up_to(asked), std::make_shared<TimeoutNotes>(plan_, running));
+      is_past_seen ? run_with_choices(plan_, limits_up_to(asked), std::make_shared<TimeoutNotes>(plan_, running))
+                   : sim::RunResult();
   std::uint64_t events = 0;
   for (std::uint64_t i = 1; i <= kMostOtherSeeds; ++i) {
     if (i > kFewestOtherSeeds && found.differing == 0 && events >= kEventsOfOtherSeeds) break;
