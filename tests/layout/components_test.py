@@ -68,6 +68,10 @@ class OutsideACheckout(unittest.TestCase):
                 self.assertEqual(done.returncode, status, done.stderr)
                 self.assertNotRegex(done.stderr, MISSING)
 
+    def test_a_partial_description_says_so(self):
+        notes = ["not built yet" in run(each, "describe", "linearizable").stderr for each in (PARTIAL["core"], WHOLE)]
+        self.assertEqual(notes, [True, False])
+
     def test_an_option_asks_for_its_component_before_it_has_any_effect(self):
         for component, line in [("histories", "run leader-crash --trace t.jsonl --history h.jsonl"),
                                 ("lessons", "draw leader-crash --sheet student -o s.html"),
@@ -116,7 +120,7 @@ class InACheckout(unittest.TestCase):
     def test_a_scenario_in_a_pipe_survives_the_build(self):
         done = run("bash", "-c", '"$0" run <(echo "$1")', self.orrery, LOCK)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("A lock: pass", done.stdout)
+        self.assertIn("A lock: pass, as expected  /dev/fd/63,", done.stdout)
 
     def test_the_first_run_of_a_binary_is_the_same_as_later_ones(self):
         needs.seccomp(WHOLE)

@@ -157,6 +157,6 @@ configure() (
 # compile FOLDER [TARGET...] [--add=COMPONENT...] : builds the targets (all of them by default), with these components
 # in the program besides those that it has. JOBS=N limits the parallel jobs.
 compile() {
-  say "building $1"
+  say "building in $1/"
   python3 "$root/tools/dev/build.py" "$root/$1" "${@:2}" || { say "building $1 failed"; return 1; }
 }

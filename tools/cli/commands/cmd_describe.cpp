@@ -143,6 +143,8 @@ int describe_command(Console& console, DescribeOptions options) {
     console.out << json.dump(2) << '\n';
     return as_expected;
   }
+  if (console.verbosity >= 0 && built_systems(console).size() < console.systems.size())
+    console.err << "note: systems that are not built yet are left out; tools/build-all builds them\n";
   found = merged_across_systems(found);
   for (std::size_t i = 0; i < found.size(); ++i) {
     if (i > 0) console.out << '\n';

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
+#include <optional>
 #include <ostream>
 #include <string_view>
 #include <system_error>
@@ -69,16 +70,22 @@ int inherited_copy(std::string_view bytes) {
   return file;
 }
 
+std::optional<int> descriptor_named_by(const fs::path& path) {
+  if (path == "-" || path == "/dev/stdin") return STDIN_FILENO;
+  if (path.parent_path() != "/dev/fd" && path.parent_path() != "/proc/self/fd") return std::nullopt;
+  return std::stoi(path.filename());
+}
+
 /// A pipe can be read only once, so the new program gets a copy of each that was read.
 void replace_consumed_pipes(std::vector<std::string>& arguments) {
   for (const auto& [path, bytes] : consumed_pipes()) {
     const int copy = inherited_copy(bytes);
-    if (path == "-") {
-      dup2(copy, STDIN_FILENO);
+    if (const std::optional<int> original = descriptor_named_by(path)) {
+      dup2(copy, *original);
       close(copy);
       continue;
     }
-    for (std::string& argument : arguments) {  // PATH, PATH#variant, --option=PATH or @PATH
+    for (std::string& argument : arguments) {  // a named pipe: PATH, PATH#variant, --option=PATH or @PATH
       const bool is_first = argument == path || argument.starts_with(path + "#");
       if (is_first || argument.ends_with("=" + path) || argument.ends_with("@" + path))
         argument.replace(is_first ? 0 : argument.size() - path.size(), path.size(), fmt::format("/dev/fd/{}", copy));
