@@ -266,7 +266,7 @@ void MonitorAudit::judge_send(Audit& audit, const Send& send, const Message& rep
                       order != nullptr && order->number == done->number && send.to == step.from,
                       "tells {} that request {} is complete, but has not received that request", send.to, done->number))
       return;
-    const Watch& watch = watches_[audit.config.shard_of[order->to.value]];
+    const Watch& watch = watches_[audit.config.shard_of[order->to.value]];  // NOLINT(*.NullDereference)
     audit.expect(Rule::primary_announced,
                  serves(order->to, watch.view.config.epoch) || watch.logged != watch.view.config,
                  "tells {} that {} is primary without having seen that primary serve in epoch {}", send.to, order->to,
@@ -314,6 +314,7 @@ void MonitorAudit::judge_ack(Audit& audit, const Send& send) {
                       : !lost_disk_               ? Truth::yes
                       : log_.empty()              ? Truth::no
                                                   : Truth::perhaps;
+  // NOLINTNEXTLINE(*.NonNullParamChecker)
   const Truth renews = std::min(votes, reference::truth(reference::renews_lease(watch.view, step.from, *beat)));
   audit.expect(Rule::lease_by_promise,
                ack.granted == Epoch{} ? renews != Truth::yes : renews != Truth::no && ack.granted == beat->epoch,

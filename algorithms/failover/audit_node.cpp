@@ -117,7 +117,7 @@ void NodeAudit::boot(Audit& audit, const Deeds& deeds, Duties& duties) {
     const bool told = deeds.label != nullptr && !deeds.label->whole && deeds.label->disk > founding_disk;
     if (audit.expect(Rule::whole_when_caught_up, told,
                      "finds its disk empty, but does not record that the disk is new and lacks data"))
-      node_.label = *deeds.label;
+      node_.label = *deeds.label;  // NOLINT(*.NonNullParamChecker)
   } else if (node_.seen.epoch == Epoch{} && node_.label.whole) {
     const ShardConfig first = audit.config.first_config(shard_);
     if (first.primary == node_.self)
@@ -127,7 +127,7 @@ void NodeAudit::boot(Audit& audit, const Deeds& deeds, Duties& duties) {
   }
   if (!audit.expect(Rule::heartbeat_true, deeds.beat != nullptr, "boots, but sends no heartbeat to any monitor"))
     return;
-  const Duration life = deeds.beat->message.as<NodeBeat>()->boot;
+  const Duration life = deeds.beat->message.as<NodeBeat>()->boot;  // NOLINT(*.CallAndMessage)
   audit.expect(Rule::heartbeat_true, life != beat_.boot || audit.step.now == born_,
                "boots, but its heartbeat identifies its previous incarnation");
   beat_.boot = life;

@@ -60,7 +60,7 @@ void NodeAudit::judge_taking(Audit& audit, const Deeds& deeds, const Ship& ship)
   if (!audit.expect(Rule::shipment_taken, deeds.reply != nullptr && deeds.reply->to == audit.step.from,
                     "does not reply to the entries that {} ships in epoch {}", audit.step.from, ship.epoch))
     return;
-  const ShipReply& reply = *deeds.reply->message.as<ShipReply>();
+  const ShipReply& reply = *deeds.reply->message.as<ShipReply>();  // NOLINT(*.CallAndMessage)
   // A replica that rejects entries may send the primary further back than necessary.
   const Index index = taking.ok ? taking.index : std::min(taking.index, reply.index);
   const ShipReply due{node_.seen.epoch, taking.ok, index, node_.label.disk, ship.disk};

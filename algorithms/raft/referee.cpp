@@ -401,7 +401,7 @@ bool Referee::Review::hears_leader(const PreVote& question) {
             allowed_if(is_new, Rule::starts_from_its_journal,
                        "writes an unexpected record: only a server with an empty disk may take a new replica identity"),
             &record))
-      server_.replica = begun->replica;
+      server_.replica = begun->replica;  // NOLINT(*.NonNullParamChecker)
   }
 }
 
@@ -419,10 +419,11 @@ void Referee::Review::take(const Checkpoint& checkpoint) {
     if (step_.message != nullptr && step_.message->as<InstallSnapshot>() != nullptr)
       rule({Rule::snapshots_travel_whole, "installs a snapshot that is incomplete or older than its commit index"});
     else
-      rule(reference::may_save(server_, saved->snapshot, checkpoint.upto, history()));
+      rule(reference::may_save(server_, saved->snapshot, checkpoint.upto, history()));  // NOLINT(*.NonNullParamChecker)
     return;
   }
   const auto* sent = referee_.servers_[step_.from.value]->server.snapshot.as<Snapshot>();
+  // NOLINTNEXTLINE(*.CallAndMessage)
   const bool is_that = snapshot->last_index == piece->last_index && snapshot->last_term == piece->last_term &&
                        (sent == nullptr || sent->last_index != piece->last_index || *sent == *snapshot);
   if (!rule(allowed_if(is_that, Rule::snapshots_travel_whole,

@@ -89,12 +89,12 @@ std::optional<EventId> Pct::choose(const World& world, Duration until) {
   if (fault && (best == nullptr || fault->at <= std::max(world.now(), best->at))) return fault->id;
   ++step_;
   if (fallen_ < changes_.size() && step_ >= changes_[fallen_]) {
-    best->priority = setting_.depth - 1 - fallen_;
+    best->priority = setting_.depth - 1 - fallen_;  // NOLINT(*.NullDereference)
     ++fallen_;
     --step_;
     return choose(world, until);
   }
-  return best->first;
+  return best->first;  // NOLINT(*.NonNullParamChecker)
 }
 
 double Pct::bound() const {

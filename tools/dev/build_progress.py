@@ -27,7 +27,8 @@ def expected_seconds(step: str, source: pathlib.Path) -> float:
         return WASM_LINK_SECONDS if step.endswith(".js") else OTHER_SECONDS
     included = re.findall(r'^#include ?[<"](.+\.cpp)[>"]', source.read_text(errors="replace"), re.MULTILINE)
     files = [source, *(source.parent / each for each in included)]
-    return UNIT_SECONDS + BYTE_SECONDS * sum(file.stat().st_size for file in files if file.is_file())
+    size: int = sum(file.stat().st_size for file in files if file.is_file())
+    return UNIT_SECONDS + BYTE_SECONDS * size
 
 
 def seconds_left(expected: Mapping[str, float], taken: Mapping[str, float], elapsed: float, jobs: int) -> float:

@@ -128,7 +128,8 @@ def cpp_findings(paths: list[str], folder: str) -> Iterator[list[str]]:
     checked = len(sources) - len(left)
     if checked:
         print(f"orrery: {checked} files have passed clang-tidy before, and have not changed", file=sys.stderr)
-    yield from ([] for _ in range(checked))
+    for _ in range(checked):
+        yield []
     pool = concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1))
     try:
         for done in concurrent.futures.as_completed([pool.submit(tidy, unit) for unit in units_of(folder, left)]):

@@ -98,7 +98,7 @@ class PlainSearch {
       if (crashed || next.world.violation() != nullptr)
         fails_after_ = next.depth;
       else
-        add(std::move(next));
+        add(std::move(next));  // NOLINT(*.Move)
     } while (picks_->advance());
   }
 

@@ -216,7 +216,7 @@ class ProgramsJudge final : public Judge {
       const Node* const node = program_at(world, server);
       const std::vector<std::uint16_t> ports = node == nullptr ? std::vector<std::uint16_t>() : node->ports();
       if (std::find(ports.begin(), ports.end(), asked) != ports.end())
-        return node->is_reachable_at(asked)
+        return node->is_reachable_at(asked)  // NOLINT(*.CallAndMessage)
                    ? "most of the last ten operations failed"
                    : fmt::format("{} listens on port {} on loopback only", world.name(server), asked);
       if (!ports.empty()) elsewhere += fmt::format("; {} listens on {}", world.name(server), fmt::join(ports, ", "));

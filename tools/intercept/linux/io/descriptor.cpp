@@ -15,7 +15,7 @@ Descriptor& Descriptor::operator=(Descriptor&& other) noexcept {
 }
 
 Descriptor::~Descriptor() {
-  if (number_ >= 0) close(number_);
+  if (number_ >= 0) close(number_);  // NOLINT(*.UndefinedBinaryOperatorResult)
 }
 
 int Descriptor::release() { return std::exchange(number_, -1); }
