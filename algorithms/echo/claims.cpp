@@ -7,6 +7,7 @@
 #include <string>
 
 #include "algorithms/echo/echo.hpp"
+#include "algorithms/process/exploring.hpp"
 #include "algorithms/process/seen_by_claims.hpp"
 
 namespace orrery::echo {
@@ -44,6 +45,10 @@ class EchoJudge final : public Judge {
     }
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<EchoJudge>(*this); }
+  bool recall(Remembered& memory) const override {
+    memory.note_values("promised", promised_);
+    return true;
+  }
 
  private:
   std::map<NodeId, std::uint64_t> promised_;  // by server

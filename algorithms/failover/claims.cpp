@@ -30,6 +30,7 @@ class FailoverJudge final : public Judge {
   [[nodiscard]] bool concerns(const Step& step) const override;
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<FailoverJudge>(*this); }
+  bool recall(Remembered& memory) const override { return ghost_->recall(memory); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
 
  private:

@@ -71,6 +71,9 @@ struct Ghost {
   Heard heard;
   Demand demand;
   LastOnes ends;
+
+  /// As Judge::recall().
+  bool recall(Remembered& memory) const;
 };
 
 }  // namespace orrery::failover

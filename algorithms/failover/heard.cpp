@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "algorithms/failover/records.hpp"
+#include "algorithms/process/exploring.hpp"
 
 namespace orrery::failover {
 
@@ -157,6 +158,15 @@ Heard::InSync Heard::in_sync(const Chosen& fact, const std::vector<NodeId>& said
   if (untold != shard.reigns.end() && untold->first < fact.epoch)
     std::erase_if(result.surely, [&](NodeId node) { return !has(said, node); });
   return result;
+}
+
+void Heard::recall(Remembered& memory) const {
+  for (std::uint32_t i = 0; i < shards_.size(); ++i) {
+    const Elections& shard = shards_[i];
+    memory.note_values("elections", i, shard.silent_to, shard.asks, shard.basis, shard.against, shard.told,
+                       shard.proposed);
+    for (const auto& [epoch, reign] : shard.reigns) memory.note_values("chosen", i, epoch, reign.primary, reign.since);
+  }
 }
 
 void Heard::chosen(const Chosen& fact, Duration now) { shards_[fact.shard].reigns[fact.epoch] = {fact.of, now}; }

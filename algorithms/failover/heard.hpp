@@ -58,6 +58,8 @@ class Heard {
   void follow(const Step& step, const Config& config);
   void elected(NodeId monitor, const Elected& fact);
   void chosen(const Chosen& fact, Duration now);
+  /// Notes what is known of the elections. The rest follows from each monitor's own events.
+  void recall(Remembered& memory) const;
 
   /// The epoch of the primary that the monitor wants to replace. It comes from the monitor's log or, with Raft, from
   /// its own report `said`, unless that is older than its own actions.

@@ -13,6 +13,7 @@ failover_sources = files(
   'claims.cpp',
   'client.cpp',
   'controller.cpp',
+  'ghost.cpp',
   'heard.cpp',
   'labels.cpp',
   'log_monitor.cpp',

@@ -10,6 +10,7 @@
 #include "algorithms/failover/audit_monitor.hpp"
 #include "algorithms/failover/audit_node.hpp"
 #include "algorithms/failover/client.hpp"
+#include "algorithms/process/exploring.hpp"
 #include "algorithms/process/seen_by_claims.hpp"
 
 namespace orrery::failover {
@@ -23,6 +24,11 @@ class RuleJudge final : public Judge {
   [[nodiscard]] bool concerns(const Step&) const override { return true; }
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<RuleJudge>(*this); }
+  bool recall(Remembered& memory) const override {
+    memory.note_steps();
+    memory.note_values("last fault", faulted_);
+    return monitors_.size() <= 1;  // the check of a monitor reads those of the others
+  }
 
  private:
   enum class Part : std::uint8_t { none, node, monitor, controller, client };

@@ -15,6 +15,7 @@
 #include "algorithms/locking/find_where.hpp"
 #include "algorithms/locking/lasting.hpp"
 #include "algorithms/locking/messages.hpp"
+#include "algorithms/process/exploring.hpp"
 #include "algorithms/process/shared.hpp"
 
 namespace orrery::locking {
@@ -178,6 +179,7 @@ class LockJudge final : public Judge {
   }
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LockJudge>(*this); }
+  bool recall(Remembered& memory) const override;
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
 
  private:
@@ -223,6 +225,22 @@ class LockJudge final : public Judge {
   ClaimChoice<Claim> claims_;
   Cow<Ghost> ghost_;
 };
+
+bool LockJudge::recall(Remembered& memory) const {
+  const Ghost& ghost = *ghost_;
+  memory.note_steps();
+  memory.note_values("primary", ghost.primary);
+  for (const Grant& each : ghost.grants)
+    memory.note_values("grant", each.lock, each.service, each.owner, each.until, each.by);
+  for (const Belief& each : ghost.beliefs)
+    memory.note_values("belief", each.number, each.owner, each.asleep, each.owed);
+  for (const Belief& each : ghost.last) memory.note_values("last belief", each.lock, each.number, each.owner);
+  for (const HeldAttempt& each : ghost.attempts) memory.note_values("attempt", each.owner, each.lock, each.number);
+  for (const Newest& each : ghost.writes)
+    memory.note_values("write", each.resource, each.lock, each.token, each.number, each.owner);
+  for (const LastToken& each : ghost.tokens) memory.note_values("token", each.lock, each.token, each.owner);
+  return true;
+}
 
 void LockJudge::judge(const Step& step, Verdicts& verdicts) {
   Ghost& ghost = ghost_.write();

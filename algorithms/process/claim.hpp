@@ -226,7 +226,7 @@ class Judge : public Recycled {
   /// nothing beyond what the claim says.
   [[nodiscard]] virtual std::string why_not(std::size_t, const WorldView&, Duration) const { return {}; }
   /// Notes what it remembers that may decide an always or step claim later, and that the nodes' states do not tell
-  /// (exploring.hpp). False: "cannot"; a search then keeps apart all runs in which some node took other steps.
+  /// (exploring.hpp). False: "cannot"; a search then has to keep apart all orders of the steps that concern it.
   virtual bool recall(Remembered&) const { return false; }
 };
 

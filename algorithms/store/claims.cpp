@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/exploring.hpp"
 #include "algorithms/store/coordinator.hpp"
 #include "algorithms/store/facts.hpp"
 #include "algorithms/store/ghost.hpp"
@@ -95,6 +96,13 @@ class StoreJudge final : public Judge {
   [[nodiscard]] bool concerns(const Step& step) const override;
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<StoreJudge>(*this); }
+  bool recall(Remembered& memory) const override {
+    memory.note_steps();
+    for (const ReadUnderWay& read : ghost_->reads) memory.note_values("read", read.router, read.operation, read.seen);
+    for (std::uint32_t node = 0; node < ghost_->promised.size(); ++node)
+      memory.note_values("promised", node, ghost_->promised[node].incarnation, ghost_->promised[node].epoch);
+    return true;
+  }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
 
  private:

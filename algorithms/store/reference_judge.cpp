@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "algorithms/process/exploring.hpp"
 #include "algorithms/store/coordinator.hpp"
 #include "algorithms/store/reference.hpp"
 #include "algorithms/store/router.hpp"
@@ -145,6 +146,10 @@ class ReferenceJudge final : public Judge {
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return rule_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override { return conformance::is_eventful(step); }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ReferenceJudge>(*this); }
+  bool recall(Remembered& memory) const override {
+    memory.note_steps();
+    return true;
+  }
 
   void judge(const Step& step, Verdicts& verdicts) override {
     Followed& node = nodes_[step.node.value].write();

@@ -1,5 +1,6 @@
 // Two kinds of move are skipped, because the state before them can do everything that the state after them can: losing
-// a message on an unordered link (it may as well be delayed forever), and a delivery that changes and sends nothing.
+// a message on an unordered link (it may as well be delayed forever), and a delivery that sends nothing and
+// changes neither a node nor a checker.
 //
 // A third kind is pruned by sleep sets. Let state t be reached from s by move a, and let b be a move of s that is
 // listed before a and commutes with it. A state u that subsumes s·b was found before t, so breadth-first search expands
@@ -26,6 +27,12 @@ constexpr std::uint64_t bytes_of_world = 16'384;  // approximate, excluding shar
 
 bool only_loses_messages(const Move& move) { return move.kind == Kind::drop || move.kind == Kind::isolate; }
 
+bool has_checked_invariant(const sim::World& world) {
+  return world.director() != nullptr || std::ranges::any_of(world.claims(), [](const sim::ClaimReport& each) {
+           return each.info.kind <= ClaimKind::step && !each.ignored && each.checks > 0;
+         });
+}
+
 /// Records the messages that a move sends.
 class Sends final : public sim::Observer {
  public:
@@ -50,6 +57,7 @@ Expander::Expander(sim::World root, Budget budget, const Likeness& likeness, std
       reduction_(reduction),
       kept_(std::clamp<std::uint64_t>(memory / 4 / bytes_of_world, 1, most_kept)) {
   root.set_choices(picks_);
+  any_checked_ = has_checked_invariant(root);
   root_ = std::make_shared<const sim::World>(std::move(root));
   begin_anew();
   const bool has_faults = std::ranges::any_of(std::array{Cost::crashes, Cost::restarts, Cost::wipes, Cost::partitions},
@@ -93,6 +101,7 @@ Expansion Expander::expand(const Paths& paths) {
     expand_last(path, expansion);
   }
   expansion.events = events_;
+  expansion.checkers = {any_checked_, situations_->has_opaque_checker()};
   return expansion;
 }
 
@@ -260,7 +269,8 @@ Outcome Expander::try_once(const Move& move, Choice choice) {
   std::uint64_t picked = 0;
   for (const BranchingPicks::Pick& pick : picks_->answered()) picked = mix(picked, pick.answer);
   const std::uint64_t seen = situations_->count();
-  const SituationId after = crashed ? before : situations_->after(world, before, move, picked, sent_.empty());
+  const SituationId after = crashed ? before : situations_->after(*level.world, world, before, move, picked);
+  any_checked_ = any_checked_ || has_checked_invariant(world);
   std::erase_if(sent_, [&](LetterId id) {
     return situations_->is_spent(situations_->local_id(after, situations_->letter(id).link.to), id);
   });

@@ -131,6 +131,7 @@ class Expander {
   std::vector<LetterId> sent_;
   std::vector<std::uint64_t> record_;
   std::uint64_t events_ = 0;  // events actually executed in this expansion
+  bool any_checked_ = false;
 };
 
 }  // namespace orrery::explore

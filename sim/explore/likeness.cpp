@@ -13,6 +13,9 @@ constexpr std::uint32_t most_exchanged = 5;
 class Unheard final : public Remembered {
  public:
   void note(std::uint64_t, NodeId, NodeId) override {}
+  void note_steps() override { needs_steps = true; }
+
+  bool needs_steps = false;
 };
 
 bool lists(const std::vector<std::string_view>& names, std::string_view name) {
@@ -38,6 +41,11 @@ bool is_timeless(const sim::World& world, const Budget& budget, const Exploring&
   return facts.timeless(world.setup().system_setup, commands);
 }
 
+bool hides_state(const sim::Node& node) {
+  DigestSink sink;
+  return !node.process->digest(sink);
+}
+
 bool has_equal_machines(const sim::World& world) {
   const sim::WorldSetup& setup = world.setup();
   return setup.links.empty() && std::ranges::all_of(setup.system_setup.servers, [&](NodeId server) {
@@ -52,8 +60,10 @@ Likeness likeness_of(const sim::World& world, const Budget& budget, bool exact) 
   Likeness likeness;
   likeness.journals = budget.most.of(Cost::restarts) > 0;
   Unheard nobody;
-  // Properties written in the scenario do not expose their ghost state.
-  likeness.remembered = !exact && world.director() == nullptr && world.recall(nobody);
+  likeness.recalls = !exact;
+  // Properties written in the scenario count events, which only the nodes' sequences of steps reveal.
+  likeness.remembered = !exact && world.director() == nullptr && world.recall(nobody) && !nobody.needs_steps &&
+                        !any_node(world, hides_state);
   if (!likeness.remembered || setup.system->exploring == nullptr) return likeness;
   const Exploring& facts = setup.system->exploring();
   likeness.facts = &facts;

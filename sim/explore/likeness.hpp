@@ -20,8 +20,12 @@ struct Likeness {
   bool timeless = false;             ///< times and durations are ignored
   std::uint32_t exchanged = 0;       ///< the number of interchangeable servers; 0: none
   bool spent = false;                ///< messages that can no longer have an effect are ignored
-  bool remembered = false;           ///< compare ghost state; if false, compare each node's sequence of steps
+  bool remembered = false;           ///< states alone are compared; if false, also each node's sequence of steps
   bool journals = false;             ///< compare disk contents, because a node may restart
+  bool recalls = false;              ///< compare what checkers say of their state in Judge::recall()
+  /// A checker that does not say is taken to be indifferent to the order in which nodes take turns. Every
+  /// counterexample is still real, but finding none proves nothing.
+  bool ignores_order = false;
 };
 
 /// The equivalence that is valid from this world on. `exact`: ignore the system's declarations.

@@ -28,10 +28,19 @@ struct Successor {
   std::uint32_t fails = 0;  ///< 1: the move violates an invariant or fails an ENSURE
 };
 
+/// What a search has learned about the checkers.
+struct CheckerUse {
+  bool any_checked = false;  ///< an invariant was evaluated
+  bool any_opaque = false;   ///< see checker_state.hpp
+
+  void add(CheckerUse other) { *this = {any_checked || other.any_checked, any_opaque || other.any_opaque}; }
+};
+
 struct Expansion {
   std::vector<Successor> successors;
   std::uint64_t left_out = 0;  ///< moves skipped because another interleaving reaches the same state
   std::uint64_t events = 0;    ///< moves executed in a World, to check them or to replay a path
+  CheckerUse checkers{};
 };
 
 }  // namespace orrery::explore

@@ -81,6 +81,7 @@ void Search::take(const Job& job, const Expansion& expansion) {
   counts_.transitions += all.size() + expansion.left_out;
   counts_.left_out += expansion.left_out;
   counts_.events += expansion.events;
+  counts_.checkers.add(expansion.checkers);
   for (std::size_t i = 0; i < all.size() && !failure_; ++i) {
     if (i + ahead < all.size()) __builtin_prefetch(&seen_[all[i + ahead].digest & (seen_.size() - 1)]);
     const Successor& each = all[i];

@@ -57,6 +57,7 @@ class Search {
   /// How many transitions were skipped because another interleaving of the same moves was explored.
   [[nodiscard]] std::uint64_t left_out() const { return counts_.left_out; }
   [[nodiscard]] std::uint64_t events() const { return counts_.events; }
+  [[nodiscard]] CheckerUse checkers() const { return counts_.checkers; }
   /// Whether some run would have gone on beyond `most_depth`.
   [[nodiscard]] bool cut_short() const { return counts_.too_deep > 0; }
   /// The number of states found at each depth.
@@ -82,6 +83,7 @@ class Search {
     std::uint64_t left_out = 0;
     std::uint64_t events = 0;
     std::uint64_t too_deep = 0;
+    CheckerUse checkers{};
   };
   static constexpr std::uint32_t block = 1U << 16U;  // origins per allocation
 

@@ -45,23 +45,6 @@ std::uint64_t least_sum(ConstLanes first, ConstLanes of_letters, std::span<const
 
 std::uint64_t number_of(Duration time) { return static_cast<std::uint64_t>(time.count()); }
 
-class LaneMemory final : public Remembered {
- public:
-  LaneMemory(const Renamings& renamings, Lanes lanes) : renamings_(renamings), lanes_(lanes) {}
-  void note(std::uint64_t what, NodeId who, NodeId whom) override {
-    if (who == no_node && whom == no_node)
-      of_nobody_ += mix(what, 0);
-    else
-      renamings_.add(lanes_, what, who, whom);
-  }
-  [[nodiscard]] std::uint64_t of_nobody() const { return of_nobody_; }
-
- private:
-  const Renamings& renamings_;
-  Lanes lanes_;
-  std::uint64_t of_nobody_ = 0;
-};
-
 }  // namespace
 
 std::uint64_t rank_in(const FaceBox& face, std::string_view field) {
@@ -99,7 +82,7 @@ Situations::Situations(const sim::World& root, const Budget& budget, const Liken
   for (std::uint32_t from = 0; from < nodes_; ++from)
     for (std::uint32_t to = 0; to < nodes_; ++to) ordered_.push_back(root.network().link({from}, {to}).ordered);
   has_ordered_ = std::find(ordered_.begin(), ordered_.end(), true) != ordered_.end();
-  static_cast<void>(situation_of(root, 0));
+  static_cast<void>(situation_of(root, read_checkers(root), 0));
 }
 
 LetterId Situations::letter_of(const sim::PendingEvent& delivery) {
@@ -150,6 +133,12 @@ void Situations::visit_runtime_state(const sim::World& world, const sim::Node& n
     number(number_of(node.clock.reading(world.now()) - node.clock.monotonic(world.now()).time_since_epoch()));
   if (!likeness_.journals) return;
   whole(0, no_node, disk.checkpoint());
+  if (disk.checkpoint_pending()) {
+    sim::Disk synced = disk;
+    synced.follow(disk.appended(), true);
+    number(synced.base().value);
+    whole(0, no_node, synced.checkpoint());
+  }
   for (std::size_t i = 0; i < disk.records().size(); ++i) whole(0, no_node, disk.records()[i]);
 }
 
@@ -218,36 +207,44 @@ void Situations::recall(SituationId id) {
   if (!likeness_.remembered) std::copy_n(trails_of_.begin() + first, nodes_, trails_now_.begin());
 }
 
-SituationId Situations::after(const sim::World& world, SituationId before, const Move& move, std::uint64_t picks,
-                              bool idle) {
+SituationId Situations::after(const sim::World& parent, const sim::World& world, SituationId before, const Move& move,
+                              std::uint64_t picks) {
   recall(before);
-  const std::uint32_t local = local_of(world, move.node);
-  const bool changed = std::exchange(locals_now_[move.node.value], local) != local;
+  locals_now_[move.node.value] = local_of(world, move.node);
+  const std::uint64_t event = move.is_about_message()
+                                  ? letter_hash(move.what)
+                                  : mix(word_of_halves(static_cast<std::uint32_t>(move.kind), move.node.value),
+                                        word_of_halves(move.what, move.which));
+  const std::uint64_t step = mix(event, picks);
   if (!likeness_.remembered) {
-    const bool delivers = move.is_about_message();
-    const std::uint64_t step =
-        delivers ? lanes_in(letter_lanes_, move.what).front() : mix(static_cast<std::uint64_t>(move.kind), move.what);
     std::uint64_t& trail = trails_now_[move.node.value];
-    if (changed || !idle || !delivers) trail = mix(mix(trail, step), mix(picks, number_of(world.now())));
+    trail = mix(mix(trail, step), number_of(world.now()));
   }
   const Situation& earlier = situations_[before];
-  return situation_of(world, earlier.precedence + (move.kind == Move::Kind::ask ? mix(move.what, earlier.ended) : 0));
+  std::uint64_t precedence = earlier.precedence + (move.kind == Move::Kind::ask ? mix(move.what, earlier.ended) : 0);
+  const CheckerState checkers = read_checkers(world);
+  if (checkers.has_opaque_change_since(parent)) {
+    has_opaque_checker_ = true;
+    if (!likeness_.ignores_order) precedence = mix(hash(before), step);
+  }
+  return situation_of(world, checkers, precedence);
 }
 
-SituationId Situations::situation_of(const sim::World& world, std::uint64_t precedence) {
+CheckerState Situations::read_checkers(const sim::World& world) {
   std::ranges::fill(lanes_now_, 0);
+  CheckerState checkers(likeness_, renamings_, lanes_now_);
+  world.recall(checkers);
+  return checkers;
+}
+
+SituationId Situations::situation_of(const sim::World& world, const CheckerState& checkers, std::uint64_t precedence) {
   for (const std::uint32_t local : locals_now_) add_lanes(lanes_now_, lanes_in(local_lanes_, local));
   note_pending(world);
   const Duration now = likeness_.timeless ? Duration(0) : world.now();
   const std::uint64_t ended = note_operations(world);
   std::uint64_t of_nobody = mix(mix(time_topic, number_of(now)), mix(ended, precedence));
   for (const std::uint64_t trail : trails_now_) of_nobody = mix(of_nobody, trail);
-  if (likeness_.remembered) {
-    LaneMemory memory(renamings_, lanes_now_);
-    world.recall(memory);
-    of_nobody += memory.of_nobody();
-  }
-  for (std::uint64_t& lane : lanes_now_) lane += of_nobody;
+  for (std::uint64_t& lane : lanes_now_) lane += of_nobody + checkers.without_nodes();
   if (const SituationId known = situations_by_lane_.find(lanes_now_.front()); known != NumberTable::absent)
     return known;
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/explore/budget.hpp"
+#include "sim/explore/checker_state.hpp"
 #include "sim/explore/likeness.hpp"
 #include "sim/explore/move.hpp"
 #include "sim/explore/number_table.hpp"
@@ -47,10 +48,12 @@ class Situations {
   Situations(const sim::World& root, const Budget& budget, const Likeness& likeness);
 
   [[nodiscard]] LetterId letter_of(const sim::PendingEvent& delivery);
-  /// The situation of a world after `move` was applied in situation `before` with the random choices `picks`. `idle`:
-  /// the move sent nothing.
-  [[nodiscard]] SituationId after(const sim::World& world, SituationId before, const Move& move, std::uint64_t picks,
-                                  bool idle);
+  /// The situation of `world`, a fork of `parent` to which `move` was applied with the random choices `picks`. `before`
+  /// is the situation of `parent`.
+  [[nodiscard]] SituationId after(const sim::World& parent, const sim::World& world, SituationId before,
+                                  const Move& move, std::uint64_t picks);
+  /// Whether any of those moves was shown to a checker that does not describe its state.
+  [[nodiscard]] bool has_opaque_checker() const { return has_opaque_checker_; }
 
   // Numbers differ between two instances with the same arguments, but hashes do not.
   [[nodiscard]] std::uint64_t hash(SituationId id) const { return lanes_in(situation_lanes_, id).front(); }
@@ -92,7 +95,7 @@ class Situations {
   struct Situation {
     Duration now{};
     std::uint64_t ended = 0;       // the results of the completed operations
-    std::uint64_t precedence = 0;  // which had completed when each was invoked
+    std::uint64_t precedence = 0;  // which had completed when each was invoked, and what opaque checkers have seen
     std::uint32_t moves = 0;
     std::uint32_t move_count = 0;
     std::uint32_t look = 0;
@@ -106,8 +109,11 @@ class Situations {
   template <class Number, class Whole>
   void visit_runtime_state(const sim::World& world, const sim::Node& node, const Number& number,
                            const Whole& whole) const;
+  /// Starts `lanes_now_` for situation_of().
+  [[nodiscard]] CheckerState read_checkers(const sim::World& world);
   /// Interns the situation that consists of `locals_now_` and `trails_now_`.
-  [[nodiscard]] SituationId situation_of(const sim::World& world, std::uint64_t precedence);
+  [[nodiscard]] SituationId situation_of(const sim::World& world, const CheckerState& checkers,
+                                         std::uint64_t precedence);
   /// Adds the situation that consists of those two, `lanes` and `moves_now_`.
   SituationId add(ConstLanes lanes, Situation situation);
   void recall(SituationId id);
@@ -125,6 +131,7 @@ class Situations {
   std::uint32_t nodes_;
   std::vector<bool> ordered_;  // by link
   bool has_ordered_ = false;
+  bool has_opaque_checker_ = false;
   std::vector<std::uint64_t> open_at_root_;  // indices into the history
   std::uint64_t history_at_root_;
 

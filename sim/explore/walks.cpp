@@ -97,6 +97,7 @@ Walk Walker::walk(std::uint64_t number, std::uint32_t most_moves, std::vector<Ac
     else
       take(place, highest, luck);
   }
+  walked_.digest = place.world.digest();
   return walked_;
 }
 

@@ -18,6 +18,7 @@ struct Walk {
   std::uint32_t depth = 0;   ///< of the longest run among them
   bool fails = false;        ///< its last move fails
   std::uint64_t events = 0;  ///< its moves, plus those that turned out to exceed the budget
+  Digest digest{};           ///< of its run
 };
 
 class Walker {

@@ -8,6 +8,7 @@
 
 #include "sim/faults/explain.hpp"
 #include "sim/faults/plan_director.hpp"
+#include "sim/run/timer_words.hpp"
 #include "sim/world/event_text.hpp"
 #include "sim/world/pending_events.hpp"
 
@@ -18,14 +19,6 @@ constexpr Site site_step_at("step.at");
 constexpr Site site_step_after("step.after");
 constexpr std::uint64_t most_to_settle = 1'000'000;
 constexpr std::size_t most_listed = 20;
-
-/// The timer of this node whose name begins with this word.
-std::optional<TimerId> timer_called(const WorldSetup& setup, NodeId node, std::string_view word) {
-  const std::span<const std::string> timers = timers_of(setup, node);
-  for (std::uint32_t i = 0; i < timers.size(); ++i)
-    if (first_word(timers[i]) == word) return TimerId{i};
-  return std::nullopt;
-}
 
 std::vector<bool> set_of(const World& world, const std::vector<NodeId>& nodes) {
   std::vector<bool> set(world.node_count());
@@ -220,7 +213,7 @@ void StepFollower::choose(const World& world) {
   } else {
     for (const NodeId node : nodes_meant(world, *plan_, step.nodes)) {
       const bool fires = step.kind == Step::Kind::fire;
-      const auto timer = timer_called(world.setup(), node, step.timer);
+      const auto timer = timer_called(timers_of(world.setup(), node), step.timer);
       const auto found = !fires ? pending_sync(world, node) : timer ? pending_timer(world, node, *timer) : std::nullopt;
       if (!found) {
         fail(world, fmt::format("{} {}", world.name(node), fires ? "has not set this timer" : "has no sync pending"));

@@ -196,7 +196,7 @@ class StepBinder {
     return std::nullopt;  // said when its name could not be had
   }
 
-  /// "retry c1": the first word of a timer's name, then whose.
+  /// "retry c1": the first word of a timer's name, or its number, then whose.
   void fire(const JsonValue& value) {
     std::vector<std::string> words;
     const auto add = [&](const std::vector<std::string>& timers) {
@@ -211,10 +211,11 @@ class StepBinder {
     const std::size_t blank = std::min(value.text.find(' '), value.text.size());
     const std::string word = value.text.substr(0, blank);
     const auto found = std::ranges::find(words, word);
-    if (found == words.end())
-      return read_.errors().add(value.error(fmt::format("unknown timer \"{}\"", word),
-                                            fmt::format("{}", fmt::join(words, ", ")),
-                                            sim::nearest(word, words).value_or("")));
+    if (found == words.end() && !sim::number_in<std::uint32_t>(word))
+      return read_.errors().add(
+          value.error(fmt::format("unknown timer \"{}\"", word),
+                      fmt::format("{}{}a timer's number", fmt::join(words, ", "), words.empty() ? "" : ", or "),
+                      sim::nearest(word, words).value_or("")));
     step_.timer = word;
     if (value.text.find_first_not_of(' ', blank) == std::string::npos) return read_.fail_expected(value, expected);
     // The selector keeps its place in the text: what stands before it is blanked out.

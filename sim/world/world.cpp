@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/exploring.hpp"
 #include "sim/world/world_handle.hpp"
 
 namespace orrery::sim {
@@ -389,7 +390,7 @@ std::vector<ClaimReport> World::claims() const {
 }
 
 bool World::recall(Remembered& memory) const {
-  return std::ranges::all_of(judges_, [&](const Cow<JudgeBox>& box) { return box->judge->recall(memory); });
+  return std::ranges::all_of(judges_, [&](const Cow<JudgeBox>& box) { return memory.read(*box->judge); });
 }
 
 Digest World::state_digest() const {

@@ -13,6 +13,7 @@
 #include "algorithms/locking/lease/reference.hpp"
 #include "algorithms/locking/lease/reference_client.hpp"
 #include "algorithms/locking/reference_storage.hpp"
+#include "algorithms/process/exploring.hpp"
 
 namespace orrery::locking {
 
@@ -59,6 +60,10 @@ class LeaseReferenceJudge final : public Judge {
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return rules_->infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override { return step.kind != EventKind::fault; }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LeaseReferenceJudge>(*this); }
+  bool recall(Remembered& memory) const override {
+    memory.note_steps();
+    return true;
+  }
 
   void judge(const Step& step, Verdicts& verdicts) override {
     const LeaseConfig& config = *config_;

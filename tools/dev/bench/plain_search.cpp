@@ -28,8 +28,9 @@ struct PlainState {
 
 class PlainSearch {
  public:
-  PlainSearch(World root, const explore::Budget& budget, bool addressed, const std::function<void(const World&)>& see)
-      : budget_(budget), addressed_(addressed), see_(see) {
+  PlainSearch(World root, const explore::Budget& budget, bool addressed, bool merges,
+              const std::function<void(const World&)>& see)
+      : budget_(budget), addressed_(addressed), merges_(merges), see_(see) {
     root.set_choices(picks_);
     for (std::uint32_t i = 0; i < root.node_count(); ++i)
       highest_rank_ = std::max(highest_rank_, rank_of(root, {i}) + budget.terms);
@@ -52,7 +53,7 @@ class PlainSearch {
     return rank.empty() ? 0 : std::stoull(rank);
   }
 
-  void add(PlainState state) {
+  static std::uint64_t digest_of(const PlainState& state) {
     std::uint64_t digest = mix(state.world.state_digest().low, mix(state.used.word(), state.asked));
     state.world.for_each_pending([&](const sim::PendingEvent& event) {
       const sim::Link link{event.from, event.node};
@@ -70,7 +71,11 @@ class PlainSearch {
     for (std::uint32_t i = 0; i < state.world.node_count(); ++i)
       for (const sim::HeldSend& held : state.world.node({i}).held)
         digest += mix(mix(i, held.to.value), mix(held.after.value, held.message.hash()));
-    if (!seen_.insert(digest).second) return;
+    return digest;
+  }
+
+  void add(PlainState state) {
+    if (!seen_.insert(merges_ ? digest_of(state) : seen_.size()).second) return;
     if (see_) see_(state.world);
     waiting_.push_back(std::move(state));
   }
@@ -79,7 +84,8 @@ class PlainSearch {
   template <class Do>
   void try_move(const PlainState& state, NodeId node, std::optional<Cost> cost, const Do& move) {
     const auto is_left = [&] { return state.used.of(*cost) < budget_.most.of(*cost); };
-    if (cost && cost != Cost::timers && !is_left()) return;
+    const bool may_be_free = cost == Cost::timers && !state.world.setup().system->rank_field.empty();
+    if (cost && !may_be_free && !is_left()) return;
     picks_->answer({});
     do {
       PlainState next{state.world, state.used, state.asked, state.depth + 1};
@@ -151,6 +157,7 @@ class PlainSearch {
 
   const explore::Budget& budget_;
   bool addressed_;
+  bool merges_;
   const std::function<void(const World&)>& see_;
   std::shared_ptr<explore::BranchingPicks> picks_ = std::make_shared<explore::BranchingPicks>();
   std::uint64_t highest_rank_ = 0;
@@ -163,7 +170,11 @@ class PlainSearch {
 
 PlainResult plain_search(World root, const explore::Budget& budget, bool addressed, std::uint64_t most_states,
                          const std::function<void(const World&)>& see) {
-  return PlainSearch(std::move(root), budget, addressed, see).run(most_states);
+  return PlainSearch(std::move(root), budget, addressed, true, see).run(most_states);
+}
+
+PlainResult search_every_run(World root, const explore::Budget& budget, bool addressed, std::uint64_t most_states) {
+  return PlainSearch(std::move(root), budget, addressed, false, {}).run(most_states);
 }
 
 }  // namespace orrery::bench

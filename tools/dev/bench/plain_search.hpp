@@ -25,4 +25,8 @@ struct PlainResult {
                                        std::uint64_t most_states,
                                        const std::function<void(const sim::World&)>& see = {});
 
+/// The same without merging any states, so that it is right whatever the nodes and checkers remember.
+[[nodiscard]] PlainResult search_every_run(sim::World root, const explore::Budget& budget, bool addressed,
+                                           std::uint64_t most_states);
+
 }  // namespace orrery::bench

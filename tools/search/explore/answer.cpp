@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/explore/branching_picks.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/search/explore/frozen.hpp"
@@ -31,12 +32,14 @@ std::vector<std::string> claims_of(const SearchStart& start, bool judged) {
   return names;
 }
 
-std::string likeness_text(const explore::Likeness& likeness) {
+std::string likeness_text(const explore::Likeness& likeness, const Exploration& exploration) {
   std::vector<std::string_view> apart;
   if (likeness.timeless) apart.emplace_back("in timing");
   if (likeness.exchanged > 0) apart.emplace_back("in server names");
   if (likeness.spent) apart.emplace_back("in messages that can no longer have an effect");
-  if (!likeness.remembered) return "runs in which each node takes the same steps at the same times";
+  if (!likeness.remembered)
+    return fmt::format("runs in which each node takes the same steps at the same times{}",
+                       exploration.ignored_order ? "" : ", unless a checker could tell them apart");
   if (apart.empty()) return "identical states, including the checkers' state";
   return fmt::format("states that differ only {}", fmt::join(apart, ", "));
 }
@@ -54,6 +57,9 @@ std::string bound_text(const SearchAnswer& answer) {
                                                                 : "the supported maximum");
     case Ending::time:
       return fmt::format("--time {} expired", print_duration(limits.time));
+    case Ending::unchecked:
+      return "no run within these bounds evaluates any invariant; raise them, or see what the checkers' concerns() "
+             "accept";
     default:
       return "the search was interrupted";
   }
@@ -67,7 +73,7 @@ std::string size_text(const SearchStart& start) {
 }
 
 void write_found(Console& console, const SearchAnswer& answer, const FoundRun& found) {
-  const bool shortest = answer.limits.order == explore::Order::breadth;
+  const bool shortest = answer.limits.order == explore::Order::breadth && !answer.exploration.ignored_order;
   console.out << fmt::format("{} after {}{}\n", console.painted(Paint::bad, visible(found.claim) + " is violated"),
                              counted(found.steps, "step"),
                              shortest ? "; no shorter run within these bounds fails" : "");
@@ -77,7 +83,10 @@ void write_found(Console& console, const SearchAnswer& answer, const FoundRun& f
 void write_undecided(Console& console, const SearchAnswer& answer) {
   const SearchCounts& counts = answer.exploration.counts;
   console.out << fmt::format("{}: {}\n", console.painted(Paint::strong, "undecided"), bound_text(answer));
-  if (answer.limits.order == explore::Order::breadth)
+  if (answer.exploration.end == Ending::unchecked) return;
+  if (counts.checkers.any_opaque && answer.start.likeness.recalls)
+    console.out << "  a checker has no recall(), so a proof needs every order of the events that concern it\n";
+  if (answer.limits.order == explore::Order::breadth && !answer.exploration.ignored_order)
     console.out << fmt::format(
         "  no run of up to {} violates an invariant\n",
         counted(std::min<std::uint64_t>(explore::whole_depth(counts.levels, counts.waiting), answer.limits.depth),
@@ -122,7 +131,10 @@ void write_answer(Console& console, const SearchAnswer& answer) {
     return;
   }
   if (answer.limits.order != explore::Order::walks)
-    console.out << fmt::format("merged:      {}\n", likeness_text(answer.start.likeness));
+    console.out << fmt::format("merged:      {}\n", likeness_text(answer.start.likeness, answer.exploration));
+  console.out << fmt::format("not varied:  random durations, and random choices among more than {} values\n",
+                             explore::BranchingPicks::most_answers);
+  if (answer.exploration.end == Ending::unchecked) return;
   console.out << fmt::format("checked:     {}, after every event\n",
                              counted(claims_of(answer.start, true).size(), "invariant"));
   if (const std::vector<std::string> unjudged = claims_of(answer.start, false); !unjudged.empty())
@@ -156,7 +168,8 @@ Json json_of(const SearchAnswer& answer) {
   json["as_one"] = {{"timeless", start.likeness.timeless},
                     {"exchanged", start.likeness.exchanged},
                     {"spent", start.likeness.spent},
-                    {"remembered", start.likeness.remembered}};
+                    {"remembered", start.likeness.remembered},
+                    {"orders", answer.exploration.ignored_order}};
   if (answer.found)
     json["found"] = {{"claim", answer.found->claim},
                      {"steps", answer.found->steps},

@@ -87,7 +87,7 @@ class ExpansionJobs {
     pool_.emplace(limits.jobs, [&expander, &shared = *shared_](std::string_view paths) {
       expander.share_through(shared);
       const Expansion expansion = expander.expand(list_of_bytes<std::uint32_t>(paths));
-      std::string answer = bytes_of_list(std::vector{expansion.left_out, expansion.events});
+      std::string answer = bytes_of_list(std::vector{Totals{expansion.left_out, expansion.events, expansion.checkers}});
       return std::move(answer.append(view_of_list(expansion.successors)));
     });
   }
@@ -104,10 +104,16 @@ class ExpansionJobs {
   }
 
  private:
+  struct Totals {
+    std::uint64_t left_out;
+    std::uint64_t events;
+    explore::CheckerUse checkers;
+  };
+
   [[nodiscard]] static Expansion expansion_of(std::string_view answer) {
-    constexpr std::size_t head = 2 * sizeof(std::uint64_t);
-    const std::vector<std::uint64_t> counts = list_of_bytes<std::uint64_t>(answer.substr(0, head));
-    return {list_of_bytes<explore::Successor>(answer.substr(head)), counts.front(), counts.back()};
+    const Totals totals = list_of_bytes<Totals>(answer.substr(0, sizeof(Totals))).front();
+    return {list_of_bytes<explore::Successor>(answer.substr(sizeof(Totals))), totals.left_out, totals.events,
+            totals.checkers};
   }
 
   explore::Expander& expander_;
@@ -128,7 +134,8 @@ std::uint64_t question_of(const SearchStart& start, const SearchLimits& limits, 
 SearchCounts counts_of(const explore::Search& search, const SpillingMemory& memory, std::uint64_t resumed) {
   return {search.states(),   search.waiting(), search.transitions(),
           search.left_out(), search.events(),  {search.levels().begin(), search.levels().end()},
-          search.bytes(),    memory.on_disk(), resumed};
+          search.bytes(),    memory.on_disk(), resumed,
+          search.checkers()};
 }
 
 std::optional<End> limit_reached(std::uint64_t states, const SearchLimits& limits, SearchClock::time_point begin) {
@@ -169,9 +176,10 @@ Exploration walks_from(const SearchStart& start, const SearchLimits& limits) {
   }
 }
 
-Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
+Exploration search_once(const SearchStart& start, const explore::Likeness& likeness, const SearchLimits& limits,
+                        SearchClock::time_point begin) {
   const bool reduces = limits.reduces && limits.order == explore::Order::breadth;
-  explore::Expander expander(start.world, start.budget, start.likeness,
+  explore::Expander expander(start.world, start.budget, likeness,
                              (limits.memory / 2 - shared_bytes(limits)) / limits.jobs,
                              reduces ? explore::Reduction::sleep_sets : explore::Reduction::none);
   std::error_code unknown;
@@ -182,7 +190,6 @@ Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
       !limits.keep.empty() && resume_search(limits.keep, question, search) ? search.states() : 0;
 
   ExpansionJobs crew(expander, limits);
-  const SearchClock::time_point begin = SearchClock::now();
   SearchClock::time_point told = begin;
   std::optional<End> limit;
   while (!search.failure()) {
@@ -203,15 +210,49 @@ Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
   return {limit.value(), counts};
 }
 
+/// A search executes each transition once, so it would not notice a static variable or a real clock.
+void check_repeatable(const SearchStart& start) {
+  constexpr std::uint64_t walks = 8;
+  constexpr std::uint32_t moves = 50;
+  explore::Walker walker(start.world, start.budget, start.likeness);
+  for (std::uint64_t number = 0; number < walks; ++number)
+    if (const Digest first = walker.walk(number, moves).digest; walker.walk(number, moves).digest != first)
+      throw explore::Unlike();
+}
+
+bool has_invariants(const sim::World& world) {
+  return std::ranges::any_of(
+      world.claims(), [](const sim::ClaimReport& each) { return each.info.kind <= ClaimKind::step && !each.ignored; });
+}
+
+/// Keeping apart all orders that an opaque checker sees can multiply the states, and few bugs need it. So that search
+/// comes second, and only for a proof.
+Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
+  const SearchClock::time_point begin = SearchClock::now();
+  explore::Likeness quick = start.likeness;
+  quick.ignores_order = limits.keep.empty();  // a file holds one search
+  Exploration result = search_once(start, quick, limits, begin);
+  result.ignored_order = quick.ignores_order && result.counts.checkers.any_opaque;
+  if (!limits.proves || (result.end != End::exhausted && result.end != End::depth)) return result;
+  check_repeatable(start);
+  if (result.ignored_order) result = search_once(start, start.likeness, limits, begin);
+  if (result.end == End::exhausted && !result.counts.checkers.any_checked && has_invariants(start.world))
+    result.end = End::unchecked;
+  return result;
+}
+
 }  // namespace
 
 Exploration explore_from(const SearchStart& start, const SearchLimits& limits) {
   try {
     return limits.order == explore::Order::walks ? walks_from(start, limits) : search_from(start, limits);
   } catch (const explore::Unlike& unlike) {
-    throw Defect(
-        fmt::format("{}: {}; either a process keeps data outside its `state` member, or the system declares a state "
-                    "reduction that is not valid for it (--exact turns off state reductions)",
+    throw Nondeterminism(
+        fmt::format("{}: {}; either a process keeps data outside its `state` member (behind a pointer, or in a static "
+                    "variable), or it "
+                    "reads the real clock or rand(), or the system declares a state reduction that is not valid for it "
+                    "(--exact turns off "
+                    "state reductions)",
                     start.plan.system->name, unlike.what()));
   }
 }

@@ -26,6 +26,7 @@ struct SearchCounts {
   std::uint64_t bytes = 0;            ///< memory used by the states
   std::uint64_t on_disk = 0;          ///< the part of `bytes` that is on disk
   std::uint64_t resumed = 0;          ///< states loaded from a saved search
+  explore::CheckerUse checkers{};
 };
 
 struct SearchLimits {
@@ -36,6 +37,7 @@ struct SearchLimits {
   std::uint64_t memory = std::uint64_t{4} << 30U;  ///< bytes: half for the states, half for cached moves
   unsigned jobs = 1;
   bool reduces = true;           ///< breadth-first only: explore one order of independent moves
+  bool proves = true;            ///< false: only a counterexample is of interest
   std::uint64_t first_walk = 0;  ///< the first walk's number; walks count a state at every visit
   std::string keep{};            ///< the file to resume from, and to save an unfinished search to; empty: none
   bool (*interrupted)() = nullptr;
@@ -43,13 +45,14 @@ struct SearchLimits {
 };
 
 struct Exploration {
-  enum class End : std::uint8_t { exhausted, found, depth, states, time, interrupted };
+  enum class End : std::uint8_t { exhausted, found, depth, states, time, interrupted, unchecked };
   End end{};
   SearchCounts counts;
   std::vector<explore::Act> acts{};  ///< found: the run that fails
+  bool ignored_order = false;        ///< see Likeness::ignores_order
 };
 
-/// Throws BadInput. Throws Defect if states that were treated as equivalent differ, or if a worker process dies.
+/// Throws BadInput, Nondeterminism if equal states behave differently, and Defect if a worker process dies.
 [[nodiscard]] Exploration explore_from(const SearchStart& start, const SearchLimits& limits);
 
 /// Estimates the total number of states from the growth of a breadth-first search's levels. Returns nullopt while they

@@ -12,6 +12,7 @@
 #include "sim/explore/likeness.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
+#include "sim/run/timer_words.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/search/executor/start_world.hpp"
 
@@ -40,7 +41,7 @@ ordered_json verb_for(const sim::Plan& plan, const explore::Act& act) {
     case MoveKind::persist:
       return {{"persist", node}};
     case MoveKind::fire:
-      return {{"fire", fmt::format("{} {}", sim::first_word(sim::timer_name(plan, move.node, {move.what})), node)}};
+      return {{"fire", fmt::format("{} {}", sim::word_for_timer(sim::timers_of(plan, move.node), {move.what}), node)}};
     case MoveKind::crash:
       return {{"crash", node}};
     case MoveKind::restart:

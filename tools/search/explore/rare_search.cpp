@@ -96,6 +96,7 @@ class RareSearcher {
     SearchLimits limits = limits_;
     limits.order = order;
     limits.states = states;
+    limits.proves = false;
     if (order == explore::Order::walks) limits.depth = std::min(limits.depth, moves_of_walk);
     limits.first_walk = all_.states;
     Exploration exploration = explore_from(start, limits);

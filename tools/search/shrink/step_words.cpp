@@ -6,6 +6,7 @@
 
 #include "algorithms/process/visit.hpp"
 #include "sim/plan/step.hpp"
+#include "sim/run/timer_words.hpp"
 #include "sim/trace/operation_text.hpp"
 
 namespace orrery::tools {
@@ -61,12 +62,11 @@ Json operation_of(const ReplayStep& step, const StepNames& names) {
 
 }  // namespace
 
-std::optional<std::string_view> timer_word(const ReplayStep& step, const StepNames& names) {
-  std::optional<std::string_view> word;
+std::optional<std::string> timer_word(const ReplayStep& step, const StepNames& names) {
+  std::optional<std::string> word;
   for (std::uint32_t i = 0; i < names.timers.size(); ++i) {
     if (!sim::has(step.nodes, {i})) continue;
-    if (step.timer >= names.timers[i].size()) return std::nullopt;
-    const std::string_view own = sim::first_word(names.timers[i][step.timer]);
+    const std::string own = sim::word_for_timer(names.timers[i], {step.timer});
     if (word && *word != own) return std::nullopt;
     word = own;
   }

@@ -25,7 +25,7 @@ struct StepNames {
 
 /// The word for the timer that a step fires. Returns nullopt if it has none, or not the same at all of the step's
 /// nodes.
-[[nodiscard]] std::optional<std::string_view> timer_word(const sim::ReplayStep& step, const StepNames& names);
+[[nodiscard]] std::optional<std::string> timer_word(const sim::ReplayStep& step, const StepNames& names);
 
 /// The words of an operation, such as `put`, `x`, `1`; nothing if a scenario can't ask for this command.
 [[nodiscard]] std::optional<std::vector<std::string>> operation_words(const System& system, const Message& command);

@@ -1,6 +1,7 @@
 runners += {'explore': [files(
   'campaign_test.cpp',
   'command_test.cpp',
+  'generated_test.cpp',
   'plain_test.cpp',
   'reduction_test.cpp',
   'sharing_test.cpp',

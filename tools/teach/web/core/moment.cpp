@@ -15,6 +15,7 @@
 
 #include "algorithms/process/digest.hpp"
 #include "sim/plan/step.hpp"
+#include "sim/run/timer_words.hpp"
 #include "sim/trace/json_value.hpp"
 #include "sim/trace/reading.hpp"
 #include "sim/world/event_text.hpp"
@@ -142,11 +143,12 @@ Json pending_json(Json& nodes, const Timeline& timeline, const sim::World& world
   Json messages = Json::array();
   for (const sim::PendingEvent& event : pending) {
     if (event.kind == EventKind::timer) {
-      const std::string name = sim::timer_name(plan, event.node, TimerId{static_cast<std::uint32_t>(event.argument)});
+      const TimerId timer{static_cast<std::uint32_t>(event.argument)};
+      const std::string word = sim::word_for_timer(sim::timers_of(plan, event.node), timer);
       nodes[event.node.value]["timers"].push_back(
-          {{"name", name},
+          {{"name", sim::timer_name(plan, event.node, timer)},
            {"due", event.at.count()},
-           {"fire", fmt::format("{} {}", sim::first_word(name), plan.nodes[event.node.value].name)}});
+           {"fire", fmt::format("{} {}", word, plan.nodes[event.node.value].name)}});
     } else if (event.kind == EventKind::deliver && event.argument < timeline.account().sent().size()) {
       const Flight& sent = timeline.account().sent()[event.argument];
       if (sent.kind == nullptr) continue;
