@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/nearest.hpp"
+#include "sim/language/words.hpp"
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/source_text.hpp"
 
@@ -68,6 +69,19 @@ std::string shell_word(std::string_view word) {
   return out + "'";
 }
 
+namespace {
+
+/// GitHub Actions obeys a line that begins with `::warning::`. It, Azure Pipelines and TeamCity obey `##...[` anywhere.
+std::string without_ci_commands(std::string text) {
+  if (sim::trimmed(text).starts_with("::") && text.find("::") != text.rfind("::"))
+    text.replace(text.find(':'), 1, "\\u003a");
+  for (const std::string command : {"##[", "##vso[", "##teamcity["})
+    text = sim::replaced(std::move(text), command, "#\\u0023" + command.substr(2));
+  return text;
+}
+
+}  // namespace
+
 std::string visible(std::string_view text) {
   std::string shown;
   while (const std::optional<std::size_t> invalid = scenario::first_invalid_utf8(text)) {
@@ -75,7 +89,7 @@ std::string visible(std::string_view text) {
     shown += fmt::format("\\x{:02x}", static_cast<unsigned char>(text[*invalid]));
     text.remove_prefix(*invalid + 1);
   }
-  return shown + scenario::without_controls(text);
+  return without_ci_commands(shown + scenario::without_controls(text));
 }
 
 std::string visible_lines(std::string_view text) {

@@ -99,6 +99,14 @@ hashing::Member node_of_row(const std::string& name, const Table& table, std::si
   return node;
 }
 
+bool is_column_header(std::string_view line) {
+  const auto has = [cells = cells_of(line, "\t;,")](const std::vector<std::string_view>& words) {
+    return std::ranges::any_of(
+        cells, [&](std::string_view cell) { return is_one_of(words, sim::lower_case(unquoted(cell))); });
+  };
+  return has(name_words) && (has(weight_words) || has(zone_words));
+}
+
 /// Returns nothing if no column has a header that means "node" and none has numbers.
 std::optional<std::vector<hashing::Member>> nodes_of_table(const std::string& name, const Table& table) {
   if (table.column_called(name_words) == table.columns()) {
@@ -149,7 +157,10 @@ std::optional<std::vector<hashing::Member>> nodes_with_columns(const std::string
   if (all.starts_with('{') || (all.starts_with('[') && trimmed(all.substr(1)).starts_with('{')))
     return nodes_of_json(scenario::read_json(name, all));
   if (all.starts_with('[') && all.ends_with(']')) return std::nullopt;
-  const Table table = table_of(from_heading(lines, weight_words));
+  const std::vector<std::string_view> rows = from_heading(lines, weight_words);
+  if (rows.size() == 1 && is_column_header(rows.front()))
+    throw BadInput(fmt::format("{}: no nodes; expected a row for each below the header \"{}\"", name, rows.front()));
+  const Table table = table_of(rows);
   return table.rows.empty() ? std::nullopt : nodes_of_table(name, table);
 }
 

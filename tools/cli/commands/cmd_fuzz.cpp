@@ -256,7 +256,7 @@ campaign::Journal open_journal(const Prepared& prepared) {
 }
 
 /// Runs what is left of the campaign.
-void run_campaign(const Prepared& prepared, campaign::Report& report, Console& console) {
+void run_campaign(const Prepared& prepared, campaign::Report& report, PassingSample& sample, Console& console) {
   const auto begin = std::chrono::steady_clock::now();
   const milliseconds before = prepared.journal ? prepared.journal->spent : milliseconds(0);
   const auto spent = [&] {
@@ -277,6 +277,7 @@ void run_campaign(const Prepared& prepared, campaign::Report& report, Console& c
   campaign.run(
       [&](const campaign::SeedRecord& record) {
         if (journal) journal->append(record, spent());
+        sample.offer(record);
         if (!record.failure || is_told(*record.failure)) return;
         told.push_back(*record.failure);
         progress.say(fmt::format("seed {}: {} ({})", record.seed, visible(record.failure->claim),
@@ -386,7 +387,8 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
   report.require_sometimes = options.require_sometimes.value_or(false);
   report.by_likeness = !prepared.journal || prepared.journal->head.by_likeness;
   report.jobs = prepared.limits.workers.workers;
-  run_campaign(prepared, report, console);
+  PassingSample sample;
+  run_campaign(prepared, report, sample, console);
   report.join_groups();
   const campaign::Report* const finished =
       prepared.before && !prepared.before->interrupted ? &*prepared.before : nullptr;
@@ -394,6 +396,7 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
   const bool found_here = !prepared.journal || (prepared.journal->head.build == prepared.head.build &&
                                                 prepared.journal->head.program == prepared.head.program);
   if (found_here || finished != nullptr) check_determinism(prepared.scenarios, prepared.limits, finished, report);
+  sample.check(prepared.scenarios, prepared.limits, report);
   if (report.by_likeness) campaign::join_same_cause(prepared.scenarios, prepared.limits, report);
   prepared.known->mark(report);
   if (!options.out.empty()) write_failures(prepared, report, console);

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/encodings.hpp"
+#include "tools/base/console/text.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
 
 namespace orrery::diagrams {
@@ -423,7 +424,7 @@ std::string Canvas::dot(std::string_view name, double width, double height, cons
   int nodes = 0;
   for (const Element& element : elements_) {
     if (element.kind == Element::Kind::comment) {
-      fmt::format_to(out, "  // {}\n", element.words);
+      fmt::format_to(out, "  // {}\n", tools::visible(element.words));
     } else if (element.kind == Element::Kind::shape) {
       fmt::format_to(out, "  n{} [pos=\"{}!\", width={}, height={}, {}];\n", ++nodes, at(element.places.front()),
                      inches(element.width), inches(element.height), element.words);

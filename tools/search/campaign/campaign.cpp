@@ -86,6 +86,7 @@ Standing Campaign::standing() const {
 
 void Campaign::run(const std::function<void(const SeedRecord&)>& added, const std::function<void()>& waiting) {
   const auto begin = Clock::now();
+  limits_.workers.rethrows_bad_input = true;
   tools::WorkerPool pool(limits_.workers, [this](std::string_view job) {
     const auto began = Clock::now();
     const Json json = Json::parse(job);

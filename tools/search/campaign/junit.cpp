@@ -67,8 +67,9 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario) {
     Case one = case_of(report, scenario, name);
     const bool never = claim.kind == ClaimKind::sometimes ? claim.reached == 0 : claim.judged == 0;
     if (one.verdict == Verdict::passed && never) {
-      const bool is_owed =
-          falls_short(Shortfall::Kind::sometimes, name) || falls_short(Shortfall::Kind::assertion, name);
+      const bool is_owed = falls_short(Shortfall::Kind::sometimes, name) ||
+                           falls_short(Shortfall::Kind::assertion, name) ||
+                           falls_short(Shortfall::Kind::unchecked, name);
       one.verdict = is_owed ? Verdict::failed : Verdict::skipped;
       one.message =
           fmt::format("never {} in {} seeds", claim.kind == ClaimKind::sometimes ? "reached" : "checked", tally.seeds);

@@ -126,6 +126,27 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
   }
 }
 
+/// Empty if some seed checked a property that can be violated, or if the scenario has no invariant.
+std::string invariant_if_none_checked(const ScenarioTally& scenario) {
+  std::string first;
+  for (const auto& [name, claim] : scenario.claims) {
+    if (claim.kind != ClaimKind::sometimes && claim.judged > 0) return {};
+    if (first.empty() && claim.kind <= ClaimKind::step && claim.ignored < scenario.seeds) first = name;
+  }
+  return first;
+}
+
+/// The probability of fewer than `failed` failures in `run` seeds that each fail with probability `p`.
+double probability_of_fewer(std::uint64_t failed, std::uint64_t run, double p) {
+  double sum = 0;
+  double log_term = static_cast<double>(run) * std::log1p(-p);
+  for (std::uint64_t k = 0; k < failed; ++k) {
+    sum += std::exp(log_term);
+    log_term += std::log(static_cast<double>(run - k) / static_cast<double>(k + 1) * p / (1 - p));
+  }
+  return sum;
+}
+
 [[noreturn]] void not_of_one(const std::string& a, const std::string& b, std::string_view what) {
   throw tools::BadInput(fmt::format("{} and {} are not shards of the same campaign: {} differs", a, b, what));
 }
@@ -218,8 +239,11 @@ void Report::add(const SeedRecord& record) {
   for (auto& [name, count] : tally.deeds) count += is_done(record.deeds, deed++) ? 1U : 0U;
   for (const std::string& text : record.warnings) ++tally.warnings[text];
   add_shown(tally.shown, record);
-  if (!record.failure) return;
-  ++tally.failed;
+  if (record.failure) add_failure(record);
+}
+
+void Report::add_failure(const SeedRecord& record) {
+  ++scenarios.at(record.scenario).failed;
   Group group;
   group.id = group_of(*record.failure);
   group.scenario = record.scenario;
@@ -342,6 +366,8 @@ std::vector<Shortfall> shortfalls(const Report& report) {
     for (const auto& [name, claim] : scenario.claims)
       if (is_assertion(name) && claim.kind == ClaimKind::always && claim.judged == 0 && claim.ignored == 0)
         all.push_back({i, Shortfall::Kind::assertion, name});
+    if (std::string name = invariant_if_none_checked(scenario); !name.empty())
+      all.push_back({i, Shortfall::Kind::unchecked, std::move(name)});
   }
   return all;
 }
@@ -364,9 +390,12 @@ bool has_findings(const Report& report) {
 
 std::optional<std::uint64_t> clean_seeds_needed(std::uint64_t failed, std::uint64_t run) {
   if (failed == 0 || run == 0) return std::nullopt;
-  if (failed >= run) return 1;
-  const double p = static_cast<double>(failed) / static_cast<double>(run);
-  return static_cast<std::uint64_t>(std::ceil(std::log(0.05) / std::log1p(-p)));
+  constexpr double risk = 0.025;
+  double lower = 0;
+  double step = 0.5;
+  for (int halvings = 0; halvings < 50; ++halvings, step /= 2)
+    if (probability_of_fewer(std::min(failed, run), run, lower + step) > 1 - risk) lower += step;
+  return static_cast<std::uint64_t>(std::ceil(std::log(risk) / std::log1p(-lower)));
 }
 
 double share_ruled_out(std::uint64_t run) {

@@ -147,6 +147,8 @@ struct Report {
 
   /// Its failure is in the group of its own trail until join_groups().
   void add(const SeedRecord& record);
+  /// Adds only the failure, for a seed that was added as a pass.
+  void add_failure(const SeedRecord& record);
   /// Makes one group of those that look like one mistake. Whatever is joined first, the end is the same.
   void join_groups();
   /// The failures of a group turn out to be this one: they are in its group from now on. REQUIRES: the group is there.
@@ -183,10 +185,12 @@ struct Shortfall {
     fault,      ///< a fault fired in no seed
     violation,  ///< no seed showed the violation that the scenario expects; `name`: of which claims
     assertion,  ///< an assertion that has to be evaluated was evaluated in no seed
+    unchecked,  ///< no seed evaluated any of the invariants, of which `name` is the first
   } kind{};
   std::string name;
 };
-inline constexpr std::array<std::string_view, 4> shortfall_names{"sometimes", "fault", "violation", "assertion"};
+inline constexpr std::array<std::string_view, 5> shortfall_names{"sometimes", "fault", "violation", "assertion",
+                                                                 "unchecked"};
 constexpr std::span<const std::string_view> names_of(Shortfall::Kind) { return shortfall_names; }
 
 /// The sometimes claims that no seed reached, by scenario and name.
@@ -200,8 +204,8 @@ constexpr std::span<const std::string_view> names_of(Shortfall::Kind) { return s
 /// Whether there is something to mend: a failure that is not known, or a shortfall.
 [[nodiscard]] bool has_findings(const Report& report);
 
-/// With `failed` failures in `run` seeds: how many seeds without a failure make one 95 % sure that a fix works, which
-/// is the least n with (1-p)^n <= 5 %, where p = failed/run. Nothing: it never failed.
+/// With `failed` failures in `run` seeds: how many passing seeds give 95% confidence that a fix works. Half of the 5%
+/// is for the lower bound p of the failure rate (Clopper and Pearson), and half for (1-p)^n. Nothing: it never failed.
 [[nodiscard]] std::optional<std::uint64_t> clean_seeds_needed(std::uint64_t failed, std::uint64_t run);
 /// Of a mistake that did not show in `run` seeds: the greatest share of seeds in which it may show, with 95 %
 /// confidence: 1 - 0.05^(1/run), the rule of three.

@@ -38,8 +38,7 @@ std::string describe_values(const diagrams::Difference& difference) {
 std::string likely_causes(const sim::Plan& plan, const RunSpec& spec) {
   if (!plan.system->runs_programs) return std::string(causes_of_nondeterminism);
   const std::string call = first_differing_syscall(plan, spec);
-  return call + (call.empty() ? "" : "\n") +
-         "common causes: a file of the host that changes between runs, or the instruction RDRAND";
+  return call + (call.empty() ? "" : "\n") + std::string(causes_in_binaries);
 }
 
 }  // namespace

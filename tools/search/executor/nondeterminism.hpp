@@ -13,6 +13,8 @@ namespace orrery::tools {
 inline constexpr std::string_view causes_of_nondeterminism =
     "common causes: reading the real clock, comparing or hashing addresses, or state that outlives a run, such as a "
     "static variable";
+inline constexpr std::string_view causes_in_binaries =
+    "common causes: a file of the host that changes between runs, or the instruction RDRAND";
 
 /// "first difference: sent[0].to of n2 in event 7 at 3 ms (Ask from n1 arrives)"
 [[nodiscard]] std::string describe_place(const diagrams::Difference& difference);

@@ -82,7 +82,8 @@ Thrown decode_exception(std::string_view encoded) {
   const ExceptionRecord record = exception_record_in(encoded);
   const bool is_standard = record.type != ExceptionRecord::Type::not_standard;
   return {is_standard ? "threw: " + record.what : "threw something that is no exception", record.by_code_under_test,
-          record.type == ExceptionRecord::Type::nondeterminism, std::string(encoded)};
+          record.type == ExceptionRecord::Type::nondeterminism,
+          record.type == ExceptionRecord::Type::input && !record.by_code_under_test, std::string(encoded)};
 }
 
 void rethrow(const Thrown& thrown) {

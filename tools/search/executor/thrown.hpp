@@ -10,6 +10,7 @@ struct Thrown {
   std::string how;  ///< as a cause of death: `threw: ...`
   bool by_code_under_test = false;
   bool is_nondeterminism = false;
+  bool is_bad_input = false;  ///< the scenario cannot run, at least on this machine
   std::string encoded;
 };
 

@@ -119,6 +119,8 @@ void WorkerPool::update(Worker& worker) {
   if (running) return;
   worker.retired = true;
   if (!worker.job) return;
+  if (const auto& thrown = worker.child.thrown(); thrown && thrown->is_bad_input && limits_.rethrows_bad_input)
+    rethrow(*thrown);
   Job& job = *worker.job;
   const unsigned tries = worker.child.was_killed_from_outside() ? tries_when_killed : usual_tries;
   if (limits_.second_chance && ++job.deaths < tries) {

@@ -140,7 +140,7 @@ void write_coverage_details(const campaign::ScenarioTally& scenario,
            fmt::format("{:>12} times in {} seeds  {}", grouped(claim.checks), grouped(claim.judged), visible(name)));
   }
   if (const auto never = names_where(scenario, is_unjudged); !never.empty())
-    line("NOT CHECKED", fmt::format("{}", fmt::join(never, ", ")));
+    line("NOT CHECKED", visible(fmt::format("{}", fmt::join(never, ", "))));
   std::vector<std::string> silent;
   for (const auto& [id, fault] : scenario.faults) {
     line("fault", fmt::format("{:>7} of {} seeds  {} ({} times, {} skipped)", grouped(fault.seeds),
@@ -201,7 +201,8 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
         "skipped",
         fmt::format("expectations on statistics that summarize all of the scenario's runs, which only `run` checks: {}",
                     fmt::join(scenario.not_judged, ", ")));
-  if (scenario.failed > 0) return;
+  const bool falls_short = std::ranges::count(campaign::shortfalls(report), index, &campaign::Shortfall::scenario) > 0;
+  if (scenario.failed > 0 || falls_short || checks_of(scenario) == 0) return;
   std::uint64_t telling = scenario.seeds;  // at most this many passes came without a warning
   for (const auto& [warning, seeds] : scenario.warnings) telling = std::min(telling, scenario.seeds - seeds);
   if (telling > 0)
@@ -233,10 +234,12 @@ void write_group(std::string& text, const campaign::Report& report, const campai
   for (const std::string& part : group.failure.trail) text += fmt::format("  {:<12}{}\n", "signature", visible(part));
   if (group.trails.size() > 1)
     text += fmt::format("  {:<12}and {} in the same group\n", "", counted(group.trails.size() - 1, "more signature"));
-  text += fmt::format("  {:<12}{}\n", "seen in", findability(report, group));
+  if (group.failure.claim != campaign::nondeterminism)  // only some seeds were repeated
+    text += fmt::format("  {:<12}{}\n", "seen in", findability(report, group));
   if (!group.reproduction.shrinking.empty())
     text += fmt::format("  {:<12}{}\n", "minimized", group.reproduction.shrinking);
-  if (!group.reproduction.decided.empty()) text += fmt::format("  {:<12}{}\n", "why", group.reproduction.decided);
+  if (!group.reproduction.decided.empty())
+    text += fmt::format("  {:<12}{}\n", "why", visible(group.reproduction.decided));
   const auto add_file = [&](std::string_view word, const std::string& file) {
     if (!file.empty() && !folder.empty())
       text += fmt::format("  {:<12}{}{}{}\n", word, folder, folder.ends_with('/') ? "" : "/", file);
@@ -259,6 +262,9 @@ void write_group(std::string& text, const campaign::Report& report, const campai
 std::string text_of(const campaign::Report& report, const campaign::Shortfall& shortfall) {
   using Missing = campaign::Shortfall::Kind;
   const campaign::ScenarioTally& scenario = report.scenarios[shortfall.scenario];
+  if (shortfall.kind == Missing::unchecked)
+    return fmt::format("unexpected: nothing was checked: no seed of {} evaluated {} or any other invariant",
+                       visible(scenario.label()), visible(shortfall.name));
   const char* const what = shortfall.kind == Missing::fault       ? "fired"
                            : shortfall.kind == Missing::assertion ? "was evaluated"
                            : shortfall.kind == Missing::violation ? "was violated, as the scenario requires,"

@@ -99,9 +99,10 @@ void write_claims(Paragraph& paragraph, const PlanResult& result, bool details) 
   const std::size_t unchecked = result.cut_short || violated > 0 ? 0 : not_judged.size() + not_settled.size();
   const std::string hint = unchecked == 0 || details ? "" : fmt::format("; {} not exercised (see -v)", unchecked);
   paragraph.line("properties", fmt::format("{}; checked {}{}", line, counted(checks, "time"), hint));
+  if (held == 0 && unchecked > 0) paragraph.line("WARNING", "this run checked none of its properties");
   if (unchecked == 0 || !details) return;
   const auto tell = [&](std::string_view why, const std::vector<std::string>& names) {
-    if (!names.empty()) paragraph.deeper(fmt::format("{} {}", why, joined(names, ", ")));
+    if (!names.empty()) paragraph.deeper(fmt::format("{} {}", why, visible(joined(names, ", "))));
   };
   tell("not exercised by this run:", not_judged);
   const sim::Plan& plan = *result.plan;
@@ -128,6 +129,24 @@ void write_operations(Paragraph& paragraph, const PlanResult& result) {
   std::string line = joined(parts, ", ");
   if (slowest > 0) line += fmt::format("; the slowest took {}", print_duration(round_ms(Duration(slowest))));
   paragraph.line("operations", line);
+}
+
+/// A run whose scripted operations fail may pass without having shown what its author meant it to.
+void write_failed_operations(Paragraph& paragraph, const PlanResult& result) {
+  constexpr std::size_t listed_max = 4;
+  std::vector<std::string> failed;
+  for (const sim::Script& script : result.plan->scripts)
+    for (const sim::ScriptedOperation& operation : script.operations)
+      if (const auto found = result.operations.find(operation.id);
+          found != result.operations.end() &&
+          (found->second.starts_with("fail") || found->second.starts_with("unknown")))
+        failed.push_back(
+            fmt::format("`{}` by {}: {}", operation.text, result.plan->nodes[script.client.value].name, found->second));
+  if (failed.empty()) return;
+  paragraph.line("scripted", fmt::format("{} of {} did not succeed", failed.size(),
+                                         counted(result.operations.size(), "operation")));
+  for (std::size_t i = 0; i < std::min(listed_max, failed.size()); ++i) paragraph.deeper(visible(failed[i]));
+  if (failed.size() > listed_max) paragraph.deeper(fmt::format("and {} more (see -v)", failed.size() - listed_max));
 }
 
 void write_faults(Paragraph& paragraph, const PlanResult& result) {
@@ -254,6 +273,7 @@ void write_result(Console& console, const Reported& reported) {
                                       result.pct->chains, result.pct->steps, result.pct->depth, result.pct->bound));
   write_claims(paragraph, result, console.verbosity > 0);
   write_operations(paragraph, result);
+  write_failed_operations(paragraph, result);
   if (reported.story.empty() || console.verbosity > 0) write_faults(paragraph, result);
   if (result.verified) paragraph.line("digest", to_string(result.digest) + " (ran twice: same digest)");
   if (console.verbosity > 0) write_details(paragraph, result);

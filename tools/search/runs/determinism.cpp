@@ -25,6 +25,7 @@ namespace {
 using campaign::Group;
 
 constexpr std::chrono::seconds search_time{10};  // to find where two runs diverge
+constexpr std::uint64_t sample_period = 50;
 
 /// A group's representative run, which can be repeated.
 struct RepresentativeRun {
@@ -44,11 +45,11 @@ std::string outcome_words(const sim::RunResult& result) {
 }
 
 /// How the run differs in a fresh process, or empty if it is the same.
-std::string how_it_differs(const RepresentativeRun& telling, const Group& group) {
+std::string how_it_differs(const RepresentativeRun& telling, const Group& group, bool runs_twice) {
   const sim::RunResult first = telling.run();
   if (first.outcome != group.outcome || first.digest != group.digest)
     return "ran differently in a fresh process: " + outcome_words(first);
-  if (first.outcome == sim::RunOutcome::hang) return "";
+  if (!runs_twice || first.outcome == sim::RunOutcome::hang) return "";
   const sim::RunResult second = telling.run();
   if (second.outcome == first.outcome && second.digest == first.digest)
     return group.failure.trail == std::vector<std::string>{campaign::unrepeatable_trail}
@@ -102,19 +103,51 @@ campaign::Json parting_json(const diagrams::Difference& difference) {
   return campaign::json_of(failure);
 }
 
-/// Runs `work` for each group id in a fresh process, and returns the results by group.
-std::map<std::string, JobResult> run_in_fresh_processes(const campaign::CampaignLimits& limits,
-                                                        const std::vector<std::string>& groups, WorkerPool::Work work) {
+/// Runs `work(0)` to `work(count - 1)`, each in a fresh process.
+std::map<std::uint64_t, JobResult> run_in_fresh_processes(const campaign::CampaignLimits& limits, std::size_t count,
+                                                          const std::function<std::string(std::size_t)>& work) {
   WorkerLimits own = limits.workers;
-  own.fresh = true;
-  WorkerPool pool(own, std::move(work));
-  for (const std::string& id : groups) pool.submit(id);
-  std::map<std::string, JobResult> answers;
-  while (std::optional<JobResult> answer = pool.next()) {
-    const std::string& id = groups[answer->job];
-    answers.emplace(id, std::move(*answer));
-  }
+  own.fresh = own.rethrows_bad_input = true;
+  WorkerPool pool(own, [&work](std::string_view index) { return work(std::stoull(std::string(index))); });
+  for (std::size_t i = 0; i < count; ++i) pool.submit(std::to_string(i));
+  std::map<std::uint64_t, JobResult> answers;
+  while (std::optional<JobResult> answer = pool.next()) answers[answer->job] = *answer;
   return answers;
+}
+
+/// What how_it_differs() came to. How long a run takes depends on the machine, so a timeout is no difference.
+std::string difference_in(const JobResult& answer) {
+  if (!answer.death) return answer.text;
+  return answer.death->timed_out() ? "" : "crashed a fresh process: " + answer.death->how;
+}
+
+/// The failure for a run that differs as `how` says, with the first differing event if that can be found.
+campaign::Failure as_nondeterminism(const scenario::Scenario& scenario, const campaign::CampaignLimits& limits,
+                                    const Group& group, const std::string& how) {
+  auto parted = run_in_fresh_processes(limits, 1, [&](std::size_t) {
+    const auto difference = parting(scenario, RepresentativeRun(scenario, limits, group));
+    return difference ? parting_json(*difference).dump(-1, ' ', false, campaign::Json::error_handler_t::replace) : "";
+  });
+  campaign::Failure failure = group.failure;
+  failure.trail = {"no event that differs was found"};
+  std::string where;
+  if (!parted[0].text.empty()) {
+    failure = campaign::read_failure(campaign::Json::parse(parted[0].text));
+    where = failure.evidence + "\n";
+  }
+  failure.claim = campaign::nondeterminism;
+  failure.evidence = fmt::format("seed {}, which {}, {}\n{}{}", group.seed,
+                                 group.failure.claim.empty() ? "passed" : "violated " + group.failure.claim, how, where,
+                                 scenario.system->runs_programs ? causes_in_binaries : causes_of_nondeterminism);
+  return failure;
+}
+
+void fail_passing_seed(const Group& run, campaign::Failure failure, campaign::Report& report) {
+  campaign::SeedRecord record;
+  record.scenario = run.scenario;
+  record.seed = run.seed;
+  record.failure = std::move(failure);
+  report.add_failure(record);
 }
 
 /// The earlier report's result for a group's representative seed, or null.
@@ -159,41 +192,54 @@ void check_determinism(const std::vector<scenario::Scenario>& scenarios, const c
       open.push_back(id);
     }
   }
-  const auto telling = [&](const Group& group) { return RepresentativeRun(scenarios[group.scenario], limits, group); };
-  std::map<std::string, std::string> how;
-  for (const auto& [id, answer] : run_in_fresh_processes(limits, open, [&](std::string_view id) {
-         const Group& group = report.groups.at(std::string(id));
-         return how_it_differs(telling(group), group);
-       })) {
-    // How long a run takes depends on the machine.
-    if (answer.death && answer.death->timed_out()) continue;
-    const std::string words = answer.death ? "crashed a fresh process: " + answer.death->how : answer.text;
-    if (!words.empty()) how.emplace(id, words);
-  }
-  open.clear();
-  for (const auto& [id, words] : how) open.push_back(id);
-  const auto partings = run_in_fresh_processes(limits, open, [&](std::string_view id) {
-    const Group& group = report.groups.at(std::string(id));
-    const auto difference = parting(scenarios[group.scenario], telling(group));
-    return difference ? parting_json(*difference).dump(-1, ' ', false, campaign::Json::error_handler_t::replace) : "";
-  });
-  for (const auto& [id, words] : how) {
-    const Group& group = report.groups.at(id);
-    const auto parted = partings.find(id);
-    campaign::Failure failure = group.failure;
-    failure.trail = {"no event that differs was found"};
-    std::string where;
-    if (parted != partings.end() && !parted->second.text.empty()) {
-      failure = campaign::read_failure(campaign::Json::parse(parted->second.text));
-      where = failure.evidence + "\n";
-    }
-    failure.claim = campaign::nondeterminism;
-    failure.evidence = fmt::format("seed {}, which violated {}, {}\n{}{}", group.seed, group.failure.claim, words,
-                                   where, causes_of_nondeterminism);
-    news.emplace(id, std::move(failure));
+  const auto repeat = [&](std::size_t i) {
+    const Group& group = report.groups.at(open[i]);
+    return how_it_differs(RepresentativeRun(scenarios[group.scenario], limits, group), group, true);
+  };
+  for (const auto& [i, answer] : run_in_fresh_processes(limits, open.size(), repeat)) {
+    const Group& group = report.groups.at(open[i]);
+    if (const std::string how = difference_in(answer); !how.empty())
+      news.emplace(open[i], as_nondeterminism(scenarios[group.scenario], limits, group, how));
   }
   for (auto& [id, failure] : news) report.put_down_to(id, std::move(failure));
   add_crash_locations(scenarios, limits, report);
+  if (before == nullptr) return;
+  for (const auto& [id, group] : before->groups)  // the journal has these seeds as passes
+    if (group.failure.claim == campaign::nondeterminism && verdict_of(&report, group) == nullptr)
+      fail_passing_seed(group, group.failure, report);
+}
+
+void PassingSample::offer(const campaign::SeedRecord& record) {
+  if (record.failure || record.outcome != sim::RunOutcome::pass) return;
+  Sample& sample = by_scenario_[record.scenario];
+  Group& run = sample.offered++ % sample_period == 0 ? sample.runs.emplace_back() : sample.runs.back();
+  run.scenario = record.scenario;
+  run.seed = record.seed;
+  run.digest = record.digest;
+  run.mutations = record.mutations;
+}
+
+void PassingSample::check(const std::vector<scenario::Scenario>& scenarios, const campaign::CampaignLimits& limits,
+                          campaign::Report& report) const {
+  constexpr std::uint64_t seeds_of_binaries_min = 20;  // their runs are slow, and inherit no state from earlier ones
+  if (std::ranges::any_of(report.groups,
+                          [](const auto& each) { return each.second.failure.claim == campaign::nondeterminism; }))
+    return;
+  for (const auto& [index, sample] : by_scenario_) {
+    const scenario::Scenario& scenario = scenarios[index];
+    const std::vector<Group>& runs = sample.runs;
+    if (scenario.system->runs_programs && sample.offered < seeds_of_binaries_min) continue;
+    // Among few seeds, this one may have been the first of its worker.
+    const bool runs_twice = !scenario.system->runs_programs && runs.size() == 1;
+    const auto repeat = [&](std::size_t i) {
+      return how_it_differs(RepresentativeRun(scenario, limits, runs[i]), runs[i], runs_twice);
+    };
+    for (const auto& [i, answer] : run_in_fresh_processes(limits, runs.size(), repeat)) {
+      if (difference_in(answer).empty()) continue;
+      fail_passing_seed(runs[i], as_nondeterminism(scenario, limits, runs[i], difference_in(answer)), report);
+      break;
+    }
+  }
 }
 
 }  // namespace orrery::tools

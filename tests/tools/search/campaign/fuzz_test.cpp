@@ -165,7 +165,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
   CHECK(report.at("groups").size() == 1);
   const Json& findability = report.at("groups").at(0).at("findability");
   CHECK(findability.at("failed") == 10);
-  CHECK(findability.at("clean_seeds_for_95") == 1);
+  CHECK(findability.at("clean_seeds_for_95") == 4);
 }
 
 TEST_CASE_FIXTURE(planted::PlantedFile,

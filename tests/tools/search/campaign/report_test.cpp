@@ -206,17 +206,12 @@ TEST_CASE("of a campaign that was ended early nobody asks what more seeds would 
 }
 
 TEST_CASE("how many clean seeds make one sure, and what a clean campaign rules out") {
-  CHECK(clean_seeds_needed(1, 2) == 5);      // 0.5^5 = 3.1 %, 0.5^4 = 6.3 %
-  CHECK(clean_seeds_needed(1, 100) == 299);  // the textbook's number
-  CHECK(clean_seeds_needed(10, 10) == 1);
+  // The lower ends of the exact 95% intervals are 0.025, 0.000253, 0.0734 and 0.6915.
+  CHECK(clean_seeds_needed(1, 1) == 146);
+  CHECK(clean_seeds_needed(1, 100) == 14'571);
+  CHECK(clean_seeds_needed(7, 40) == 49);
+  CHECK(clean_seeds_needed(10, 10) == 4);
   CHECK_FALSE(clean_seeds_needed(0, 10));
-  for (const std::uint64_t run : {3U, 17U, 1'000U})
-    for (std::uint64_t failed = 1; failed < run; failed += 1 + run / 7) {
-      const double p = static_cast<double>(failed) / static_cast<double>(run);
-      const auto n = static_cast<double>(*clean_seeds_needed(failed, run));
-      CHECK(std::pow(1 - p, n) <= 0.05 + 1e-12);
-      CHECK(std::pow(1 - p, n - 1) > 0.05);
-    }
   CHECK(share_ruled_out(1) == doctest::Approx(0.95));
   CHECK(share_ruled_out(3'000) == doctest::Approx(0.001).epsilon(0.01));
 }
