@@ -80,8 +80,8 @@ void set_invocation(checkers::Op& op, const RawHistory& raw, const Entry& entry)
 void set_completion(checkers::Op& op, const RawHistory& raw, const Entry& entry) {
   const Ending ending = ending_of(entry);
   if (ending == Ending::fail) op.outcome = Outcome::fail;
-  if (ending != Ending::ok) return;
-  op.outcome = Outcome::ok;
+  if (ending == Ending::ok) op.outcome = Outcome::ok;
+  if (!op.is_ok() && !has_kafka_steps(op.value)) return;
   const bool only_repeats = op.name == "cas" || op.name == "append";
   op.result = checker_value(raw.values, entry.result != absent || only_repeats ? entry.result : entry.value);
 }
@@ -132,24 +132,22 @@ void split_off_key(checkers::Op& op, bool results_have_keys) {
 
 std::vector<checkers::Op> workload_operations(RawHistory& raw, std::string_view workload, bool is_keyed) {
   std::vector<checkers::Op> paired = paired_operations(raw);
-  const auto has = [&](std::string_view name) { return std::ranges::count(paired, name, &checkers::Op::name) > 0; };
   const bool is_kafka = workload == "log" && std::ranges::any_of(paired, has_kafka_steps, &checkers::Op::value);
-  const bool may_rebalance = has("subscribe");
+  KafkaHistory kafka(paired);
   const bool results_have_keys = is_keyed && has_keys_in_results(raw);
-  if (is_kafka && has("txn"))
-    raw.remarks.emplace_back("dependency cycles between transactions (G0, G1c) are not checked");
   std::vector<checkers::Op> all;
   for (checkers::Op& op : paired) {
     const Place place{op.invoked.line, 1};
     try {
       if (is_keyed) split_off_key(op, results_have_keys);
       if (workload == "set" && op.is_ok() && op.result.is_null()) op.result = checkers::Json::array();
-      for (checkers::Op& part : is_kafka ? log_operations_of(op, may_rebalance) : std::vector{std::move(op)})
+      for (checkers::Op& part : is_kafka ? kafka.log_operations_of(op) : std::vector{std::move(op)})
         checkers::check_form(workload, all.emplace_back(std::move(part)));
     } catch (const checkers::FormatError& error) {
       raw.cursor().fail(place, error.what());
     }
   }
+  raw.remarks.insert(raw.remarks.end(), kafka.unchecked().begin(), kafka.unchecked().end());
   return all;
 }
 

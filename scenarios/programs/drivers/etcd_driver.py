@@ -10,7 +10,7 @@ import grpc
 from etcd3 import etcdrpc as rpc
 
 import etcd_watch
-from orrery_kit import Driver, WatchEvent
+from orrery_kit import Driver, FencingToken, WatchEvent
 from orrery_kit.output import always
 
 CHANNEL_OPTIONS = [("grpc.enable_retries", 0), ("grpc.use_local_subchannel_pool", 1), ("grpc.http2.bdp_probe", 0)]
@@ -60,7 +60,7 @@ class Etcd(Driver):
     def read_set(self) -> list[int]:
         return [int(each.value) for each in self.get(b"set/", range_end=b"set0")]
 
-    def acquire(self, key: int) -> bool:
+    def acquire(self, key: int) -> bool | FencingToken:
         """The client counts on the lock only if its lease, by the client's own clock, has a second left."""
         began = time.monotonic()
         self.lease = self.leases.LeaseGrant(rpc.LeaseGrantRequest(TTL=LEASE_SECONDS, ID=random.getrandbits(62))).ID
@@ -68,11 +68,12 @@ class Etcd(Driver):
         lock = self.channel.unary_unary("/v3lockpb.Lock/Lock", rpc.kv_pb2.KeyValue.SerializeToString,
                                         rpc.AuthenticateResponse.FromString)
         granted = lock(rpc.kv_pb2.KeyValue(key=b"lock/%d" % key, create_revision=self.lease))
+        owned = []
         with contextlib.suppress(grpc.RpcError):  # the revision may have been compacted
             owned = self.get(granted.token.encode(), revision=granted.header.revision)
             always("a lock is granted only to a live lease", bool(owned), key=granted.token)
         if time.monotonic() < began + LEASE_SECONDS - 1:
-            return True
+            return FencingToken(owned[0].create_revision) if owned else True
         self.release(key)
         return False
 

@@ -1,12 +1,20 @@
-"""Redis or Valkey in cluster mode. The client library follows redirections to the primary of each key."""
+"""Redis or Valkey in cluster mode. Clients follow redirections to the primary of each key.
 
+They do not use redis.RedisCluster: in redis-py 4 it sends a command again after a lost connection, whatever its options
+say, so an increment can be applied twice.
+"""
+
+import functools
+import re
 import socket
 from typing import Any
 
 import redis
 
-from orrery_kit import Rejected
-from redis_driver import OPTIONS, Redis, connect, digest
+from orrery_kit import Rejected, Unavailable
+from redis_driver import Redis, connect, digest
+
+REDIRECTIONS_MAX = 3
 
 
 def cluster_command(server: str, *arguments: object) -> Any:
@@ -20,9 +28,37 @@ def shards(server: str) -> dict[tuple[int, int], list[str]]:
             for first, last, primary, *replicas in cluster_command(server, "SLOTS")}
 
 
+class Redirected:
+    """Has the commands of redis.Redis. A command that is answered with MOVED had no effect, so it is safe to repeat."""
+
+    def __init__(self, server: str) -> None:
+        self.server = server
+        self.connections = {server: connect(server)}
+        self.connections[server].ping()
+
+    def close(self) -> None:
+        for connection in self.connections.values():
+            connection.close()
+
+    def __getattr__(self, command: str) -> Any:
+        return functools.partial(self.call, command)
+
+    def call(self, command: str, *arguments: object, **options: object) -> Any:
+        for _ in range(REDIRECTIONS_MAX):
+            try:
+                return getattr(self.connections[self.server], command)(*arguments, **options)
+            except redis.ResponseError as error:
+                if not (moved := re.fullmatch(r"(?:MOVED )?\d+ (\S+):\d+", str(error))):
+                    raise
+                self.server = moved[1]
+            if self.server not in self.connections:
+                self.connections[self.server] = connect(self.server)
+        raise Unavailable("the servers disagree about who has the slot")
+
+
 class RedisCluster(Redis):
     def open(self) -> Any:
-        return redis.RedisCluster(self.server, 6379, **OPTIONS)
+        return Redirected(self.server)
 
     def setup(self) -> None:
         for server in self.servers:

@@ -6,7 +6,7 @@ import logging
 from kazoo.client import KazooClient
 from kazoo.exceptions import BadVersionError, NodeExistsError, NoNodeError
 
-from orrery_kit import Driver, Rejected
+from orrery_kit import Driver, FencingToken, Rejected
 
 SESSION_SECONDS = 10
 logging.disable()  # kazoo logs a traceback for a lost connection
@@ -66,8 +66,8 @@ class ZooKeeper(Driver):
         self.catch_up()
         return [int(each) for each in self.client.get_children("/set")]
 
-    def acquire(self, key: int) -> bool:
-        return bool(self.client.create(f"/locks/{key}", ephemeral=True))
+    def acquire(self, key: int) -> FencingToken:
+        return FencingToken(self.client.create(f"/locks/{key}", ephemeral=True, include_data=True)[1].czxid)
 
     def release(self, key: int) -> None:
         self.client.delete(f"/locks/{key}")

@@ -5,10 +5,10 @@ import json
 import socket
 import time
 
-from orrery_kit.driver import Driver, Rejected, WatchEvent
+from orrery_kit.driver import Driver, FencingToken, Rejected, WatchEvent
 
 FORWARDED = """read write compare_and_set add read_set increment read_counter open_accounts transfer balances transact
-               enqueue dequeue append poll acquire release change replica_state maintain check_integrity""".split()
+               enqueue dequeue append poll release change replica_state maintain check_integrity""".split()
 
 
 class Toy(Driver):
@@ -22,6 +22,10 @@ class Toy(Driver):
         if (reply := json.loads(self.socket.recv(65536))) == "rejected":
             raise Rejected(request[0])
         return reply
+
+    def acquire(self, key):
+        token = self.request("acquire", key)
+        return token and FencingToken(token)
 
     def watch(self, revision):
         while True:

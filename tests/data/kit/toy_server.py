@@ -4,6 +4,7 @@ A request is a UDP datagram with a method's name and its arguments, as a JSON li
 """
 
 import collections
+import copy
 import json
 import socket
 import sys
@@ -18,6 +19,7 @@ class Database:
         self.lists, self.logs = collections.defaultdict(list), collections.defaultdict(list)
         self.counter = 0
         self.is_locked = False
+        self.token = 0
 
     def strikes(self, bug):
         """The seeded bug takes every second chance."""
@@ -55,7 +57,7 @@ class Database:
         self.accounts = {int(account): balance for account, balance in balances.items()}
 
     def transfer(self, source, target, amount):
-        if self.accounts[source] < amount:
+        if self.accounts.get(source, 0) < amount:
             return "rejected"
         self.accounts[source] -= amount
         self.accounts[target] += 0 if self.strikes("bank") else amount
@@ -66,7 +68,7 @@ class Database:
     def transact(self, steps):
         for step in steps:
             if step[0] == "r":
-                step[2] = list(self.lists[step[1]])
+                step[2] = list(self.lists.get(step[1], []))
             else:
                 self.lists[step[1]].append(step[2])
         return "rejected" if self.strikes("list-append") else steps
@@ -82,11 +84,14 @@ class Database:
         return len(self.logs[key]) - 1
 
     def poll(self, key, offset):
-        return list(enumerate(self.logs[key]))[offset:1 if self.bug == "log" else None]
+        return list(enumerate(self.logs.get(key, [])))[offset:1 if self.bug == "log" else None]
 
     def acquire(self, key):
         was_locked, self.is_locked = self.is_locked, True
-        return not was_locked or self.strikes("lock")
+        if was_locked and not self.strikes("lock"):
+            return None
+        self.token += 1
+        return self.token
 
     def release(self, key):
         self.is_locked = False
@@ -97,7 +102,7 @@ class Database:
 
     def events(self, revision):
         events = [[0, 0, 0]] if self.bug == "early-event" and revision == 1 else []
-        for event in self.changes[revision - 1:]:
+        for event in self.changes[revision - 1:3 if self.bug == "silent-watch" else None]:
             if self.strikes("wrong-event"):
                 event = [*event[:2], -1]
             if not self.strikes("missing-event") and not (self.bug == "missing-start" and event[0] == 1):
@@ -114,14 +119,44 @@ class Database:
         return self.counter + self.strikes("divergence")
 
 
+class Server:
+    """Has the seeded bugs that apply to every workload."""
+
+    def __init__(self, bug):
+        self.bug = bug
+        self.database = Database(bug)
+        self.earlier = []  # the database before each write
+        self.final_host = socket.gethostbyname("audit")
+        self.is_final = False
+
+    def serve(self, host, method, arguments):
+        """Returns no bytes for no answer."""
+        if not self.is_final and host == self.final_host:
+            self.is_final = True
+            if self.bug in ("loses-everything", "loses-one-write"):
+                self.database = self.earlier[0 if self.bug == "loses-everything" else -1]
+        if self.bug in ("freezes", "only-errors") and method != "open_accounts":
+            return b"" if self.bug == "freezes" else b'"rejected"'
+        before = copy.deepcopy(self.database)
+        reply = json.dumps(getattr(self.database, method)(*arguments))
+        if vars(before) != vars(self.database):
+            self.earlier.append(before)
+            if self.bug == "applies-twice" and method != "dequeue":
+                getattr(self.database, method)(*arguments)
+        elif self.bug == "stale" and self.earlier:
+            reply = json.dumps(getattr(copy.deepcopy(self.earlier[-3:][0]), method)(*arguments))
+        return reply.encode()
+
+
 def main():
-    database = Database("".join(sys.argv[1:]))
+    server = Server("".join(sys.argv[1:]))
     listener = socket.socket(type=socket.SOCK_DGRAM)
     listener.bind(("", 7000))
     while True:
         request, client = listener.recvfrom(65536)
         method, *arguments = json.loads(request)
-        listener.sendto(json.dumps(getattr(database, method)(*arguments)).encode(), client)
+        if reply := server.serve(client[0], method, arguments):
+            listener.sendto(reply, client)
 
 
 main()

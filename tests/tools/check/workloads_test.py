@@ -25,6 +25,7 @@ CASES = {
         ('a read {"total":-2} > ok {"0":9223372036854775807,"1":9223372036854775807}', "wrong-total"),
         ('a read {"total":5,"accounts":2} > ok {"0":5}', "wrong-accounts"),
         ('a read > ok {"0":5}; a read > ok {"1":5}', "wrong-accounts"),
+        ('a read > ok {"0":5}; a transfer {"from":0,"to":1} > ok; a read > ok {"0":4,"1":1}', "valid"),
         ('a read > ok {"0":null}', "wrong-accounts"),
         ('a read > ok {"0":-1,"1":5}', "negative"),
         ("a transfer > ok; a read > fail", "unknown"),
@@ -65,6 +66,9 @@ CASES = {
         (TWO_RECORDS + "a append 9 > ok 3; b poll > ok [[0,7],[3,9],[5,8]]", "nonmonotonic-send"),
         (TWO_RECORDS + "c append 9 > ok 3; b poll > ok [[0,7],[3,9],[5,8]]", "reordered"),
         (TWO_RECORDS + "c append 9 > ok 5; b poll! > ok [[0,7],[5,9]]", "lost inconsistent-offsets"),
+        ("a append 7 > ok 5; a append 8 > info; a append 9 > ok 4; b poll > ok [[4,9],[5,7]]", "nonmonotonic-send"),
+        ("a append 7 > ok 5; a assign [] > ok; a append 9 > ok 4; b poll > ok [[4,9],[5,7]]", "reordered"),
+        ("b poll > ok [[0,7]]; a append 7 > ok 0", "unexpected"),
         ("a append 7 > fail; b poll > ok [[0,7]]", "aborted"),
     ],
     "queue": [
@@ -146,7 +150,7 @@ class Workloads(unittest.TestCase):
         self.assertIn("valid (bank", self.check(edn(("read", "nil", "{0 7, 1 3}")), status=0))
         overdrawn = edn(("transfer", "{:from 0, :to 1, :amount 8}", "nil"), ("read", "nil", "{0 -1, 1 11}"))
         self.assertIn("bank.negative", self.check(overdrawn, status=1))
-        self.check(overdrawn, "--allow", "bank.negative", status=0)
+        self.assertIn("pass --total", self.check(overdrawn, "--allow", "bank.negative", status=0))
         self.assertIn("10, not 9", self.check(overdrawn, "--allow", "bank.negative", "--total", "9", status=1))
 
     def test_what_jepsen_tolerates_is_allowed_by_default(self) -> None:
@@ -163,12 +167,27 @@ class Workloads(unittest.TestCase):
         self.assertIn("unique-ids.duplicated", self.check(edn(*[("generate", "nil", "5")] * 2), status=1))
 
     def test_jepsen_kafka(self) -> None:
-        send = ("txn", "[[:send 1 5] [:poll]]", "[[:send 1 [0 5]] [:poll {1 [[0 5]]}]]")
-        poll = ("poll", "[[:poll]]", "[[:poll {1 [[0 5]]}]]")
-        self.assertIn("G1c) are not checked", self.check(edn(send), status=0))
-        self.assertIn("log.nonmonotonic-poll", self.check(edn(send, poll), status=1))
-        self.check(edn(send, ("assign", "[1]", "[1]"), poll), status=0)
-        self.check(edn(("subscribe", "[1]", "[1]"), send, poll), status=0)
+        send = ("txn", "[[:send 1 5] [:send 1 6]]", "[[:send 1 [0 5]] [:send 1 [1 6]]]")
+        poll = ("poll", "[[:poll]]", "[[:poll {1 [[0 5] [1 6]]}]]")
+        subscribe = ("subscribe", "[1]", "[1]")
+        self.assertIn("G1c) are not checked", self.check(edn(send, poll), status=0))
+        self.assertIn("log.nonmonotonic-poll", self.check(edn(send, poll, ("assign", "[1]", "[1]"), poll), status=1))
+        self.check(edn(send, poll, ("assign", "[2]", "[2]"), poll), status=0)
+        self.assertIn("because consumers subscribe", self.check(edn(subscribe, send, poll, poll), status=0))
+        backward = [("send", f"[[:send 1 {value}]]", f"[[:send 1 [{value - 5} {value}]]]") for value in (6, 5)]
+        self.assertIn("log.nonmonotonic-send", self.check(edn(subscribe, *backward, poll), status=1))
+        own = ("txn", "[[:send 1 5] [:poll]]", "[[:send 1 [0 5]] [:poll {1 [[0 5]]}]]")
+        self.assertIn("log.precommitted-read", self.check(edn(own), status=1))
+
+    def test_kafka_transactions_that_are_not_acknowledged(self) -> None:
+        def polls(records: str, outcome: str = ":ok") -> str:
+            return edn(("txn", "[[:poll]]", f"[[:poll {{1 [{records}]}}]]")).replace(":ok", outcome)
+
+        sends = edn(("txn", "[[:send 1 5] [:send 1 6] [:send 1 7]]",
+                     "[[:send 1 [0 5]] [:send 1 [1 6]] [:send 1 [2 7]]]")).replace(":ok", ":info")
+        self.assertIn("log.lost", self.check(sends + polls("[1 6]"), status=1))
+        self.check(sends + polls("[0 5]") + polls("[1 6]", ":fail") + polls("[1 6]"), status=0)
+        self.assertIn("log.poll-skip", self.check(sends + polls("[0 5]") + polls("[2 7]", ":fail"), status=1))
 
     def test_causal_tests_are_refused_by_name(self) -> None:
         self.assertIn("jepsen.tests.causal\n", self.check(edn(("read-init", "[0 nil]", "[0 0]")), status=2))

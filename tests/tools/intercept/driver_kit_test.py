@@ -3,6 +3,7 @@
 Usage: driver_kit_test.py ORRERY
 """
 
+import itertools
 import pathlib
 import sys
 
@@ -25,6 +26,15 @@ ASSERTIONS = {
     "missing-start": "watch: the event at the start revision is delivered",
     "wrong-event": "watch: a revision stands for one change",
     "old-revision": "watch: revisions increase",
+}
+BROKEN_SERVERS = ["loses-everything", "loses-one-write", "applies-twice", "stale", "freezes", "only-errors"]
+UNDETECTABLE = {
+    ("bank", "loses-one-write"): "only the total is checked, and a whole transfer keeps it",
+    ("bank", "applies-twice"): "likewise",
+    ("bank", "stale"): "an old snapshot has the right total too",
+    ("lock", "applies-twice"): "acquiring and releasing are idempotent",
+    ("register", "applies-twice"): "a write is idempotent",
+    **{("maintenance", server): "it leaves the data to other workloads" for server in BROKEN_SERVERS[:4]},
 }
 KIT = "PYTHONPATH={drivers} exec python3 -S -B -m orrery_kit"
 
@@ -69,6 +79,25 @@ class DriverKit(ScenarioRuns):
                 report = self.call("run", "s.json", "--history", "h.jsonl", status=1)
                 self.assertRegex(report, rf"(?s)violation +{property_of(workload)} .*{workload}\.{anomaly}")
                 self.assertIn(f"{workload}.{anomaly}", self.call("check", "h.jsonl", status=1))
+
+    def test_every_workload_against_every_broken_server(self) -> None:
+        for workload, server in itertools.product([*ANOMALIES, "maintenance", "watch"], BROKEN_SERVERS):
+            if (workload, server) not in UNDETECTABLE:
+                with self.subTest(f"{workload}, {server}"):
+                    claim = self.result(system(workload, server), 1)["violations"][0]["claim"]
+                    self.assertRegex(claim, f"{property_of(workload)}|programs.unique_ids|assert: (watch|.* is served)")
+
+    def test_a_lost_append_is_found_at_a_level_that_allows_stale_reads(self) -> None:
+        self.violates("programs.list_append", {**system("list-append", "loses-one-write"), "isolation": "snapshot"})
+
+    def test_a_watch_must_catch_up(self) -> None:
+        violation = self.violates("assert: the final read is served", system("watch", "silent-watch"))
+        self.assertIn("went silent", violation["evidence"])
+
+    def test_the_driver_of_redis_cluster_does_not_repeat_a_write(self) -> None:
+        needs.program("redis-server")
+        needs.file("/usr/lib/python3/dist-packages/redis")
+        self.call("fuzz", str(TESTS / "data/kit/cluster-retry.json"), "--seeds", "1..2", status=0)
 
     def test_each_assertion_of_the_kit_finds_its_bug(self) -> None:
         for bug, assertion in ASSERTIONS.items():

@@ -20,6 +20,7 @@ struct ObservedLog {
   std::map<std::int64_t, Json> by_offset;
   std::map<Json, LogMessage> messages;
   std::map<Json, std::uint32_t> attempts;  // the appends that did not fail
+  std::map<Json, const Op*> first_attempts;
   std::set<Json> polled;
   std::int64_t last_polled = -1;
   bool has_final_poll = false;
@@ -30,8 +31,7 @@ class LogChecker {
   [[nodiscard]] Findings run(const Ops& ops, const Settings& settings) && {
     for (const Op* op : ops)
       if (op->name == "append") count_attempt(*op);
-    for (const Op* op : ops)
-      if (op->is_ok()) learn_from(*op);
+    for (const Op* op : ops) learn_from(*op);
     for (const Op* op : ops) follow(*op);
     for (const Op* op : ops) {
       if (op->name == "append") look_for(*op, settings.is_complete);
@@ -54,19 +54,30 @@ class LogChecker {
 
   void count_attempt(const Op& append) {
     logs_[append.key].attempts[append.value] += append.outcome == Outcome::fail ? 0U : 1U;
+    logs_[append.key].first_attempts.try_emplace(append.value, &append);
   }
 
+  /// The poll of an aborted transaction has a result too. It shows where records are, but consumes none.
   void learn_from(const Op& op) {
-    if (op.name == "append") learn(op, op.result.get<std::int64_t>(), op.value);
+    if (op.name == "append" && op.is_ok()) learn(op, op.result.get<std::int64_t>(), op.value);
     if (op.name != "poll") return;
     ObservedLog& log = logs_[op.key];
-    log.has_final_poll = log.has_final_poll || op.is_final;
+    log.has_final_poll = log.has_final_poll || (op.is_final && op.is_ok());
     for (const Json& record : op.result) {
       learn(op, record[0].get<std::int64_t>(), record[1]);
+      if (!op.is_ok()) continue;
       log.last_polled = std::max(log.last_polled, record[0].get<std::int64_t>());
-      if (log.polled.insert(record[1]).second && !log.attempts.contains(record[1]))
-        report("unexpected", op, fmt::format("a poll returned {}, which no client had appended", brief(record[1])));
+      check_origin(op, record[1], log.polled.insert(record[1]).second);
     }
+  }
+
+  void check_origin(const Op& poll, const Json& message, bool is_new) {
+    const Op* const append = logs_[poll.key].first_attempts[message];
+    if (is_new && (append == nullptr || append->invoked.order > poll.ended.order))
+      report("unexpected", poll, fmt::format("a poll returned {}, which no client had appended", brief(message)));
+    if (append != nullptr && append->invoked.order == poll.invoked.order)
+      report("precommitted-read", poll,
+             fmt::format("a transaction polled {}, which it had not committed", brief(message)));
   }
 
   void learn(const Op& op, std::int64_t offset, const Json& message) {
@@ -81,13 +92,19 @@ class LogChecker {
              fmt::format("the message {} is at the offsets {} and {}", brief(message), seen.offset, offset));
   }
 
+  /// A transaction that is not acknowledged starts from its client's positions, but does not move them.
+  Positions& tentative_positions(const Op& op) {
+    return tentative_.try_emplace(op.invoked.order, positions_[op.process]).first->second;
+  }
+
   /// Checks the offsets that one client sees.
   void follow(const Op& op) {
     Positions& positions = positions_[op.process];
-    if (op.outcome == Outcome::unknown) positions = {};
+    if (op.name == "poll" && !op.is_ok() && !op.result.is_null()) return follow_poll(op, tentative_positions(op));
+    if (op.outcome == Outcome::unknown) positions.polled.clear();
     if (!op.is_ok()) return;
     if (op.name == "poll") return follow_poll(op, positions);
-    if (op.name == "append") return follow_append(op, positions);
+    if (op.name == "append") return follow_append(op, op.has_ended() ? positions : tentative_positions(op));
     std::set<std::string> assigned;
     for (const Json& key : op.value) assigned.insert(as_name(key));
     for (auto* each : {&positions.polled, &positions.sent})
@@ -97,7 +114,7 @@ class LogChecker {
   void follow_append(const Op& append, Positions& positions) {
     const auto offset = append.result.get<std::int64_t>();
     const auto [last, is_first] = positions.sent.try_emplace(append.key, offset);
-    if (!is_first && offset <= last->second)
+    if (!is_first && offset <= last->second && out_of_order_.insert(&append).second)
       report("nonmonotonic-send", append,
              fmt::format("a send returned offset {} after an earlier one returned {}", offset, last->second));
     last->second = offset;
@@ -140,6 +157,7 @@ class LogChecker {
              fmt::format("the message {} was rejected, but a poll returned it", brief(append.value)));
     if (!append.is_ok() || is_polled || !is_complete || log.has_final_poll) return;
     const auto offset = append.result.get<std::int64_t>();
+    if (offset >= log.last_polled && !append.has_ended()) return;
     report(offset < log.last_polled ? "lost" : "unseen", append,
            fmt::format("the message {} was assigned offset {}, but no poll returned it", brief(append.value), offset));
   }
@@ -162,7 +180,7 @@ class LogChecker {
       if (op->name != "append" || !op->is_ok()) continue;
       const Op*& known = furthest[op->key];
       if (is_completion && (known == nullptr || known->result < op->result)) known = op;
-      if (!is_completion && known != nullptr && op->result < known->result && known->process != op->process)
+      if (!is_completion && known != nullptr && op->result < known->result && !out_of_order_.contains(op))
         report("reordered", *op,
                fmt::format("an append returned offset {}, although offset {} was acknowledged {}", brief(op->result),
                            brief(known->result), when(known->ended)));
@@ -171,6 +189,8 @@ class LogChecker {
 
   std::map<std::string, ObservedLog> logs_;
   std::map<std::string, Positions> positions_;  // by process
+  std::map<history::Position, Positions> tentative_;  // by the invocation of a transaction
+  std::set<const Op*> out_of_order_;                  // the appends that are reported as nonmonotonic
   Findings findings_;
 };
 

@@ -23,8 +23,9 @@ std::int64_t total_of(const Json& balances) {
   return total;
 }
 
-/// What the read does not state about the bank is taken from the first read.
-void check_balances(const Op& read, const Op& first, Findings& findings) {
+/// What the read does not state about the bank is taken from the first read. A transfer may create the accounts in
+/// `named`.
+void check_balances(const Op& read, const Op& first, const std::set<std::string>& named, Findings& findings) {
   const auto report = [&](const char* anomaly, const std::string& problem) {
     findings.add(anomaly, read, fmt::format("{} returned {}: {}", mention(read), brief(read.result), problem));
   };
@@ -37,7 +38,8 @@ void check_balances(const Op& read, const Op& first, Findings& findings) {
   if (!accounts.is_null() && accounts != read.result.size())
     report("wrong-accounts", fmt::format("expected {} accounts", brief(accounts)));
   for (const auto& [account, balance] : read.result.items()) {
-    if (!first.result.contains(account)) report("wrong-accounts", "the first read has no account " + account);
+    if (!first.result.contains(account) && !named.contains(account))
+      report("wrong-accounts", "neither the first read nor a transfer has the account " + account);
     if (balance.is_null())
       report("wrong-accounts", fmt::format("account {} has no balance", account));
     else if (balance.get<std::int64_t>() < 0)
@@ -71,10 +73,16 @@ void check_bounds(const Op& read, const Additions& certain, const Additions& pos
 Findings check_bank(const Ops& ops, const Settings&) {
   Findings findings;
   const Op* first = nullptr;
+  std::set<std::string> named;
   for (const auto& [op, is_completion] : events_of(ops)) {
+    if (op->name == "transfer")
+      named.insert({as_name(member_of(op->value, "from")), as_name(member_of(op->value, "to"))});
     if (!is_completion || op->name != "read") continue;
     if (first == nullptr) first = op;
-    check_balances(*op, *first, findings);
+    if (first == op && !named.empty() && member_of(op->value, "total").is_null())
+      findings.caveat =
+          R"(the first read sets the total, so the transfers before it are not checked; pass --total, or print "total")";
+    check_balances(*op, *first, named, findings);
   }
   return findings;
 }

@@ -30,6 +30,22 @@ void report_anomaly(const Ops& ops, const Transactions& all, const isolation::An
   findings.add(std::string(isolation::name_of(anomaly)), *shown, std::move(evidence));
 }
 
+/// Below strict serializability, an append that nobody has read can be ordered after every read. A final read may not.
+void check_final_reads(const Ops& ops, Findings& findings) {
+  std::multimap<Json, std::pair<const Op*, const Json*>> appends;  // by key
+  for (const Op* op : ops)
+    for (const Json& step : op->result) {
+      if (step[0] == "append") appends.insert({step[1], {op, &step[2]}});
+      if (step[0] != "r" || !op->is_final) continue;
+      for (auto [each, end] = appends.equal_range(step[1]); each != end; ++each)
+        if (const auto& [append, value] = each->second;
+            append->precedes(*op) && std::find(step[2].begin(), step[2].end(), *value) == step[2].end())
+          findings.add("lost", *op,
+                       fmt::format("{} appended {} to key {}, but the final read {} returned {}", mention(*append),
+                                   brief(*value), brief(step[1]), when(op->invoked), brief(step[2])));
+    }
+}
+
 }  // namespace
 
 std::uint32_t Transactions::Numbering::of(const Json& value) {
@@ -75,6 +91,7 @@ Findings check_transactions(const Ops& ops, const Settings& settings) {
     return {.undecided = R"(transactions must use either "append" or "w", but these use both)"};
   const Transactions all(ops, has_registers ? isolation::Datatype::register_ : isolation::Datatype::list);
   Findings findings;
+  check_final_reads(ops, findings);
   try {
     const isolation::Checked checked = isolation::check(all.converted());
     if (const isolation::Anomaly* const anomaly = checked.against(settings.isolation))

@@ -20,7 +20,7 @@ constexpr std::array workload_table = std::to_array<Workload>({
     {"lock", check_lock, true, "acquire", "two-holders expired stale-token"},
     {"log", check_log, false, "poll",
      "lost inconsistent-offsets unexpected aborted duplicated reordered nonmonotonic-send nonmonotonic-poll "
-     "int-nonmonotonic-poll poll-skip int-poll-skip unseen"},
+     "int-nonmonotonic-poll poll-skip int-poll-skip precommitted-read unseen"},
     {"queue", check_queue, true, "dequeue drain", "lost unexpected aborted duplicated"},
     {"register", check_register, true, "read cas", ""},
     {"set", check_set, true, "read", "lost unexpected aborted duplicated stale"},

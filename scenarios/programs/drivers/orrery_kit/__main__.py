@@ -15,7 +15,7 @@ from orrery_kit.maintenance import Maintenance
 from orrery_kit.output import always, print_line, sometimes
 from orrery_kit.settings import Settings, read_settings
 from orrery_kit.watch import Watch
-from orrery_kit.workloads import Workload
+from orrery_kit.workloads import FIRST_FINAL_VALUE, Workload
 
 WORKLOADS: dict[str, type[Workload]] = {
     "bank": workloads.Bank, "counter": workloads.Counter, "list-append": workloads.ListAppend, "lock": workloads.Lock,
@@ -23,7 +23,6 @@ WORKLOADS: dict[str, type[Workload]] = {
     "set": workloads.Set, "watch": Watch,
 }
 SLOW_CALL_TIMEOUT = 20
-FIRST_FINAL_VALUE = 1_000_000_000
 
 
 def set_up(settings: Settings, chosen: dict[str, Workload]) -> None:

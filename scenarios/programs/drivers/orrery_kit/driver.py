@@ -37,6 +37,13 @@ class WatchEvent:
     value: int | None = None  # None: the key was deleted
 
 
+@dataclasses.dataclass(frozen=True)
+class FencingToken:
+    """What acquire() returns instead of True, if each holder of the lock gets a higher number than the one before."""
+
+    number: int
+
+
 class Driver:
     """One client's connection. Only one thread uses it. The constructor connects, or raises any exception."""
 
@@ -117,7 +124,7 @@ class Driver:
         raise NotImplementedError
 
     # lock
-    def acquire(self, key: int) -> bool:
+    def acquire(self, key: int) -> bool | FencingToken:
         raise NotImplementedError
 
     def release(self, key: int) -> None:

@@ -1,11 +1,13 @@
 """The workload `watch`: clients change keys, and watchers must see every change once and in order.
 
 A watch is a stream and not an operation, so it is checked here, with assertions. Each watcher resumes after the last
-revision that it has seen, and now and then starts afresh at an earlier or a future revision.
+revision that it has seen, and now and then starts afresh at an earlier or a future revision. During the faults a
+stream may stay silent, so the final job checks that one catches up.
 """
 
 import contextlib
 import dataclasses
+import math
 import random
 import threading
 import time
@@ -13,7 +15,7 @@ from collections.abc import Iterator
 
 from orrery_kit.client import Client, Outcome
 from orrery_kit.driver import Compacted, WatchEvent
-from orrery_kit.output import always, sometimes
+from orrery_kit.output import always, print_entry, print_line, sometimes
 from orrery_kit.settings import Settings
 from orrery_kit.workloads import Workload
 
@@ -31,10 +33,13 @@ class Stream:
 class Watch(Workload):
     KEYS = 4
     WATCHERS_PER_CLIENT = 2
+    FINAL_CHANGES = 10
+    CATCH_UP_SECONDS = 10
 
     def __init__(self, values: Iterator[int]) -> None:
         super().__init__(values)
         self.changes: dict[int, WatchEvent] = {}  # by revision: what was acknowledged or delivered
+        self.revisions: dict[int, int] = {}  # by value
         self.streams: list[Stream] = []
         self.acknowledged = 0  # the highest revision
         self.compacted = 1
@@ -48,6 +53,8 @@ class Watch(Workload):
     def record(self, event: WatchEvent) -> None:
         if (known := self.changes.setdefault(event.revision, event)) != event:
             always("watch: a revision stands for one change", False, one=vars(known), other=vars(event))
+        if event.value and (first := self.revisions.setdefault(event.value, event.revision)) != event.revision:
+            always("watch: a change has one revision", False, change=vars(event), other_revision=first)
 
     def write(self, client: Client) -> Outcome:
         key = random.randrange(self.KEYS)
@@ -59,10 +66,32 @@ class Watch(Workload):
             always("watch: revisions increase", revision > before, revision=revision, acknowledged_earlier=before)
             self.acknowledged = max(self.acknowledged, revision)
             self.record(WatchEvent(revision, key, value))
+            # Only the history spans both jobs. A server that has lost changes gives their revisions out again.
+            print_entry(process=client.name, type="invoke", workload="unique-ids", op="generate", key="revision")
+            print_entry(process=client.name, type="ok", result=revision)
         return outcome
 
-    def read(self, client: Client) -> Outcome:
-        return self.write(client)
+    def final_read(self, client: Client) -> Outcome:
+        """Changes keys while a new stream is open, and waits until that has delivered the last change."""
+        self.delete_probability = 0
+        if (first := self.write(client)).type != "ok":
+            return first
+        stream = Stream(client.next_server, first.result, first.result - 1)
+        self.streams.append(stream)
+        threading.Thread(target=self.watch_once, args=(client.settings, stream, math.inf), daemon=True).start()
+        for _ in range(self.FINAL_CHANGES):
+            time.sleep(0.05)
+            self.write(client)
+        print_line(f"waiting for a watch on {stream.server} to catch up from revision {stream.last} to "
+                   f"{self.acknowledged}")
+        deadline = time.monotonic() + min(self.CATCH_UP_SECONDS, client.settings.patience)
+        while stream.last < self.acknowledged and time.monotonic() < deadline:
+            time.sleep(0.1)
+        self.finish()
+        if stream.last >= self.acknowledged:
+            return Outcome("ok")
+        return Outcome("fail", error=f"a watch on {stream.server} from revision {stream.first} went silent after "
+                                     f"{len(stream.seen)} events, and did not reach revision {self.acknowledged}")
 
     def step(self, client: Client) -> None:
         if client.name not in self.watched_by:
@@ -75,8 +104,8 @@ class Watch(Workload):
             self.compacted = revision
             client.call(lambda driver: driver.compact(revision))
 
-    def follow(self, events: Iterator[WatchEvent], stream: Stream) -> None:
-        end = time.monotonic() + random.expovariate(1 / self.mean_stream_seconds)
+    def follow(self, events: Iterator[WatchEvent], stream: Stream, seconds: float) -> None:
+        end = time.monotonic() + seconds
         was_progress = False
         for event in events:
             if event.key is not None:
@@ -97,21 +126,24 @@ class Watch(Workload):
         future = self.acknowledged + random.randint(1, self.future_revisions_max)
         return random.choice([previous.last + 1, previous.last + 1, self.compacted, future])
 
+    def watch_once(self, settings: Settings, stream: Stream, seconds: float) -> int:
+        """Returns the revision for the next stream."""
+        try:
+            with contextlib.closing(settings.driver(stream.server, settings.servers)) as driver:
+                self.follow(driver.watch(stream.first), stream, seconds)
+        except Compacted as compacted:
+            return compacted.revision
+        except Exception as error:
+            Client(settings, "watch", "watcher").note(error)
+        return self.next_start(stream)
+
     def keep_watching(self, settings: Settings) -> None:
         """A stream to a partitioned server just stays silent, which is one of the cases to test."""
         revision = 1
         while True:
             stream = Stream(random.choice(settings.servers), revision, revision - 1)
             self.streams.append(stream)
-            try:
-                with contextlib.closing(settings.driver(stream.server, settings.servers)) as driver:
-                    self.follow(driver.watch(revision), stream)
-                revision = self.next_start(stream)
-            except Compacted as compacted:
-                revision = compacted.revision
-            except Exception as error:
-                Client(settings, "watch", "watcher").note(error)
-                revision = self.next_start(stream)
+            revision = self.watch_once(settings, stream, random.expovariate(1 / self.mean_stream_seconds))
             time.sleep(0.1)
 
     def finish(self) -> None:

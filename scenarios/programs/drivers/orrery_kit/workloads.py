@@ -3,14 +3,18 @@
 Every value is written only once, so that a checker can tell which write a read has seen.
 """
 
+import itertools
 import random
+import threading
 import time
 from collections.abc import Iterator
+from typing import Any
 
 from orrery_kit.client import Client, Outcome
-from orrery_kit.driver import Driver, Rejected, Step
+from orrery_kit.driver import Driver, FencingToken, Rejected, Step
 
 FINAL_READ_TIMEOUT = 20
+FIRST_FINAL_VALUE = 1_000_000_000
 
 
 def require(is_done: bool) -> None:
@@ -45,27 +49,72 @@ class Workload:
         """Called when the load is over."""
 
 
-class Register(Workload):
-    """Few keys, so that clients conflict. A key is replaced after some writes, as unknown ones slow the check."""
+class RotatingKeys(Workload):
+    """Few keys are in use at a time, so that clients conflict. After some writes, the next number replaces a key.
 
-    KEYS = 2
-    WRITES_PER_KEY = 100
+    A key is replaced only once a write to it was acknowledged. The final job can therefore read from key 0 until it has
+    found more than KEYS empty ones: by then it has read every key that was written, or one that was lost.
+    """
+
+    KEYS: int
 
     def __init__(self, values: Iterator[int]) -> None:
         super().__init__(values)
-        self.writes = 0
-        self.last_seen: dict[int, int] = {}
+        self.new_keys = itertools.count(next(values) - 1)  # the final job must not overwrite the keys of the load
+        self.writes_left = {next(self.new_keys): self.writes_per_key() for _ in range(self.KEYS)}
+        self.lock = threading.Lock()
+        self.read_back: list[bool] = []  # by key: whether it had data
+
+    def writes_per_key(self) -> int:
+        raise NotImplementedError
+
+    def read_finally(self, client: Client, key: int) -> Outcome:
+        """The result is true if the key has data of the load."""
+        raise NotImplementedError
 
     def key(self) -> int:
-        return self.writes // self.WRITES_PER_KEY + random.randrange(self.KEYS)
+        with self.lock:
+            return random.choice(list(self.writes_left))
+
+    def count_write(self, key: int, outcome: Outcome) -> None:
+        with self.lock:
+            if key not in self.writes_left:
+                return
+            self.writes_left[key] -= 1
+            if self.writes_left[key] <= 0 and outcome.type == "ok":
+                del self.writes_left[key]
+                self.writes_left[next(self.new_keys)] = self.writes_per_key()
+
+    def final_read(self, client: Client) -> Outcome:
+        while self.read_back.count(False) <= self.KEYS:
+            if (outcome := self.read_finally(client, len(self.read_back))).type != "ok":
+                return outcome
+            self.read_back.append(bool(outcome.result))
+        return Outcome("ok")
+
+
+class Register(RotatingKeys):
+    KEYS = 2
+
+    def __init__(self, values: Iterator[int]) -> None:
+        super().__init__(values)
+        self.last_seen: dict[int, int] = {}
+
+    def writes_per_key(self) -> int:
+        return 100  # those with an unknown outcome slow the check
 
     def write(self, client: Client) -> Outcome:
-        self.writes += 1
         key, new = self.key(), next(self.values)
         if (old := self.last_seen.pop(key, 0)) == 0:  # values start at 1
-            return client.perform("write", lambda driver: driver.write(key, new), key=key, value=new)
-        return client.perform("cas", lambda driver: require(driver.compare_and_set(key, old, new)), key=key,
-                              value=[old, new])
+            outcome = client.perform("write", lambda driver: driver.write(key, new), key=key, value=new)
+        else:
+            outcome = client.perform("cas", lambda driver: require(driver.compare_and_set(key, old, new)), key=key,
+                                     value=[old, new])
+        self.count_write(key, outcome)
+        return outcome
+
+    def read_finally(self, client: Client, key: int) -> Outcome:
+        return client.perform("read", lambda driver: driver.read(key), key=key, on_error="fail", final=True)
 
     def read(self, client: Client) -> Outcome:
         key = self.key()
@@ -119,30 +168,30 @@ class Bank(Workload):
                               value={"total": self.ACCOUNTS * self.BALANCE, "accounts": self.ACCOUNTS})
 
 
-class ListAppend(Workload):
-    """As in Elle, a key is replaced after a few appends. That keeps lists short, and makes many appends inserts."""
-
+class ListAppend(RotatingKeys):
     KEYS = 3
-    APPENDS_PER_KEY = 8
 
-    def __init__(self, values: Iterator[int]) -> None:
-        super().__init__(values)
-        self.appends_left = {next(values): self.APPENDS_PER_KEY for _ in range(self.KEYS)}
+    def writes_per_key(self) -> int:
+        return random.randint(1, 8)  # as in Elle: that keeps lists short, and makes many appends inserts
 
-    def random_step(self, appends: bool) -> Step:
-        key, left = random.choice(list(self.appends_left.items()))
-        if not appends:
-            return ["r", key, None]
-        if left > 1:
-            self.appends_left[key] = left - 1
-        elif self.appends_left.pop(key, None):
-            self.appends_left[next(self.values)] = random.randint(1, self.APPENDS_PER_KEY)
-        return ["append", key, next(self.values)]
+    @staticmethod
+    def perform(client: Client, steps: list[Step], **members: Any) -> Outcome:
+        return client.perform("txn", lambda driver: driver.transact([list(each) for each in steps]), value=steps,
+                              **members)
 
     def transaction(self, client: Client, appends: list[bool]) -> Outcome:
-        steps = [self.random_step(each) for each in appends]
-        return client.perform("txn", lambda driver: driver.transact([list(each) for each in steps]), value=steps,
-                              on_error=None if any(appends) else "fail")
+        steps: list[Step] = [["append", self.key(), next(self.values)] if each else ["r", self.key(), None]
+                             for each in appends]
+        outcome = self.perform(client, steps, on_error=None if any(appends) else "fail")
+        for _, key, _ in itertools.compress(steps, appends):
+            self.count_write(key, outcome)
+        return outcome
+
+    def read_finally(self, client: Client, key: int) -> Outcome:
+        """Below strict serializability a read may be stale, but not one that follows its own append."""
+        outcome = self.perform(client, [["append", key, next(self.values)], ["r", key, None]], final=True)
+        values = outcome.result[1][2] if outcome.result else None
+        return outcome._replace(result=any(each < FIRST_FINAL_VALUE for each in values or []))
 
     def write(self, client: Client) -> Outcome:
         appends = [True] + [random.random() < 0.4 for _ in range(random.randrange(4))]
@@ -213,7 +262,11 @@ class Lock(Workload):
     """A release that reports an error may still free the lock, if only because the server ends the session."""
 
     def write(self, client: Client) -> Outcome:
-        outcome = client.perform("acquire", lambda driver: require(driver.acquire(0)), key=0)
+        def acquire(driver: Driver) -> int | None:
+            require(bool(granted := driver.acquire(0)))
+            return granted.number if isinstance(granted, FencingToken) else None
+
+        outcome = client.perform("acquire", acquire, key=0)
         if outcome.type == "ok":
             time.sleep(random.uniform(0, 0.3))
             client.perform("release", lambda driver: driver.release(0), key=0, on_error="info")
