@@ -40,7 +40,7 @@ def lock(directory: pathlib.Path) -> int:
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
-        print(f"orrery: waiting for another build in {directory.name}", file=sys.stderr)
+        print(f"orrery: waiting for another build in {directory.name}/", file=sys.stderr)
         fcntl.flock(descriptor, fcntl.LOCK_EX)
     return descriptor
 

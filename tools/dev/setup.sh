@@ -114,7 +114,7 @@ configure() (
   local folder=$root/$1 compiler=$2 launcher=() linker=${CXX_LD-} wanted
   shift 2
   mkdir -p -- "$folder" && exec 9<"$folder" || return 1
-  flock --nonblock 9 || { say "waiting for another build in ${folder##*/}" && flock 9; }  # as build.py locks it
+  flock --nonblock 9 || { say "waiting for another build in ${folder##*/}/" && flock 9; }  # as build.py locks it
   [[ $* == *-Doptimization* ]] || set -- -Doptimization=g "$@"  # see meson.build
   # CI packages the objects that it tests.
   if [ "${CI-}" = true ] && [ "$folder" = "$root/build" ]; then set -- "${package_options[@]}" "$@"; fi

@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from kept_files_test import DEADLINE_SECONDS, ORRERY, KeptFiles, free_ports, request  # noqa: E402
+from kept_files_test import DEADLINE_SECONDS, ORRERY, Campaign, KeptFiles, free_ports, request  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
 
 INCREMENT_SCRIPT = "65b45e1e1b8b36c8c3e885080b88ae484e64fde6"  # the SHA-1 of the script that was loaded
@@ -31,7 +31,7 @@ class Kept28a3d85(KeptFiles):
         shutil.copytree(TESTS / "data/formats/28a3d85", self.directory, dirs_exist_ok=True)
 
 
-class Simulation(Kept28a3d85):
+class Simulation(Kept28a3d85, Campaign):
     def test_the_scenario_passes(self) -> None:
         result = self.run_scenario("scenario.json#right")
         self.assertEqual((result["system"], result["outcome"], result["faults"][0]["fired"]), ("keyspace", "pass", 1))
@@ -40,22 +40,6 @@ class Simulation(Kept28a3d85):
         self.orrery("draw", "trace.jsonl", "--view", "timeline", "-o", "timeline.svg")
         for text in ("Written for 28a3d85", "leader T1", "crash n2", "leader T2", "1 s"):
             self.assertIn(text, self.read("timeline.svg"))
-
-    def test_merging_the_report_keeps_its_content(self) -> None:
-        kept = json.loads(self.read("report.json"))
-        merged = json.loads(self.orrery("merge", "report.json", "--json", statuses=(1,)).stdout)
-        for key in ("schema", "seeds_run", "events", "sometimes", "results", "failures"):
-            self.assertEqual(merged[key], kept[key], key)
-
-    def test_resuming_the_finished_journal_gives_the_report(self) -> None:
-        kept = json.loads(self.read("report.json"))
-        resumed = json.loads(self.orrery("fuzz", "--resume", ".", "--json", statuses=(1,)).stdout)
-        for key in ("seeds_run", "events", "failures"):
-            self.assertEqual(resumed[key], kept[key], key)
-
-    def test_the_saved_failure_still_fails(self) -> None:
-        result = self.run_scenario("raft.serial_applied_once-792ae3.json")
-        self.assertEqual(result["violations"][0]["claim"], "raft.serial_applied_once")
 
     def test_the_workload_history_shows_the_lost_elements(self) -> None:
         ran = self.orrery("check", "workload-history.jsonl", "--json", statuses=(1,))

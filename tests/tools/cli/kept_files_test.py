@@ -53,7 +53,27 @@ class KeptFiles(unittest.TestCase):
         return result
 
 
-class Simulation(KeptFiles):
+class Campaign:
+    """For each release's subclass of KeptFiles."""
+
+    def test_merging_the_report_keeps_its_content(self) -> None:
+        kept = json.loads(self.read("report.json"))
+        merged = json.loads(self.orrery("merge", "report.json", "--json", statuses=(1,)).stdout)
+        for key in ("schema", "seeds_run", "events", "sometimes", "results", "failures"):
+            self.assertEqual(merged[key], kept[key], key)
+
+    def test_resuming_the_finished_journal_gives_the_report(self) -> None:
+        kept = json.loads(self.read("report.json"))
+        resumed = json.loads(self.orrery("fuzz", "--resume", ".", "--json", statuses=(1,)).stdout)
+        for key in ("seeds_run", "events", "failures"):
+            self.assertEqual(resumed[key], kept[key], key)
+
+    def test_the_shrunk_scenario_still_fails(self) -> None:
+        result = self.run_scenario("raft.serial_applied_once-792ae3.json")
+        self.assertEqual(result["violations"][0]["claim"], "raft.serial_applied_once")
+
+
+class Simulation(KeptFiles, Campaign):
     def test_the_scenario_passes(self) -> None:
         result = self.run_scenario("scenario.json#right")
         self.assertEqual((result["system"], result["outcome"]), ("keyspace", "pass"))
@@ -73,22 +93,6 @@ class Simulation(KeptFiles):
         (result,) = json.loads(self.orrery("check", "history.jsonl", "--json").stdout)["results"]
         expected = {"linearizable": True, "model": "key-value", "operations": 30, "processes": 2, "objects": 3}
         self.assertEqual({key: result[key] for key in expected}, expected)
-
-    def test_merging_the_report_keeps_its_content(self) -> None:
-        kept = json.loads(self.read("report.json"))
-        merged = json.loads(self.orrery("merge", "report.json", "--json", statuses=(1,)).stdout)
-        for key in ("schema", "seeds_run", "events", "sometimes", "results", "failures"):
-            self.assertEqual(merged[key], kept[key], key)
-
-    def test_resuming_the_finished_journal_gives_the_report(self) -> None:
-        kept = json.loads(self.read("report.json"))
-        resumed = json.loads(self.orrery("fuzz", "--resume", ".", "--json", statuses=(1,)).stdout)
-        for key in ("seeds_run", "events", "failures"):
-            self.assertEqual(resumed[key], kept[key], key)
-
-    def test_the_shrunk_scenario_still_fails(self) -> None:
-        result = self.run_scenario("raft.serial_applied_once-792ae3.json")
-        self.assertEqual(result["violations"][0]["claim"], "raft.serial_applied_once")
 
     def test_the_shrunk_scenario_of_programs_still_fails(self) -> None:
         needs.seccomp(ORRERY)
