@@ -188,9 +188,9 @@ endforeach
 foreach name : ['doctor', 'images']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
-# The checkers of workloads: for files, for printed histories, and with the driver kit.
+# From histories and the output of programs to verdicts.
 test('workloads', python, args: [files('tools/check/workloads_test.py'), orrery], suite: 'unit', timeout: test_time)
-foreach name : ['driver_kit', 'printed_history']
+foreach name : ['driver_kit', 'printed_history', 'printed_records', 'process_ends', 'owed_checks']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The built-in clients, the faults and the shortcuts of unmodified binaries.

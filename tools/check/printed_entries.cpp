@@ -8,11 +8,11 @@
 namespace orrery::tools {
 namespace {
 
-std::string printed_line_in(const Message& fact) {
-  const sim::WalkStep member = std::string_view("line");
+std::string printed_entry_in(const Message& fact) {
+  const sim::WalkStep member = std::string_view("entry");
   sim::PathValue value;
   const auto visit = [&](Visitor& visitor) { fact.type().visit(fact.value(), visitor); };
-  return fact.type().name == "Printed" && sim::find_value(visit, {&member, 1}, value) ? sim::text_of(value) : "";
+  return fact.type().name == "Operated" && sim::find_value(visit, {&member, 1}, value) ? sim::text_of(value) : "";
 }
 
 std::string string_option(const SystemSetup& setup, const char* name, const char* otherwise) {
@@ -32,14 +32,16 @@ PrintedEntries::PrintedEntries(const SystemSetup& setup)
                             {"allow", string_option(setup, "allow", "")}})) {}
 
 PrintedEntries::Lines PrintedEntries::take(const Message& fact, Duration now) {
-  const std::string line = printed_line_in(fact);
-  try {
-    if (recorder_.take(line, now) == nullptr)
-      return line.starts_with('{') ? Lines{plain_lines(checkers::parse_entry(line), now), model_} : Lines{};
-  } catch (const checkers::FormatError&) {
-    return {std::exchange(settings_, {}) + line + '\n'};  // `orrery check` rejects it too
-  }
+  const std::string line = printed_entry_in(fact);
+  if (line.empty()) return {};
+  const auto as_invalid = [&] { return Lines{std::exchange(settings_, {}) + line + '\n'}; };  // for `orrery check` too
   checkers::Json entry = checkers::parse_entry(line);
+  if (!entry.is_object()) return as_invalid();
+  try {
+    if (recorder_.take(line, now) == nullptr) return {plain_lines(entry, now), model_};
+  } catch (const checkers::FormatError&) {
+    return as_invalid();
+  }
   entry["at"] = now.count();
   return {std::exchange(settings_, {}) + entry_line(entry)};
 }

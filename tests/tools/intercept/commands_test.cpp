@@ -32,7 +32,7 @@ TEST_CASE("a command shares the node's files and environment, and reports its st
   REQUIRE(ended.size() == 1);
   CHECK(ended[0].id == logged);
   CHECK(ended[0].status == 0);
-  CHECK(node->streams().take_log_lines() == Lines{"hello", "unfinished line"});
+  CHECK(node->streams().log().take_texts() == Lines{"hello", "unfinished line"});
   CHECK(!node->exit_code());
 }
 
@@ -47,7 +47,7 @@ TEST_CASE("a killed command takes its children with it, and is not reported") {
   node->kill_command(node->start_command("echo never", CommandOutput::log));
   node.run_for(9s);
   CHECK(node->take_ended_commands().empty());
-  CHECK(node->streams().take_log_lines() == Lines{"main"});
+  CHECK(node->streams().log().take_texts() == Lines{"main"});
 }
 
 TEST_CASE("a command does not keep a node alive, but a daemon of its own does") {
@@ -63,7 +63,7 @@ TEST_CASE("a command does not keep a node alive, but a daemon of its own does") 
 
   node->start_command("sleep 1; echo afterward", CommandOutput::log);
   node.run_for(9s);
-  CHECK(node->streams().take_log_lines() == Lines{"afterward"});
+  CHECK(node->streams().log().take_texts() == Lines{"afterward"});
   CHECK(node->exit_code() == 0);
 }
 

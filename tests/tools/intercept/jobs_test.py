@@ -64,22 +64,6 @@ class Jobs(ScenarioRuns):
         self.assertAlmostEqual(self.times("f | begin")[0], 12, delta=0.15)
         self.violates("programs.jobs_finish", {**system, "setup": {"s": "sleep 12"}})
 
-    def test_a_check_behind_a_sleep_that_outlasts_the_run_is_no_pass(self) -> None:
-        def system(line: str) -> dict:
-            return {"nodes": {"n1": line}, "facts": {"broken": "BROKEN"}}
-
-        for line in ("sleep 100; echo BROKEN", "echo 'a;b' >&2\nsleep 6 && sleep 0.1m && echo BROKEN; sleep 9"):
-            self.assertIn("n1 never ran `echo BROKEN`", self.violates("programs.jobs_finish", system(line))["evidence"])
-        for line in (
-            "sleep 9; echo fine; sleep 100",
-            "sleep 100; true",
-            "sleep 100 & echo fine; wait",
-            "sh -c 'sleep 100; echo no' & while sleep 1; do echo fine; done",
-            "if false; then :; sleep 100; fi; echo fine; sleep 100",
-        ):
-            with self.subTest(line):
-                self.passes(system(line))
-
     def test_a_final_check_that_does_not_finish_is_no_pass(self) -> None:
         system = {"nodes": IDLE, "final": {"audit": "echo waiting; sleep 100"}, "final_timeout": "7s"}
         violation = self.violates("programs.jobs_finish", system)

@@ -54,7 +54,7 @@ class PrintedHistories(ScenarioRuns):
     def test_invalid_lines_do_not_pass(self) -> None:
         for lines in (history_of("sett", "a add 1"), history_of("set", "a put 1"), history_of("set", "a read > ok 5"),
                       history_of("set", "a add 1 > ok; a ok"), [LOST[0][:-1]], [LOST[0].replace('"', "'")],
-                      [LOST[0].replace("process", "client")], [LOST[0], "warning: " + LOST[1]],
+                      [LOST[0].replace("process", "client")], [LOST[0], "warning: " + LOST[1][:-1]],
                       [LOST[0], LOST[1].replace("ok", "fine")], [LOST[0], '{"type": "ok"}']):
             with self.subTest(lines):
                 self.assert_verdicts(printing(lines), "programs.history_checked", 2)
@@ -104,6 +104,15 @@ class ErrorLines(ScenarioRuns):
         self.assertEqual(self.status("echo ERROR: no license", self.REPEATED, exits=1), "violated")
         unusual = self.REPEATED.replace("ERROR", "oops")
         self.assertEqual(self.status("true", unusual, exits=1, errors="^oops"), "violated")
+
+    def test_the_warnings_of_redis_are_errors(self) -> None:
+        redis = self.REPEATED.replace("ERROR:", "7:M 14 Nov 2023 22:13:20.010 '#'")
+        self.assertEqual(self.status("true", redis, exits=1), "violated")
+
+    def test_an_error_that_begins_with_a_clock_fault_is_not_learned_as_usual(self) -> None:
+        system = {"nodes": {"n1": f"sleep 3; {self.REPEATED}"}, "final": {"idle": "sleep 20"}}
+        self.violates("programs.no_new_errors", system, budget="none", check=["programs.no_new_errors"],
+                      faults=[{"at": "2s", "clock_jump": "n1", "by": "1s"}])
 
     def test_other_errors_are_not(self) -> None:
         self.assertEqual(self.status("echo ERROR: bad page 99", self.REPEATED), "held")

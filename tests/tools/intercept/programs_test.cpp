@@ -77,7 +77,8 @@ TEST_CASE("timers fire, are read and are counted in simulated time") {
 
 TEST_CASE("an unhandled signal kills a child, and its parent is notified") {
   NEEDS(need::seccomp());
-  CHECK(printed_by(R"({"n1": "/usr/bin/python3 {cwd}/tests/data/programs/surroundings.py children"})") ==
+  CHECK(printed_by(R"({"n1": "/usr/bin/python3 {cwd}/tests/data/programs/surroundings.py children"})",
+                   R"({"system": {"expected_ends": "SIGABRT"}})") ==
         Lines{"n1: 1.0 ended by 15", "n1: 1.0 aborted by 6"});
 }
 

@@ -7,9 +7,10 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/tools/intercept/driven_program.hpp"
-#include "tools/intercept/linux/io/sdk_messages.hpp"
+#include "tools/intercept/checks/record_reader.hpp"
 
 namespace orrery::programs::sdk_channels_test {
 namespace {
@@ -17,29 +18,36 @@ namespace {
 using namespace std::chrono_literals;
 using Messages = std::vector<std::string>;
 
-Messages split_bytewise(const std::string& text) {
-  SdkMessages messages(text.size());
-  for (const char byte : text) messages.add({2, 3}, {&byte, 1});
-  return messages.take();
+/// Each record as JSON, or `?` if it is unreadable.
+Messages records_in(const std::string& text) {
+  RecordReader reader;
+  Messages found;
+  for (const std::string_view line : sim::parts_of(text, '\n'))
+    for (const PrintedRecord& record : reader.read({{}, std::string(line)}))
+      found.push_back(record.fields.is_object() ? record.text : "?");
+  return found;
 }
 
 Messages sent_by(const std::string& line, std::uint64_t seed = 1) {
   DrivenProgram node(line, seed);
   node.run_for(9s);
-  const std::vector<std::string> log = node->streams().take_log_lines();
+  const std::vector<std::string> log = node->streams().log().take_texts();
   REQUIRE_MESSAGE(log.empty(), log.back());
-  return node->streams().take_sdk_messages();
+  return node->streams().sdk().take_texts();
 }
 
 TEST_CASE("an object ends at its matching brace, whatever its strings contain") {
   for (const std::string object :
-       {R"({})", R"({"a": {"b": [{}, {"c": 1}]}})", R"({"}\"{": "\\"})", "{\n \"a\":\n {}\n}"})
-    CHECK(split_bytewise(fmt::format("{0}{0}\n{0}", object)) == Messages{object, object, object});
+       {R"({})", R"({"a": {"b": [{}, {"c": 1}]}})", R"({"}\"{": "\\"})", "{\n \"a\":\n {}\n}"}) {
+    const std::string message = R"({"antithesis_assert": )" + object + "}";
+    CHECK(records_in(fmt::format("{0}{0}\n{0}", message)) == Messages(3, trace::Json::parse(message).dump()));
+  }
 }
 
 TEST_CASE("stray text and an object that breaks off do not swallow the next object") {
   for (const std::string junk : {"hello ] } \"\n", "{\"a\": \"cut\n", "{\"a\": 1,\n", "{\"a\": {\"b\": 1}\n"})
-    CHECK(split_bytewise(junk + R"({"b": 2})") == Messages{R"({"b": 2})"});
+    CHECK(records_in(junk + R"({"antithesis_sdk": 2})") == Messages{R"({"antithesis_sdk":2})"});
+  CHECK(records_in("{\"antithesis_assert\": {\"hit\": true,\nnext line") == Messages{"?"});
 }
 
 TEST_CASE("writes to the output file arrive however it is opened, even if the writer is killed") {
@@ -53,7 +61,7 @@ TEST_CASE("writes to the output file arrive however it is opened, even if the wr
 TEST_CASE("the objects of processes that write at the same time stay whole") {
   NEEDS(need::seccomp());
   CHECK(sent_by(R"(exec > $ANTITHESIS_SDK_LOCAL_OUTPUT
-      (printf '{"a":'; sleep 2; printf '1}') & sleep 1; printf '{"b":'; sleep 2; printf '2}')") ==
+      (printf '{"a":'; sleep 2; echo '1}') & sleep 1; printf '{"b":'; sleep 2; echo '2}')") ==
         Messages{R"({"a":1})", R"({"b":2})"});
 }
 

@@ -12,8 +12,6 @@
 namespace orrery::checkers {
 namespace {
 
-bool includes(std::string_view line, std::string_view part) { return line.find(part) != std::string_view::npos; }
-
 /// As in Jepsen's histories, a completion may have its result in "value", where a write only repeats its argument.
 Json result_in(const Json& entry, const Op& op) {
   if (entry.contains("result")) return entry["result"];
@@ -42,10 +40,9 @@ std::string process_label(const std::string& name) {
 }
 
 const Workload* Recorder::take(std::string_view line, Duration time, std::uint32_t line_number) {
-  if (!includes(line, "process") && !includes(line, "\"type\"")) return nullptr;
   const Json entry = parse_entry(line);
   if (!entry.contains("process") || !entry.contains("type")) {
-    reject_damaged(line, entry);
+    reject_incomplete(entry);
     return nullptr;
   }
   const std::string process = process_label(as_name(entry["process"]));
@@ -53,20 +50,7 @@ const Workload* Recorder::take(std::string_view line, Duration time, std::uint32
   return entry["type"] == "invoke" ? invoke(process, entry, point) : complete(process, entry, point);
 }
 
-/// Servers log JSON too, so a line counts as a damaged entry only if it looks very much like one. That includes a
-/// printed Python dictionary, but not source code in a stack trace, which is indented.
-void Recorder::reject_damaged(std::string_view line, const Json& entry) const {
-  const auto quotes = [&](std::string_view word) {
-    return includes(line, fmt::format("\"{}\"", word)) || includes(line, fmt::format("'{}'", word));
-  };
-  if (entry.is_discarded()) {
-    const bool is_of_client = std::ranges::any_of(clients_, [&](const auto& each) { return quotes(each.first); }) ||
-                              (!clients_.empty() && line.starts_with('{'));
-    if (!line.starts_with(' ') && !line.starts_with('+') && quotes("process") && quotes("type") &&
-        (quotes("workload") || is_of_client))
-      throw FormatError("expected one JSON object on the line");
-    return;
-  }
+void Recorder::reject_incomplete(const Json& entry) const {
   const bool is_invocation = entry.contains("workload") && entry.contains("op");
   const bool is_completion = clients_.contains(process_label(as_name(member_of(entry, "process"))))
                                  ? entry.contains("result")

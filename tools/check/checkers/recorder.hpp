@@ -26,7 +26,7 @@ class Recorder {
     std::size_t index = 0;
   };
 
-  void reject_damaged(std::string_view line, const Json& entry) const;
+  void reject_incomplete(const Json& entry) const;
   const Workload* invoke(const std::string& process, const Json& entry, const Point& point);
   const Workload* complete(const std::string& process, const Json& entry, const Point& point);
 

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "tools/base/console/text.hpp"
 #include "tools/intercept/nodes/facts.hpp"
 
 namespace orrery::programs {
@@ -109,7 +110,7 @@ class AssertionChecker final : public Judge {
     }
     verdicts.check(entry.claim, asserted.holds, step.node, [&] {
       notes_->blame(step.node, asserted.name);
-      return fmt::format("\"{}\" {} on {}{}{}", asserted.name,
+      return fmt::format("\"{}\" {} on {}{}{}", tools::visible(asserted.name),
                          asserted.kind == Asserted::Kind::unreachable ? "was reached" : "is false", node,
                          asserted.location.empty() ? "" : " at " + asserted.location,
                          asserted.details.empty() ? "" : ": " + asserted.details);

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/scenario/guarded_json.hpp"
+#include "sim/language/words.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
 
@@ -16,13 +16,6 @@ using AssertionKind = Asserted::Kind;
 
 constexpr std::size_t assertion_name_max = 200;
 constexpr std::size_t assertion_details_max = 2000;
-
-/// Null if `object` is not an object, or has no such member.
-const trace::Json& member_of(const trace::Json& object, const char* key) {
-  static const trace::Json none;
-  const auto found = object.find(key);
-  return found == object.end() ? none : *found;
-}
 
 std::string plain_text_of(const trace::Json& value, std::size_t size_max) {
   if (value.is_null() || (value.is_object() && value.empty())) return {};
@@ -76,20 +69,14 @@ Asserted sdk_assertion(std::string_view text, const trace::Json& fields) {
 
 }  // namespace
 
-std::optional<Asserted> assertion_in(std::string_view line) {
-  const std::size_t begin = line.find('{');
-  if (begin == std::string_view::npos || line.find("assert", begin) == std::string_view::npos) return std::nullopt;
-  line.remove_prefix(begin);
-  const trace::Json fields = scenario::guarded_json(line);
-  if (!fields.is_object()) {
-    const bool is_meant =
-        line.starts_with(R"({"assert":)") || line.starts_with("{'assert':") || line.starts_with("{ assert:");
-    return is_meant ? std::optional(malformed(line, "one JSON object on one line")) : std::nullopt;
-  }
-  const trace::Json& word = member_of(fields, "assert");
-  const std::optional<AssertionKind> kind =
-      word.is_string() ? value_named<AssertionKind>(word.get<std::string>()) : std::nullopt;
-  if (word.is_null() || (!kind && !fields.contains("name") && !fields.contains("holds"))) return std::nullopt;
+std::optional<Asserted> assertion_in(const PrintedRecord& record) {
+  const trace::Json& fields = record.fields;
+  const std::string& line = record.text;
+  if (record.kind == PrintedRecord::Kind::history_entry) return std::nullopt;
+  if (!fields.is_object()) return malformed(line, "one JSON object");
+  if (fields.contains("antithesis_assert")) return sdk_assertion(line, fields["antithesis_assert"]);
+  if (record.kind == PrintedRecord::Kind::sdk_message) return std::nullopt;
+  const std::optional<AssertionKind> kind = value_named<AssertionKind>(sim::lower_case(name_in(fields, "assert")));
   if (!kind || kind == AssertionKind::malformed)
     return malformed(line, R"("assert" to be always, sometimes, reachable or unreachable)");
   if (!is_usable_name(member_of(fields, "name"))) return malformed(line, R"(a string in "name")");
@@ -99,17 +86,8 @@ std::optional<Asserted> assertion_in(std::string_view line) {
   return assertion_of(*kind, fields["name"], fields["holds"] == true, fields);
 }
 
-SdkMessage read_sdk_message(std::string_view text) {
-  using Kind = SdkMessage::Kind;
-  const trace::Json message = scenario::guarded_json(text);
-  if (!message.is_object()) {
-    if (text.find("antithesis_assert") == std::string_view::npos) return {Kind::event};
-    return {Kind::assertion, malformed(text, "a JSON object")};
-  }
-  if (message.contains("antithesis_assert"))
-    return {Kind::assertion, sdk_assertion(text, message["antithesis_assert"])};
-  if (member_of(member_of(message, "antithesis_setup"), "status") == "complete") return {Kind::setup_complete};
-  return {message.contains("antithesis_sdk") || message.contains("antithesis_guidance") ? Kind::ignored : Kind::event};
+bool completes_setup(const PrintedRecord& record) {
+  return member_of(member_of(record.fields, "antithesis_setup"), "status") == "complete";
 }
 
 }  // namespace orrery::programs

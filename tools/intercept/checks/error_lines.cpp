@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "tools/intercept/nodes/node.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -22,7 +23,15 @@ constexpr Duration error_silence = std::chrono::seconds(10);  // after which an 
 constexpr Duration error_spacing = std::chrono::seconds(1);   // a burst counts once
 constexpr int error_repeats = 3;
 
+/// The highest level of Redis and Valkey: `7:M 14 Nov 2023 22:13:20.010 # ...`.
+bool is_redis_warning(std::string_view line) {
+  const std::vector<std::string_view> words = sim::parts_of(line.substr(0, line.find(" # ")), ' ');
+  return words.size() == 5 && sim::number_in<int>(words[0].substr(0, words[0].find(':'))) &&
+         sim::number_in<int>(words[3]);
+}
+
 bool has_error_level(std::string_view line) {
+  if (line.find(" # ") != std::string_view::npos && is_redis_warning(line)) return true;
   constexpr std::array levels{"ERROR",     "FATAL",  "PANIC",   "CRITICAL", "SEVERE",      "[ERR]",
                               "[error]",   "[crit]", "[alert]", " E | ",    "level=error", R"("level":"error")",
                               R"("s":"E")"};
@@ -40,10 +49,6 @@ std::string kind_of_error(std::string line) {
     if (!word.empty() && std::ranges::none_of(word, sim::is_digit) && words++ < words_max)
       kind.append(kind.empty() ? "" : " ").append(word);
   return excerpt_of(kind, 200);
-}
-
-std::optional<LinePattern> optional_pattern(const std::string& name, const std::string& text) {
-  return text.empty() ? std::nullopt : std::optional(LinePattern(name, name, text, std::nullopt));
 }
 
 class ErrorChecker final : public Judge {
@@ -77,7 +82,8 @@ ErrorLines::ErrorLines(const Config& config, const Coordinator& coordinator, Run
 bool ErrorLines::observe(const Step& step) {
   now_ = step.now;
   if (coordinator_->is_test_over()) watched_from_ = std::min(watched_from_, now_ + error_grace);
-  was_disturbed_ = was_disturbed_ || (!coordinator_->is_setting_up() && is_any_server_faulty(step.world));
+  was_disturbed_ =
+      was_disturbed_ || has_local_fault(step) || (!coordinator_->is_setting_up() && is_any_server_faulty(step.world));
   if (std::ranges::count(servers_, step.node) != 0)
     for (const Effect& effect : step.effects)
       if (const auto* const observed = std::get_if<Observe>(&effect)) {
@@ -102,6 +108,13 @@ bool ErrorLines::is_any_server_faulty(const WorldView& world) const {
     for (const NodeId other : servers_)
       if (world.parted(one, other)) return true;
   return false;
+}
+
+bool ErrorLines::has_local_fault(const Step& step) {
+  const Node* const node = step.process.as<Node>();
+  if (node == nullptr || step.kind == EventKind::fault) return false;
+  const Duration offset = step.inputs.wall.time_since_epoch() - step.inputs.now.time_since_epoch();
+  return node->has_had_fault() || clock_offsets_.try_emplace(step.node, offset).first->second != offset;
 }
 
 void ErrorLines::take(const Step& step, const std::string& line) {

@@ -34,6 +34,13 @@ bool is_death_heading(std::string_view line) {
   return line.ends_with(':') && has_any_prefix(line, {"Exception in thread ", "Process "});
 }
 
+/// Python draws a margin beside the traceback of an ExceptionGroup, as asyncio's TaskGroup raises it.
+std::string_view without_group_margin(std::string_view line) { return line.substr(line.starts_with("  | ") ? 4 : 0); }
+
+bool is_chain_heading(std::string_view line) {
+  return has_any_prefix(line, {"During handling of the above exception", "The above exception was the direct"});
+}
+
 bool is_python_mistake(std::string_view line) {
   return has_any_prefix(line, {"AttributeError", "IndexError", "KeyError", "NameError", "RecursionError", "TypeError",
                                "UnboundLocalError", "ZeroDivisionError"});
@@ -43,8 +50,28 @@ bool is_python_mistake(std::string_view line) {
 
 void ExceptionWatch::add(std::string_view line) {
   if (line.empty()) return;
-  add_python(line);
+  if (!is_indented(line)) ++lines_since_top_level_;
+  add_python(without_group_margin(line));
+  add_ruby(line);
   add_javascript_or_java(line);
+}
+
+std::optional<ExceptionWatch::Exception> ExceptionWatch::take_last_words() {
+  constexpr std::uint32_t lines_of_exit_handlers_max = 8;
+  if (is_logged_ && lines_since_top_level_ > lines_of_exit_handlers_max) return std::nullopt;
+  return std::exchange(top_level_, std::nullopt);
+}
+
+/// Ruby prints ``app.rb:3:in `charge': no such card (KeyError)``.
+void ExceptionWatch::add_ruby(std::string_view line) {
+  const std::size_t end = line.find("': ");
+  if (end == std::string_view::npos || is_indented(line) || !line.ends_with(')') ||
+      !has_any_part(line.substr(0, end), {":in `", ":in '"}))
+    return;
+  top_level_ = {excerpt_of(line.substr(end + 3), exception_size_max),
+                excerpt_of(line.substr(0, end + 1), exception_size_max)};
+  lines_since_top_level_ = 0;
+  if (!found_ && previous_.ends_with("terminated with exception (report_on_exception is true):")) found_ = top_level_;
 }
 
 void ExceptionWatch::add_python(std::string_view line) {
@@ -52,15 +79,16 @@ void ExceptionWatch::add_python(std::string_view line) {
   if (line.ends_with("Traceback (most recent call last):")) {
     if (lines_since_catcher_ > heading_lines_max) catcher_ = Catcher::unknown;
     is_in_traceback_ = true;
+    if (!is_chain_heading(previous_)) is_logged_ = has_any_part(previous_, {"ERROR", "WARNING", "CRITICAL"});
     frame_.clear();
   } else if (is_in_traceback_ && line.starts_with("  File \"")) {
-    if (frame_.empty() && catcher_ == Catcher::unknown &&
-        has_any_part(line, {", in <module>", ", in _run_module_as_main"}))
+    if (frame_.empty()) is_top_level_ = has_any_part(line, {", in <module>", ", in _run_module_as_main"});
+    if (is_top_level_ && !is_logged_ && catcher_ == Catcher::unknown)
       catcher_ = Catcher::framework;  // the interpreter, or the script's outermost handler
     frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
   } else if (is_in_traceback_) {
     if (!is_indented(line)) end_traceback(line);
-  } else if (has_any_prefix(line, {"During handling of the above exception", "The above exception was the direct"})) {
+  } else if (is_chain_heading(line)) {
     if (std::exchange(found_by_last_traceback_, false)) found_.reset();
     catcher_ = last_catcher_;
     lines_since_catcher_ = 0;
@@ -74,16 +102,21 @@ void ExceptionWatch::add_python(std::string_view line) {
 
 void ExceptionWatch::end_traceback(std::string_view line) {
   is_in_traceback_ = false;
+  const bool is_stop_signal = line == "KeyboardInterrupt";
+  if (is_top_level_ && !is_stop_signal) {
+    top_level_ = {excerpt_of(line, exception_size_max), frame_};
+    lines_since_top_level_ = 0;
+  }
   last_catcher_ = std::exchange(catcher_, Catcher::unknown);
   const bool counts = last_catcher_ == Catcher::nobody || line.starts_with("AssertionError") ||
                       (last_catcher_ == Catcher::framework && is_python_mistake(line));
-  found_by_last_traceback_ = counts && !found_;
+  found_by_last_traceback_ = counts && !is_stop_signal && !found_;
   if (found_by_last_traceback_) found_ = {excerpt_of(line, exception_size_max), frame_};
 }
 
 void ExceptionWatch::add_javascript_or_java(std::string_view line) {
   if (!is_indented(line)) {
-    if (found_) return;
+    if (found_ || line.starts_with("Emitted 'error' event")) return;
     if (line.starts_with("Node.js v")) found_ = thrown_.text.empty() ? Exception{previous_, ""} : thrown_;
     previous_ = excerpt_of(line, exception_size_max);
     has_frame_ = false;

@@ -1,4 +1,4 @@
-// Recognizes uncaught exceptions of Python, Node.js and the JVM in a program's output.
+// Recognizes uncaught exceptions of Python, Node.js, Ruby and the JVM in a program's output.
 //
 // Correct programs also log stack traces, most of all while faults are injected, and a web framework answers a timeout
 // in a handler with status 500. An exception of any type therefore counts only if the runtime says that it ended a
@@ -24,6 +24,13 @@ class ExceptionWatch {
   /// The first exception since the last take(). Later lines may still replace it with one that it has caused.
   [[nodiscard]] const std::optional<Exception>& found() const { return found_; }
   [[nodiscard]] std::optional<Exception> take() { return std::exchange(found_, std::nullopt); }
+  /// The last exception that reached the top level of a Python or Ruby script, of whatever type. It was uncaught if the
+  /// process now exits with status 1.
+  [[nodiscard]] std::optional<Exception> take_last_words();
+  /// That exception, if the last line has completed it and no log line has introduced it; otherwise null.
+  [[nodiscard]] const Exception* new_at_top_level() const {
+    return top_level_ && lines_since_top_level_ == 0 && !is_logged_ ? &*top_level_ : nullptr;
+  }
 
  private:
   /// Where the exception of a Python traceback ended up.
@@ -31,9 +38,14 @@ class ExceptionWatch {
 
   void add_python(std::string_view line);
   void end_traceback(std::string_view line);
+  void add_ruby(std::string_view line);
   void add_javascript_or_java(std::string_view line);
 
   std::optional<Exception> found_;
+  std::optional<Exception> top_level_;
+  std::uint32_t lines_since_top_level_ = 0;
+  bool is_top_level_ = false;  // the last traceback
+  bool is_logged_ = false;     // likewise: it follows a line with a log level, as from logging.exception()
   Catcher catcher_ = Catcher::unknown;
   Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback
   std::uint32_t lines_since_catcher_ = 0;

@@ -23,7 +23,7 @@ constexpr std::array history_infos{
     ClaimInfo{"programs.history", ClaimKind::always,
               "the history of operations that the programs print is linearizable"},
     workload_property("programs.history_checked",
-                      "the printed entries of workloads are well formed, and each checker reaches a verdict"),
+                      "the printed history entries are well formed, and each checker reaches a verdict"),
     workload_property("programs.bank", "every read finds the same total, and no account is overdrawn"),
     workload_property("programs.counter", "every read lies between the acknowledged and the attempted additions"),
     workload_property("programs.list_append", "transactions satisfy the level in the option `isolation`"),
@@ -79,21 +79,22 @@ PrintedHistory::PrintedHistory(const Options& options, RunNotes& notes)
 void PrintedHistory::follow(const Step& step, Verdicts& verdicts) {
   if (is_ignored_.empty())
     for (const Verdicts::Mark& mark : verdicts.marks()) is_ignored_.push_back(mark.ignored);
-  bool is_of_workload = false;  // the last line; its fact Operated comes after its fact Printed
   for (const Effect& effect : step.effects) {
     const auto* const observed = std::get_if<Observe>(&effect);
     if (observed == nullptr) continue;
-    if (const auto* const printed = observed->fact.as<Printed>())
-      is_of_workload = take_line(step, printed->line, verdicts);
     if (const auto* const entry = observed->fact.as<Operated>()) {
       nodes_[checkers::process_label(entry->process)] = step.node;
-      if (!is_of_workload) take_plain_entry(step, *entry, verdicts);
+      if (!take_workload_entry(step, *entry, verdicts)) take_plain_entry(step, *entry, verdicts);
     }
   }
 }
 
-bool PrintedHistory::take_line(const Step& step, const std::string& line, Verdicts& verdicts) {
+bool PrintedHistory::take_workload_entry(const Step& step, const Operated& entry, Verdicts& verdicts) {
+  const std::string& line = entry.entry;
   try {
+    if (entry.type == "unreadable") throw checkers::FormatError("expected one JSON object on the line");
+    if (entry.process.empty() || entry.type.empty())
+      throw checkers::FormatError(R"(expected the members "process" and "type")");
     const checkers::Workload* const workload = recorder_.take(line, step.now);
     if (workload == nullptr) return false;
     verdicts.check(history_checked_property, true, step.node, [] { return std::string(); });
@@ -144,23 +145,25 @@ std::optional<Phases::Overdue> PrintedHistory::conclude() {
   const history::Verdict plain = is_ignored_[plain_history_property] ? history::Verdict::yes : plain_.verdict();
   if (plain == history::Verdict::no)
     return Phases::Overdue{history_infos[plain_history_property].name, no_node, plain_.evidence()};
+  std::optional<Phases::Overdue> undecided;
+  const auto give_up = [&](std::string problem) {
+    if (is_ignored_[history_checked_property])
+      notes_.warn(std::move(problem));
+    else if (!undecided)
+      undecided = Phases::Overdue{history_infos[history_checked_property].name, no_node, std::move(problem)};
+  };
   if (plain == history::Verdict::unknown)
-    notes_.warn(
+    give_up(
         "programs.history gave up on an object with too many concurrent operations; use --history and orrery check");
   settings_.is_complete = true;
-  std::optional<Phases::Overdue> undecided;
   for (const auto& [name, operations] : recorder_.operations()) {
     const std::size_t property = property_of_workload(name);
     if (is_ignored_[property]) continue;
     const checkers::Report report = checkers::check(checkers::workload_named(name), operations, settings_);
     if (report.violation() != nullptr) return violation_of(property, *report.violation());
     if (!report.caveat.empty()) notes_.warn(fmt::format("{}: {}", name, report.caveat));
-    if (report.undecided.empty()) continue;
-    std::string problem = fmt::format("the workload {} could not be checked: {}", name, report.undecided);
-    if (is_ignored_[history_checked_property])
-      notes_.warn(std::move(problem));
-    else if (!undecided)
-      undecided = Phases::Overdue{history_infos[history_checked_property].name, no_node, std::move(problem)};
+    if (!report.undecided.empty())
+      give_up(fmt::format("the workload {} could not be checked: {}", name, report.undecided));
   }
   return undecided;
 }

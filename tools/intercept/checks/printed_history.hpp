@@ -31,8 +31,8 @@ class PrintedHistory {
   [[nodiscard]] std::optional<Phases::Overdue> conclude();
 
  private:
-  /// Returns whether the line is meant as an entry of a workload.
-  bool take_line(const Step& step, const std::string& line, Verdicts& verdicts);
+  /// Returns false if the entry is complete, and belongs to no workload.
+  bool take_workload_entry(const Step& step, const Operated& entry, Verdicts& verdicts);
   void take_plain_entry(const Step& step, const Operated& entry, Verdicts& verdicts);
   void check_so_far(const checkers::Workload& workload, Verdicts& verdicts);
   [[nodiscard]] Phases::Overdue violation_of(std::size_t property, const checkers::Anomaly& anomaly);

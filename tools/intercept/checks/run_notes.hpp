@@ -26,6 +26,9 @@ class RunNotes {
   void warn(std::string warning) { warnings_.insert(std::move(warning)); }
   /// Names the node that violates a property, and the failure's signature. Only the first call counts.
   void blame(NodeId node, std::string signature);
+  /// The evidence of a crash that the node has yet to report; empty: it has none.
+  void set_unreported_crash(NodeId node, std::string evidence) { unreported_crashes_[node] = std::move(evidence); }
+  [[nodiscard]] const std::map<NodeId, std::string>& unreported_crashes() const { return unreported_crashes_; }
 
   void remark(const WorldView& world, Remarks& remarks) const;
 
@@ -36,6 +39,7 @@ class RunNotes {
   std::map<NodeId, OutputTail> output_;
   std::set<std::pair<NodeId, NodeId>> talked_;  // senders and receivers of data
   std::set<std::string> warnings_;
+  std::map<NodeId, std::string> unreported_crashes_;
   NodeId blamed_ = no_node;
   std::string signature_;
 };

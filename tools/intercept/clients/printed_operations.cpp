@@ -9,20 +9,14 @@
 namespace orrery::programs {
 namespace {
 
-/// The name of a process or key, which may be given as a string or a number.
-std::string name_in(const nlohmann::json& entry, const char* name) {
-  const auto found = entry.find(name);
-  return found == entry.end() ? std::string() : found->is_string() ? found->get<std::string>() : found->dump();
-}
-
-std::string json_in(const nlohmann::json& entry, const char* name) {
-  const auto found = entry.find(name);
-  return found == entry.end() || found->is_null() ? std::string() : found->dump();
+/// With sorted keys, so that equal values have equal texts.
+std::string json_in(const trace::Json& entry, const char* name) {
+  return member_of(entry, name).is_null() ? std::string() : nlohmann::json(entry[name]).dump();
 }
 
 std::optional<ToldOperation> told_operation(const Message& fact) {
   const auto* const entry = fact.as<Operated>();
-  if (entry == nullptr) return std::nullopt;
+  if (entry == nullptr || entry->process.empty()) return std::nullopt;
   std::string words = entry->op;
   for (const std::string* part : {&entry->key, &entry->value})
     if (!part->empty()) words += " " + *part;
@@ -33,12 +27,15 @@ std::optional<ToldOperation> told_operation(const Message& fact) {
 
 }  // namespace
 
-void PrintedOperations::take(Context& context, const std::string& line) {
-  if (!line.starts_with('{')) return;
-  const nlohmann::json json = nlohmann::json::parse(line, nullptr, false);
-  if (!json.is_object() || !json.contains("process") || !json.contains("type")) return;
-  Operated entry{name_in(json, "process"), name_in(json, "type"),  name_in(json, "op"),
-                 name_in(json, "key"),     json_in(json, "value"), json_in(json, "result")};
+void PrintedOperations::take(Context& context, const PrintedRecord& record) {
+  const trace::Json& json = record.fields;
+  Operated entry{name_in(json, "process"),
+                 json.is_object() ? name_in(json, "type") : "unreadable",
+                 name_in(json, "op"),
+                 name_in(json, "key"),
+                 json_in(json, "value"),
+                 json_in(json, "result"),
+                 record.text};
   if (entry.type == "invoke")
     open_[entry.process] = {entry.op, entry.key};
   else if (const auto call = open_.extract(entry.process))

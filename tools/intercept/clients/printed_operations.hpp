@@ -9,14 +9,15 @@
 
 #include "algorithms/process/context.hpp"
 #include "algorithms/process/showing.hpp"
+#include "tools/intercept/checks/record_reader.hpp"
 #include "tools/intercept/nodes/facts.hpp"
 
 namespace orrery::programs {
 
 class PrintedOperations {
  public:
-  /// Lines that are not history entries are ignored.
-  void take(Context& context, const std::string& line);
+  /// REQUIRES: the record is a history entry.
+  void take(Context& context, const PrintedRecord& record);
 
  private:
   std::map<std::string, std::pair<std::string, std::string>> open_;  // by process: the operation and its key

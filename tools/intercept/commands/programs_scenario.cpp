@@ -68,7 +68,10 @@ Json programs_system(const ProgramsPlan& plan) {
   // For an application, empty objects show where its jobs belong.
   if (!plan.loads_store) system["drivers"] = commands_by_name(plan, Role::driver);
   if (!plan.loads_store || plan.has(Role::final_check)) system["final"] = commands_by_name(plan, Role::final_check);
-  if (!plan.loads_store) return system;
+  if (!plan.loads_store) {
+    system["drivers_must_end"] = true;
+    return system;
+  }
 
   const Store& store = plan.clients.store;
   system["client"] = store.replicas.empty() ? store.client : "redis_primary";

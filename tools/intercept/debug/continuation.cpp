@@ -91,8 +91,8 @@ void Continuation::run(NodeId id, bool has_turn) {
   if (program.network().take_activity() || has_turn) {
     program.run(now, program.time_of_day(now), *this);
     static_cast<void>(program.network().take_activity());
-    static_cast<void>(program.streams().take_log_lines());
-    static_cast<void>(program.streams().take_sdk_messages());
+    static_cast<void>(program.streams().log().take_texts());
+    static_cast<void>(program.streams().sdk().take_texts());
   }
   for (Network::Packet& packet : program.network().take_packets())
     deliveries_.emplace(now_ + continuation_latency, Delivery{id, packet.to, std::move(packet.message)});

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "tools/intercept/checks/unreached_commands.hpp"
 #include "tools/intercept/containers/container.hpp"
+#include "tools/intercept/linux/containers/image_paths.hpp"
 #include "tools/intercept/nodes/node.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
@@ -21,32 +21,23 @@ std::string ready_command(const Config& config, NodeId node) {
   return line == "none" ? "" : filled_in(line, config, node);
 }
 
-/// In a scenario with patterns for output, a command that never ran may be the check that would have printed a match.
-std::optional<Phases::Overdue> check_that_never_ran(const Config& config, const WorldView& world, Duration now) {
-  if (config.options.facts.empty()) return std::nullopt;
-  for (const NodeId server : config.servers)
-    if (const std::string_view command = unreached_command(config.own.at(server).run, now); !command.empty())
-      return Phases::Overdue{jobs_finish_property, server,
-                             fmt::format(R"({} never ran `{}`, because the sleep before it outlasts the run; )"
-                                         R"(a check that has to finish belongs in "final")",
-                                         world.name(server), command)};
-  return std::nullopt;
-}
-
 }  // namespace
+
+std::string unfinished_driver_text(const WorldView& world, NodeId driver) {
+  return fmt::format(R"(the driver {} did not end within "duration", so any checks at its end did not run)",
+                     world.name(driver));
+}
 
 Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : config_(config), answers_(answers) {
   for (const auto& [node, plan] : config.plans) {
     members_.emplace(node, Member{&plan, Readiness(node, ready_command(config, node))});
-    if (!plan.test_commands.empty())
-      tests_.add_directory(node, std::filesystem::absolute(filled_in(plan.test_commands, config, node)));
+    if (plan.image.empty()) add_test_commands(node, nullptr);
     is_active_ = is_active_ || plan.kind != NodeKind::server || !plan.ready.empty() || !plan.waits_for.empty() ||
                  !plan.image.empty() || config.own.at(node).restart != RestartPolicy::no ||
                  !config.own.at(node).missing_image.empty();
-    has_final_ = has_final_ || plan.kind == NodeKind::final;
+    has_final_ = has_final_ || plan.kind == NodeKind::final || !plan.test_commands.empty();
   }
   awaits_setup_message_ = config.options.wait_for_setup;
-  has_final_ = has_final_ || !tests_.empty();
   has_rolling_restart_ = std::ranges::any_of(config.faults, &MachineFault::rolling);
   is_active_ =
       is_active_ || has_final_ || has_rolling_restart_ || config.options.faulty_until_ready || awaits_setup_message_;
@@ -56,6 +47,21 @@ void Coordinator::use_container(NodeId node, const Container& container) {
   std::string check = ready_command(config_, node);
   if (config_.plans.at(node).ready.empty()) check = line_for_arguments(container.image->config.health_check);
   members_.at(node).readiness = Readiness(node, std::move(check), container.will_listen);
+}
+
+void Coordinator::add_test_commands(NodeId node, const Places* in_image) {
+  const std::string& given = config_.plans.at(node).test_commands;
+  if (given.empty()) return;
+  const std::filesystem::path directory = filled_in(given, config_, node);
+  if (in_image == nullptr) return tests_.add_directory(node, absolute(directory), std::identity());
+  try {
+    tests_.add_directory(
+        node, config_.containers.at(node)->working_directory / directory,
+        [&](const std::string& path) { return in_image->original(canonical_in_image(*in_image->image, path)); });
+  } catch (const OptionError& error) {
+    throw tools::BadInput(
+        fmt::format("\"test_commands\", in the image of {}: {}", config_.names[node.value], error.what()));
+  }
 }
 
 void Coordinator::renew_check(NodeId node) {
@@ -191,10 +197,10 @@ bool Coordinator::run_final(const WorldView& world) {
   start_those_due(NodeKind::final);
   const bool tests_are_done = tests_.empty() || tests_.run_last(world, orders_);
   // A request of a final check may just have caused one.
-  const auto has_exception = [&](NodeId node) {
-    return world.up(node) && world.process(node).as<Node>()->has_pending_exception();
+  const auto has_crash = [&](NodeId node) {
+    return world.up(node) && world.process(node).as<Node>()->has_unreported_crash();
   };
-  return tests_are_done && all_done(NodeKind::final) && std::ranges::none_of(config_.servers, has_exception);
+  return tests_are_done && all_done(NodeKind::final) && std::ranges::none_of(config_.servers, has_crash);
 }
 
 Phases::Requests Coordinator::advance(const WorldView& world, const Progress& progress) {
@@ -205,6 +211,9 @@ Phases::Requests Coordinator::advance(const WorldView& world, const Progress& pr
   }
   if (phase_ == Phase::test && run_test(world, progress)) {
     phase_ = Phase::recovery;
+    if (const std::optional<Overdue> waiting = answers_.never_answered(world, progress.now);
+        waiting && std::ranges::count(unfinished_drivers(), waiting->node) > 0)
+      unanswered_ = waiting;
     begin_recovery(progress.now);
   }
   if (phase_ == Phase::recovery && run_recovery(world, progress.now)) phase_ = Phase::final;
@@ -248,8 +257,12 @@ Phases::Overdue Coordinator::overdue(const WorldView& world) const {
 
 std::optional<Phases::Overdue> Coordinator::finish(const WorldView& world, Duration now) {
   if (is_active_ && phase_ != Phase::over && (has_final_ || phase_ == Phase::setup)) return overdue(world);
-  if (std::optional<Overdue> unanswered = answers_.never_answered(world, now)) return unanswered;
-  return has_final_ ? std::nullopt : check_that_never_ran(config_, world, now);
+  for (const NodeId driver : unfinished_drivers())
+    if (config_.own.at(driver).drivers_must_end)
+      return Overdue{
+          jobs_finish_property, driver,
+          unfinished_driver_text(world, driver) + R"(; if it is meant to go on, set "drivers_must_end" to false)"};
+  return unanswered_ ? unanswered_ : answers_.never_answered(world, now);
 }
 
 std::vector<NodeId> Coordinator::unfinished_drivers() const {

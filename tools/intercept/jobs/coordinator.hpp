@@ -26,6 +26,8 @@ namespace orrery::programs {
 
 inline constexpr std::string_view jobs_finish_property = "programs.jobs_finish";
 
+[[nodiscard]] std::string unfinished_driver_text(const WorldView& world, NodeId driver);
+
 class Coordinator final : public Phases {
  public:
   /// Both must outlive it. Throws OptionError.
@@ -43,6 +45,9 @@ class Coordinator final : public Phases {
 
   /// The node's image has been loaded. Call before its command starts.
   void use_container(NodeId node, const Container& container);
+  /// Call for each node with an image, before the first node boots. Throws tools::BadInput.
+  void add_test_commands(NodeId node, const Places* in_image);
+  [[nodiscard]] const TestCommands& tests() const { return tests_; }
   /// For a node without an image: expands the placeholders of its readiness check again.
   void renew_check(NodeId node);
   /// During the faults, this is kept up to date only with a rolling restart or the option `faulty_until_ready`.
@@ -96,6 +101,7 @@ class Coordinator final : public Phases {
   std::map<NodeId, Member> members_;
   TestCommands tests_;
   Orders orders_;
+  std::optional<Overdue> unanswered_;  // a driver that was stopped before it ever got an answer
   Phase phase_ = Phase::setup;
   bool is_active_ = false;
   bool has_final_ = false;

@@ -24,9 +24,11 @@ constexpr std::array<std::string_view, 7> command_prefixes{
 constexpr std::size_t parallel_drivers_max = 4;
 constexpr std::size_t launch_gap_max_ms = 200;
 
-std::vector<std::filesystem::path> sorted_entries(const std::string& directory) {
+std::vector<std::filesystem::path> sorted_entries(const std::string& directory, const TestCommands::HostPath& on_host) {
   std::error_code failed;
-  std::vector<std::filesystem::path> entries{std::filesystem::directory_iterator(directory, failed), {}};
+  std::vector<std::filesystem::path> entries;
+  for (const auto& each : std::filesystem::directory_iterator(on_host(directory), failed))
+    entries.push_back(directory / each.path().filename());
   if (failed) throw OptionError("test_commands", fmt::format("{}: {}", directory, failed.message()));
   std::ranges::sort(entries);
   return entries;
@@ -34,23 +36,24 @@ std::vector<std::filesystem::path> sorted_entries(const std::string& directory) 
 
 }  // namespace
 
-void TestCommands::add_template(NodeId node, const std::string& name, const std::string& directory) {
-  for (const std::filesystem::path& path : sorted_entries(directory)) {
+void TestCommands::add_template(NodeId node, const std::string& name, const std::string& directory,
+                                const HostPath& on_host) {
+  for (const std::filesystem::path& path : sorted_entries(directory, on_host)) {
     const std::string file = path.filename();
     const auto* const prefix =
         std::ranges::find_if(command_prefixes, [&](auto each) { return file.starts_with(each); });
-    if (prefix == command_prefixes.end() || is_directory(path)) continue;
-    if (access(path.c_str(), X_OK) != 0)
+    if (prefix == command_prefixes.end() || std::filesystem::is_directory(on_host(path))) continue;
+    if (access(on_host(path).c_str(), X_OK) != 0)
       throw OptionError("test_commands", fmt::format("{}: expected an executable file; use chmod +x", path.string()));
     templates_[name].push_back({static_cast<Kind>(prefix - command_prefixes.begin()), node, path, file});
   }
 }
 
-void TestCommands::add_directory(NodeId node, const std::string& directory) {
-  add_template(node, "", directory);
-  for (const std::filesystem::path& path : sorted_entries(directory))
-    if (is_directory(path) && !path.filename().string().starts_with("helper_"))
-      add_template(node, path.filename(), path);
+void TestCommands::add_directory(NodeId node, const std::string& directory, const HostPath& on_host) {
+  add_template(node, "", directory, on_host);
+  for (const std::filesystem::path& path : sorted_entries(directory, on_host))
+    if (std::filesystem::is_directory(on_host(path)) && !path.filename().string().starts_with("helper_"))
+      add_template(node, path.filename(), path, on_host);
   for (const auto& [name, commands] : templates_)
     if (commands.back().node == node) return;
   throw OptionError("test_commands",
@@ -139,6 +142,8 @@ bool TestCommands::run_last(const WorldView& world, Orders& orders) {
   if (!last_) {
     last_ = any_killed_ ? of_kinds({Kind::eventually}) : of_kinds({Kind::finally, Kind::eventually});
     std::ranges::reverse(*last_);
+    if (last_->empty())
+      for (const TestCommand* check : of_kinds({Kind::finally})) skipped_.push_back(check->name);
   }
   if (running_.empty() && !last_->empty() && world.up(last_->back()->node)) {
     start(*last_->back(), orders);
@@ -156,6 +161,17 @@ std::vector<std::string> TestCommands::running() const {
   names.reserve(running_.size());
   for (const auto& [ticket, command] : running_) names.push_back(command->name);
   return names;
+}
+
+std::vector<std::string> TestCommands::final_checks_of(NodeId node) const {
+  std::vector<std::string> names;
+  for (const TestCommand* check : chosen_ == nullptr ? Commands() : of_kinds({Kind::finally}))
+    if (check->node == node) names.push_back(check->name);
+  return names;
+}
+
+Asserted final_check_runs(const std::string& name, bool runs) {
+  return {Asserted::Kind::reachable, "the final check " + name, runs, runs};
 }
 
 }  // namespace orrery::programs

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -11,8 +12,12 @@
 
 #include "algorithms/process/claim.hpp"
 #include "tools/intercept/jobs/orders.hpp"
+#include "tools/intercept/nodes/facts.hpp"
 
 namespace orrery::programs {
+
+/// Declares or reaches the property that a `finally_` command runs, so that a campaign fails if it never does.
+[[nodiscard]] Asserted final_check_runs(const std::string& name, bool runs);
 
 class TestCommands {
  public:
@@ -26,8 +31,11 @@ class TestCommands {
     finally
   };
 
+  /// Translates a path that the node sees.
+  using HostPath = std::function<std::string(const std::string&)>;
+
   /// Adds a directory of templates, or a single template. Throws OptionError if it has no test command.
-  void add_directory(NodeId node, const std::string& directory);
+  void add_directory(NodeId node, const std::string& directory, const HostPath& on_host);
   [[nodiscard]] bool empty() const { return templates_.empty(); }
   /// Call once, before any of the following.
   void choose_template(std::uint64_t seed);
@@ -47,6 +55,10 @@ class TestCommands {
   void lose_commands_of(NodeId node);
   /// The names of the commands that are running.
   [[nodiscard]] std::vector<std::string> running() const;
+  /// The names of the node's `finally_` commands in this run's template.
+  [[nodiscard]] std::vector<std::string> final_checks_of(NodeId node) const;
+  /// Those of all nodes, if nothing has run at the end in their place.
+  [[nodiscard]] const std::vector<std::string>& skipped_checks() const { return skipped_; }
 
  private:
   struct TestCommand {
@@ -57,7 +69,7 @@ class TestCommands {
   };
   using Commands = std::vector<const TestCommand*>;
 
-  void add_template(NodeId node, const std::string& name, const std::string& directory);
+  void add_template(NodeId node, const std::string& name, const std::string& directory, const HostPath& on_host);
   [[nodiscard]] Commands of_kinds(std::initializer_list<Kind> kinds) const;
   [[nodiscard]] std::size_t count_running(Kind kind) const;
   [[nodiscard]] bool may_start(const TestCommand& command) const;
@@ -76,6 +88,7 @@ class TestCommands {
   bool any_killed_ = false;
   std::optional<bool> waits_at_end_;
   std::optional<Commands> last_;  // those that have yet to start, last one first
+  std::vector<std::string> skipped_;
   Duration next_{};
 };
 

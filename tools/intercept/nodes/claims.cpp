@@ -25,9 +25,9 @@ namespace {
 enum : std::size_t { runs_on, no_report, calls_known, one_leader, agree, comes_back, answers, no_deadlock };
 constexpr std::array<ClaimInfo, 8> infos{{
     {"programs.runs_on", ClaimKind::always, "no program exits on its own", {}},
-    {"programs.no_report",
+    {no_crash_property,
      ClaimKind::always,
-     "no program prints a panic, an uncaught exception or a sanitizer report",
+     "no process crashes, or prints a panic, an uncaught exception or a sanitizer report",
      {}},
     {"programs.calls_known",
      ClaimKind::always,
@@ -41,16 +41,6 @@ constexpr std::array<ClaimInfo, 8> infos{{
      std::chrono::seconds(5)},
     {"programs.no_deadlock", ClaimKind::always, "no node has only threads that nothing can wake", {}},
 }};
-
-/// Recognizes the crash reports of Go, Rust, the JVM and the sanitizers. The process may survive one, or be the child
-/// of a process that does.
-bool is_report(std::string_view line) {
-  const auto has = [&](std::string_view part) { return line.find(part) != std::string_view::npos; };
-  return line.starts_with("panic: ") || line.starts_with("fatal error: ") ||
-         (line.starts_with("thread '") && has(" panicked at ")) ||
-         line.starts_with("# A fatal error has been detected") ||
-         (has("Sanitizer: ") && (has("ERROR: ") || has("WARNING: "))) || (has(": runtime error: ") && !has("panic"));
-}
 
 std::string with_lines(const std::string& last) { return last.empty() ? last : ". Last output: " + last; }
 
@@ -124,17 +114,12 @@ class ProgramsJudge final : public Judge {
             may_be_job ? R"( (if it is meant to end, move it from "nodes" to "drivers", "setup" or "final"))" : "",
             with_lines(ended->last));
       });
-    if (const auto* const uncaught = fact.as<Uncaught>())
-      verdicts.check(no_report, false, step.node, [&] {
-        blame(step.node, uncaught->line);
-        return fmt::format("{} had an uncaught exception: {}{}", name, uncaught->line,
-                           uncaught->location.empty() ? "" : fmt::format(" ({})", uncaught->location));
-      });
-    if (const auto* const printed = fact.as<Printed>(); printed != nullptr && step.after.get<Face>()->runs)
-      verdicts.check(no_report, !is_report(printed->line), step.node, [&] {
-        blame(step.node, printed->line);
-        return fmt::format("{} printed \"{}\". Last output: {}", name, excerpt_of(printed->line, 1000),
-                           node.last_lines());
+    // An exit that has just been reported stands for the crash that caused it.
+    const std::string crash = verdicts.broken() ? "" : crash_evidence(name, fact);
+    if (!crash.empty() || (fact.as<Printed>() != nullptr && step.after.get<Face>()->runs))
+      verdicts.check(no_report, crash.empty(), step.node, [&] {
+        blame(step.node, crash_line(fact));
+        return fact.as<Uncaught>() != nullptr ? crash : crash + with_lines(node.last_lines());
       });
     const auto* const deadlocked = fact.as<Deadlocked>();
     verdicts.check(no_deadlock, deadlocked == nullptr, step.node,

@@ -59,6 +59,7 @@ struct Options {
   Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
   Texts assertions;                                ///< kinds, keyed by name
   Duration final_timeout = std::chrono::seconds(30);
+  bool drivers_must_end = false;
   bool wait_for_setup = false;
   bool faulty_until_ready = false;
   std::string image;          ///< for a node that is not in `images`
@@ -67,6 +68,7 @@ struct Options {
   Texts environment;
   std::string hostname;  ///< empty: the node's name
   RestartPolicy restart = RestartPolicy::no;
+  std::string expected_ends;  ///< a regular expression
   std::string stop_signal;  ///< empty: the image's, or SIGTERM
   Duration stop_timeout = std::chrono::seconds(10);
   // Only for a node with an image:

@@ -37,12 +37,13 @@ struct Logged {
 /// A program has printed an entry of a history.
 struct Operated {
   std::string process;
-  std::string type;  ///< invoke, ok, fail, info
+  std::string type;  ///< invoke, ok, fail, info; or `unreadable`
   std::string op;
   std::string key;
   std::string value;  ///< as JSON; empty if the entry has no value
   std::string result;
-  ORRERY_DESCRIBE(Operated, process, type, op, key, value, result);
+  std::string entry{};  ///< all of it as JSON; if it is unreadable, as it was printed
+  ORRERY_DESCRIBE(Operated, process, type, op, key, value, result, entry);
 };
 struct PrintedResult {
   std::string value;
@@ -64,7 +65,7 @@ struct Ended {
   std::string reason{};  ///< the line that best says why
   ORRERY_DESCRIBE(Ended, status, last, reason);
 };
-/// A program has exited because of the fault `terminate`, or has a restart policy.
+/// A program has exited because of the fault `terminate`, has a restart policy, or was expected to exit.
 struct Stopped {
   std::int32_t status = 0;
   std::string reason;  ///< as in Ended
@@ -110,12 +111,19 @@ struct Asserted {
   std::string location{};
   ORRERY_DESCRIBE(Asserted, kind, name, holds, evaluated, details, location);
 };
-/// A program has printed an uncaught exception, and its node did not exit because of it.
+/// A program has printed an uncaught exception.
 struct Uncaught {
   std::string line;  ///< its type and message
   std::string location;
   ORRERY_DESCRIBE(Uncaught, line, location);
 };
+/// A process has printed a panic or a sanitizer report, or was killed by a signal such as SIGSEGV.
+struct ProcessCrashed {
+  std::string line;  ///< the report's first line, or `nginx was killed by SIGSEGV`
+  bool was_printed = false;
+  ORRERY_DESCRIBE(ProcessCrashed, line, was_printed);
+};
+
 /// Threads wait for each other, and nothing can wake any thread of the node.
 struct Deadlocked {
   std::string threads;  ///< what each waits for

@@ -51,4 +51,8 @@ std::optional<LinePattern::Match> LinePattern::match(const std::string& line) co
   return match;
 }
 
+std::optional<LinePattern> optional_pattern(const std::string& name, const std::string& text) {
+  return text.empty() ? std::nullopt : std::optional(LinePattern(name, name, text, std::nullopt));
+}
+
 }  // namespace orrery::programs

@@ -29,4 +29,7 @@ class LinePattern {
   Regex expression_;
 };
 
+/// The pattern in the option `name`; nothing if its text is empty. Throws OptionError.
+[[nodiscard]] std::optional<LinePattern> optional_pattern(const std::string& name, const std::string& text);
+
 }  // namespace orrery::programs

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "tools/intercept/containers/volumes.hpp"
+#include "tools/intercept/linux/io/host_limits.hpp"
 #include "tools/intercept/linux/net/tcp_socket.hpp"
 
 namespace orrery::programs {
@@ -17,10 +18,12 @@ constexpr Duration boot_time = std::chrono::milliseconds(10);  // programs assum
 }  // namespace
 
 void Machine::begin(const DiskFault& fault, Picker& luck) {
+  has_had_fault_ = true;
   for (std::string& each : disk_.faults.begin(fault, luck)) losses_.push_back(std::move(each));
 }
 
 void Machine::begin_fault(const MachineFault& fault) {
+  has_had_fault_ = true;
   switch (fault.kind) {
     case MachineFault::Kind::exec:
       unfinished_execs_.insert(fault.id);
@@ -78,6 +81,8 @@ Message Machine::answer(const Message& message) const {
 
 void Machine::start(const Command& command, Surroundings surroundings, Wall wall) {
   program_.reset();
+  require_host_descriptors();
+  require_host_space(places().home.kept);
   if (sandbox_) {
     // The node's monotonic clock was not running while its process was down, but its time of day was.
     uptime_at_start_ += now_.time_since_epoch() + std::max(wall - wall_, Duration(0));

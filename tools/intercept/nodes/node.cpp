@@ -69,12 +69,14 @@ void Node::start(Context& context) {
   has_program_ = true;
   face_ = {true, Role::none, {}};
   if (config_.plans.at(self).kind != NodeKind::server) context.observe(JobStarted{name});
+  for (const std::string& check : coordinator_.tests().final_checks_of(self))
+    context.observe(final_check_runs(check, false));
   turn(context);
 }
 
 void Node::stop(Context& context) {
   ContextRandomness random(context);
-  output_.report_exception(context);
+  output_.ends().report_crash(context);
   for (Send& last : machine_.crash(Lose::nothing, random)) context.send_now(last.to, std::move(last.message));
   has_program_ = face_.runs = false;
   context.cancel_timer(next_turn);
@@ -110,7 +112,7 @@ void Node::on_timer(Context& context, TimerId) {
     if (face_.runs) start_execs(context.self());
   }
   if (!has_program_) return;
-  if (output_.exception_due() <= now) output_.report_exception(context);
+  if (output_.ends().crash_due() <= now) output_.ends().report_crash(context);
   notice_stop(now);
   machine_.on_time(now, context.wall());
   Program& program = machine_.program();
@@ -147,7 +149,7 @@ void Node::wait(Context& context) {
   turn_at_ = machine_.is_paused() ? Monotonic::max()
                                   : std::max({std::min(wake_at_, program.next_time()), not_before_, context.now()});
   const Monotonic next = std::min(
-      {turn_at_, program.network().next_time(), machine_.next_time(), output_.exception_due(), next_supervision()});
+      {turn_at_, program.network().next_time(), machine_.next_time(), output_.ends().crash_due(), next_supervision()});
   if (next == Monotonic::max())
     context.cancel_timer(next_turn);
   else
@@ -173,13 +175,15 @@ void Node::tell_facts(Context& context) {
         DiskLost{fmt::format("{}", fmt::join(losses, "; ")), "disk " + config_.names[context.self().value]});
   for (UnknownCall& call : program.take_unsupported_calls()) context.observe(std::move(call));
   for (RefusedCall& call : program.take_refused_calls()) context.observe(std::move(call));
-  for (const std::string& line : program.streams().take_log_lines()) output_.add_line(context, line, face_);
-  for (const std::string& message : program.streams().take_sdk_messages())
-    if (output_.add_sdk_message(context, message)) coordinator_.complete_setup();
+  output_.read(context, program.streams(), program.exit_code().has_value(), face_);
+  if (output_.has_completed_setup()) coordinator_.complete_setup();
+  for (const FailedProcess& process : program.take_failed_processes())
+    output_.ends().add_process(process, context.now());
   for (std::string& file : program.file_calls().take_begun()) context.observe(Syncing{std::move(file)});
   for (sim::SyscallReached& call : machine_.take_reached_syscalls()) context.observe(std::move(call));
   report_ended_commands(context);
   if (program.exit_code() && std::exchange(face_.runs, false)) report_exit(context, *program.exit_code());
+  if (output_.ends().crash_due() <= context.now()) output_.ends().report_crash(context);
   if (deadlock_.empty() && !(deadlock_ = program.deadlock()).empty()) context.observe(Deadlocked{deadlock_});
 }
 

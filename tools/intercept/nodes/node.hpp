@@ -53,8 +53,11 @@ class Node final : public Process {
   [[nodiscard]] bool is_reachable_at(std::uint16_t port) const;
   /// What its threads wait for, if it is deadlocked; otherwise empty.
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
-  /// Whether it has printed an uncaught exception that is not reported yet.
-  [[nodiscard]] bool has_pending_exception() const { return output_.exception_due() != Monotonic::max(); }
+  [[nodiscard]] bool is_inside_record() const {
+    return face_.runs && output_.is_inside_record(machine_.program().streams());
+  }
+  [[nodiscard]] bool has_had_fault() const { return machine_.has_had_fault(); }
+  [[nodiscard]] bool has_unreported_crash() const { return output_.ends().crash_due() != Monotonic::max(); }
   [[nodiscard]] bool is_terminated() const { return machine_.is_terminated(); }
   /// How often its command has been started again since the node's last crash.
   [[nodiscard]] std::uint32_t restarts() const { return restarts_; }
@@ -84,8 +87,8 @@ class Node final : public Process {
   // node_restarts.cpp
   /// Signals, kills or restarts the command if that is due.
   void supervise(Context& context);
-  /// The command has exited. Returns whether it will be started again.
-  [[nodiscard]] bool plan_restart(Context& context, int status, const std::string& reason);
+  /// The command has exited, and is to be started again.
+  void plan_restart(Context& context, bool was_stopped);
   [[nodiscard]] Monotonic next_supervision() const;
 
   const Config& config_;

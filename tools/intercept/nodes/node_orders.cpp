@@ -28,6 +28,8 @@ void Node::obey_orders(Context& context) {
     } else {
       const bool is_test = order.kind == Order::Kind::run_test;
       if (is_test) context.observe(JobStarted{order.name});
+      if (sim::contains(coordinator_.tests().final_checks_of(context.self()), order.name))
+        context.observe(final_check_runs(order.name, true));
       const CommandId id =
           machine_.program().start_command(order.line, is_test ? CommandOutput::log : CommandOutput::discard);
       commands_[id] = std::move(order);
@@ -76,13 +78,12 @@ void Node::report_exit(Context& context, int status) {
                                status != command_not_found;
   if (status != 0 && !may_still_start && coordinator_.is_setting_up())
     blame_missing_image(config_, self, last_lines().empty() ? "exit status " + std::to_string(status) : last_lines());
-  std::string reason = output_.explain_exit(context, status);
-  if (plan_restart(context, status, reason)) return;
-  if (config_.plans.at(self).kind == NodeKind::server)
-    context.observe(Ended{status, last_lines(), std::move(reason)});
+  if (!config_.talks) refuse_missing_program(config_.names[self.value], status, output_.tail());
+  const bool was_stopped = std::exchange(kill_at_, Monotonic::max()) != Monotonic::max();
+  if (output_.ends().add_exit(context, {status, was_stopped, coordinator_.is_setting_up()}, output_.tail()))
+    plan_restart(context, was_stopped);
   else
-    context.observe(JobEnded{config_.names[self.value], status, last_lines(), std::move(reason)});
-  coordinator_.ended(self);
+    coordinator_.ended(self);
 }
 
 }  // namespace orrery::programs

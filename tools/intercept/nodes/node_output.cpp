@@ -10,12 +10,11 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/intercept/checks/assertion_lines.hpp"
+#include "tools/intercept/checks/record_syntax.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 namespace {
-
-constexpr Duration time_to_die = std::chrono::milliseconds(100);
 
 /// The program that dash, bash or env could not find on PATH; empty if the line says no such thing.
 std::string program_not_found(std::string_view line) {
@@ -41,26 +40,52 @@ void refuse_missing_program(const std::string& node, int status, const OutputTai
   }
 }
 
-void NodeOutput::add_line(Context& context, const std::string& line, Face& face) {
+void NodeOutput::read(Context& context, StandardStreams& streams, bool is_over, Face& face) {
+  const auto is_whole = [this](std::string_view text) { return reader_.is_whole(text); };
+  for (const WrittenLine& line : streams.log().take()) add_line(context, line, face);
+  streams.log().end_if_whole(is_whole);
+  for (const WrittenLine& line : streams.log().take()) add_line(context, line, face);
+
+  streams.sdk().end_if_whole([](std::string_view text) { return text.ends_with('}') && open_braces(text) <= 0; });
+  for (const WrittenLine& line : streams.sdk().take()) {
+    if (config_.talks) break;
+    const RecordReader::Records records = reader_.read(line);
+    if (std::ranges::all_of(records, completes_setup)) context.observe(Printed{line.text});  // the SDKs' events too
+    add_records(context, records);
+  }
+  if (is_over) add_records(context, reader_.finish());
+}
+
+bool NodeOutput::is_inside_record(StandardStreams& streams) const {
+  return reader_.is_inside_record(streams.log().unfinished_texts()) ||
+         reader_.is_inside_record(streams.sdk().unfinished_texts());
+}
+
+void NodeOutput::add_records(Context& context, const RecordReader::Records& records) {
+  for (const PrintedRecord& record : records) {
+    if (record.kind == PrintedRecord::Kind::history_entry) operations_.take(context, record);
+    if (config_.talks) continue;
+    if (std::optional<Asserted> assertion = assertion_in(record)) context.observe(*std::move(assertion));
+    has_completed_setup_ = has_completed_setup_ || completes_setup(record);
+  }
+}
+
+void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& face) {
+  const std::string& line = written.text;
   context.observe(Printed{line});
   // A server such as gunicorn opens its port, and so ends the setup, before it loads the application.
   if (line.starts_with("ModuleNotFoundError: ") || line.starts_with("Error: Cannot find module "))
     blame_missing_image(config_, context.self(), line);
-  std::optional<Asserted> assertion = config_.talks ? std::nullopt : assertion_in(line);
-  if (assertion) {
-    context.observe(*std::move(assertion));
-  } else {
+  const RecordReader::Records records = reader_.read(written);
+  add_records(context, records);
+  if (config_.talks || records.empty() || records.back().kind == PrintedRecord::Kind::history_entry) {
     tail_.add(line);
     notes_.add_line(context.self(), line);
   }
-  if (!config_.talks) {
-    exceptions_.add(line);
-    if (exceptions_.found()) exception_due_ = std::min(exception_due_, context.now() + time_to_die);
-    if (const std::string program = program_not_found(line); !program.empty())
-      notes_.warn(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
-                              excerpt_of(program, 100)));
-  }
-  operations_.take(context, line);
+  if (records.empty()) ends_.add_line(line, context.now());
+  if (const std::string program = program_not_found(line); !program.empty() && !config_.talks)
+    notes_.warn(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
+                            excerpt_of(program, 100)));
   for (const LinePattern& pattern : patterns_) {
     std::optional<LinePattern::Match> match = pattern.match(line);
     if (!match) continue;
@@ -69,30 +94,6 @@ void NodeOutput::add_line(Context& context, const std::string& line, Face& face)
     match->fact.line = excerpt_of(line, 1000);
     context.observe(std::move(match->fact));
   }
-}
-
-bool NodeOutput::add_sdk_message(Context& context, const std::string& text) {
-  if (config_.talks) return false;
-  SdkMessage message = read_sdk_message(text);
-  if (message.kind == SdkMessage::Kind::assertion)
-    context.observe(std::move(message.assertion));
-  else if (message.kind != SdkMessage::Kind::ignored)
-    context.observe(Printed{text});
-  return message.kind == SdkMessage::Kind::setup_complete;
-}
-
-void NodeOutput::report_exception(Context& context) {
-  exception_due_ = Monotonic::max();
-  if (std::optional<ExceptionWatch::Exception> exception = exceptions_.take())
-    context.observe(Uncaught{std::move(exception->text), std::move(exception->location)});
-}
-
-std::string NodeOutput::explain_exit(Context& context, int status) {
-  if (!config_.talks) refuse_missing_program(config_.names[context.self().value], status, tail_);
-  if (status == 0) report_exception(context);
-  exception_due_ = Monotonic::max();
-  if (const std::optional<ExceptionWatch::Exception> exception = exceptions_.take()) return exception->text;
-  return tail_.last_message();
 }
 
 }  // namespace orrery::programs

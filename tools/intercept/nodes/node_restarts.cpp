@@ -32,7 +32,7 @@ void Node::supervise(Context& context) {
     output_.warn(fmt::format("{} did not exit within {} after its stop signal, and was killed",
                              config_.names[self.value], print_duration(config_.own.at(self).stop_timeout)));
     stop(context);
-    static_cast<void>(plan_restart(context, 128 + SIGKILL, ""));
+    report_exit(context, 128 + SIGKILL);
   }
   if (now < restart_at_ || machine_.is_terminated()) return;
   restart_at_ = Monotonic::max();
@@ -42,26 +42,15 @@ void Node::supervise(Context& context) {
   start(context);
 }
 
-bool Node::plan_restart(Context& context, int status, const std::string& reason) {
-  const NodeId self = context.self();
-  const Monotonic now = context.now();
-  const RestartPolicy policy = config_.own.at(self).restart;
-  const bool was_stopped = std::exchange(kill_at_, Monotonic::max()) != Monotonic::max();
-  if (was_stopped) {
-    restart_at_ = now;
-  } else if (config_.plans.at(self).kind == NodeKind::server &&
-             (policy == RestartPolicy::always || (policy == RestartPolicy::on_failure && status != 0))) {
-    if (now - *started_at_ >= time_to_count_as_started) restart_delay_ = {};
+void Node::plan_restart(Context& context, bool was_stopped) {
+  restart_at_ = context.now();
+  if (!was_stopped) {
+    if (context.now() - *started_at_ >= time_to_count_as_started) restart_delay_ = {};
     restart_delay_ = std::clamp(2 * restart_delay_, restart_delay_min, restart_delay_max);
-    restart_at_ = now + restart_delay_;
-    output_.warn(fmt::format("{} exited with status {} and was restarted", config_.names[self.value], status));
-  } else {
-    return false;
+    restart_at_ += restart_delay_;
   }
   commands_.clear();
-  coordinator_.will_restart(self);
-  context.observe(Stopped{status, reason});
-  return true;
+  coordinator_.will_restart(context.self());
 }
 
 Monotonic Node::next_supervision() const {

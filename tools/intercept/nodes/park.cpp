@@ -92,6 +92,7 @@ Config config_of(const SystemSetup& setup) {
       throw OptionError("run", fmt::format("{} has no command", setup.name_of(node)));
     check_files(own, has_image);
     check_service_options(config, node);
+    static_cast<void>(optional_pattern("expected_ends", own.expected_ends));
     check_container_options(config, node);
     if (!own.user.empty() && !has_image) config.users[node] = ids_of_user(own.user);
   }
@@ -144,6 +145,7 @@ Machine* Park::machine(NodeId node) {
     coordinator_.use_container(node, *container);
   }
   const Places places = places_of(config_, node, folders_, name, plan.kind == NodeKind::server ? name : "jobs.shared");
+  if (places.image) coordinator_.add_test_commands(node, &places);
   if (!plan.prepare.empty()) copy_prepared_files(config_, node, places.home.kept);
   Machine& added =
       machines_.try_emplace(node, options->second.file_system, pause, places, *config_.addresses).first->second;
@@ -152,7 +154,14 @@ Machine* Park::machine(NodeId node) {
   return &added;
 }
 
-void Park::warn_of_unfinished_execs() {
+void Park::warn_of_unfinished_work(const WorldView& world) {
+  for (const std::string& check : coordinator_.tests().skipped_checks())
+    notes_.warn(fmt::format("{} did not run, because another test command was killed", check));
+  for (const auto& [node, each] : machines_)
+    if (world.up(node) && each.has_program() && world.process(node).as<Node>()->is_inside_record())
+      notes_.warn(
+          fmt::format("the run ended while {} was printing an assertion or a history entry, which was not checked",
+                      world.name(node)));
   for (const auto& [node, each] : machines_)
     for (const std::string& id : each.unfinished_execs())
       notes_.warn(fmt::format("the command of the fault {} did not finish: {} was down, or the run ended first", id,

@@ -30,11 +30,13 @@ class Park {
   [[nodiscard]] Machine* machine(NodeId node);
   /// REQUIRES: the node runs a program, and this Park outlives the returned Node.
   [[nodiscard]] std::unique_ptr<Node> boot(NodeId node) {
-    return std::make_unique<Node>(config_, NodeOutput(config_, patterns_, notes_), *machine(node), coordinator_,
+    for (const auto& [other, plan] : config_.plans)  // the first boot chooses among the test commands of all images
+      if (!plan.test_commands.empty()) static_cast<void>(machine(other));
+    return std::make_unique<Node>(config_, NodeOutput(config_, node, patterns_, notes_), *machine(node), coordinator_,
                                   changes_);
   }
-  /// Adds a warning for each exec fault whose command has not ended.
-  void warn_of_unfinished_execs();
+  /// At the end of the run: adds warnings for exec faults, final test commands and records that are incomplete.
+  void warn_of_unfinished_work(const WorldView& world);
 
  private:
   Config config_;

@@ -46,6 +46,9 @@ std::vector<OptionSpec> option_specs() {
       option("aliases", &Options::aliases,
              "for each of these nodes, further host names that resolve to it, separated by commas"),
       option("restart", &Options::restart, "when a server that exits on its own is started again"),
+      option("expected_ends", &Options::expected_ends,
+             "a regular expression for crashes and exits that are no violation; it is matched against output lines, "
+             "\"PROGRAM was killed by SIGNAL\" and \"exited with status N\""),
       option("stop_signal", &Options::stop_signal,
              "the signal that the fault terminate sends; by default the image's, or SIGTERM"),
       option("stop_timeout", &Options::stop_timeout, "how long after that signal the node's processes are killed"),
@@ -61,6 +64,8 @@ std::vector<OptionSpec> option_specs() {
       option(
           "faulty_until_ready", &Options::faulty_until_ready,
           "after a crash, stop, pause or partition, a server counts against the fault budget until it is ready again"),
+      option("drivers_must_end", &Options::drivers_must_end,
+             "a driver that still runs at the end of the duration violates programs.jobs_finish"),
       option("final_timeout", &Options::final_timeout,
              "how long the final checks may take, including the wait for nodes to be ready"),
       option(std::string(assertions_option), &Options::assertions,
@@ -124,20 +129,22 @@ Parts bind(const SystemSetup& setup) {
   const std::shared_ptr<const Config> config(park, &park->config());
   const auto printed = std::make_shared<PrintedHistory>(config->options, park->notes());
   const auto errors = std::make_shared<ErrorLines>(*config, park->coordinator(), park->notes());
-  park->coordinator().check_at_end = [printed, errors] {
-    std::optional<Phases::Overdue> anomaly = printed->conclude();
-    return anomaly ? anomaly : errors->conclude();
+  park->coordinator().check_at_end = [printed, errors, &notes = park->notes()]() -> std::optional<Phases::Overdue> {
+    if (std::optional<Phases::Overdue> anomaly = printed->conclude()) return anomaly;
+    if (std::optional<Phases::Overdue> error = errors->conclude()) return error;
+    for (const auto& [node, evidence] : notes.unreported_crashes())
+      if (!evidence.empty()) return Phases::Overdue{no_crash_property, node, evidence};
+    return std::nullopt;
   };
   Parts parts;
   parts.server = [park](NodeId node) { return park->boot(node); };
   parts.added = parts.server;
   parts.phases = {park, &park->coordinator()};
   parts.remark = [park](const WorldView& world, Remarks& remarks) {
-    park->warn_of_unfinished_execs();
+    park->warn_of_unfinished_work(world);
     park->notes().remark(world, remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
-      remarks.warnings.push_back(fmt::format(
-          "the driver {} did not end within \"duration\", so any checks at its end did not run", world.name(driver)));
+      remarks.warnings.push_back(unfinished_driver_text(world, driver));
   };
   parts.machine = [park](NodeId node) { return park->machine(node); };
   parts.client = [config, clients = setup.clients](NodeId node) {
@@ -227,32 +234,35 @@ System make_system() {
   system.messages = {{&type_of<Segment>(), 0, false, label_of, "a TCP segment"},
                      {&type_of<Datagram>(), 1, false, label_of_datagram, "a UDP datagram"}};
   const auto not_drawn = [](const Message&) { return std::string(); };
-  system.facts = {{&type_of<Printed>(), "prints a line", not_drawn},
-                  {&type_of<Logged>(), "prints a line that matches a pattern", label_of_logged},
-                  {&type_of<Operated>(), "prints a history entry", not_drawn},
-                  {&type_of<Holds>(), "prints that it has acquired a lock", not_drawn},
-                  {&type_of<LetsGo>(), "prints that it is releasing a lock", not_drawn},
-                  {&type_of<Syncing>(), "starts to sync a file", not_drawn},
-                  {&type_of<sim::SyscallReached>(), "makes the system call that a fault waits for", not_drawn},
-                  {&type_of<DiskLost>(), "loses data on its disk", label_of_loss},
-                  {&type_of<UnknownCall>(), "makes an unsupported system call",
-                   [](const Message& fact) { return "unsupported: " + fact.as<UnknownCall>()->call; }},
-                  {&type_of<RefusedCall>(), "makes an optional system call that is refused", not_drawn},
-                  {&type_of<Deadlocked>(), "has only threads that nothing can wake",
-                   [](const Message&) { return std::string("deadlocked"); }},
-                  {&type_of<Asserted>(), "evaluates or declares an assertion", label_of_assertion},
-                  {&type_of<Uncaught>(), "prints an uncaught exception, and does not exit because of it",
-                   [](const Message&) { return std::string("uncaught exception"); }},
-                  {&type_of<Ready>(), "is found to be ready", not_drawn},
-                  {&type_of<JobStarted>(), "starts as a job, or starts a test command", not_drawn},
-                  {&type_of<JobEnded>(), "ends as a job, or a test command of it ends", label_of_job_end},
-                  {&type_of<Executed>(), "finishes the command of an exec fault", label_of_exec_end},
-                  {&type_of<Stopped>(), "exits, and will be started again",
-                   [](const Message& fact) { return fmt::format("exits with {}", fact.as<Stopped>()->status); }},
-                  {&type_of<Restarted>(), "is started again, after a graceful stop or by its restart policy",
-                   [](const Message&) { return std::string("starts again"); }},
-                  {&type_of<Ended>(), "exits on its own",
-                   [](const Message& fact) { return fmt::format("exits with {}", fact.as<Ended>()->status); }}};
+  system.facts = {
+      {&type_of<Printed>(), "prints a line", not_drawn},
+      {&type_of<Logged>(), "prints a line that matches a pattern", label_of_logged},
+      {&type_of<Operated>(), "prints a history entry", not_drawn},
+      {&type_of<Holds>(), "prints that it has acquired a lock", not_drawn},
+      {&type_of<LetsGo>(), "prints that it is releasing a lock", not_drawn},
+      {&type_of<Syncing>(), "starts to sync a file", not_drawn},
+      {&type_of<sim::SyscallReached>(), "makes the system call that a fault waits for", not_drawn},
+      {&type_of<DiskLost>(), "loses data on its disk", label_of_loss},
+      {&type_of<UnknownCall>(), "makes an unsupported system call",
+       [](const Message& fact) { return "unsupported: " + fact.as<UnknownCall>()->call; }},
+      {&type_of<RefusedCall>(), "makes an optional system call that is refused", not_drawn},
+      {&type_of<Deadlocked>(), "has only threads that nothing can wake",
+       [](const Message&) { return std::string("deadlocked"); }},
+      {&type_of<Asserted>(), "evaluates or declares an assertion", label_of_assertion},
+      {&type_of<Uncaught>(), "prints an uncaught exception",
+       [](const Message&) { return std::string("uncaught exception"); }},
+      {&type_of<ProcessCrashed>(), "prints a crash report, or has a process that a signal such as SIGSEGV kills",
+       [](const Message& fact) { return excerpt_of(crash_line(fact), 40); }},
+      {&type_of<Ready>(), "is found to be ready", not_drawn},
+      {&type_of<JobStarted>(), "starts as a job, or starts a test command", not_drawn},
+      {&type_of<JobEnded>(), "ends as a job, or a test command of it ends", label_of_job_end},
+      {&type_of<Executed>(), "finishes the command of an exec fault", label_of_exec_end},
+      {&type_of<Stopped>(), "exits, and will be started again or was expected to exit",
+       [](const Message& fact) { return fmt::format("exits with {}", fact.as<Stopped>()->status); }},
+      {&type_of<Restarted>(), "is started again, after a graceful stop or by its restart policy",
+       [](const Message&) { return std::string("starts again"); }},
+      {&type_of<Ended>(), "exits on its own",
+       [](const Message& fact) { return fmt::format("exits with {}", fact.as<Ended>()->status); }}};
   system.timers = {"turn"};
   system.client_timers = {"wait"};
   system.records = records();

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "tools/intercept/linux/fs/seen_paths.hpp"
+#include "tools/intercept/linux/io/host_limits.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 
 namespace orrery::programs {
@@ -82,6 +83,7 @@ Answer FileCalls::write(Kernel& kernel, Thread& thread, const HostFile& file, co
   const std::uint64_t from =
       appends ? static_cast<std::uint64_t>(host.status.st_size) : offset_in(file, transfer.position);
   if (const int error = prepare_write(kernel, host, from, transfer.size())) return fails(error);
+  require_host_space(kernel.sandbox.places().home.kept);
   const bool is_synchronous = (flags & O_DSYNC) != 0 || (transfer.flags & (RWF_DSYNC | RWF_SYNC)) != 0;
   return is_synchronous ? write_synchronously(kernel, thread, host) : by_kernel();
 }
@@ -102,6 +104,7 @@ Answer FileCalls::copy(Kernel& kernel, Thread& thread, const HostFile& in, const
   const std::uint64_t from = offset_in(out, thread.memory().get<std::uint64_t>(call.out_offset_at));
   if (static_cast<std::int64_t>(from) < 0) return by_kernel();
   if (const int error = prepare_write(kernel, host, from, count)) return fails(error);
+  require_host_space(kernel.sandbox.places().home.kept);
   // Unlike by_kernel(), execute() is never cut short by the watchdog.
   return (flags & O_DSYNC) != 0 ? write_synchronously(kernel, thread, host) : returns(thread.execute());
 }

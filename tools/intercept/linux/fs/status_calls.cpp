@@ -18,6 +18,7 @@
 #include <utime.h>
 
 #include "tools/intercept/linux/fs/seen_paths.hpp"
+#include "tools/intercept/linux/io/runtime_buffers.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/linux/syscalls/handlers.hpp"
@@ -192,6 +193,7 @@ Answer sys_stat(Kernel& kernel, Thread& thread) {
       thread.number() == SYS_fstat ? PathArgument{thread.int_argument(0)} : path_argument(thread, 0, is_at, follows);
   const std::uint64_t buffer = thread.argument(is_at ? 2 : 1);
   if (const std::optional<HostStatus> file = stat_of_duplicate(kernel, thread)) {
+    request_line_buffering(kernel, thread);
     const struct stat status = kernel.disk.status.seen_by_node(*file, kernel.clock.wall(), thread.credentials);
     return thread.memory().put(buffer, status) ? returns(0) : fails(EFAULT);
   }

@@ -7,6 +7,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "tools/intercept/linux/io/host_limits.hpp"
+
 namespace orrery::programs {
 
 std::shared_ptr<File> DescriptorTable::find(int number) const {
@@ -25,6 +27,7 @@ void DescriptorTable::forget(unsigned first, unsigned last) {
 }
 
 Descriptor DescriptorTable::duplicate(pid_t process, int number) {
+  require_host_descriptors();
   if (!pidfd_.is_open()) pidfd_ = Descriptor(static_cast<int>(syscall(SYS_pidfd_open, process, 0)));
   return Descriptor(static_cast<int>(syscall(SYS_pidfd_getfd, pidfd_.get(), number, 0)));
 }

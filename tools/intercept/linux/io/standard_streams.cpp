@@ -14,28 +14,52 @@
 #include "tools/intercept/linux/sandbox/sandbox.hpp"
 #include "tools/intercept/linux/sandbox/sdk_files.hpp"
 #include "tools/intercept/linux/sandbox/sdk_library.hpp"
+#include "tools/intercept/linux/scheduler/kernel.hpp"
+#include "tools/intercept/linux/scheduler/lifecycle.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {
 
+/// A goroutine can move to another thread in the middle of a line.
+LineWriter writer_of(const Thread& thread) {
+  const TracedProcess& process = *thread.process;
+  return {process.command, thread.int_argument(0), process.own_id, process.is_go ? process.own_id : thread.own_id};
+}
+
+/// A script builds one line from the output of several programs: `printf 'total: '; cat total; echo`.
+void add_output(LineBuffer& lines, const Kernel& kernel, const Thread& thread, std::string_view bytes) {
+  lines.add(writer_of(thread), bytes, [&](const LineWriter& other) {
+    const Thread* const earlier = kernel.processes.find(other.thread);
+    return earlier == nullptr || (earlier->process != thread.process && is_shell(name_of_thread(earlier->id())) &&
+                                  ProcStatus(thread.id()).id("PPid") == earlier->id());
+  });
+}
+
+bool any_writer(const LineWriter&) { return true; }
+
 class OutputStream final : public HostFile {
  public:
-  OutputStream(Descriptor duplicate, const struct stat& status, LineBuffer& lines, int echo = -1)
-      : HostFile(std::move(duplicate), status), lines_(lines), echo_(echo) {}
+  OutputStream(Descriptor duplicate, const struct stat& status, LineBuffer& lines, bool is_log, int echo = -1)
+      : HostFile(std::move(duplicate), status), lines_(lines), is_log_(is_log), echo_(echo) {}
 
-  Answer write(Kernel&, Thread& thread, const Transfer& transfer) override {
+  Answer write(Kernel& kernel, Thread& thread, const Transfer& transfer) override {
     if (transfer.is_socket_call || transfer.position) return by_kernel();  // which fails it
     const std::optional<std::string> bytes = transfer.gather(thread.memory(), 0, lines_.capacity());
     if (!bytes) return fails(EFAULT);
-    lines_.add(*bytes);
+    if (is_log_)
+      add_output(lines_, kernel, thread, *bytes);
+    else
+      lines_.add({}, *bytes, any_writer);  // in a protocol, lines that get mixed are a bug of the program
     if (echo_ >= 0) write_fully(echo_, *bytes);
     return returns(static_cast<std::int64_t>(transfer.size()));
   }
   [[nodiscard]] bool intercepts_data() const override { return true; }
+  [[nodiscard]] bool is_log() const { return is_log_; }
 
  private:
   LineBuffer& lines_;
+  bool is_log_;
   int echo_;
 };
 
@@ -44,11 +68,11 @@ class CommandOutputStream final : public HostFile {
   CommandOutputStream(Descriptor duplicate, const struct stat& status, std::shared_ptr<CommandStream> stream)
       : HostFile(std::move(duplicate), status), stream_(std::move(stream)) {}
 
-  Answer write(Kernel&, Thread& thread, const Transfer& transfer) override {
+  Answer write(Kernel& kernel, Thread& thread, const Transfer& transfer) override {
     if (transfer.is_socket_call || transfer.position) return by_kernel();  // which fails it
     const std::optional<std::string> bytes = transfer.gather(thread.memory(), 0, transfer.size());
     if (!bytes) return fails(EFAULT);
-    stream_->add(*bytes);
+    stream_->add(kernel, thread, *bytes);
     return returns(std::ssize(*bytes));
   }
   [[nodiscard]] bool intercepts_data() const override { return true; }
@@ -63,9 +87,9 @@ class SdkOutputFile final : public HostFile {
   SdkOutputFile(Descriptor duplicate, const struct stat& status, StandardStreams& streams)
       : HostFile(std::move(duplicate), status), streams_(streams) {}
 
-  Answer write(Kernel&, Thread& thread, const Transfer& transfer) override {
+  Answer write(Kernel& kernel, Thread& thread, const Transfer& transfer) override {
     const bool is_read_only = (fcntl(descriptor(), F_GETFL) & O_ACCMODE) == O_RDONLY;
-    return transfer.is_socket_call || is_read_only ? by_kernel() : streams_.write_to_sdk(thread, transfer);
+    return transfer.is_socket_call || is_read_only ? by_kernel() : streams_.write_to_sdk(kernel, thread, transfer);
   }
   [[nodiscard]] bool intercepts_data() const override { return true; }
 
@@ -95,43 +119,21 @@ bool is_same_pipe(const Sandbox::Pipe& pipe, const struct stat& status) {
 
 }  // namespace
 
-void LineBuffer::add(std::string_view bytes) {
-  bytes = bytes.substr(0, capacity_);
-  capacity_ -= bytes.size();
-  for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos; bytes.remove_prefix(end + 1))
-    lines_.push_back(std::exchange(partial_, {}).append(bytes.substr(0, end)));
-  partial_ += bytes;
-}
-
-void LineBuffer::add_line(std::string line) {
-  if (capacity_ == 0) return;
-  line.resize(std::min(line.size(), capacity_ - 1));
-  capacity_ -= line.size() + 1;
-  lines_.push_back(std::move(line));
-}
-
-void LineBuffer::end() {
-  if (!partial_.empty()) lines_.push_back(std::exchange(partial_, {}));
-}
-
 CommandStream::CommandStream(LineBuffer* log) : log_(log) {
   Sandbox::Pipe pipe = Sandbox::open_pipe();
   read_end_ = std::move(pipe.read_end);
   write_end_ = std::move(pipe.write_end);
 }
 
-void CommandStream::add(std::string_view bytes) {
+void CommandStream::add(const Kernel& kernel, const Thread& thread, std::string_view bytes) {
   constexpr std::size_t tail_size = 2048;
   tail_ += bytes;
   tail_.erase(0, tail_.size() - std::min(tail_.size(), tail_size));
-  if (log_ == nullptr) return;
-  for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos; bytes.remove_prefix(end + 1))
-    log_->add_line(std::exchange(partial_, {}).append(bytes.substr(0, end)));
-  partial_ += bytes;
+  if (log_ != nullptr) add_output(*log_, kernel, thread, bytes);
 }
 
-std::string CommandStream::end() {
-  if (!partial_.empty()) log_->add_line(std::exchange(partial_, {}));
+std::string CommandStream::end(std::uint32_t command) {
+  if (log_ != nullptr) log_->end([command](const LineWriter& each) { return each.command == command; });
   return tail_;
 }
 
@@ -147,9 +149,9 @@ std::shared_ptr<File> StandardStreams::open(Descriptor& duplicate, const struct 
   if (!S_ISFIFO(status.st_mode)) return nullptr;
   const Sandbox::Pipes& pipes = sandbox_.pipes();
   if (is_same_pipe(pipes.log, status))
-    return std::make_shared<OutputStream>(std::move(duplicate), status, log_, terminal_.output);
+    return std::make_shared<OutputStream>(std::move(duplicate), status, log_, true, terminal_.output);
   if (is_same_pipe(pipes.output, status))
-    return std::make_shared<OutputStream>(std::move(duplicate), status, protocol_);
+    return std::make_shared<OutputStream>(std::move(duplicate), status, protocol_, false);
   if (is_same_pipe(pipes.input, status)) return std::make_shared<InputStream>(std::move(duplicate), status);
   for (const std::weak_ptr<CommandStream>& each : command_streams_)
     if (std::shared_ptr<CommandStream> stream = each.lock(); stream && refers_to(stream->descriptor(), status))
@@ -178,18 +180,21 @@ std::optional<Answer> StandardStreams::read_from_user(const Thread& thread, File
   return transfer.scatter(thread.memory(), 0, bytes) ? returns(count) : fails(EFAULT);
 }
 
-Answer StandardStreams::write_to_sdk(const Thread& thread, const Transfer& transfer) {
+bool StandardStreams::is_log(File& file) {
+  const OutputStream* const stream = file.as<OutputStream>();
+  return stream != nullptr ? stream->is_log() : file.as<CommandOutputStream>() != nullptr;
+}
+
+Answer StandardStreams::write_to_sdk(const Kernel& kernel, const Thread& thread, const Transfer& transfer) {
   const std::optional<std::string> bytes = transfer.gather(thread.memory(), 0, sdk_.capacity());
   if (!bytes) return fails(EFAULT);
-  const SdkMessages::Writer writer{thread.process->own_id, thread.int_argument(0)};
-  sdk_.add(writer, *bytes);
-  if (thread.int_argument(0) == voidstar_descriptor) sdk_.end(writer);  // the library sends whole messages
+  const bool is_whole_message = thread.int_argument(0) == voidstar_descriptor && !bytes->ends_with('\n');
+  add_output(sdk_, kernel, thread, is_whole_message ? *bytes + '\n' : *bytes);
   return returns(static_cast<std::int64_t>(transfer.size()));
 }
 
 void StandardStreams::end() {
-  log_.end();
-  protocol_.end();
+  for (LineBuffer* const lines : {&log_, &protocol_, &sdk_}) lines->end(any_writer);
 }
 
 bool StandardStreams::can_feed_input() const {

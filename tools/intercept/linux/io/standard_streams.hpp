@@ -13,38 +13,19 @@
 #include <sys/stat.h>
 
 #include "tools/intercept/linux/io/descriptor.hpp"
-#include "tools/intercept/linux/io/sdk_messages.hpp"
+#include "tools/intercept/linux/io/line_buffer.hpp"
 #include "tools/intercept/linux/io/transfer.hpp"
 
 namespace orrery::programs {
 
 class File;
 class Sandbox;
+struct Kernel;
 
 /// The simulator's descriptors for a person who talks to a node; -1 if nobody does.
 struct UserTerminal {
   int input = -1;   ///< what programs get when they read a standard input that is /dev/null
   int output = -1;  ///< receives a copy of the log
-};
-
-/// Splits output into lines.
-class LineBuffer {
- public:
-  /// Whatever comes after `size_max` bytes is dropped.
-  explicit LineBuffer(std::size_t size_max) : capacity_(size_max) {}
-
-  void add(std::string_view bytes);
-  /// Adds a line of another writer, without mixing it with an unterminated rest.
-  void add_line(std::string line);
-  /// Treats an unterminated rest as a line.
-  void end();
-  [[nodiscard]] std::vector<std::string> take_lines() { return std::exchange(lines_, {}); }
-  [[nodiscard]] std::size_t capacity() const { return capacity_; }
-
- private:
-  std::size_t capacity_;
-  std::string partial_;
-  std::vector<std::string> lines_;
 };
 
 /// The standard output and error of a command that runs beside the node's own.
@@ -55,15 +36,14 @@ class CommandStream {
 
   /// The end to which the command writes.
   [[nodiscard]] int descriptor() const { return write_end_.get(); }
-  void add(std::string_view bytes);
-  /// Logs an unterminated last line, and returns the last 2 kB of the output.
-  std::string end();
+  void add(const Kernel& kernel, const Thread& thread, std::string_view bytes);
+  /// Logs the unfinished lines of the command, and returns the last 2 kB of the output.
+  std::string end(std::uint32_t command);
 
  private:
   Descriptor read_end_;
   Descriptor write_end_;
   LineBuffer* log_;
-  std::string partial_;
   std::string tail_;
 };
 
@@ -81,13 +61,14 @@ class StandardStreams {
   /// If the user's terminal supplies this read of descriptor 0, waits for the user and completes the call.
   [[nodiscard]] std::optional<Answer> read_from_user(const Thread& thread, File& file, const Transfer& transfer) const;
   /// Completes a write to the SDKs' output file, or one of their library.
-  [[nodiscard]] Answer write_to_sdk(const Thread& thread, const Transfer& transfer);
+  [[nodiscard]] Answer write_to_sdk(const Kernel& kernel, const Thread& thread, const Transfer& transfer);
 
-  /// The lines of standard error, and of standard output unless that carries a protocol.
-  [[nodiscard]] std::vector<std::string> take_log_lines() { return log_.take_lines(); }
-  [[nodiscard]] std::vector<std::string> take_protocol_lines() { return protocol_.take_lines(); }
-  /// What programs have reported through the library or the output file of Antithesis' SDKs, one JSON object each.
-  [[nodiscard]] std::vector<std::string> take_sdk_messages() { return sdk_.take(); }
+  /// Standard error, and standard output unless that carries a protocol.
+  [[nodiscard]] LineBuffer& log() { return log_; }
+  [[nodiscard]] static bool is_log(File& file);
+  /// What programs send through the library or the output file of Antithesis' SDKs.
+  [[nodiscard]] LineBuffer& sdk() { return sdk_; }
+  [[nodiscard]] std::vector<std::string> take_protocol_lines() { return protocol_.take_texts(); }
   [[nodiscard]] bool is_truncated() const { return log_.capacity() == 0 || protocol_.capacity() == 0; }
   void end();
 
@@ -102,7 +83,7 @@ class StandardStreams {
   UserTerminal terminal_;
   LineBuffer log_;
   LineBuffer protocol_;
-  SdkMessages sdk_;
+  LineBuffer sdk_;
   std::vector<std::weak_ptr<CommandStream>> command_streams_;
   std::string input_;
 };

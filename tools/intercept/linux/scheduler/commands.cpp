@@ -62,7 +62,7 @@ void Commands::on_process_ended(const TracedProcess& process, int status) {
   if (found == entries_.end()) return;
   if (Entry& entry = found->second; entry.process == process.id) {
     entry.process = 0;
-    std::string output = entry.stream ? entry.stream->end() : "";
+    std::string output = entry.stream ? entry.stream->end(process.command) : "";
     if (!entry.is_killed) ended_.push_back({process.command, status, std::move(output)});
   }
   if (first_process_of(process.command) == nullptr) entries_.erase(found);

@@ -41,6 +41,14 @@ struct Surroundings {
   SyscallTraps* traps = nullptr;  ///< its machine's, if it has one
 };
 
+/// A process that has ended with a status other than 0.
+struct FailedProcess {
+  std::string name;
+  int status = 0;  ///< as a shell reports it
+  int signal = 0;  ///< that killed it; 0: it exited
+  CommandId command = 0;
+};
+
 struct Kernel {
   /// `node_sandbox` and `node_disk` must outlive it.
   Kernel(Surroundings node, Sandbox& node_sandbox, NodeDisk& node_disk);
@@ -72,6 +80,7 @@ struct Kernel {
 
   pid_t main_process = 0;        ///< in the host's PID namespace; 0 once it has ended
   std::optional<int> exit_code;  ///< set when the node has ended
+  std::vector<FailedProcess> failed_processes;
   std::vector<UnknownCall> unsupported_calls;
   std::vector<RefusedCall> refused_calls;
   std::set<std::string> reported_calls;

@@ -17,6 +17,7 @@
 
 #include "algorithms/process/ensure.hpp"
 #include "tools/intercept/linux/fs/seen_paths.hpp"
+#include "tools/intercept/linux/io/host_limits.hpp"
 #include "tools/intercept/linux/scheduler/instructions.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
@@ -130,6 +131,7 @@ void signal_main_command(Kernel& kernel, int signal) {
 Thread& add_child(Kernel& kernel, Thread& parent) {
   Thread& child = kernel.processes.add(parent.tracee.child());
   child.tracee.wait_forever();
+  require_host_descriptors();
   child.started = kernel.clock.now;
   child.nice = parent.nice;
   child.credentials = parent.credentials;
@@ -143,6 +145,7 @@ Thread& add_child(Kernel& kernel, Thread& parent) {
     process.segv_action = original.segv_action;
     process.files_before_libc = original.files_before_libc;
     process.is_go = original.is_go;
+    process.has_probed_output = original.has_probed_output;
     process.has_changed_root = original.has_changed_root;
     process.is_dumpable = original.is_dumpable;
   }
@@ -195,6 +198,7 @@ void after_exec(Kernel& kernel, Thread& thread) {
   process.descriptors.clear();
   process.segv_action.reset();
   process.is_dumpable = true;
+  process.has_probed_output = false;
   process.files_before_libc = 0;
   // So that a server behaves the same however many scripts it took to start it.
   process.random_draws = 0;
@@ -248,8 +252,11 @@ void end_process(Kernel& kernel, TracedProcess& process) {
   for (Thread* const thread : process.threads) release_vfork_parent(kernel, *thread);
   kernel.timers.forget_all(process);
   if (process.is_init()) kernel.commands.kill_all_but(process);  // it cannot exit before they are gone
+  std::string name = name_of_thread(process.id);
   const int status = kernel.processes.reap(process);
   const int code = process.fatal_signal != 0 ? 128 + process.fatal_signal : exit_code_of(status);
+  if (code != 0)
+    kernel.failed_processes.push_back({std::move(name), code, WIFSIGNALED(status) ? code - 128 : 0, process.command});
   kernel.commands.on_process_ended(process, code);
   if (is_main) kernel.main_process = 0;
   const auto is_of_main_command = [](const auto& each) { return each->command == 0 && !each->threads.empty(); };

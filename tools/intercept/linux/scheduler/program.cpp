@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/intercept/linux/io/host_limits.hpp"
 #include "tools/intercept/linux/scheduler/lifecycle.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/linux/syscalls/table.hpp"
@@ -100,6 +101,7 @@ void Program::run(Monotonic now, Wall wall, Picker& random) {
   if (signal_to_send_ != 0) signal_main_command(kernel_, std::exchange(signal_to_send_, 0));
   kernel_.scheduler.run_turn(random);
   kernel_.random = nullptr;
+  require_host_space(kernel_.sandbox.places().home.kept);
   if (kernel_.exit_code) kernel_.streams.end();
 }
 

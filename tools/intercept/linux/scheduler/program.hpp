@@ -63,6 +63,9 @@ class Program {
     return std::exchange(kernel_.unsupported_calls, {});
   }
   [[nodiscard]] std::vector<RefusedCall> take_refused_calls() { return std::exchange(kernel_.refused_calls, {}); }
+  [[nodiscard]] std::vector<FailedProcess> take_failed_processes() {
+    return std::exchange(kernel_.failed_processes, {});
+  }
 
   /// Whether a thread waits for a descriptor, and not just for time or for another thread.
   [[nodiscard]] bool is_waiting_for_input() const;

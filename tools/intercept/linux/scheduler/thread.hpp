@@ -100,6 +100,7 @@ struct TracedProcess {
   bool is_dumpable = true;  ///< as prctl() reports it
   bool has_parent_death_signal = false;
   bool has_changed_root = false;
+  bool has_probed_output = false;  ///< see io/runtime_buffers.hpp
   bool is_stopped = false;  ///< by a signal, until SIGCONT
   int fatal_signal = 0;     ///< the fault for which the simulator has killed it; see end_init_on_fault()
 

@@ -12,6 +12,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "tools/intercept/linux/io/runtime_buffers.hpp"
 #include "tools/intercept/linux/net/interfaces.hpp"
 #include "tools/intercept/linux/net/unix_sockets.hpp"
 #include "tools/intercept/linux/sandbox/lock_counting.hpp"
@@ -96,7 +97,8 @@ Answer sys_read(Kernel& kernel, Thread& thread) {
 }
 
 Answer sys_write(Kernel& kernel, Thread& thread) {
-  if (thread.int_argument(0) == voidstar_descriptor) return kernel.streams.write_to_sdk(thread, transfer_of(thread));
+  if (thread.int_argument(0) == voidstar_descriptor)
+    return kernel.streams.write_to_sdk(kernel, thread, transfer_of(thread));
   const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
   if (!file) return fails(EBADF);
   const Transfer transfer = transfer_of(thread);
@@ -139,6 +141,7 @@ Answer sys_ioctl(Kernel& kernel, Thread& thread) {
   const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
   if (!file) return by_kernel();
   const auto request = static_cast<std::uint32_t>(thread.argument(1));
+  if (is_buffering_probe(kernel, thread)) return returns(0);
   if (is_interface_ioctl(request) && is_any_socket(*file))
     return interface_ioctl(interfaces_of(kernel.network.address()), thread);
   auto* const simulated = file->as<SimulatedFile>();

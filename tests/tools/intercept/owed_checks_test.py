@@ -1,0 +1,86 @@
+"""A check that did not run is no pass, and a limit of this machine is no violation.
+
+Usage: owed_checks_test.py ORRERY
+"""
+
+import pathlib
+import subprocess
+import sys
+
+sys.dont_write_bytecode = True
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
+import needs  # noqa: E402
+from image_runs import ImageRuns, test_images  # noqa: E402
+from unittest_summary import run_and_summarise  # noqa: E402
+
+SILENT = "exec python3 -S -c 'import socket, time; s = socket.create_server((\"\", 7000)); time.sleep(99)'"
+ASKS = "python3 -S -c 'import socket; s = socket.create_connection((\"n1\", 7000)); s.send(b\"?\"); s.recv(1)'"
+
+
+class OwedChecks(ImageRuns):
+    def with_template(self, audit: str) -> dict:
+        commands = {"parallel_driver_load": "sleep 1", "finally_audit": audit}
+        layer = [test_images.file(f"/opt/test/main/{name}", f"#!/bin/sh\n{line}\n".encode(), 0o755)
+                 for name, line in commands.items()]
+        return {"nodes": {"n1": "sleep 99"}, "image": self.image(layer), "test_commands": {"n1": "/opt/test"}}
+
+    def in_shell(self, setup: str, *before: str) -> None:
+        """Makes later calls run orrery after this shell command."""
+        wrapper = self.directory / "wrapper"
+        wrapper.write_text(f"#!/bin/sh\nexec {' '.join(before)} sh -c '{setup} && exec \"$@\"' - '{self.orrery}' \"$@\"")
+        wrapper.chmod(0o755)
+        self.orrery = str(wrapper)
+
+    def test_a_final_check_does_not_excuse_a_driver_that_was_never_answered(self) -> None:
+        self.violates("programs.answers", {"nodes": {"n1": SILENT}, "drivers": {"d": ASKS}, "final": {"f": "true"}})
+
+    def test_a_driver_that_hangs_fails_a_generated_scenario(self) -> None:
+        self.call("new", "p", "--programs", "n1=sleep 999", "--driver", "d=sleep 999", status=0)
+        self.assertIn("programs.jobs_finish", self.call("run", "p", status=1))
+        self.call("run", "p", "--set", "system.drivers_must_end=false", status=0)
+
+    def test_the_commands_of_an_image_run(self) -> None:
+        self.violates("programs.jobs_pass", self.with_template("exit 1"), duration="2s")
+
+    def test_a_final_command_that_runs_in_no_seed_fails_the_campaign(self) -> None:
+        self.write(self.with_template("true"), duration="3s")
+        self.fuzz("1..2", status=0)
+        self.write(self.with_template("true"), duration="3s", budget="none",
+                   faults=[{"at": "2s", "crash": "n1", "for": "100ms"}])
+        self.assertIn("finally_audit did not run", self.call("run", "s.json", status=0))
+        self.assertIn("finally_audit was reached in no seed", self.fuzz("1..2", status=1)[0])
+
+    def test_a_campaign_that_checked_nothing_fails(self) -> None:
+        self.write({"nodes": {"n1": "sleep 99"}}, check=["programs.one_leader"])
+        self.assertIn("checked none of its properties", self.call("run", "s.json", status=0))
+        text, report = self.fuzz("1..2", status=1)
+        self.assertNotIn("confidence", text)
+        self.assertEqual([each["kind"] for each in report["shortfalls"]], ["unchecked"])
+        self.assertIn("<failure", (self.directory / "out/junit.xml").read_text())
+
+    def test_the_summary_shows_scripted_operations_that_failed(self) -> None:
+        self.write({"kind": "lease-lock"}, check=["lock"], workload=[{"clients": "c1", "ops": [{"op": "write R v"}]}])
+        self.assertIn("`write R v` by c1: fail not_held", self.call("run", "s.json", status=0))
+
+    def test_the_header_of_a_table_is_no_list_of_nodes(self) -> None:
+        (self.directory / "nodes.csv").write_text("Node,weight,zone\r\n")
+        self.assertIn("no nodes", self.call("hash", "--nodes", "@nodes.csv", "a", status=2))
+
+    def test_a_full_dev_shm_is_no_violation(self) -> None:
+        needs.that(subprocess.run(["unshare", "-m", "true"], check=False).returncode == 0, "a mount namespace")
+        self.write({"nodes": {"n1": "dd if=/dev/zero of=f bs=1M count=20 || { rm f; exit 1; }; sleep 99"}})
+        self.in_shell("mount -t tmpfs -o size=8m small /dev/shm", "unshare", "-m")
+        for command in ("run", "fuzz"):
+            self.assertIn("/dev/shm on this machine", self.call(command, "s.json", status=2))
+
+    def test_nor_are_exhausted_descriptors(self) -> None:
+        opens = "import socket, time; all = [socket.socket() for _ in range(200)]; time.sleep(99)"
+        self.passes({"nodes": {"n1": f"exec python3 -S -c '{opens}'"}})
+        self.in_shell("ulimit -n 128")
+        for command in ("run", "fuzz"):
+            self.assertIn("run out of file descriptors", self.call(command, "s.json", status=2))
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())

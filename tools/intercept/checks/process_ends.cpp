@@ -1,0 +1,188 @@
+// A crash that waits for its report is also kept in the run's notes, because a fault or the end of the run may come
+// first. Programs that speak a protocol on their standard streams (Config::talks) are checked only for printed reports.
+#include "tools/intercept/checks/process_ends.hpp"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstring>
+
+#include <fmt/format.h>
+
+#include "sim/language/words.hpp"
+#include "tools/intercept/checks/record_syntax.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
+
+namespace orrery::programs {
+namespace {
+
+constexpr Duration time_to_die = std::chrono::milliseconds(100);
+
+/// Recognizes the crash reports of Go, Rust, the JVM and the sanitizers. The process may survive one, or be the child
+/// of a process that does.
+bool is_report(std::string_view line) {
+  const auto has = [&](std::string_view part) { return line.find(part) != std::string_view::npos; };
+  constexpr std::string_view fatal = "fatal error: ";            // Go continues in lower case, unlike other tools
+  const std::size_t undefined = line.find(": runtime error: ");  // after FILE:LINE:COLUMN, or the client of net/http
+  return line.starts_with("panic: ") || (line.starts_with(fatal) && line.substr(fatal.size()) >= "a") ||
+         (line.starts_with("thread '") && has(" panicked at ")) ||
+         line.starts_with("# A fatal error has been detected") ||
+         (has("Sanitizer: ") && (has("ERROR: ") || has("WARNING: "))) ||
+         (undefined > 0 && undefined < line.size() &&
+          (sim::is_digit(line[undefined - 1]) || line[undefined - 1] == ')'));
+}
+
+/// A report may continue a line of progress: `loading... panic: ...`.
+std::string_view without_progress(std::string_view line) {
+  for (const std::string_view start : {"panic: ", "fatal error: ", "Exception in thread "})
+    if (const std::size_t at = line.find(start);
+        at != std::string_view::npos && sim::trimmed(line.substr(0, at)).ends_with('.'))
+      return line.substr(at);
+  return line;
+}
+
+bool is_crash_signal(int signal) {
+  return std::ranges::count(std::array{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP}, signal) > 0;
+}
+
+bool mentions_network_error(std::string_view line) {
+  constexpr std::array parts{"onnection refused", "ECONN",     "ConnectException", "onnection reset", "ConnectionError",
+                             "OperationalError",  "timed out", "ETIMEDOUT",        "TimeoutError",    "HTTP Error 5",
+                             "not connect"};
+  return std::ranges::any_of(parts, [&](const char* part) { return line.find(part) != std::string_view::npos; });
+}
+
+}  // namespace
+
+std::string crash_line(const Message& fact) {
+  if (const auto* const uncaught = fact.as<Uncaught>()) return uncaught->line;
+  const auto* const crashed = fact.as<ProcessCrashed>();
+  return crashed != nullptr ? crashed->line : "";
+}
+
+std::string crash_evidence(std::string_view node, const Message& fact) {
+  if (const auto* const uncaught = fact.as<Uncaught>())
+    return fmt::format("{} had an uncaught exception: {}{}", node, uncaught->line,
+                       uncaught->location.empty() ? "" : fmt::format(" ({})", uncaught->location));
+  const auto* const crashed = fact.as<ProcessCrashed>();
+  if (crashed == nullptr) return {};
+  return crashed->was_printed ? fmt::format("{} printed \"{}\"", node, crashed->line)
+                              : fmt::format("on {}, {}", node, crashed->line);
+}
+
+ProcessEnds::ProcessEnds(const Config& config, NodeId node, RunNotes& notes)
+    : config_(config),
+      node_(node),
+      name_(config.names[node.value]),
+      notes_(notes),
+      expected_(optional_pattern("expected_ends", config.own.at(node).expected_ends)) {}
+
+bool ProcessEnds::is_expected(const std::string& end) const { return expected_ && expected_->match(end); }
+
+Message ProcessEnds::crash() const {
+  if (suspicions_.crashed) return Message::of(*suspicions_.crashed);
+  const auto& exception =
+      exceptions_.found() || !suspicions_.has_exited ? exceptions_.found() : suspicions_.at_top_level;
+  return exception && !is_expected(exception->text) ? Message::of(Uncaught{exception->text, exception->location})
+                                                    : Message();
+}
+
+/// Scripts run programs that are meant to fail: `until python3 ping.py; do sleep 1; done`, or a driver's `... || true`.
+bool ProcessEnds::may_be_probe(Monotonic now) const {
+  const bool is_job = config_.plans.at(node_).kind != NodeKind::server;
+  return suspicions_.has_exited && !suspicions_.crashed &&
+         (now <= network_error_until_ || (is_job && !exceptions_.found()));
+}
+
+void ProcessEnds::report_by(Monotonic now, Duration delay) {
+  if (!suspicions_.crashed && !suspicions_.at_top_level && !exceptions_.found()) return forget_crash();
+  suspicions_.due = std::min(suspicions_.due, now + delay);
+  suspicions_.is_probe = may_be_probe(now);
+  notes_.set_unreported_crash(node_, suspicions_.is_probe ? "" : crash_evidence(name_, crash()));
+}
+
+void ProcessEnds::forget_crash() {
+  if (std::exchange(suspicions_, {}).due != Monotonic::max()) notes_.set_unreported_crash(node_, "");
+  static_cast<void>(exceptions_.take());
+}
+
+void ProcessEnds::report_crash(Context& context) {
+  const auto& exception = exceptions_.found() ? exceptions_.found() : suspicions_.at_top_level;
+  if (Message fact = crash(); !fact.empty() && !suspicions_.is_probe)
+    context.observe_message(std::move(fact));
+  else if (exception && !is_expected(exception->text))
+    notes_.warn(
+        fmt::format("an exception reached the top of a script on {}: {}", name_, signature_of_line(exception->text)));
+  forget_crash();
+}
+
+void ProcessEnds::add_line(const std::string& line, Monotonic now) {
+  const std::string text(without_progress(without_colors(line)));
+  if (mentions_network_error(text)) network_error_until_ = now + time_to_die;
+  if (is_expected(text)) {
+    expected_until_ = now + time_to_die;
+    if (suspicions_.crashed && suspicions_.crashed->line.ends_with(':')) suspicions_.crashed.reset();  // Rust's heading
+  } else if (!suspicions_.crashed && is_report(text)) {
+    suspicions_.crashed = {excerpt_of(text, 1000), true};
+    return report_by(now, {});
+  }
+  if (config_.talks) return;
+  exceptions_.add(text);
+  if (exceptions_.found() && is_expected(exceptions_.found()->text)) static_cast<void>(exceptions_.take());
+  if (const auto* const exception = exceptions_.new_at_top_level()) suspicions_.at_top_level = *exception;
+  report_by(now, time_to_die);
+}
+
+void ProcessEnds::add_process(const FailedProcess& process, Monotonic now) {
+  if (config_.talks || suspicions_.crashed) return;
+  if (process.status == 1 && process.command == 0) {
+    if (auto last_words = exceptions_.take_last_words()) suspicions_.at_top_level = std::move(last_words);
+    suspicions_.has_exited = true;
+  } else if (is_crash_signal(process.signal) && (process.signal != SIGABRT || now >= expected_until_)) {
+    std::string end = fmt::format("{} was killed by SIG{}", without_colors(process.name), sigabbrev_np(process.signal));
+    if (is_expected(end))
+      expected_until_ = now + time_to_die;
+    else
+      suspicions_.crashed = {std::move(end), false};
+  }
+  report_by(now, time_to_die);
+}
+
+bool ProcessEnds::add_exit(Context& context, const Exit& exit, const OutputTail& output) {
+  if (exit.status == 0 && (suspicions_.is_probe || crash().empty())) report_crash(context);
+  Message cause = crash();
+  forget_crash();
+  const std::string reason = cause.empty() || exit.status == 0 ? output.last_message() : crash_line(cause);
+  const bool expected = context.now() < expected_until_ || is_expected(output.last_message()) ||
+                        is_expected(fmt::format("exited with status {}", exit.status));
+
+  const RestartPolicy policy = config_.own.at(node_).restart;
+  const bool is_server = config_.plans.at(node_).kind == NodeKind::server;
+  const bool restarts =
+      exit.was_stopped ||
+      (is_server && (policy == RestartPolicy::always || (policy == RestartPolicy::on_failure && exit.status != 0)));
+  if (!restarts && !is_server) {
+    context.observe(JobEnded{name_, exit.status, output.joined(), reason});
+    if (exit.status != 0) return false;
+  } else if (!restarts && !expected) {
+    context.observe(Ended{exit.status, output.joined(), reason});
+  } else {
+    context.observe(Stopped{exit.status, reason});
+    if (!expected) warn_of_exit(exit);
+  }
+  // Many Compose projects let a service fail and restart until its database is up. Without a restart, the exit is
+  // checked.
+  const bool is_excused =
+      context.now() < network_error_until_ && (restarts ? exit.is_in_setup : is_server && exit.status == 1);
+  if (!cause.empty() && !is_excused) context.observe_message(std::move(cause));
+  return restarts;
+}
+
+void ProcessEnds::warn_of_exit(const Exit& exit) {
+  if (!exit.was_stopped)
+    notes_.warn(fmt::format("{} exited with status {} and was restarted", name_, exit.status));
+  else if (exit.status != 0 && exit.status != 128 + stop_signal_of(config_, node_) && exit.status != 128 + SIGKILL)
+    notes_.warn(fmt::format("{} exited with status {} after its stop signal", name_, exit.status));
+}
+
+}  // namespace orrery::programs

@@ -1,0 +1,82 @@
+// Decides how the processes of a node may end. It sees every end before any restart.
+//
+//   a crash of any process       a violation: a panic, an uncaught exception, a sanitizer report, SIGSEGV and the like
+//   a server's exit              a violation; only a warning if it has a restart policy
+//   an exit after `terminate`    fine with status 0 or from the stop signal; otherwise a warning
+//   a job's exit                 a violation unless its status is 0
+//
+// The option `expected_ends` exempts crashes and the exits of servers.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "algorithms/process/context.hpp"
+#include "tools/intercept/checks/exception_watch.hpp"
+#include "tools/intercept/checks/run_notes.hpp"
+#include "tools/intercept/linux/scheduler/kernel.hpp"
+#include "tools/intercept/nodes/line_patterns.hpp"
+
+namespace orrery::programs {
+
+inline constexpr std::string_view no_crash_property = "programs.no_report";
+
+class ProcessEnds {
+ public:
+  /// How the node's command has ended.
+  struct Exit {
+    int status = 0;
+    bool was_stopped = false;  ///< it was sent its stop signal
+    bool is_in_setup = false;
+  };
+
+  /// `config` and `notes` must outlive it.
+  ProcessEnds(const Config& config, NodeId node, RunNotes& notes);
+
+  void add_line(const std::string& line, Monotonic now);
+  void add_process(const FailedProcess& process, Monotonic now);
+  /// Emits the facts of the exit. Returns whether the command is to be started again.
+  [[nodiscard]] bool add_exit(Context& context, const Exit& exit, const OutputTail& output);
+
+  /// When report_crash() is due; max if nothing has crashed. The delay shows whether the node dies of the crash, in
+  /// which case its exit is the failure.
+  [[nodiscard]] Monotonic crash_due() const { return suspicions_.due; }
+  void report_crash(Context& context);
+
+ private:
+  /// What has happened since the last report.
+  struct Suspicions {
+    std::optional<ProcessCrashed> crashed;
+    std::optional<ExceptionWatch::Exception> at_top_level;
+    bool has_exited = false;  // a process, with status 1
+    bool is_probe = false;
+    Monotonic due = Monotonic::max();
+  };
+
+  /// An Uncaught or a ProcessCrashed; empty if there is none that the scenario does not expect.
+  [[nodiscard]] Message crash() const;
+  /// Whether an exception that has ended a process other than the node's is only worth a warning.
+  [[nodiscard]] bool may_be_probe(Monotonic now) const;
+  /// Schedules the report of crash(), which may have changed.
+  void report_by(Monotonic now, Duration delay);
+  void forget_crash();
+  void warn_of_exit(const Exit& exit);
+  [[nodiscard]] bool is_expected(const std::string& end) const;
+
+  const Config& config_;
+  NodeId node_;
+  const std::string& name_;
+  RunNotes& notes_;
+  std::optional<LinePattern> expected_;
+  ExceptionWatch exceptions_;
+  Suspicions suspicions_;
+  Monotonic expected_until_{};       // an expected line or signal also excuses the abort or exit that follows
+  Monotonic network_error_until_{};  // an exception before this time may have been caused by one
+};
+
+/// The evidence for a fact Uncaught or ProcessCrashed; empty for any other fact.
+[[nodiscard]] std::string crash_evidence(std::string_view node, const Message& fact);
+/// Its line alone.
+[[nodiscard]] std::string crash_line(const Message& fact);
+
+}  // namespace orrery::programs

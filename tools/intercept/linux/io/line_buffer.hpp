@@ -1,0 +1,63 @@
+// Splits output into lines, separately for each writer. Many runtimes print a line in several writes, between which
+// another thread may print.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace orrery::programs {
+
+/// The IDs are those that the node sees.
+struct LineWriter {
+  std::uint32_t command = 0;
+  int descriptor = 0;
+  int process = 0;
+  int thread = 0;
+  auto operator<=>(const LineWriter&) const = default;
+};
+
+struct WrittenLine {
+  LineWriter writer;
+  std::string text;
+};
+
+class LineBuffer {
+ public:
+  using WriterTest = std::function<bool(const LineWriter&)>;
+
+  /// Whatever comes after `size_max` bytes is dropped.
+  explicit LineBuffer(std::size_t size_max) : capacity_(size_max) {}
+
+  /// A writer that has no unfinished line continues that of another if `succeeds` says so, or if the two share a
+  /// buffer.
+  void add(const LineWriter& writer, std::string_view bytes, const WriterTest& succeeds);
+  /// Treats the unfinished lines of these writers as complete.
+  void end(const WriterTest& has_ended);
+  /// Likewise for those that `is_whole` accepts. It sees each text only once.
+  void end_if_whole(const std::function<bool(std::string_view)>& is_whole);
+
+  [[nodiscard]] std::vector<WrittenLine> take() { return std::exchange(lines_, {}); }
+  [[nodiscard]] std::vector<std::string> take_texts();
+  [[nodiscard]] std::vector<std::string> unfinished_texts() const;
+  [[nodiscard]] std::size_t capacity() const { return capacity_; }
+
+ private:
+  struct Unfinished {
+    std::string text;
+    bool is_new = false;       // since the last end_if_whole()
+    bool was_ended = false;    // by end_if_whole(), so a newline that follows adds no empty line
+    bool is_buffered = false;  // the last write emptied a full buffer, whose rest any thread may write
+  };
+
+  std::size_t capacity_;
+  std::map<LineWriter, Unfinished> unfinished_;
+  std::vector<WrittenLine> lines_;
+};
+
+}  // namespace orrery::programs
