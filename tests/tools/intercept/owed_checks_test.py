@@ -59,6 +59,16 @@ class OwedChecks(ImageRuns):
         self.assertEqual([each["kind"] for each in report["shortfalls"]], ["unchecked"])
         self.assertIn("<failure", (self.directory / "out/junit.xml").read_text())
 
+    def test_a_campaign_warns_of_a_named_invariant_that_it_never_checked(self) -> None:
+        self.write({"nodes": {"n1": "sleep 99"}}, check=["programs", "programs.set"])
+        self.assertIn('programs.set is in "check", but was never', self.fuzz("1..2", status=0)[0])
+
+    def test_an_answer_counts_if_the_fin_overtakes_it(self) -> None:
+        answers = "[(c.recv(1), c.send(b\"!\"), c.close()) for c, _ in iter(s.accept, 0)]"
+        system = {"nodes": {"n1": SILENT.replace("time.sleep(99)", answers)}, "drivers": {"d": ";".join([ASKS] * 3)}}
+        self.write(system, network={"latency": "1ms..50ms"})
+        self.fuzz("1..30", "--no-shrink", status=0)
+
     def test_the_summary_shows_scripted_operations_that_failed(self) -> None:
         self.write({"kind": "lease-lock"}, check=["lock"], workload=[{"clients": "c1", "ops": [{"op": "write R v"}]}])
         self.assertIn("`write R v` by c1: fail not_held", self.call("run", "s.json", status=0))

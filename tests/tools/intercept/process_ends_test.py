@@ -78,8 +78,10 @@ class ProcessEnds(ScenarioRuns):
             return {"nodes": {"n1": "python3 -S a.py; sleep 99"}, "files": {"a.py": code}}
 
         self.violates(NO_CRASH, running("int('x')"))
+        self.violates(NO_CRASH, running("print('the request timed out'); {}[1]"))
         self.violates(NO_CRASH, running("print('http: panic serving 10.0.0.2:4711: runtime error: nil map')"))
-        self.passes(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')"))
+        self.passes(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')\n"
+                            "logging.os.system('false')"))
         for code in ("import socket; socket.create_connection(('127.0.0.1', 1))",
                      "import threading; threading.Timer(99, print).start(); int('x')"):
             self.assertIn("reached the top of a script", str(self.passes(running(code))["warnings"]))

@@ -68,7 +68,7 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   Request& request = found->second;
   if (const std::uint64_t end = segment.first + segment.bytes.size();
       !segment.bytes.empty() && end > request.stream_end) {
-    request = {step.now, end};
+    request = {.sent = step.now, .stream_end = end, .received_end = request.received_end};
     asker.last_activity = step.now;
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
@@ -92,6 +92,8 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
       asker.failures = 0;
     }
   }
+  if (!segment.bytes.empty())
+    request.received_end = std::max(request.received_end, segment.first + segment.bytes.size());
   // A server may also speak first, but the rest of an error page is no answer.
   if (!segment.bytes.empty() && (std::exchange(request.is_open, false) || segment.first == 0)) {
     if (is_server_error(segment.bytes)) {
@@ -105,6 +107,7 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
     }
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
+  if (segment.ends && request.is_open && segment.first > request.received_end) return;  // FIN has overtaken the answer
   if (request.is_open && !request.is_one_way) {
     const bool is_refusal = request.stream_end == 0;
     fail(step, fmt::format("{} {}", server,

@@ -48,6 +48,12 @@ bool is_python_mistake(std::string_view line) {
 
 }  // namespace
 
+bool is_programming_error(std::string_view exception) {
+  return has_any_prefix(exception, {"AssertionError", "ReferenceError"}) ||
+         has_any_part(exception, {".NullPointerException"}) ||
+         (is_python_mistake(exception) && exception != "TypeError: fetch failed");
+}
+
 void ExceptionWatch::add(std::string_view line) {
   if (line.empty()) return;
   if (!is_indented(line)) ++lines_since_top_level_;

@@ -13,6 +13,9 @@
 
 namespace orrery::programs {
 
+/// Whether the exception, as in `KeyError: 7`, has a type that no fault explains.
+[[nodiscard]] bool is_programming_error(std::string_view exception);
+
 class ExceptionWatch {
  public:
   struct Exception {

@@ -17,6 +17,7 @@ namespace orrery::programs {
 namespace {
 
 constexpr Duration time_to_die = std::chrono::milliseconds(100);
+constexpr Duration time_to_clean_up = std::chrono::seconds(5);
 
 /// Recognizes the crash reports of Go, Rust, the JVM and the sanitizers. The process may survive one, or be the child
 /// of a process that does.
@@ -46,9 +47,10 @@ bool is_crash_signal(int signal) {
 }
 
 bool mentions_network_error(std::string_view line) {
-  constexpr std::array parts{"onnection refused", "ECONN",     "ConnectException", "onnection reset", "ConnectionError",
-                             "OperationalError",  "timed out", "ETIMEDOUT",        "TimeoutError",    "HTTP Error 5",
-                             "not connect"};
+  constexpr std::array parts{"onnection refused", "ECONN",           "ConnectException",
+                             "onnection reset",   "ConnectionError", "psycopg2.OperationalError",
+                             "timed out",         "ETIMEDOUT",       "TimeoutError",
+                             "HTTP Error 5",      "not connect"};
   return std::ranges::any_of(parts, [&](const char* part) { return line.find(part) != std::string_view::npos; });
 }
 
@@ -87,11 +89,18 @@ Message ProcessEnds::crash() const {
                                                     : Message();
 }
 
+bool ProcessEnds::is_network_error(const Message& cause, Monotonic now) const {
+  const std::string line = crash_line(cause);
+  return cause.as<Uncaught>() != nullptr
+             ? now < network_error_until_ && !is_programming_error(line)
+             : mentions_network_error(line) || (line.ends_with(':') && now < network_error_until_);
+}
+
 /// Scripts run programs that are meant to fail: `until python3 ping.py; do sleep 1; done`, or a driver's `... || true`.
 bool ProcessEnds::may_be_probe(Monotonic now) const {
   const bool is_job = config_.plans.at(node_).kind != NodeKind::server;
   return suspicions_.has_exited && !suspicions_.crashed &&
-         (now <= network_error_until_ || (is_job && !exceptions_.found()));
+         (is_network_error(crash(), now) || (is_job && !exceptions_.found()));
 }
 
 void ProcessEnds::report_by(Monotonic now, Duration delay) {
@@ -116,8 +125,9 @@ void ProcessEnds::report_crash(Context& context) {
   forget_crash();
 }
 
-void ProcessEnds::add_line(const std::string& line, Monotonic now) {
-  const std::string text(without_progress(without_colors(line)));
+void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
+  last_writer_ = line.writer.process;
+  const std::string text(without_progress(without_colors(line.text)));
   if (mentions_network_error(text)) network_error_until_ = now + time_to_die;
   if (is_expected(text)) {
     expected_until_ = now + time_to_die;
@@ -136,7 +146,8 @@ void ProcessEnds::add_line(const std::string& line, Monotonic now) {
 void ProcessEnds::add_process(const FailedProcess& process, Monotonic now) {
   if (config_.talks || suspicions_.crashed) return;
   if (process.status == 1 && process.command == 0) {
-    if (auto last_words = exceptions_.take_last_words()) suspicions_.at_top_level = std::move(last_words);
+    if (auto last_words = process.own_id == last_writer_ ? exceptions_.take_last_words() : std::nullopt)
+      suspicions_.at_top_level = std::move(last_words);
     suspicions_.has_exited = true;
   } else if (is_crash_signal(process.signal) && (process.signal != SIGABRT || now >= expected_until_)) {
     std::string end = fmt::format("{} was killed by SIG{}", without_colors(process.name), sigabbrev_np(process.signal));
@@ -153,7 +164,8 @@ bool ProcessEnds::add_exit(Context& context, const Exit& exit, const OutputTail&
   Message cause = crash();
   forget_crash();
   const std::string reason = cause.empty() || exit.status == 0 ? output.last_message() : crash_line(cause);
-  const bool expected = context.now() < expected_until_ || is_expected(output.last_message()) ||
+  const bool expected = context.now() < expected_until_ ||
+                        (context.now() < expected_until_ + time_to_clean_up && is_expected(output.last_message())) ||
                         is_expected(fmt::format("exited with status {}", exit.status));
 
   const RestartPolicy policy = config_.own.at(node_).restart;
@@ -173,7 +185,7 @@ bool ProcessEnds::add_exit(Context& context, const Exit& exit, const OutputTail&
   // Many Compose projects let a service fail and restart until its database is up. Without a restart, the exit is
   // checked.
   const bool is_excused =
-      context.now() < network_error_until_ && (restarts ? exit.is_in_setup : is_server && exit.status == 1);
+      is_network_error(cause, context.now()) && (restarts ? exit.is_in_setup : is_server && exit.status == 1);
   if (!cause.empty() && !is_excused) context.observe_message(std::move(cause));
   return restarts;
 }

@@ -33,7 +33,7 @@ class ProcessEnds {
   /// `config` and `notes` must outlive it.
   ProcessEnds(const Config& config, NodeId node, RunNotes& notes);
 
-  void add_line(const std::string& line, Monotonic now);
+  void add_line(const WrittenLine& line, Monotonic now);
   void add_process(const FailedProcess& process, Monotonic now);
   /// Emits the facts of the exit. Returns whether the command is to be started again.
   [[nodiscard]] bool add_exit(Context& context, const Exit& exit, const OutputTail& output);
@@ -57,6 +57,7 @@ class ProcessEnds {
   [[nodiscard]] Message crash() const;
   /// Whether an exception that has ended a process other than the node's is only worth a warning.
   [[nodiscard]] bool may_be_probe(Monotonic now) const;
+  [[nodiscard]] bool is_network_error(const Message& cause, Monotonic now) const;
   /// Schedules the report of crash(), which may have changed.
   void report_by(Monotonic now, Duration delay);
   void forget_crash();
@@ -70,6 +71,7 @@ class ProcessEnds {
   std::optional<LinePattern> expected_;
   ExceptionWatch exceptions_;
   Suspicions suspicions_;
+  int last_writer_ = 0;              // the process that printed the last line
   Monotonic expected_until_{};       // an expected line or signal also excuses the abort or exit that follows
   Monotonic network_error_until_{};  // an exception before this time may have been caused by one
 };

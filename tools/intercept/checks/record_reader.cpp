@@ -64,7 +64,9 @@ bool continues_object(std::string_view line) { return line.empty() || mentions("
 /// The code that prints a record, as `sh -x`, make or a warning shows it.
 bool is_source_code(std::string_view line) {
   const std::string_view before = line.substr(0, line.find('{'));
-  const bool is_shell_trace = before.starts_with('+') && sim::trimmed(before, "+").starts_with(' ') && before != "+ ";
+  const bool is_shell_trace = before.starts_with('+') && sim::trimmed(before, "+").starts_with(' ') &&
+                              (mentions(before, "echo ") || mentions(before, "printf ") ||
+                               before.find_first_of("='") != std::string_view::npos);
   return is_shell_trace || std::ranges::any_of(std::array{"echo '", "echo \"", ".dumps(", "JSON.stringify("},
                                                [&](const char* call) { return before.ends_with(call); });
 }

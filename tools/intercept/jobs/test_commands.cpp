@@ -133,6 +133,8 @@ bool TestCommands::wind_down(Orders& orders) {
   if (*waits_at_end_) return running_.empty();
   for (const auto& [ticket, command] : std::exchange(running_, {})) {
     orders.add(command->node, {Order::Kind::kill_command, ticket});
+    if (!ever_ended_.contains(command->name))
+      warnings_.push_back(command->name + " was killed before it had ended once");
     any_killed_ = true;
   }
   return true;
@@ -143,7 +145,8 @@ bool TestCommands::run_last(const WorldView& world, Orders& orders) {
     last_ = any_killed_ ? of_kinds({Kind::eventually}) : of_kinds({Kind::finally, Kind::eventually});
     std::ranges::reverse(*last_);
     if (last_->empty())
-      for (const TestCommand* check : of_kinds({Kind::finally})) skipped_.push_back(check->name);
+      for (const TestCommand* check : of_kinds({Kind::finally}))
+        warnings_.push_back(check->name + " did not run, because another test command was killed");
   }
   if (running_.empty() && !last_->empty() && world.up(last_->back()->node)) {
     start(*last_->back(), orders);

@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -50,15 +51,17 @@ class TestCommands {
 
   /// When drive() starts the next command.
   [[nodiscard]] Duration next_time() const { return next_; }
-  void command_ended(Ticket ticket) { running_.erase(ticket); }
+  void command_ended(Ticket ticket) {
+    if (const auto command = running_.extract(ticket)) ever_ended_.insert(command.mapped()->name);
+  }
   /// The node's processes are gone.
   void lose_commands_of(NodeId node);
   /// The names of the commands that are running.
   [[nodiscard]] std::vector<std::string> running() const;
   /// The names of the node's `finally_` commands in this run's template.
   [[nodiscard]] std::vector<std::string> final_checks_of(NodeId node) const;
-  /// Those of all nodes, if nothing has run at the end in their place.
-  [[nodiscard]] const std::vector<std::string>& skipped_checks() const { return skipped_; }
+  /// About commands that never ran, or never ended.
+  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:
   struct TestCommand {
@@ -88,7 +91,8 @@ class TestCommands {
   bool any_killed_ = false;
   std::optional<bool> waits_at_end_;
   std::optional<Commands> last_;  // those that have yet to start, last one first
-  std::vector<std::string> skipped_;
+  std::vector<std::string> warnings_;
+  std::set<std::string> ever_ended_;
   Duration next_{};
 };
 

@@ -82,7 +82,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
     tail_.add(line);
     notes_.add_line(context.self(), line);
   }
-  if (records.empty()) ends_.add_line(line, context.now());
+  if (records.empty()) ends_.add_line(written, context.now());
   if (const std::string program = program_not_found(line); !program.empty() && !config_.talks)
     notes_.warn(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
                             excerpt_of(program, 100)));

@@ -155,8 +155,7 @@ Machine* Park::machine(NodeId node) {
 }
 
 void Park::warn_of_unfinished_work(const WorldView& world) {
-  for (const std::string& check : coordinator_.tests().skipped_checks())
-    notes_.warn(fmt::format("{} did not run, because another test command was killed", check));
+  for (const std::string& warning : coordinator_.tests().warnings()) notes_.warn(warning);
   for (const auto& [node, each] : machines_)
     if (world.up(node) && each.has_program() && world.process(node).as<Node>()->is_inside_record())
       notes_.warn(

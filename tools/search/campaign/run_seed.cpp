@@ -72,6 +72,16 @@ std::string expected_fall(const sim::RunResult& result) {
   return result.violation ? result.violation->claim : broken_assumption(result.failure);
 }
 
+/// A bundle has invariants for many occasions, but one that the scenario names by itself is meant to be checked.
+void warn_of_named_invariants(const scenario::Scenario& scenario, SeedRecord& record) {
+  const scenario::JsonValue* const check = scenario.document.root.find("check");
+  if (check == nullptr || record.outcome != sim::RunOutcome::pass) return;
+  for (const SeedRecord::Claim& claim : record.claims)
+    if (claim.checks == 0 && claim.kind <= ClaimKind::step && !claim.ignored && !is_assertion(claim.name) &&
+        std::ranges::count(check->items, claim.name, &scenario::JsonValue::text) > 0)
+      record.warnings.push_back(claim.name + R"( is in "check", but was never evaluated)");
+}
+
 }  // namespace
 
 sim::Plan campaign_plan(const scenario::Scenario& scenario, std::uint64_t seed) {
@@ -128,6 +138,7 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
   const sim::Plan plan = campaign_plan(scenario, spec.seed);
   sim::Attempted attempted = tools::run_here(plan, spec);
   SeedRecord record = record_of(plan, position, attempted.result, true);
+  warn_of_named_invariants(scenario, record);
   record.deeds = deeds_done(plan, attempted.result);
   record.mutations = spec.mutations;
   record.features = std::move(attempted.features);

@@ -47,6 +47,7 @@ struct FailedProcess {
   int status = 0;  ///< as a shell reports it
   int signal = 0;  ///< that killed it; 0: it exited
   CommandId command = 0;
+  pid_t own_id = 0;
 };
 
 struct Kernel {
