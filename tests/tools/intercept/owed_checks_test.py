@@ -28,7 +28,8 @@ class OwedChecks(ImageRuns):
     def in_shell(self, setup: str, *before: str) -> None:
         """Makes later calls run orrery after this shell command."""
         wrapper = self.directory / "wrapper"
-        wrapper.write_text(f"#!/bin/sh\nexec {' '.join(before)} sh -c '{setup} && exec \"$@\"' - '{self.orrery}' \"$@\"")
+        shell = f"sh -c '{setup} && exec \"$@\"' -"
+        wrapper.write_text(f"#!/bin/sh\nexec {' '.join(before)} {shell} '{self.orrery}' \"$@\"")
         wrapper.chmod(0o755)
         self.orrery = str(wrapper)
 

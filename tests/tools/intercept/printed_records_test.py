@@ -49,7 +49,7 @@ OTHER_OUTPUT = [
     "test -s stock || echo '" + RECORD.replace("HOLDS", "false") + "'",
     "recovered: runtime error: index out of range\nfatal error: An error occurred (404)",
     "we assert that the lock holds, always",
-    "+ echo " + RECORD.replace("HOLDS", "false"),
+    "+ emit " + RECORD.replace("HOLDS", "false"),
     f'  File "audit.py", line 3, in check\n    print(json.dumps({RECORD}))',
 ]
 # These read the record from the variable R, print it without flushing, and keep running.

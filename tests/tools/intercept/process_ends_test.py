@@ -62,6 +62,13 @@ class ProcessEnds(ScenarioRuns):
         connect = "python3 -S -c 'import socket; socket.create_connection((\"127.0.0.1\", 1))'"
         self.passes(once(connect, delay=0))
         self.violates(NO_CRASH, once(connect))
+        self.violates(NO_CRASH, once(f"{connect}; python3 -S -c 'assert False'; sleep 99"))
+
+    def test_a_logged_exception_is_no_crash_but_one_after_a_logged_error_is(self) -> None:
+        script = "python3 -S -c 'import logging\ntry: int(\"x\")\nexcept ValueError: logging.%s'"
+        self.passes(once(script % "exception(0); raise SystemExit(1)"))
+        self.violates(NO_CRASH, once(script % "error(0); raise"))
+        self.violates(NO_CRASH, once("python3 -S -c 'int(\"x\")' 2>&1 | cat"))
 
     def test_a_worker_must_not_crash_even_just_before_a_fault_or_the_end(self) -> None:
         system = {"nodes": {"n1": WORKER}}
@@ -78,7 +85,7 @@ class ProcessEnds(ScenarioRuns):
             return {"nodes": {"n1": "python3 -S a.py; sleep 99"}, "files": {"a.py": code}}
 
         self.violates(NO_CRASH, running("int('x')"))
-        self.violates(NO_CRASH, running("print('the request timed out'); {}[1]"))
+        self.violates(NO_CRASH, running("print('the request timed out')\nint('x')"))
         self.violates(NO_CRASH, running("print('http: panic serving 10.0.0.2:4711: runtime error: nil map')"))
         self.passes(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')\n"
                             "logging.os.system('false')"))

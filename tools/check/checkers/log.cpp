@@ -188,7 +188,7 @@ class LogChecker {
   }
 
   std::map<std::string, ObservedLog> logs_;
-  std::map<std::string, Positions> positions_;  // by process
+  std::map<std::string, Positions> positions_;        // by process
   std::map<history::Position, Positions> tentative_;  // by the invocation of a transaction
   std::set<const Op*> out_of_order_;                  // the appends that are reported as nonmonotonic
   Findings findings_;

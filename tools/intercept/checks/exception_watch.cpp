@@ -54,17 +54,17 @@ bool is_programming_error(std::string_view exception) {
          (is_python_mistake(exception) && exception != "TypeError: fetch failed");
 }
 
-void ExceptionWatch::add(std::string_view line) {
+void ExceptionWatch::add(std::string_view line, bool follows_in_write) {
   if (line.empty()) return;
   if (!is_indented(line)) ++lines_since_top_level_;
-  add_python(without_group_margin(line));
+  add_python(without_group_margin(line), follows_in_write);
   add_ruby(line);
   add_javascript_or_java(line);
 }
 
 std::optional<ExceptionWatch::Exception> ExceptionWatch::take_last_words() {
-  constexpr std::uint32_t lines_of_exit_handlers_max = 8;
-  if (is_logged_ && lines_since_top_level_ > lines_of_exit_handlers_max) return std::nullopt;
+  constexpr std::uint32_t lines_of_exit_handlers_max = 32;
+  if (lines_since_top_level_ > lines_of_exit_handlers_max) return std::nullopt;
   return std::exchange(top_level_, std::nullopt);
 }
 
@@ -80,12 +80,13 @@ void ExceptionWatch::add_ruby(std::string_view line) {
   if (!found_ && previous_.ends_with("terminated with exception (report_on_exception is true):")) found_ = top_level_;
 }
 
-void ExceptionWatch::add_python(std::string_view line) {
+void ExceptionWatch::add_python(std::string_view line, bool follows_in_write) {
   constexpr std::uint32_t heading_lines_max = 2;
   if (line.ends_with("Traceback (most recent call last):")) {
     if (lines_since_catcher_ > heading_lines_max) catcher_ = Catcher::unknown;
     is_in_traceback_ = true;
-    if (!is_chain_heading(previous_)) is_logged_ = has_any_part(previous_, {"ERROR", "WARNING", "CRITICAL"});
+    if (!is_chain_heading(previous_))
+      is_logged_ = follows_in_write && has_any_part(previous_, {"ERROR", "WARNING", "CRITICAL"});
     frame_.clear();
   } else if (is_in_traceback_ && line.starts_with("  File \"")) {
     if (frame_.empty()) is_top_level_ = has_any_part(line, {", in <module>", ", in _run_module_as_main"});
@@ -109,7 +110,7 @@ void ExceptionWatch::add_python(std::string_view line) {
 void ExceptionWatch::end_traceback(std::string_view line) {
   is_in_traceback_ = false;
   const bool is_stop_signal = line == "KeyboardInterrupt";
-  if (is_top_level_ && !is_stop_signal) {
+  if (is_top_level_ && !is_logged_ && !is_stop_signal) {
     top_level_ = {excerpt_of(line, exception_size_max), frame_};
     lines_since_top_level_ = 0;
   }

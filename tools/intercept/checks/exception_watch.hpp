@@ -23,23 +23,24 @@ class ExceptionWatch {
     std::string location;  ///< where it was thrown; may be empty
   };
 
-  void add(std::string_view line);
+  /// `follows_in_write`: it was written together with the line before it.
+  void add(std::string_view line, bool follows_in_write);
   /// The first exception since the last take(). Later lines may still replace it with one that it has caused.
   [[nodiscard]] const std::optional<Exception>& found() const { return found_; }
   [[nodiscard]] std::optional<Exception> take() { return std::exchange(found_, std::nullopt); }
   /// The last exception that reached the top level of a Python or Ruby script, of whatever type. It was uncaught if the
   /// process now exits with status 1.
   [[nodiscard]] std::optional<Exception> take_last_words();
-  /// That exception, if the last line has completed it and no log line has introduced it; otherwise null.
+  /// That exception, if the last line has completed it; otherwise null.
   [[nodiscard]] const Exception* new_at_top_level() const {
-    return top_level_ && lines_since_top_level_ == 0 && !is_logged_ ? &*top_level_ : nullptr;
+    return top_level_ && lines_since_top_level_ == 0 ? &*top_level_ : nullptr;
   }
 
  private:
   /// Where the exception of a Python traceback ended up.
   enum class Catcher : std::uint8_t { unknown, framework, nobody };
 
-  void add_python(std::string_view line);
+  void add_python(std::string_view line, bool follows_in_write);
   void end_traceback(std::string_view line);
   void add_ruby(std::string_view line);
   void add_javascript_or_java(std::string_view line);
@@ -48,7 +49,7 @@ class ExceptionWatch {
   std::optional<Exception> top_level_;
   std::uint32_t lines_since_top_level_ = 0;
   bool is_top_level_ = false;  // the last traceback
-  bool is_logged_ = false;     // likewise: it follows a line with a log level, as from logging.exception()
+  bool is_logged_ = false;     // likewise: it was written with a log line, as by logging.exception()
   Catcher catcher_ = Catcher::unknown;
   Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback
   std::uint32_t lines_since_catcher_ = 0;

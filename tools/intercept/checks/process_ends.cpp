@@ -46,6 +46,15 @@ bool is_crash_signal(int signal) {
   return std::ranges::count(std::array{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP}, signal) > 0;
 }
 
+/// The first line about an exception of Python, the JVM or Node.js.
+bool begins_exception(std::string_view line) {
+  return line.starts_with("Traceback (most") || line.starts_with("Exception in thread ") || sim::trimmed(line) == "^";
+}
+
+bool is_interpreter(std::string_view name) {
+  return name.starts_with("python") || name == "ruby" || name == "node" || name == "java";
+}
+
 bool mentions_network_error(std::string_view line) {
   constexpr std::array parts{"onnection refused", "ECONN",           "ConnectException",
                              "onnection reset",   "ConnectionError", "psycopg2.OperationalError",
@@ -115,19 +124,27 @@ void ProcessEnds::forget_crash() {
   static_cast<void>(exceptions_.take());
 }
 
-void ProcessEnds::report_crash(Context& context) {
+void ProcessEnds::dismiss_with_warning() {
   const auto& exception = exceptions_.found() ? exceptions_.found() : suspicions_.at_top_level;
-  if (Message fact = crash(); !fact.empty() && !suspicions_.is_probe)
-    context.observe_message(std::move(fact));
-  else if (exception && !is_expected(exception->text))
+  if (exception && !is_expected(exception->text))
     notes_.warn(
         fmt::format("an exception reached the top of a script on {}: {}", name_, signature_of_line(exception->text)));
+  forget_crash();
+}
+
+void ProcessEnds::report_crash(Context& context) {
+  if (crash().empty() || suspicions_.is_probe) return dismiss_with_warning();
+  context.observe_message(crash());
   forget_crash();
 }
 
 void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
   last_writer_ = line.writer.process;
   const std::string text(without_progress(without_colors(line.text)));
+  if (begins_exception(text)) {
+    if (suspicions_.is_probe) dismiss_with_warning();
+    network_error_until_ = {};
+  }
   if (mentions_network_error(text)) network_error_until_ = now + time_to_die;
   if (is_expected(text)) {
     expected_until_ = now + time_to_die;
@@ -137,7 +154,8 @@ void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
     return report_by(now, {});
   }
   if (config_.talks) return;
-  exceptions_.add(text);
+  exceptions_.add(text, line.follows_in_write);
+  suspicions_.has_exited = suspicions_.has_exited || script_failed_at_ == now;
   if (exceptions_.found() && is_expected(exceptions_.found()->text)) static_cast<void>(exceptions_.take());
   if (const auto* const exception = exceptions_.new_at_top_level()) suspicions_.at_top_level = *exception;
   report_by(now, time_to_die);
@@ -146,7 +164,11 @@ void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
 void ProcessEnds::add_process(const FailedProcess& process, Monotonic now) {
   if (config_.talks || suspicions_.crashed) return;
   if (process.status == 1 && process.command == 0) {
-    if (auto last_words = process.own_id == last_writer_ ? exceptions_.take_last_words() : std::nullopt)
+    const bool has_printed = process.own_id == last_writer_;
+    if (!has_printed && !is_interpreter(process.name)) return;
+    if (!has_printed)
+      script_failed_at_ = now;
+    else if (auto last_words = exceptions_.take_last_words())
       suspicions_.at_top_level = std::move(last_words);
     suspicions_.has_exited = true;
   } else if (is_crash_signal(process.signal) && (process.signal != SIGABRT || now >= expected_until_)) {

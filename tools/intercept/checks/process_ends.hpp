@@ -48,7 +48,7 @@ class ProcessEnds {
   struct Suspicions {
     std::optional<ProcessCrashed> crashed;
     std::optional<ExceptionWatch::Exception> at_top_level;
-    bool has_exited = false;  // a process, with status 1
+    bool has_exited = false;  // the process that threw it, with status 1
     bool is_probe = false;
     Monotonic due = Monotonic::max();
   };
@@ -61,6 +61,7 @@ class ProcessEnds {
   /// Schedules the report of crash(), which may have changed.
   void report_by(Monotonic now, Duration delay);
   void forget_crash();
+  void dismiss_with_warning();
   void warn_of_exit(const Exit& exit);
   [[nodiscard]] bool is_expected(const std::string& end) const;
 
@@ -71,9 +72,10 @@ class ProcessEnds {
   std::optional<LinePattern> expected_;
   ExceptionWatch exceptions_;
   Suspicions suspicions_;
-  int last_writer_ = 0;              // the process that printed the last line
-  Monotonic expected_until_{};       // an expected line or signal also excuses the abort or exit that follows
-  Monotonic network_error_until_{};  // an exception before this time may have been caused by one
+  std::optional<Monotonic> script_failed_at_;  // without a line of its own: its output may go through a pipeline
+  int last_writer_ = 0;                        // the process that printed the last line
+  Monotonic expected_until_{};                 // an expected line or signal also excuses the abort or exit that follows
+  Monotonic network_error_until_{};            // an exception before this time may have been caused by one
 };
 
 /// The evidence for a fact Uncaught or ProcessCrashed; empty for any other fact.

@@ -44,7 +44,7 @@ bool is_assertion_object(const trace::Json& fields, bool is_bare) {
     if (value.is_string() && (key.ends_with("assert") || fields.contains("holds")) &&
         is_assertion_kind(value.get_ref<const std::string&>()))
       return true;
-  return !fields.contains("level") && fields.contains("name") && member_of(fields, "holds").is_boolean();
+  return is_bare && !fields.contains("level") && fields.contains("name") && member_of(fields, "holds").is_boolean();
 }
 
 bool is_sdk_object(const trace::Json& fields) {
@@ -65,8 +65,7 @@ bool continues_object(std::string_view line) { return line.empty() || mentions("
 bool is_source_code(std::string_view line) {
   const std::string_view before = line.substr(0, line.find('{'));
   const bool is_shell_trace = before.starts_with('+') && sim::trimmed(before, "+").starts_with(' ') &&
-                              (mentions(before, "echo ") || mentions(before, "printf ") ||
-                               before.find_first_of("='") != std::string_view::npos);
+                              !sim::trimmed(before, "+ ").empty() && !before.ends_with(": ");
   return is_shell_trace || std::ranges::any_of(std::array{"echo '", "echo \"", ".dumps(", "JSON.stringify("},
                                                [&](const char* call) { return before.ends_with(call); });
 }
@@ -114,7 +113,8 @@ std::optional<RecordKind> RecordReader::kind_resembled_by(std::string_view text)
     return RecordKind::assertion;
   const bool is_of_client = has("process", [&](std::string_view name) { return clients_.contains(name); });
   const bool invokes = has("type", [](std::string_view type) { return type == "invoke"; });
-  if ((is_of_client && has_key("type")) || (invokes && (has_key("process") || mentions(lower, "\"invoke\""))))
+  if ((is_of_client && (has("type", is_completion_type) || mentions(lower, "\"type\""))) ||
+      (invokes && (has_key("process") || mentions(lower, "\"invoke\""))))
     return RecordKind::history_entry;
   return std::nullopt;
 }
@@ -212,7 +212,8 @@ bool RecordReader::is_whole(std::string_view unfinished) const {
   const std::string text = without_colors(unfinished);
   if (!open_.empty() && continues_object(text) && open_braces(text) < 0) return true;
   if (!mentions(text, "}") || open_braces(text) != 0 || is_source_code(text)) return false;
-  return !records_in(text).empty();
+  constexpr std::size_t rescanned_max = 1024;  // a longer line is split here, or all of it would be read in every turn
+  return text.size() > rescanned_max || !records_in(text).empty();
 }
 
 bool RecordReader::is_inside_record(const std::vector<std::string>& unfinished) const {

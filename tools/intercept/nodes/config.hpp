@@ -69,7 +69,7 @@ struct Options {
   std::string hostname;  ///< empty: the node's name
   RestartPolicy restart = RestartPolicy::no;
   std::string expected_ends;  ///< a regular expression
-  std::string stop_signal;  ///< empty: the image's, or SIGTERM
+  std::string stop_signal;    ///< empty: the image's, or SIGTERM
   Duration stop_timeout = std::chrono::seconds(10);
   // Only for a node with an image:
   std::string entrypoint, workdir;  ///< empty: the image's

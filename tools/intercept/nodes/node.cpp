@@ -175,10 +175,8 @@ void Node::tell_facts(Context& context) {
         DiskLost{fmt::format("{}", fmt::join(losses, "; ")), "disk " + config_.names[context.self().value]});
   for (UnknownCall& call : program.take_unsupported_calls()) context.observe(std::move(call));
   for (RefusedCall& call : program.take_refused_calls()) context.observe(std::move(call));
-  output_.read(context, program.streams(), program.exit_code().has_value(), face_);
+  output_.read(context, program, face_);
   if (output_.has_completed_setup()) coordinator_.complete_setup();
-  for (const FailedProcess& process : program.take_failed_processes())
-    output_.ends().add_process(process, context.now());
   for (std::string& file : program.file_calls().take_begun()) context.observe(Syncing{std::move(file)});
   for (sim::SyscallReached& call : machine_.take_reached_syscalls()) context.observe(std::move(call));
   report_ended_commands(context);

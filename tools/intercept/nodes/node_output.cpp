@@ -40,10 +40,16 @@ void refuse_missing_program(const std::string& node, int status, const OutputTai
   }
 }
 
-void NodeOutput::read(Context& context, StandardStreams& streams, bool is_over, Face& face) {
-  const auto is_whole = [this](std::string_view text) { return reader_.is_whole(text); };
-  for (const WrittenLine& line : streams.log().take()) add_line(context, line, face);
-  streams.log().end_if_whole(is_whole);
+void NodeOutput::read(Context& context, Program& program, Face& face) {
+  StandardStreams& streams = program.streams();
+  const std::vector<WrittenLine> lines = streams.log().take();
+  std::size_t next = 0;
+  for (const FailedProcess& process : program.take_failed_processes()) {
+    while (next < std::min(process.lines_before, lines.size())) add_line(context, lines[next++], face);
+    ends_.add_process(process, context.now());
+  }
+  while (next < lines.size()) add_line(context, lines[next++], face);
+  streams.log().end_if_whole([this](std::string_view text) { return reader_.is_whole(text); });
   for (const WrittenLine& line : streams.log().take()) add_line(context, line, face);
 
   streams.sdk().end_if_whole([](std::string_view text) { return text.ends_with('}') && open_braces(text) <= 0; });
@@ -53,7 +59,7 @@ void NodeOutput::read(Context& context, StandardStreams& streams, bool is_over, 
     if (std::ranges::all_of(records, completes_setup)) context.observe(Printed{line.text});  // the SDKs' events too
     add_records(context, records);
   }
-  if (is_over) add_records(context, reader_.finish());
+  if (program.exit_code()) add_records(context, reader_.finish());
 }
 
 bool NodeOutput::is_inside_record(StandardStreams& streams) const {
@@ -82,7 +88,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
     tail_.add(line);
     notes_.add_line(context.self(), line);
   }
-  if (records.empty()) ends_.add_line(written, context.now());
+  if (records.empty() || !line.starts_with('{')) ends_.add_line(written, context.now());
   if (const std::string program = program_not_found(line); !program.empty() && !config_.talks)
     notes_.warn(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
                             excerpt_of(program, 100)));

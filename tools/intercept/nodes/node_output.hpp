@@ -10,6 +10,7 @@
 #include "tools/intercept/checks/record_reader.hpp"
 #include "tools/intercept/checks/run_notes.hpp"
 #include "tools/intercept/clients/printed_operations.hpp"
+#include "tools/intercept/linux/scheduler/program.hpp"
 #include "tools/intercept/nodes/line_patterns.hpp"
 
 namespace orrery::programs {
@@ -20,8 +21,8 @@ class NodeOutput {
   NodeOutput(const Config& config, NodeId node, const std::vector<LinePattern>& patterns, RunNotes& notes)
       : config_(config), patterns_(patterns), notes_(notes), ends_(config, node, notes) {}
 
-  /// Takes the new output. `is_over`: no more will come. A pattern for a role changes `face`.
-  void read(Context& context, StandardStreams& streams, bool is_over, Face& face);
+  /// Takes the new output and the processes that have failed. A pattern for a role changes `face`.
+  void read(Context& context, Program& program, Face& face);
   /// Whether a program has sent the message that the setup is complete.
   [[nodiscard]] bool has_completed_setup() const { return has_completed_setup_; }
   /// Whether a program has printed only the start of a record.

@@ -24,7 +24,7 @@ struct WorkerLimits : ProcessLimits {
   /// job whose worker gets SIGKILL from outside has five tries.
   bool second_chance = true;
   bool rethrows_bad_input = false;  ///< from next(); otherwise it is the death of that job
-  bool fresh = false;  ///< start a new process for each job
+  bool fresh = false;               ///< start a new process for each job
   /// How long running jobs may take to finish after an interrupt. A batch system allows only seconds, and the report
   /// needs some of them.
   std::chrono::milliseconds last_wait{2'000};

@@ -20,10 +20,14 @@ void LineBuffer::add(const LineWriter& writer, std::string_view bytes, const Wri
   Unfinished line = begun == unfinished_.end() ? Unfinished() : std::move(unfinished_.extract(begun).mapped());
   const bool is_buffered = bytes.size() % buffer_unit == 0;
   if (line.was_ended && bytes.starts_with('\n')) bytes.remove_prefix(1);
+  const std::size_t earlier_lines = lines_.size();
   for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos; bytes.remove_prefix(end + 1))
-    lines_.push_back({writer, std::exchange(line.text, {}).append(bytes.substr(0, end))});
+    lines_.push_back(
+        {writer, std::exchange(line.text, {}).append(bytes.substr(0, end)), lines_.size() > earlier_lines});
   line.text += bytes;
-  if (!line.text.empty()) unfinished_[writer] = {std::move(line.text), true, false, is_buffered};
+  if (!line.text.empty())
+    unfinished_[writer] = {std::move(line.text), line.has_new_brace || bytes.find('}') != std::string_view::npos, false,
+                           is_buffered};
 }
 
 void LineBuffer::end(const WriterTest& has_ended) {
@@ -34,7 +38,7 @@ void LineBuffer::end(const WriterTest& has_ended) {
 
 void LineBuffer::end_if_whole(const std::function<bool(std::string_view)>& is_whole) {
   for (auto& [writer, line] : unfinished_) {
-    if (!std::exchange(line.is_new, false) || !is_whole(line.text)) continue;
+    if (!std::exchange(line.has_new_brace, false) || !is_whole(line.text)) continue;
     lines_.push_back({writer, std::exchange(line.text, {})});
     line.was_ended = true;
   }

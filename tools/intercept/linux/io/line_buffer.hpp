@@ -19,12 +19,13 @@ struct LineWriter {
   int descriptor = 0;
   int process = 0;
   int thread = 0;
-  auto operator<=>(const LineWriter&) const = default;
+  auto operator<=>(const LineWriter&) const = default;  // NOLINT(modernize-use-nullptr)
 };
 
 struct WrittenLine {
   LineWriter writer;
   std::string text;
+  bool follows_in_write = false;  ///< the same write has ended the line before it
 };
 
 class LineBuffer {
@@ -39,20 +40,22 @@ class LineBuffer {
   void add(const LineWriter& writer, std::string_view bytes, const WriterTest& succeeds);
   /// Treats the unfinished lines of these writers as complete.
   void end(const WriterTest& has_ended);
-  /// Likewise for those that `is_whole` accepts. It sees each text only once.
+  /// Likewise for those that `is_whole` accepts. It sees only lines that have gained a closing brace.
   void end_if_whole(const std::function<bool(std::string_view)>& is_whole);
 
   [[nodiscard]] std::vector<WrittenLine> take() { return std::exchange(lines_, {}); }
   [[nodiscard]] std::vector<std::string> take_texts();
   [[nodiscard]] std::vector<std::string> unfinished_texts() const;
+  /// How many lines take() would return.
+  [[nodiscard]] std::size_t line_count() const { return lines_.size(); }
   [[nodiscard]] std::size_t capacity() const { return capacity_; }
 
  private:
   struct Unfinished {
     std::string text;
-    bool is_new = false;       // since the last end_if_whole()
-    bool was_ended = false;    // by end_if_whole(), so a newline that follows adds no empty line
-    bool is_buffered = false;  // the last write emptied a full buffer, whose rest any thread may write
+    bool has_new_brace = false;  // since the last end_if_whole()
+    bool was_ended = false;      // by end_if_whole(), so a newline that follows adds no empty line
+    bool is_buffered = false;    // the last write emptied a full buffer, whose rest any thread may write
   };
 
   std::size_t capacity_;

@@ -48,6 +48,7 @@ struct FailedProcess {
   int signal = 0;  ///< that killed it; 0: it exited
   CommandId command = 0;
   pid_t own_id = 0;
+  std::size_t lines_before = 0;  ///< those of the log that were waiting to be taken
 };
 
 struct Kernel {

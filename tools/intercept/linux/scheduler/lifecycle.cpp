@@ -256,8 +256,8 @@ void end_process(Kernel& kernel, TracedProcess& process) {
   const int status = kernel.processes.reap(process);
   const int code = process.fatal_signal != 0 ? 128 + process.fatal_signal : exit_code_of(status);
   if (code != 0)
-    kernel.failed_processes.push_back(
-        {std::move(name), code, WIFSIGNALED(status) ? code - 128 : 0, process.command, process.own_id});
+    kernel.failed_processes.push_back({std::move(name), code, WIFSIGNALED(status) ? code - 128 : 0, process.command,
+                                       process.own_id, kernel.streams.log().line_count()});
   kernel.commands.on_process_ended(process, code);
   if (is_main) kernel.main_process = 0;
   const auto is_of_main_command = [](const auto& each) { return each->command == 0 && !each->threads.empty(); };

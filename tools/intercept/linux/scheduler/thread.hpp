@@ -101,8 +101,8 @@ struct TracedProcess {
   bool has_parent_death_signal = false;
   bool has_changed_root = false;
   bool has_probed_output = false;  ///< see io/runtime_buffers.hpp
-  bool is_stopped = false;  ///< by a signal, until SIGCONT
-  int fatal_signal = 0;     ///< the fault for which the simulator has killed it; see end_init_on_fault()
+  bool is_stopped = false;         ///< by a signal, until SIGCONT
+  int fatal_signal = 0;            ///< the fault for which the simulator has killed it; see end_init_on_fault()
 
   /// Whether it is PID 1, as the command of a container is.
   [[nodiscard]] bool is_init() const { return own_id == 1; }
