@@ -542,6 +542,7 @@ void Referee::judge(const Step& step, const Server* server, Verdicts& verdicts) 
   }
   Review review(*this, step, node, verdicts);
   if (step.kind == EventKind::start) [[unlikely]] {
+    node.journal.on_restart(server->state.applied_index);
     review.start(server->config());
     if (node.halted) return;
     ++verdicts.marks()[mark_of(Rule::starts_from_its_journal)].checks;

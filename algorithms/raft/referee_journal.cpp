@@ -13,7 +13,16 @@ void SeenJournal::write(const Checkpoint& checkpoint) {
 
 void SeenJournal::on_durable(Lsn upto) {
   durable_ = upto;
-  if (writing_.empty() || upto <= written_at_) return;
+  if (!writing_.empty() && upto > written_at_) finish_checkpoint();
+}
+
+void SeenJournal::on_restart(LogIndex applied) {
+  const auto* saved = writing_.as<SavedSnapshot>();
+  const Snapshot* snapshot = saved == nullptr ? nullptr : saved->snapshot.as<Snapshot>();
+  if (snapshot != nullptr && snapshot->last_index == applied) finish_checkpoint();
+}
+
+void SeenJournal::finish_checkpoint() {
   checkpoint_ = std::exchange(writing_, {});
   records_.drop_front(replaces_ - base_);
   base_ = replaces_;

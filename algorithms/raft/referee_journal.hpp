@@ -23,12 +23,17 @@ class SeenJournal {
   void write(const Checkpoint& checkpoint);
   /// REQUIRES: durable() < upto <= appended().
   void on_durable(Lsn upto);
+  /// A crash of a real disk can keep a checkpoint and lose the record after it. The index that the server has applied
+  /// at its restart shows whether that happened. Call this before keep().
+  void on_restart(LogIndex applied);
   /// A crash kept the records up to `upto`. Returns false if that is more than were written.
   [[nodiscard]] bool keep(Lsn upto);
   /// Recovers a new server's state from the records. Returns false if they contradict each other.
   [[nodiscard]] bool replay(reference::Server& server) const;
 
  private:
+  void finish_checkpoint();
+
   Message checkpoint_;
   Lsn base_{};
   Chunked<Message> records_;

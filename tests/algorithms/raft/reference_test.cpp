@@ -11,6 +11,7 @@
 #include <doctest/doctest.h>
 
 #include "algorithms/raft/mutants.hpp"
+#include "algorithms/raft/referee_journal.hpp"
 #include "algorithms/raft/rules.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
@@ -127,6 +128,22 @@ TEST_CASE("effects of clock and disk faults are not blamed on the server") {
       CAPTURE(seed);
       CHECK(sim::run(scenario::plan_of(swarm, seed), seed).outcome == sim::RunOutcome::pass);
     }
+  }
+}
+
+TEST_CASE("a crash may keep or lose a checkpoint that was not yet reported as durable") {
+  for (const LogIndex applied : {LogIndex{0}, LogIndex{20}}) {
+    Snapshot snapshot;
+    snapshot.last_index = LogIndex{20};
+    SeenJournal journal;
+    journal.append(Message::of(Ballot{}));
+    journal.write({Message::of(SavedSnapshot{{}, {}, Message::of(snapshot)}), Lsn{1}});
+    journal.append(Message::of(Ballot{}));
+    journal.on_restart(applied);
+    reference::Server model;
+    REQUIRE(journal.keep(Lsn{1}));
+    REQUIRE(journal.replay(model));
+    CHECK(model.commit.value == applied.value);
   }
 }
 
