@@ -105,6 +105,8 @@ constexpr std::array kDraw = with_note({
     {"to", Value::duration, "the end of the time window"},
     {"nodes", Value::nodes, "the nodes to show"},
     {"only", Value::words, "the kinds of events to show"},
+    {"highlight", Value::words, "the nodes, message types or words of labels to emphasize"},
+    {"direction", Value::text, "the direction in which time runs: down, right"},
     {"theme", Value::text, "the color theme"},
     {"size", Value::text, "the page size"},
     {"time", Value::text, "the time axis: linear, compressed, events"},

@@ -27,6 +27,9 @@ enum class PageSize { a4, slide, column };
 // The time axis: with idle periods cut out, to scale, or with events evenly spaced.
 enum class TimeMode { compressed, linear, events };
 
+// The direction in which time runs on the page.
+enum class Direction { down, right };
+
 // The page in points; a figure may be shorter, and wider where its lanes need it.
 struct PageShape {
   double width = 0, height = 0;
@@ -68,6 +71,9 @@ struct ViewOptions {
   // For a slide: the height taken by text above the diagram, which replaces its title.
   double above = 0;
   bool packets = false;  // for unmodified binaries: draw every packet instead of the decoded messages
+  // What to emphasize: nodes, message types or words of labels.
+  std::vector<std::string> highlight{};
+  std::optional<Direction> direction{};  // nullopt: the view chooses
 };
 
 [[nodiscard]] bool gives_way(const TraceNode& node, const ViewOptions& options);

@@ -102,6 +102,12 @@ const OptionValues<TimeMode>& time_modes() {
   return words;
 }
 
+const OptionValues<diagrams::Direction>& time_directions() {
+  static const OptionValues<diagrams::Direction> words{{"down", diagrams::Direction::down},
+                                                       {"right", diagrams::Direction::right}};
+  return words;
+}
+
 /// Whether an option of a picture means something to the view.
 bool takes(const diagrams::View& view, const std::string& key) {
   for (const char* common : {"view", "theme", "size", "footer"})
@@ -134,6 +140,11 @@ const std::vector<Option>& options() {
        "(default: compressed)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.time = one_of(place, word, time_modes());
+       }},
+      {"direction", &DrawingWords::direction, "down|right",
+       "the direction in which time runs (default: chosen by the view)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.direction = one_of(place, word, time_directions());
        }},
       {"event", &DrawingWords::event, "N", "the event that the diagram focuses on",
        [](Drawing& into, const OptionName& place, const std::string& word) {
@@ -192,6 +203,8 @@ const std::vector<ListOption>& list_options() {
        "draw only these elements: message types such as AppendEntries or Request*, messages, losses, roles, facts, "
        "operations, faults",
        &ViewOptions::only},
+      {"highlight", &DrawingWords::highlight, "WORD,WORD", "emphasize these nodes, message types or words of labels",
+       &ViewOptions::highlight},
       {"y", &DrawingWords::y, "NAME,NAME",
        "for a sweep's curves: the statistics to plot, such as messages.sent, one panel each", &ViewOptions::y},
       {"by", &DrawingWords::by, "PATH,PATH",

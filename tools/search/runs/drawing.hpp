@@ -14,8 +14,8 @@ namespace orrery::tools {
 
 /// The options of a picture as they are written; empty: not given.
 struct DrawingWords {
-  std::string view, from, to, time, theme, size, event, messages, pages, build, x, footer, packets;
-  std::vector<std::string> nodes, only, y, by, variants;
+  std::string view, from, to, time, theme, size, event, messages, pages, build, x, footer, packets, direction;
+  std::vector<std::string> nodes, only, y, by, variants, highlight;
 };
 
 /// Declares them: `--view`, `--from` ...
