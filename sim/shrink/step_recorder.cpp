@@ -74,7 +74,7 @@ void StepRecorder::on_lost(const World& world, SendId, Link link, const Message&
 void StepRecorder::on_status(const World& world, NodeId node, Status status, std::string_view why) {
   if (status != Status::crashed || has(replaced_, node)) return;
   ReplayStep& step = add(world, ReplayStep::Kind::crash, node);
-  if (const std::optional<Lose> lose = value_named<Lose>(why)) step.lose = *lose;
+  if (const std::optional<Lose> lose = value_named<Lose>(why.substr(0, why.find(':')))) step.lose = *lose;
   // How much data survives is random. If all of it did, record that nothing was lost.
   const bool all = !appended_.empty() && world.node(node).disk.truly_durable() >= appended_[node.value];
   if (all && step.lose != Lose::all) step.lose = Lose::nothing;

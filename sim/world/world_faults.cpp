@@ -70,6 +70,9 @@ void World::crash(NodeId id, Lose lose) {
   std::string why(name_of(lose));
   if (survivors > 0 && node.disk.told() > node.disk.durable())
     why += ": the disk kept " + std::to_string(survivors) + " of " + std::to_string(unsynced) + " unsynced records";
+  else if (survivors < unsynced && (lose == Lose::unsynced || lose == Lose::torn))
+    why += ": the disk lost " + std::to_string(unsynced - survivors) + " of " + std::to_string(unsynced) +
+           " unsynced records";
   node.disk.crash(lose, survivors);
   go_down(id, Status::crashed, why);
   crash_machine(id, lose);

@@ -23,6 +23,7 @@ runners += {'tools': [files(
   'cli/run_test.cpp',
   'cli/show_test.cpp',
   'cli/streams_test.cpp',
+  'cli/subjects_test.cpp',
   'cli/validate_test.cpp',
   'fatal.cpp',
   'plates.cpp',

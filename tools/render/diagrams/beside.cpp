@@ -187,6 +187,11 @@ class Pair {
 }  // namespace
 
 std::vector<Figure> draw_beside(const View& view, const Recording& a, const Recording& b, const ViewOptions& options) {
+  if (view.has_frames) {
+    std::vector<Figure> frames = view.draw(a, options);
+    for (Figure& frame : view.draw(b, options)) frames.push_back(std::move(frame));
+    return frames;
+  }
   Pair pair(view, a, b);
   const DrawPages draw = [&](const ViewOptions& own) { return pair.draw(own); };
   std::vector<Figure> figures = fit_on_page(draw, {&a, &b}, options, false);

@@ -37,6 +37,7 @@ Filter::Filter(const Story& story, const std::vector<std::string>& words) : type
       continue;
     }
     messages = true;
+    kinds = kinds || word == "messages";
     if (word == "losses") {
       losses_ = true;
       continue;

@@ -12,9 +12,9 @@ namespace orrery::diagrams {
 class Filter {
  public:
   // Words: a message type of the story, perhaps with `*` for its ending; `messages`, `losses`; `roles`, `facts`,
-  // `operations`, `faults`. Without words everything passes. Without a word of the last four kinds they all pass; with
-  // one, only the kinds named do. Without a word about messages they all pass unless kinds are named. Throws
-  // std::invalid_argument for a word that is none of these.
+  // `operations`, `faults`. Without words everything passes. Without `messages` or one of the last four kinds, those
+  // four pass; with one, only the kinds named do. Without a word about messages they all pass unless kinds are named.
+  // Throws std::invalid_argument for a word that is none of these.
   Filter(const Story& story, const std::vector<std::string>& words);
 
   [[nodiscard]] bool passes(const Flight& flight) const;

@@ -47,13 +47,15 @@ std::string joined(const std::vector<std::string>& words, const std::string& sep
   return out;
 }
 
-bool has_word(const std::string& text, const std::string& word) {
+bool has_word(const std::string& text, const std::string& word) { return find_word(text, word) != std::string::npos; }
+
+std::size_t find_word(const std::string& text, const std::string& word) {
   const auto is_part = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; };
   for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) {
     const std::size_t end = at + word.size();
-    if ((at == 0 || !is_part(text[at - 1])) && (end == text.size() || !is_part(text[end]))) return true;
+    if ((at == 0 || !is_part(text[at - 1])) && (end == text.size() || !is_part(text[end]))) return at;
   }
-  return false;
+  return std::string::npos;
 }
 
 std::string title_of(const TraceHeader& header) {

@@ -47,6 +47,8 @@ void paint_heading(Canvas& canvas, const Heading& heading, const Theme& theme, d
 
 // Whether the word stands in the text, and not as a part of another.
 [[nodiscard]] bool has_word(const std::string& text, const std::string& word);
+// Where it first does, or npos.
+[[nodiscard]] std::size_t find_word(const std::string& text, const std::string& word);
 
 // Between the parts of a caption.
 inline const std::string kSeparator = " \xC2\xB7 ";

@@ -21,7 +21,7 @@
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/render/traffic/packets.hpp"
+#include "tools/render/diagrams/views/default_view.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -117,7 +117,7 @@ bool takes(const diagrams::View& view, const std::string& key) {
 }
 
 std::string views_help() {
-  std::string text = "the kind of diagram (default: space-time, or requests for unmodified binaries):";
+  std::string text = "the kind of diagram (default: chosen from what happens in the run):";
   for (const diagrams::View& view : diagrams::views()) text += fmt::format("\n{}: {}", view.name, view.help);
   return text;
 }
@@ -303,6 +303,8 @@ Drawing drawing_of(const scenario::Scenario* scenario, const DrawingWords& words
     apply(words_of(*draw, prefix), prefix, drawing);
   }
   apply(words, "--", drawing);
+  if (!drawing.is_view_named && (drawing.options.direction || !drawing.options.highlight.empty()))
+    drawing.view = diagrams::find_view("sequence");
   return drawing;
 }
 
@@ -343,13 +345,6 @@ std::vector<std::string> curve_settings(const DrawingWords& words) {
 
 namespace {
 
-/// Whether the options leave the choice of the view open, and ask for nothing that only `space-time` can do.
-bool allows_requests_view(const Drawing& drawing) {
-  const ViewOptions& asked = drawing.options;
-  return !drawing.is_view_named && drawing.view == &diagrams::views().front() && !asked.packets && asked.only.empty() &&
-         asked.pages == 1 && asked.build == 1 && asked.time == TimeMode::compressed && !asked.reveal && !asked.blank;
-}
-
 /// `make` may throw std::invalid_argument.
 template <class Make>
 void write_figures(const std::string& path, const std::string& name, Console* console, Make&& make) {
@@ -372,13 +367,16 @@ void draw_results(const std::string& path, const Drawing& drawing, const diagram
   write_figures(path, name, console, [&] { return drawing.view->plot(results, drawing.options); });
 }
 
+const diagrams::View& view_for(const Drawing& drawing, const diagrams::Recording& recording) {
+  const bool is_open = !drawing.is_view_named && drawing.view == &diagrams::views().front();
+  return is_open ? diagrams::default_view(recording, drawing.options) : *drawing.view;
+}
+
 std::vector<diagrams::Figure> figures_of(const Drawing& drawing, const std::vector<Subject>& subjects) {
-  const diagrams::View& view = *drawing.view;
+  const diagrams::View& view = view_for(drawing, subjects.front().recording);
   const diagrams::Recording& first = subjects.front().recording;
   const diagrams::Recording& last = subjects.back().recording;
   if (view.compare != nullptr) return view.compare(first, last, drawing.options);
-  if (subjects.size() == 1 && traffic::has_packets(first.trace.header) && allows_requests_view(drawing))
-    return diagrams::find_view("requests")->draw(first, drawing.options);
   return subjects.size() == 2 ? diagrams::draw_beside(view, first, last, drawing.options)
                               : view.draw(first, drawing.options);
 }

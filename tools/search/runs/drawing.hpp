@@ -25,7 +25,7 @@ struct Drawing {
   const diagrams::View* view = nullptr;  ///< never null
   diagrams::ViewOptions options;
   std::vector<std::string> variants{};  ///< to be drawn beside each other; empty: nobody said which
-  bool is_view_named = false;           ///< otherwise a run of unmodified binaries may be drawn in the view `requests`
+  bool is_view_named = false;           ///< otherwise view_for() may choose another
 };
 
 /// The default view, then what the scenario's `draw` says, then what the command line says. `scenario` may be null.
@@ -62,6 +62,9 @@ struct Subject {
 /// REQUIRES: the view is one of results.
 void draw_results(const std::string& path, const Drawing& drawing, const diagrams::SweepResults& results,
                   const std::string& name, Console* console);
+
+/// The view that was named, or else the one that suits the run.
+[[nodiscard]] const diagrams::View& view_for(const Drawing& drawing, const diagrams::Recording& recording);
 
 /// One run, or two: in a view that compares, or beside each other. Throws std::invalid_argument as views do.
 /// REQUIRES: the view is of so many runs.

@@ -50,7 +50,8 @@ PictureRecorder::PictureRecorder(const std::vector<scenario::Scenario>& scenario
       to = std::max(*to, drawing_of(each, words).options.to.value_or(*to));
   reach_ = reach_of(drawing_, events_most);
   for (const scenario::Scenario* each : chosen_.runs)
-    shown_.emplace(each, Shown{std::make_unique<RecordCollector>(first_of(*each), overrides, reach_)});
+    shown_.emplace(each, Shown{std::make_unique<RecordCollector>(first_of(*each), overrides, reach_,
+                                                                 drawing_.view->needs_clocks)});
 }
 
 Output* PictureRecorder::output_for(const scenario::Scenario& scenario) {
@@ -75,7 +76,9 @@ PictureRuns PictureRecorder::finish(Console& console) {
       continue;
     }
     Shown& shown = shown_.at(each);
-    DrawnRun drawn = drawn_run(first_of(*each), shown.spec, drawing_, reach_, shown.records->take(shown.result));
+    RecordedRun recorded = shown.records->take(shown.result);
+    out.drawing.view = &view_for(out.drawing, recorded.recording);
+    DrawnRun drawn = drawn_run(first_of(*each), shown.spec, out.drawing, reach_, std::move(recorded));
     if (!each->plan.sweep.empty()) drawn.subject.recording.trace.header.overrides.push_back(each->plan.sweep);
     if (drawn.recorded_to) recorded_to = std::min(*drawn.recorded_to, recorded_to.value_or(diagrams::kNever));
     out.subjects.push_back(std::move(drawn.subject));

@@ -22,7 +22,7 @@
 #include "tools/base/input/program_versions.hpp"
 #include "tools/render/diagrams/view.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/render/traffic/packets.hpp"
+#include "tools/render/diagrams/views/default_view.hpp"
 #include "tools/search/campaign/run_seed.hpp"
 #include "tools/search/runs/drawing.hpp"
 #include "tools/search/runs/tracing.hpp"
@@ -157,13 +157,8 @@ bool draw_reproduction(const std::string& text, std::span<const System* const> s
   std::vector<Subject> subjects;
   subjects.push_back({group.reproduction.file, std::move(recorded.recording)});
   DrawingWords words;
-  if (recorded.result.outcome == sim::RunOutcome::violation) {
-    // The causal past of a violation may lack part of the story, such as a reply that was sent too early.
-    constexpr std::uint64_t events_to_draw_whole = 60;
-    const bool is_tiny = group.reproduction.shrunk && recorded.result.events <= events_to_draw_whole;
-    words.view = is_tiny ? "space-time" : "past";
-    if (traffic::has_packets(subjects.front().recording.trace.header)) words.view = "requests";
-  }
+  if (recorded.result.outcome == sim::RunOutcome::violation)
+    words.view = diagrams::default_view(subjects.front().recording, {}).name;
   draw_to(path, drawing_of(&scenario, words), subjects, nullptr);
   return true;
 }

@@ -23,9 +23,15 @@ void refuse_overrides(const std::string& trace, const Overrides& overrides, cons
 
 }  // namespace
 
-RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach)
+RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach,
+                                 bool with_clocks)
     : trace_{header_of(plan, overrides), {}, {}},
-      output_([this](trace::TraceRecord record) { trace_.records.push_back(std::move(record)); }, reach) {}
+      output_(
+          [this, with_clocks](trace::TraceRecord record) {
+            if (!with_clocks) record.clock = std::vector<std::uint64_t>();
+            trace_.records.push_back(std::move(record));
+          },
+          reach) {}
 
 RecordedRun RecordCollector::take(sim::RunResult result) {
   return {std::move(result), output_.full_at(), diagrams::recording_of(std::move(trace_))};

@@ -25,7 +25,8 @@ struct RecordedRun {
 /// Collects the records of one run.
 class RecordCollector {
  public:
-  RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach = {});
+  /// In a large cluster, vector clocks take most of the memory.
+  RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach = {}, bool with_clocks = true);
 
   /// Give this to the executor.
   [[nodiscard]] Output& output() { return output_; }

@@ -87,7 +87,7 @@ std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, con
   body += "<h2>The decisive event</h2>\n" + figures_html("way", way, place);
   if (const auto requests = drawn("requests", recording); !requests.empty())
     body += "<h2>Requests that led to the failure</h2>\n" + figures_html("requests", requests, place);
-  else if (const auto past = drawn("past", recording); !past.empty())
+  else if (const auto past = drawn("sequence", recording); !past.empty())
     body += "<h2>Events that led to the failure</h2>\n" + figures_html("past", past, place);
   body += last_output_html(recording);
   for (const std::string_view table : tables) {

@@ -168,7 +168,7 @@ TEST_CASE("a causal history shows the other node in a violation, even if it sent
                    {2, 50 * kMs, 1, {0, 1}, TimerFired{"answer"}},
                    {2, 50 * kMs, 1, {}, FaceChanged{"leader", {}}},
                    {2, 50 * kMs, 1, {}, ClaimViolated{"one_leader", "n2 leads, and so does n1"}}};
-  const Figure past = tests::pages("past", trace).front();
+  const Figure past = tests::pages("past", trace, {.time = TimeMode::linear}).front();
   CHECK(tests::written(past, "n1") == 1);
   CHECK(tests::written(past, "leader") == 3);  // at each of them, and in the legend
 }

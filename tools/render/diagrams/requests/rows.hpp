@@ -1,4 +1,4 @@
-// The content of a requests diagram as a list of rows in time order. Each row has one label, so labels cannot overlap.
+// The content of a requests diagram as a list of rows in time order.
 #pragma once
 
 #include <cstddef>

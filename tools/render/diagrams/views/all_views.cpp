@@ -9,6 +9,7 @@
 
 #include "tools/render/diagrams/page.hpp"
 #include "tools/render/diagrams/requests/decoded_run.hpp"
+#include "tools/render/diagrams/views/default_view.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -24,6 +25,13 @@ template <Draw draw>
 std::vector<Figure> decoded(const Recording& recording, const ViewOptions& options) {
   const std::optional<Recording> own = requests::decoded_run(recording, options);
   return draw(own ? *own : recording, options);
+}
+
+/// What a violation is about need not be in the causal past of the node that noticed it: a lost write never is.
+std::vector<Figure> draw_causes(const Recording& recording, const ViewOptions& options) {
+  const bool is_about_evidence =
+      !options.event && !recording.story.violations.empty() && default_view(recording, options).name == "sequence";
+  return is_about_evidence ? draw_sequence(recording, options) : decoded<on_page<draw_past, false>>(recording, options);
 }
 
 std::vector<Figure> with_feet(std::vector<Figure> figures, const ViewOptions& options) {
@@ -56,23 +64,31 @@ std::vector<Figure> foot_below(const SweepResults& results, const ViewOptions& o
   return figures;
 }
 
-constexpr std::array<View, 19> kViews{{
+constexpr std::array<View, 20> kViews{{
     {.name = "space-time",
      .help = "a space-time diagram: nodes side by side, time running downward, messages as arrows",
      .takes = " from to time messages pages build nodes only packets ",
      .draw = decoded<on_page<draw_space_time>>},
+    {.name = "sequence",
+     .help = "the key events of a run, or the evidence of its violation, with the messages that explain them",
+     .takes = " from to pages nodes only highlight direction ",
+     .draw = decoded<draw_sequence>,
+     .has_frames = true},
     {.name = "requests",
      .help = "for unmodified binaries: a sequence diagram of the requests and faults that explain a violation",
-     .takes = " from to messages nodes ",
-     .draw = draw_requests},
+     .takes = " from to messages nodes highlight ",
+     .draw = draw_requests,
+     .has_frames = true},
     {.name = "past",
-     .help = "the causal past of a violation: only the events that it depends on",
+     .help = "the events that led to a violation, or the causal past of the event given by --event",
      .takes = " from to time event messages build nodes only packets ",
-     .draw = decoded<on_page<draw_past, false>>},
+     .draw = draw_causes,
+     .needs_clocks = true},
     {.name = "cone",
      .help = "the causal past and future of one event",
      .takes = " from to time event messages build nodes only packets ",
-     .draw = decoded<on_page<draw_cone, false>>},
+     .draw = decoded<on_page<draw_cone, false>>,
+     .needs_clocks = true},
     {.name = "divergence",
      .help = "two runs side by side, at the point where they diverge",
      .takes = " from to time messages nodes only ",

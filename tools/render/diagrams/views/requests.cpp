@@ -8,7 +8,8 @@
 
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/page.hpp"
-#include "tools/render/diagrams/requests/paint_rows.hpp"
+#include "tools/render/diagrams/requests/row_scene.hpp"
+#include "tools/render/diagrams/sequence/painter.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/diagrams/views/views.hpp"
@@ -19,17 +20,14 @@ namespace orrery::diagrams {
 namespace {
 
 constexpr std::size_t kRequestsOnSlide = 10;
+constexpr double kRequestsLaneWidth = 72;
 
-/// Breaks the evidence into lines beforehand, so that none of an assertion's details are cut off.
 double paint_violation_in_full(Canvas& canvas, const Theme& look, const Story& story, ViolationMark mark, double width,
                                double top) {
   constexpr std::size_t lines_max = 10;
   constexpr std::size_t title_size_max = 300;
-  constexpr double evidence_size = 9;
-  const double room = width - 2 * kPageMargin - kViolationMargin;
   mark.title = traffic::truncated(traffic::escaped(mark.title), title_size_max);
-  mark.evidence =
-      joined(requests::broken_lines(traffic::escaped(traffic::on_one_line(mark.evidence)), room, evidence_size), "\n");
+  mark.evidence = traffic::escaped(traffic::on_one_line(mark.evidence));
   return paint_violation_words(canvas, look, story, mark, width, top, lines_max);
 }
 
@@ -67,16 +65,26 @@ double paint_last_lines(Canvas& canvas, const Theme& look, const requests::Activ
   return y + line_height;
 }
 
-std::string requests_alt_text(const Recording& recording, const std::vector<requests::Row>& rows) {
-  const Story& story = recording.story;
-  std::string text = fmt::format("Sequence diagram of {}.", title_of(recording.trace.header));
-  for (const requests::Row& row : rows) {
-    if (row.to) text += fmt::format(" {} to {}:", story.nodes[*row.from].name, story.nodes[*row.to].name);
-    if (!row.text.empty()) text += fmt::format(" {}{}.", row.text, row.remark.empty() ? "" : " (" + row.remark + ")");
-  }
+/// What follows the last row: the violations and, except on a slide, the last output. Returns the y below it.
+double paint_outcome(Canvas& canvas, const requests::Activity& activity, const ViewOptions& options, double width,
+                     double y) {
+  const Story& story = activity.recording->story;
+  const Theme& look = theme(options.theme);
+  const TraceTime until = options.to.value_or(kNever);
   for (const ViolationMark& mark : story.violations)
-    text += traffic::escaped(fmt::format(" Violated: {}. {}", mark.title, mark.evidence));
-  return text;
+    if (mark.time <= until) y = paint_violation_in_full(canvas, look, story, mark, width, y);
+  return options.size == PageSize::slide ? y : paint_last_lines(canvas, look, activity, until, width, y + 2);
+}
+
+/// On paper the diagram is as tall as it needs to be, and on slides it continues on the next.
+sequence::Area requests_area(const requests::Activity& activity, const ViewOptions& options, double width, double top) {
+  constexpr double footer_height = 22;
+  constexpr double endless = 1e9;
+  if (options.size != PageSize::slide) return {{kPageMargin, top, width - kPageMargin, endless}};
+  Canvas trial;
+  return {{kPageMargin, top, width - kPageMargin, tall_page(options).height - footer_height},
+          Direction::down,
+          paint_outcome(trial, activity, options, width, 0)};
 }
 
 }  // namespace
@@ -91,9 +99,11 @@ std::vector<Figure> draw_requests(const Recording& recording, const ViewOptions&
   const Theme& look = theme(options.theme);
   const requests::Activity activity = requests::activity_of(recording);
   const requests::Focus focus = requests::focus_of(activity, options);
-  const std::vector<requests::Row> rows = requests::rows_of(activity, focus, options);
+  sequence::Scene scene = requests::scene_of(requests::rows_of(activity, focus, options), story);
+  scene.marked_words = options.highlight;
+  scene.marked_words.insert(scene.marked_words.end(), focus.identifiers.begin(), focus.identifiers.end());
   const double width = std::max(tall_page(options).width / (options.size == PageSize::a4 ? kPrintLeast : 1),
-                                requests::width_for(requests::lanes_of(rows, story).size()));
+                                kRequestsLaneWidth * static_cast<double>(scene.lanes.size() + 1));
 
   std::vector<std::string> caption{"the nodes exchanged no messages"};
   if (!activity.messages.empty())
@@ -102,22 +112,25 @@ std::vector<Figure> draw_requests(const Recording& recording, const ViewOptions&
   if (focus.faults.size() < story.fault_spans.size())
     caption.push_back(fmt::format("{} of {}", focus.faults.size(), counted(story.fault_spans.size(), "fault")));
   const Heading heading = make_heading(recording.trace.header, "simulated time, not to scale", caption, width);
-  Canvas canvas;
-  Figure figure;
-  paint_heading(canvas, heading, look, width);
-  double y =
-      requests::paint_rows(canvas, rows, {story, look, focus.identifiers, width, heading.height()}, figure.labels);
-  const TraceTime until = options.to.value_or(kNever);
+  const sequence::Layout layout = sequence::lay_out(scene, requests_area(activity, options, width, heading.height()));
+  std::vector<Figure> figures;
+  for (const sequence::SceneFrame& frame : layout.frames) {
+    Canvas canvas;
+    Figure& figure = figures.emplace_back();
+    paint_heading(canvas, heading, look, width);
+    figure.labels = sequence::paint_frame(canvas, look, scene, layout, frame);
+    const double bottom =
+        &frame == &layout.frames.back() ? paint_outcome(canvas, activity, options, width, frame.end) : frame.end;
+    put_on_page(figure, std::move(canvas), "requests", width, bottom + 6, look);
+    figure.alt = fmt::format("Sequence diagram of {}.{}", heading.title, sequence::frame_text(scene, frame));
+    finish_page(figure, options);
+  }
   for (const ViolationMark& mark : story.violations)
-    if (mark.time <= until) y = paint_violation_in_full(canvas, look, story, mark, width, y);
-  y = paint_last_lines(canvas, look, activity, until, width, y + 2);
-  put_on_page(figure, std::move(canvas), "requests", width, y + 6, look);
-  figure.alt = requests_alt_text(recording, rows);
+    figures.back().alt += traffic::escaped(fmt::format(" Violated: {}. {}", mark.title, mark.evidence));
   if (focus.messages.size() < activity.messages.size())
-    figure.note =
+    figures.front().note =
         fmt::format("{} of {} messages; --from and --to show others", focus.messages.size(), activity.messages.size());
-  finish_page(figure, options);
-  return {std::move(figure)};
+  return figures;
 }
 
 }  // namespace orrery::diagrams

@@ -10,6 +10,7 @@ namespace orrery::diagrams {
 
 [[nodiscard]] std::vector<Figure> draw_space_time(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_requests(const Recording& recording, const ViewOptions& options);
+[[nodiscard]] std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_past(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_cone(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_log(const Recording& recording, const ViewOptions& options);

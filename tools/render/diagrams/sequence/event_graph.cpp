@@ -1,0 +1,181 @@
+// One pass over the records. A record belongs to the handler that its node ran last, because handlers never overlap.
+#include "tools/render/diagrams/sequence/event_graph.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <variant>
+
+namespace orrery::diagrams::sequence {
+namespace {
+
+class GraphBuilder {
+ public:
+  explicit GraphBuilder(const Recording& recording)
+      : graph_{&recording}, story_(recording.story), roles_(story_), nodes_(story_.nodes.size()) {}
+
+  EventGraph build() && {
+    for (const TraceRecord& record : graph_.recording->trace.records) {
+      std::visit([&](const auto& what) { this->take(record, what); }, record.what);
+      ++record_;
+    }
+    return std::move(graph_);
+  }
+
+ private:
+  using Kind = Event::Kind;
+
+  struct NodeState {
+    Index step = none;
+    TraceTime step_time = -1;
+    std::vector<Index> writers;  // the steps that changed its state since the last sync
+    std::vector<Index> synced;   // during a sync: the steps that waited for it
+    Index face = none;           // a record
+    std::uint64_t log_first = 1;
+    std::uint64_t log_end = 1;
+    bool was_down = false;
+  };
+
+  Index add(const TraceRecord& record, Kind kind, Index detail = none) {
+    graph_.events.push_back({.kind = kind,
+                             .record = record_,
+                             .detail = detail,
+                             .node = record.node ? static_cast<Index>(*record.node) : none});
+    return static_cast<Index>(graph_.events.size() - 1);
+  }
+
+  void begin_step(const TraceRecord& record, Index trigger) {
+    NodeState& node = nodes_[record.node.value()];
+    node.step = static_cast<Index>(graph_.steps.size());
+    node.step_time = record.time;
+    node.synced.clear();
+    graph_.steps.push_back({trigger});
+    if (trigger != none) graph_.events[trigger].handler = node.step;
+  }
+
+  Event& add_effect(const TraceRecord& record, Kind kind, Index detail = none, Index step = none) {
+    const NodeState& node = nodes_[record.node.value()];
+    if (node.step == none || node.step_time != record.time) begin_step(record, none);
+    if (step == none) step = node.step;
+    graph_.steps[step].effects.push_back(add(record, kind, detail));
+    graph_.events.back().step = step;
+    return graph_.events.back();
+  }
+
+  void take(const TraceRecord& /*record*/, const auto& /*not_drawn*/) {}
+
+  void take(const TraceRecord& record, const Sent& sent) {
+    const Flight& flight = story_.flights[flights_];
+    const TraceMessageType& type = story_.types[flight.type];
+    const auto asked = last_request_.find({flight.to, flight.from, type.family});
+    const Index request = type.reply && asked != last_request_.end() ? asked->second : none;
+    const Index handler = request == none ? none : graph_.events[request].handler;
+    const bool waited = std::ranges::count(nodes_[flight.from].synced, handler) > 0;
+    in_flight_[sent.message] = static_cast<Index>(graph_.events.size());
+    Event& event = add_effect(record, Kind::message, flights_++, waited ? handler : none);
+    event.request = request;
+    event.is_repeat = !seen_messages_.emplace(flight.from, flight.to, flight.fate, flight.label).second &&
+                      (request == none || (graph_.events[request].is_repeat && event.step == handler));
+  }
+
+  Index end_flight(std::uint64_t message) {
+    const auto entry = in_flight_.extract(message);
+    if (!entry) return none;
+    graph_.events[entry.mapped()].record = record_;
+    return entry.mapped();
+  }
+
+  void take(const TraceRecord& record, const Delivered& delivered) {
+    const Index message = end_flight(delivered.message);
+    begin_step(record, message);
+    if (message == none) return;
+    const Flight& flight = graph_.flight(message);
+    const TraceMessageType& type = story_.types[flight.type];
+    if (!type.reply) last_request_[{flight.from, flight.to, type.family}] = message;
+  }
+
+  void take(const TraceRecord& /*record*/, const Lost& lost) { end_flight(lost.message); }
+  void take(const TraceRecord& record, const TimerFired& /*timer*/) { begin_step(record, add(record, Kind::timer)); }
+  void take(const TraceRecord& record, const NoteSaid& /*note*/) { add(record, Kind::note); }
+
+  void take(const TraceRecord& record, const Durable& /*sync*/) {
+    NodeState& node = nodes_[record.node.value()];
+    node.synced = std::exchange(node.writers, {});
+    if (!node.synced.empty()) node.step = node.synced.back();
+    node.step_time = record.time;
+  }
+
+  void take(const TraceRecord& record, const FaceChanged& /*face*/) {
+    NodeState& node = nodes_[record.node.value()];
+    if (const FaceMark* const role = roles_.at(record); role != nullptr && !role->words().empty())
+      add_effect(record, Kind::role, static_cast<Index>(role - story_.faces.data())).is_repeat = node.face == none;
+    if (node.face != none) add_effect(record, Kind::state, node.face);
+    node.face = record_;
+    if (node.synced.empty()) node.writers.push_back(node.step);
+  }
+
+  void take(const TraceRecord& record, const LogChanged& log) {
+    NodeState& node = nodes_[record.node.value()];
+    // After a compaction, the whole log is recorded again.
+    if (log.first == node.log_first && log.from < node.log_end)
+      add_effect(record, Kind::truncation, static_cast<Index>(node.log_end - log.from));
+    node.log_first = log.first;
+    node.log_end = log.from + log.cells.size();
+  }
+
+  void take(const TraceRecord& record, const FactObserved& fact) {
+    if (!fact.label.empty())
+      add_effect(record, Kind::fact).is_repeat =
+          !seen_facts_.emplace(record.node.value(), fact.label, fact.body.text()).second;
+  }
+
+  void take(const TraceRecord& record, const OperationStep& step) {
+    if (step.phase == OperationPhase::invoke) {
+      open_operations_[step.id] = operations_;
+      begin_step(record, add(record, Kind::invoke, operations_++));
+    } else if (const auto open = open_operations_.extract(step.id)) {
+      add_effect(record, Kind::result, open.mapped());
+    }
+  }
+
+  void take(const TraceRecord& record, const StatusChanged& changed) {
+    const bool is_down = changed.status != NodeStatus::up;
+    const bool was_down = std::exchange(nodes_[record.node.value()].was_down, is_down);
+    if (changed.status == NodeStatus::halted)
+      add_effect(record, Kind::status);
+    else
+      begin_step(record, is_down || was_down ? add(record, Kind::status) : none);
+  }
+
+  void take(const TraceRecord& record, const FaultPhase& fault) {
+    if (is_fault(fault) && fault.verb != "op") add(record, Kind::fault);
+  }
+
+  void take(const TraceRecord& record, const ClaimViolated& /*violation*/) {
+    if (record.node)
+      add_effect(record, Kind::violation);
+    else
+      add(record, Kind::violation);
+  }
+
+  EventGraph graph_;
+  const Story& story_;
+  FaceCursor roles_;
+  std::vector<NodeState> nodes_;
+  Index record_ = 0;
+  Index flights_ = 0;
+  Index operations_ = 0;
+  std::map<std::uint64_t, Index> in_flight_;
+  std::map<std::string_view, Index> open_operations_;
+  std::map<std::tuple<std::size_t, std::size_t, std::size_t>, Index> last_request_;  // by sender, receiver and family
+  std::set<std::tuple<std::size_t, std::size_t, Fate, std::string_view>> seen_messages_;
+  std::set<std::tuple<std::size_t, std::string_view, std::string_view>> seen_facts_;
+};
+
+}  // namespace
+
+EventGraph graph_of(const Recording& recording) { return GraphBuilder(recording).build(); }
+
+}  // namespace orrery::diagrams::sequence

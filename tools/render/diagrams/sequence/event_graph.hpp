@@ -1,0 +1,75 @@
+// The events of a run that a diagram can show, linked by direct cause. Vector clocks say what a node could have known,
+// which after a few heartbeats is everything. This graph says what each handler reacted to.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <set>
+#include <vector>
+
+#include "tools/render/diagrams/view.hpp"
+
+namespace orrery::diagrams::sequence {
+
+using Index = std::uint32_t;
+inline constexpr Index none = std::numeric_limits<Index>::max();
+
+/// Indices into EventGraph::events, which are in the order of the run.
+using EventSet = std::set<Index>;
+
+struct Event {
+  enum class Kind : std::uint8_t {
+    message,  ///< `detail` is an index into Story::flights
+    timer,
+    invoke,      ///< `detail` is an index into Story::operations
+    result,      ///< likewise
+    role,        ///< `detail` is an index into Story::faces
+    state,       ///< any other change of observable state; `detail` is the record of the state before it
+    truncation,  ///< log entries are removed; `detail` is their number
+    fact,
+    status,
+    fault,  ///< its start or its end
+    note,
+    violation
+  };
+
+  Kind kind = Kind::note;
+  bool is_repeat = false;  ///< the same message or fact has occurred before, like a heartbeat
+  Index record = none;     ///< for a message, that of its arrival or loss, if there is one
+  Index detail = none;
+  Index node = none;     ///< for a message, the sender
+  Index step = none;     ///< the handler that produced it; none for faults and notes
+  Index handler = none;  ///< the handler that it triggered
+  Index request = none;  ///< for a reply: the last request of its family from the receiver
+};
+
+/// One run of a handler, together with what it sent once its writes were durable.
+struct Step {
+  Index trigger = none;  ///< a message, a timer, an operation or a restart
+  std::vector<Index> effects{};
+};
+
+struct EventGraph {
+  const Recording* recording = nullptr;
+  std::vector<Event> events{};
+  std::vector<Step> steps{};
+
+  [[nodiscard]] const Story& story() const { return recording->story; }
+  [[nodiscard]] const TraceRecord& record(Index event) const { return recording->trace.records[events[event].record]; }
+  [[nodiscard]] TraceTime time(Index event) const { return record(event).time; }
+  [[nodiscard]] bool is(Index event, Event::Kind kind) const { return event != none && events[event].kind == kind; }
+  /// REQUIRES: the event is a message.
+  [[nodiscard]] const Flight& flight(Index event) const { return story().flights[events[event].detail]; }
+  /// REQUIRES: the event is a change of role.
+  [[nodiscard]] const FaceMark& role(Index event) const { return story().faces[events[event].detail]; }
+  /// What triggered the handler that produced the event; may be none.
+  [[nodiscard]] Index cause(Index event) const {
+    return events[event].step == none ? none : steps[events[event].step].trigger;
+  }
+};
+
+/// O(records * log records). REQUIRES: the recording outlives the graph.
+[[nodiscard]] EventGraph graph_of(const Recording& recording);
+
+}  // namespace orrery::diagrams::sequence

@@ -1,0 +1,269 @@
+// Every key event gets a brief explanation before any gets a full one, except that a violation and whatever a note
+// announces come first.
+#include "tools/render/diagrams/sequence/subject.hpp"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+#include <variant>
+
+#include "tools/render/diagrams/asked.hpp"
+#include "tools/render/diagrams/filter.hpp"
+#include "tools/render/diagrams/sequence/causes.hpp"
+#include "tools/render/diagrams/sequence/event_text.hpp"
+
+namespace orrery::diagrams::sequence {
+namespace {
+
+constexpr std::size_t scripted_operations_max = 12;  // more come from a workload generator
+constexpr std::size_t faults_max = 16;
+constexpr std::size_t role_changes_max = 14;
+constexpr std::size_t background_max = 60;
+constexpr int round_hops = 2;  // a request and its reply
+constexpr int effect_hops = 4;
+constexpr int cause_hops = 10;
+
+/// The events that the options allow, in the order of the run.
+std::vector<Index> allowed_events(const EventGraph& graph, const ViewOptions& options) {
+  const Filter filter(graph.story(), options.only);
+  const TimeSpan window = asked_window(options, graph.story().end);
+  const std::vector<std::size_t> nodes = nodes_asked_for(graph.story(), options);
+  const auto has = [&](std::size_t node) { return node == none || std::ranges::binary_search(nodes, node); };
+  const auto passes = [&](Index event) {
+    switch (graph.events[event].kind) {
+      case Event::Kind::message:
+        return filter.passes(graph.flight(event)) && has(graph.flight(event).to);
+      case Event::Kind::invoke:
+      case Event::Kind::result:
+        return filter.operations();
+      case Event::Kind::timer:
+      case Event::Kind::role:
+        return filter.roles();
+      case Event::Kind::status:
+      case Event::Kind::fault:
+        return filter.faults();
+      default:
+        return filter.facts() || graph.is(event, Event::Kind::note);
+    }
+  };
+  std::vector<Index> allowed;
+  for (Index event = 0; event < graph.events.size(); ++event) {
+    if (graph.time(event) < window.from || graph.time(event) > window.to) continue;
+    if (graph.is(event, Event::Kind::violation) || (has(graph.events[event].node) && passes(event)))
+      allowed.push_back(event);
+  }
+  return allowed;
+}
+
+/// Whether each node is a client with so few operations that a person wrote them, or the shrinker kept them.
+std::vector<bool> scripted_clients(const EventGraph& graph) {
+  std::vector<std::size_t> counts(graph.story().nodes.size());
+  for (const Operation& operation : graph.story().operations) ++counts[operation.node];
+  std::vector<bool> scripted;
+  std::size_t total = 0;
+  for (const std::size_t count : counts) {
+    scripted.push_back(count <= scripted_operations_max);
+    if (scripted.back()) total += count;
+  }
+  return total <= 2 * scripted_operations_max ? scripted : std::vector<bool>(counts.size());
+}
+
+class SubjectFinder {
+ public:
+  SubjectFinder(const EventGraph& graph, const ViewOptions& options)
+      : graph_(graph), allowed_(allowed_events(graph, options)), has_start_(options.from), has_end_(options.to) {}
+
+  Subject find() && {
+    if (const std::vector<Index> violations = all({Kind::violation}); !violations.empty()) {
+      violation_ = violations.front();
+      subject_.evidence = evidence_of(graph_, violation_);
+      subject_.evidence.events = only_allowed(std::move(subject_.evidence.events));
+    }
+    add_key_events();
+    if (violation_ == none)
+      explain_pass();
+    else
+      explain_failure();
+    add_background();
+    return std::move(subject_);
+  }
+
+ private:
+  using Kind = Event::Kind;
+
+  [[nodiscard]] std::vector<Index> all(std::initializer_list<Kind> kinds) const {
+    std::vector<Index> found;
+    for (const Index event : allowed_)
+      if (std::ranges::count(kinds, graph_.events[event].kind) > 0 && !graph_.events[event].is_repeat)
+        found.push_back(event);
+    return found;
+  }
+
+  [[nodiscard]] EventSet only_allowed(EventSet events) const {
+    std::erase_if(events, [&](Index event) { return !std::ranges::binary_search(allowed_, event); });
+    return events;
+  }
+
+  /// If there are too many, keeps the last ones of a failure, and otherwise ends the diagram after the first ones.
+  void add_at_most(std::vector<Index> events, std::size_t count) {
+    if (events.size() > count && violation_ == none) end_ = std::min(end_, events[count]);
+    if (violation_ != none) std::ranges::reverse(events);
+    events.resize(std::min(count, events.size()));
+    subject_.events.insert(events.begin(), events.end());
+  }
+
+  void add_key_events() {
+    EventSet& events = subject_.events;
+    const std::vector<bool> scripted = scripted_clients(graph_);
+    for (const Index event : all({Kind::invoke, Kind::result, Kind::note}))
+      if (graph_.is(event, Kind::note) || scripted[graph_.events[event].node]) events.insert(event);
+    const bool is_scripted = !events.empty();
+    add_at_most(all({Kind::fault, Kind::status}), faults_max);
+    // How the cluster started up is not the point of what the author does to it later.
+    const Index first = events.empty() || has_start_ ? 0 : *events.begin();
+    std::vector<Index> changes = all({Kind::role, Kind::truncation});
+    std::erase_if(changes, [&](Index event) { return event < first || !is_key_change(event); });
+    add_at_most(changes, violation_ == none ? role_changes_max : role_changes_max / 2);
+    if (!is_scripted) events.erase(events.lower_bound(end_), events.end());
+    events.insert(subject_.evidence.events.begin(), subject_.evidence.events.end());
+  }
+
+  [[nodiscard]] bool is_key_change(Index event) const {
+    if (!graph_.is(event, Kind::role)) return true;
+    const FaceMark& role = graph_.role(event);
+    return role.role_changed || role.style == RoleStyle::contending;
+  }
+
+  /// The first broadcast that was lost after a fault.
+  [[nodiscard]] EventSet first_loss_after(Index fault) const {
+    for (auto next = std::ranges::upper_bound(allowed_, fault); next != allowed_.end(); ++next) {
+      if (graph_.is(*next, Kind::fault)) break;
+      if (graph_.is(*next, Kind::message) && graph_.flight(*next).fate == Fate::lost)
+        return broadcast_of(graph_, *next);
+    }
+    return {};
+  }
+
+  [[nodiscard]] EventSet brief_explanation(Index event) const {
+    const Event& own = graph_.events[event];
+    if (own.kind == Kind::fault) return first_loss_after(event);
+    if (own.kind == Kind::invoke) return effects_of(graph_, own.handler, round_hops);
+    if (own.kind == Kind::status) return effects_of(graph_, own.handler, 0);
+    const RoleStyle style = own.kind == Kind::role ? graph_.role(event).style : RoleStyle::other;
+    EventSet found =
+        causes_of(graph_, event, style == RoleStyle::active || own.kind == Kind::violation ? round_hops : 1);
+    if (style == RoleStyle::contending) found.merge(effects_of(graph_, own.step, round_hops));
+    return found;
+  }
+
+  [[nodiscard]] EventSet full_explanation(Index event) const {
+    EventSet found = causes_of(graph_, event, cause_hops);
+    found.merge(effects_of(graph_, graph_.events[event].handler, effect_hops));
+    return found;
+  }
+
+  /// The first new thing that happens after a note, which the note describes.
+  [[nodiscard]] Index announced_by(Index note) const {
+    const auto found = std::find_if(std::ranges::upper_bound(allowed_, note), allowed_.end(), [&](Index event) {
+      return subject_.events.contains(event) || !effects_of(graph_, graph_.events[event].handler, 1).empty();
+    });
+    return found == allowed_.end() ? note : *found;
+  }
+
+  /// The last messages that a node received and sent, and the last that did not reach it.
+  void explain_node(Index node) {
+    constexpr int messages_max = 2;
+    int received = 0;
+    int missed = 0;
+    int sent = 0;
+    for (auto each = allowed_.rbegin(); each != allowed_.rend(); ++each) {
+      if (!graph_.is(*each, Kind::message) || graph_.events[*each].is_repeat || subject_.events.contains(*each))
+        continue;
+      const Flight& flight = graph_.flight(*each);
+      if (flight.from != node && flight.to != node) continue;
+      int& arrivals = flight.fate == Fate::delivered ? received : missed;
+      if ((flight.from == node ? sent : arrivals)++ < messages_max) explain(broadcast_of(graph_, *each));
+    }
+  }
+
+  void explain(EventSet group) { subject_.explanations.push_back(only_allowed(std::move(group))); }
+
+  /// The contests that came before the subject, the last first.
+  void explain_earlier_elections() {
+    std::vector<Index> wins = all({Kind::role});
+    std::erase_if(wins,
+                  [&](Index event) { return graph_.role(event).style != RoleStyle::active || !is_key_change(event); });
+    std::ranges::reverse(wins);
+    wins.resize(std::min(wins.size(), role_changes_max));
+    for (const Index win : wins) {
+      EventSet group = brief_explanation(win);
+      const bool is_contest = std::ranges::any_of(group, [&](Index each) {
+        return graph_.is(each, Kind::role) && graph_.role(each).style == RoleStyle::contending;
+      });
+      group.insert(win);
+      if (is_contest) explain(std::move(group));
+    }
+  }
+
+  /// Where the author wrote notes, only what they announce is worth another frame.
+  void explain_pass() {
+    const std::vector<Index> notes = all({Kind::note});
+    for (const Index note : notes) {
+      EventSet group = brief_explanation(announced_by(note));
+      group.insert(announced_by(note));
+      explain(std::move(group));
+    }
+    const std::size_t announced = subject_.explanations.size();
+    for (const Index note : notes) explain(full_explanation(announced_by(note)));
+    for (const Index event : subject_.events)
+      if (!graph_.is(event, Kind::fault)) explain(brief_explanation(event));
+    subject_.essential = notes.empty() ? subject_.explanations.size() : announced;
+    for (const Index event : subject_.events) explain(brief_explanation(event));
+    for (const Index event : subject_.events) explain(full_explanation(event));
+  }
+
+  void explain_failure() {
+    const std::vector<Index> evidence(subject_.evidence.events.rbegin(), subject_.evidence.events.rend());
+    const std::vector<Index> rest(subject_.events.rbegin(), subject_.events.rend());
+    explain(causes_of(graph_, violation_, effect_hops));
+    for (const Index event : evidence) explain(brief_explanation(event));
+    for (const Index event : evidence) explain(causes_of(graph_, event, effect_hops));
+    subject_.essential = subject_.explanations.size();
+    for (const Index node : subject_.evidence.nodes) explain_node(node);
+    for (const Index event : rest) explain(brief_explanation(event));
+    for (const Index event : evidence) explain(full_explanation(event));
+    explain_earlier_elections();
+    for (const Index event : rest) explain(full_explanation(event));
+  }
+
+  /// Facts come before messages. A flood of either is no background for key events.
+  void add_background() {
+    const EventSet& events = subject_.events;
+    const bool is_open = events.empty() || violation_ != none;
+    const Index first = is_open || has_start_ ? 0 : *events.begin();
+    const Index last = is_open || has_end_ ? end_ : *events.rbegin();
+    for (std::vector<Index> found : {all({Kind::fact, Kind::role}), all({Kind::message})}) {
+      std::erase_if(found, [&](Index event) { return event < first || event > last || !is_key_change(event); });
+      if (found.size() > background_max && !is_open && !has_start_) continue;
+      if (violation_ != none) std::ranges::reverse(found);
+      found.resize(std::min(found.size(), background_max));
+      for (const Index event : found)
+        subject_.background.push_back(graph_.is(event, Kind::message) ? only_allowed(broadcast_of(graph_, event))
+                                                                      : EventSet{event});
+    }
+  }
+
+  const EventGraph& graph_;
+  std::vector<Index> allowed_;
+  bool has_start_;
+  bool has_end_;
+  Index violation_ = none;
+  Index end_ = none;  // the first key event that is one too many
+  Subject subject_;
+};
+
+}  // namespace
+
+Subject subject_of(const EventGraph& graph, const ViewOptions& options) { return SubjectFinder(graph, options).find(); }
+
+}  // namespace orrery::diagrams::sequence

@@ -1,0 +1,130 @@
+// One rule for each view, and the first that applies wins. Most failures need their messages to be understood, so only
+// a few views are chosen for one.
+#include "tools/render/diagrams/views/default_view.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+#include <variant>
+
+#include "tools/render/diagrams/handovers.hpp"
+#include "tools/render/diagrams/intervals.hpp"
+#include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/traffic/packets.hpp"
+
+namespace orrery::diagrams {
+namespace {
+
+std::ptrdiff_t count_facts(const Recording& run, const std::string& type) {
+  return std::ranges::count_if(run.trace.records, [&](const TraceRecord& record) {
+    const auto* const fact = std::get_if<FactObserved>(&record.what);
+    return fact != nullptr && fact->type == type;
+  });
+}
+
+bool has_deadlock(const Recording& run) {
+  return run.trace.header.waits && count_facts(run, run.trace.header.waits->stuck) > 0;
+}
+
+/// The ring changes, or it is all there is.
+bool is_about_ring(const Recording& run) {
+  const std::optional<TraceRing>& ring = run.trace.header.ring;
+  if (!ring) return false;
+  const bool is_quiet = run.story.operations.empty() && run.story.fault_spans.empty();
+  const bool is_covered = std::ranges::all_of(run.story.violations, [&](const ViolationMark& mark) {
+    return std::ranges::count(ring->claims, mark.claim) > 0;
+  });
+  return count_facts(run, ring->shown) > (is_quiet ? 0 : 1) &&
+         (is_covered && (run.story.violations.empty() || run.story.flights.empty()));
+}
+
+bool has_failover(const Recording& run) { return run.trace.header.handover && !handovers_of(run).empty(); }
+
+/// Two nodes believe that they hold the same thing, or a fault strikes while one does.
+bool is_about_lock(const Recording& run) {
+  if (run.trace.header.handover) return false;
+  std::vector<Interval> beliefs = intervals_of(run.trace);
+  std::erase_if(beliefs, [&](const Interval& each) {
+    const TraceInterval& kind = run.trace.header.intervals[each.kind];
+    return kind.truth || kind.wants || kind.doubt || kind.single || !run.story.is_client(each.node);
+  });
+  const auto overlaps = [](const Interval& a, const Interval& b) {
+    return a.of == b.of && a.node != b.node && b.from < a.to;
+  };
+  const auto is_struck = [&](const Interval& belief) {
+    return std::ranges::any_of(run.story.fault_spans, [&](const FaultSpan& fault) {
+      return belief.from <= fault.from && fault.from <= belief.to;
+    });
+  };
+  const bool has_overlap = std::ranges::adjacent_find(beliefs, overlaps) != beliefs.end();
+  if (!run.story.violations.empty()) return has_overlap && run.trace.header.mutants.empty();
+  return has_overlap || std::ranges::any_of(beliefs, is_struck);
+}
+
+/// Servers start with logs that the scenario gave them.
+bool has_initial_logs(const Recording& run) {
+  std::set<std::size_t> started;
+  for (const TraceRecord& record : run.trace.records) {
+    if (std::holds_alternative<TimerFired>(record.what) || std::holds_alternative<Delivered>(record.what)) break;
+    if (const auto* const log = std::get_if<LogChanged>(&record.what); log != nullptr && !log->cells.empty())
+      started.insert(record.node.value());
+  }
+  return started.size() > 1;
+}
+
+bool has_suspicion(const Recording& run) {
+  return std::ranges::any_of(intervals_of(run.trace),
+                             [&](const Interval& each) { return run.trace.header.intervals[each.kind].doubt; });
+}
+
+bool has_gauges(const Recording& run) {
+  return run.trace.header.gauges && count_facts(run, run.trace.header.gauges->state) > 0;
+}
+
+/// A workload runs, and no node wins an election during it.
+bool is_about_load(const Recording& run) {
+  constexpr std::size_t operations_min = 100;
+  const Story& story = run.story;
+  const TraceTime disturbed = story.fault_spans.empty() ? 0 : story.fault_spans.front().from;
+  return story.operations.size() >= operations_min && std::ranges::none_of(story.faces, [&](const FaceMark& mark) {
+           return mark.time > disturbed && mark.style == RoleStyle::contending && !mark.rank.empty();
+         });
+}
+
+struct ViewRule {
+  std::string_view view;
+  bool (*applies)(const Recording& run);
+  bool explains_failures = false;
+};
+
+constexpr std::array<ViewRule, 8> view_rules{{{"waits", has_deadlock},
+                                              {"ring", is_about_ring, true},
+                                              {"failover", has_failover},
+                                              {"lock", is_about_lock, true},
+                                              {"log", has_initial_logs},
+                                              {"metrics", has_gauges},
+                                              {"load", is_about_load},
+                                              {"membership", has_suspicion}}};
+
+}  // namespace
+
+bool needs_space_time(const ViewOptions& options) {
+  return options.packets || !options.only.empty() || options.pages > 1 || options.build > 1 ||
+         options.time != TimeMode::compressed || options.reveal || options.blank;
+}
+
+const View& default_view(const Recording& recording, const ViewOptions& options) {
+  if (needs_space_time(options)) return *find_view("space-time");
+  if (traffic::has_packets(recording.trace.header)) return *find_view("requests");
+  if (options.max_messages != ViewOptions().max_messages) return *find_view("space-time");
+  for (const ViewRule& rule : view_rules) {
+    const View& view = *find_view(rule.view);
+    const bool has_time_axis = view.takes.find(" from ") != std::string_view::npos;
+    if ((options.from || !options.nodes.empty()) && !has_time_axis) continue;
+    if ((rule.explains_failures || recording.story.violations.empty()) && rule.applies(recording)) return view;
+  }
+  return *find_view("sequence");
+}
+
+}  // namespace orrery::diagrams

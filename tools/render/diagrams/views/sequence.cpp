@@ -1,0 +1,95 @@
+// The sequence diagram of a run's subject (sequence/subject.hpp), with a heading and the evidence of its violation.
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/page.hpp"
+#include "tools/render/diagrams/sequence/fitting.hpp"
+#include "tools/render/diagrams/sequence/painter.hpp"
+#include "tools/render/diagrams/views/views.hpp"
+#include "tools/render/diagrams/violation_words.hpp"
+
+namespace orrery::diagrams {
+namespace {
+
+/// "12 of 480 messages, 3 of 9 faults".
+std::string coverage_text(const sequence::EventGraph& graph, const sequence::Scene& scene) {
+  using Kind = sequence::Event::Kind;
+  sequence::EventSet drawn;
+  for (const sequence::Item& item : scene.items) drawn.insert(item.events.begin(), item.events.end());
+  std::vector<std::string> parts;
+  for (const auto& [kind, noun] :
+       {std::pair(Kind::message, "message"), {Kind::invoke, "operation"}, {Kind::fault, "fault"}}) {
+    std::size_t all = 0;
+    std::size_t shown = 0;
+    for (sequence::Index event = 0; event < graph.events.size(); ++event) {
+      const auto* const fault = std::get_if<FaultPhase>(&graph.record(event).what);
+      if (!graph.is(event, kind) || (fault != nullptr && !fault->start)) continue;
+      ++all;
+      shown += drawn.count(event);
+    }
+    if (shown < all) parts.push_back(fmt::format("{} of {}", shown, counted(all, noun)));
+  }
+  return joined(parts);
+}
+
+sequence::Area sequence_area(const Story& story, const ViewOptions& options, const ViolationMark* violation) {
+  constexpr double top = 36;
+  constexpr double below_on_slide = 30;  // for the caption and the footer
+  constexpr double below_on_paper = 56;
+  constexpr double wide_height_max = 400;
+  const Direction direction = options.direction.value_or(Direction::down);
+  PageShape page = direction == Direction::down ? tall_page(options) : wide_page(options);
+  if (direction == Direction::right) page.height = std::min(page.height, wide_height_max);
+  const double below = options.size == PageSize::slide ? below_on_slide : below_on_paper;
+  sequence::Area area{{kPageMargin, top, page.width - kPageMargin, page.height - below - sequence::label_padding},
+                      direction};
+  if (violation != nullptr)
+    area.reserved = violation_words(story, *violation, area.rect.width()).height() + sequence::label_padding;
+  return area;
+}
+
+}  // namespace
+
+std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions& options) {
+  const Story& story = recording.story;
+  const Theme& look = theme(options.theme);
+  const sequence::EventGraph graph = sequence::graph_of(recording);
+  const sequence::Subject subject = sequence::subject_of(graph, options);
+  const ViolationMark* const violation = subject.evidence.events.empty() ? nullptr : &story.violations.front();
+  const sequence::Area area = sequence_area(story, options, violation);
+  const bool is_small = options.size == PageSize::slide || !area.is_down();
+  sequence::Scene scene =
+      sequence::fitted_scene(graph, subject, area, std::max<std::size_t>(options.pages, is_small ? 2 : 1));
+  scene.marked_words = options.highlight;
+  const sequence::Layout layout = sequence::lay_out(scene, area);
+  const std::string coverage = coverage_text(graph, scene);
+  const double width = area.rect.right + kPageMargin;
+
+  std::vector<Figure> figures;
+  for (const sequence::SceneFrame& frame : layout.frames) {
+    Figure& figure = figures.emplace_back();
+    Canvas canvas;
+    Heading heading = make_heading(recording.trace.header, "simulated time, not to scale", {}, width);
+    if (layout.frames.size() > 1)
+      heading.title += fmt::format("{}{} of {}", kSeparator, figures.size(), layout.frames.size());
+    paint_heading(canvas, heading, look, width);
+    figure.labels = sequence::paint_frame(canvas, look, scene, layout, frame);
+    figure.alt = fmt::format("Sequence diagram of {}.{}", heading.title, sequence::frame_text(scene, frame));
+    double bottom = area.is_down() ? frame.end : layout.high;
+    if (violation != nullptr && &frame == &layout.frames.back()) {
+      bottom = paint_violation_words(canvas, look, story, *violation, width, bottom);
+      figure.alt += fmt::format(" Violated: {}. {}", violation->title, violation->evidence);
+    }
+    put_on_page(figure, std::move(canvas), "sequence", width, bottom + 4, look);
+    if (!coverage.empty()) figure.note = coverage + "; --view space-time shows others";
+    finish_page(figure, options,
+                fmt::format("{}arrows run from a dot to each head, at the time of arrival",
+                            coverage.empty() ? "" : coverage + kSeparator));
+  }
+  return figures;
+}
+
+}  // namespace orrery::diagrams
