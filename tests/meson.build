@@ -82,8 +82,10 @@ runner_fixture = executable('runner_fixture', 'layout/runner_fixture.cpp', inclu
   dependencies: doctest_main_dep)
 test('doctest runner', python, args: [files('layout/doctest_runner_test.py'), runner_fixture], suite: 'unit', timeout: 300)
 
-# tests/outside/build compiles it against the installed package.
-files('outside/raft_host.cpp')
+# tests/outside/build compiles these against the installed package.
+files('outside/raft_host.cpp', 'outside/examples/callbacks.cpp', 'outside/examples/check_history.cpp',
+  'outside/examples/embed.cpp', 'outside/examples/hashing.cpp', 'outside/examples/key_value.cpp',
+  'outside/examples/server.cpp', 'outside/examples/updates.cpp')
 
 # What `orrery new --project` of an earlier version wrote is built as it stands.
 foreach version : ['9c976f2', '1209208']

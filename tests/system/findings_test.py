@@ -1,4 +1,4 @@
-"""Reproduces the etcd and ZooKeeper bugs of the manual's server-bugs.md from the scenarios in tests/data/findings/.
+"""Reproduces the etcd and ZooKeeper bugs of the manual's bugs-found.md from the scenarios in tests/data/findings/.
 
 Usage: findings_test.py ORRERY
 

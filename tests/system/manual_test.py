@@ -1,4 +1,4 @@
-"""Runs the commands of the README and the tutorials, and compares the output that those pages show.
+"""Runs the commands of the README, the tutorials and the guides, and compares the output that those pages show.
 
 Usage: manual_test.py ORRERY [--update]
 
@@ -219,6 +219,7 @@ def main() -> int:
         return lambda: check_page(page, orrery, update)
 
     pages = [ROOT / "README.md", *sorted(ROOT.glob("tools/docs/tutorials/*.md"))]
+    pages += [page for page in sorted(ROOT.glob("tools/docs/how-to/*.md")) if b"```console" in page.read_bytes()]
     suite = suite_of({str(page.relative_to(ROOT)): check_of(page) for page in pages})
     suite.addTests(unittest.defaultTestLoader.loadTestsFromTestCase(Comparison))
     return run_and_summarise(suite)

@@ -1,5 +1,5 @@
 // Reads the operations.json files of etcd's robustness tests, in the format used since 2023; see
-// tools/docs/reference/etcd-reports.md. Errors give the file, line and column.
+// tools/docs/reference/history-formats.md. Errors give the file, line and column.
 #pragma once
 
 #include <map>

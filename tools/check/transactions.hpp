@@ -1,4 +1,4 @@
-// Reads histories of transactions, in any of the history formats. See tools/docs/reference/transaction-histories.md.
+// Reads histories of transactions, in any of the history formats. See tools/docs/reference/history-formats.md.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Draws the architecture diagram of the manual from the layering rules.
+"""Draws the architecture diagram of tools/README.md from the layering rules.
 
 Usage: architecture.py [--check]    writes architecture.dot and architecture.svg; --check only compares the first
 
@@ -14,7 +14,7 @@ import textwrap
 
 from layout_rules import COMPONENTS, CORE, MAY_INCLUDE
 
-DIAGRAM = pathlib.Path(__file__).resolve().parents[1] / "docs/explanation/architecture.dot"
+DIAGRAM = pathlib.Path(__file__).resolve().with_suffix(".dot")
 PROCESS = "algorithms/process"
 # The boxes below tools/. These directories are deterministic.
 DETERMINISTIC = {

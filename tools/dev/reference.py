@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""Writes the pages of the manual that come from the program: options, properties and system calls.
+"""Writes the pages of the manual that come from the program: options, properties, scenarios and system calls.
 
-Usage: reference.py ORRERY [--check]        --check only compares them with the pages in tools/docs/reference/
+Usage: reference.py ORRERY              updates system-calls.md, the only one that is kept in git
+       reference.py ORRERY --out DIR    writes the others, for the package and the site
+       reference.py ORRERY --check      checks that the first is up to date, and that the others have content
 """
 
 import json
@@ -14,6 +16,7 @@ from collections.abc import Callable, Iterable
 
 REFERENCE = pathlib.Path(__file__).resolve().parents[1] / "docs/reference"
 SYSCALL_TABLE = REFERENCE.parents[1] / "intercept/linux/syscalls/table.cpp"
+SCENARIOS = REFERENCE.parents[2] / "scenarios"
 GENERATED = "<!-- Written by tools/dev/reference.py. Change the program's text, not this page. -->\n"
 
 Term = dict[str, str]
@@ -30,7 +33,7 @@ def terms_of(orrery: str, kind: str) -> list[Term]:
 
 def table(heading: str, rows: Iterable[Term]) -> str:
     def cell(text: str) -> str:
-        return re.sub(r"([|<*\[\\])", r"\\\1", " ".join(text.split()))
+        return re.sub(r"([|*\[\\])", r"\\\1", " ".join(text.split())).replace("<", "&lt;")
     return f"\n## `{heading}`\n\n| name | meaning |\n|---|---|\n" + "".join(
         f"| `{row['name']}` | {cell(row['about'])} |\n" for row in rows)
 
@@ -38,8 +41,7 @@ def table(heading: str, rows: Iterable[Term]) -> str:
 def command_options(orrery: str) -> str:
     overview = output_of(orrery, "--help")
     commands = sorted(set(re.findall(r"^  ([a-z]+)  +\S", overview, re.MULTILINE)))
-    return ("# Command-line options\n\nThis is the `--help` of each command. "
-            "[Commands](commands.md) lists them by task.\n"
+    return ("# Command-line options\n\nThis is the `--help` of each command.\n"
             + "".join(f"\n## `orrery {command}`\n\n```text\n{output_of(orrery, command, '--help').strip()}\n```\n"
                       for command in commands))
 
@@ -63,7 +65,20 @@ def system_options(orrery: str) -> str:
             + "".join(table(system, systems[system]) for system in sorted(systems)))
 
 
-def system_calls(_orrery: str) -> str:
+def shipped_scenarios(_orrery: str) -> str:
+    """Reads the files, because `orrery list` omits the scenarios of hosted libraries that the package lacks."""
+    directories: dict[str, list[Term]] = {}
+    for path in sorted(SCENARIOS.glob("*/**/[!_]*.json")):
+        scenario = json.loads(path.read_text(encoding="utf-8"))
+        if "name" in scenario and ("system" in scenario or "extends" in scenario):
+            about = scenario.get("teach", {}).get("objective", scenario["name"])
+            directory = path.parent.relative_to(SCENARIOS).as_posix()
+            directories.setdefault(directory, []).append({"name": path.name, "about": about})
+    return ("# Shipped scenarios\n\nRun one by its directory and name, as in `orrery run raft/leader-crash`.\n"
+            + "".join(table(directory, rows) for directory, rows in directories.items()))
+
+
+def system_calls() -> str:
     rows = re.findall(r'(?m)^ +(\w+)\(\d+, "(\w+)"(?:, (\w+))?(, \{)?', SYSCALL_TABLE.read_text(encoding="utf-8"))
 
     def names(kinds: tuple[str, ...], keep: Callable[[str, str], bool] = lambda _detail, _filtered: True) -> str:
@@ -110,22 +125,36 @@ These fail with `ENOSYS` and violate `programs.calls_known`.
 {names(("unsupported",))}"""
 
 
+PACKAGED_PAGES = {"command-options.md": command_options, "properties.md": properties,
+                  "system-options.md": system_options, "shipped-scenarios.md": shipped_scenarios}
+
+
+def write_packaged_pages(orrery: str, directory: pathlib.Path) -> None:
+    directory.mkdir(parents=True, exist_ok=True)
+    for name, make in PACKAGED_PAGES.items():
+        (directory / name).write_text(make(orrery), encoding="utf-8")
+
+
+def check(orrery: str) -> int:
+    problems = [f"{name} has no entries" for name, make in PACKAGED_PAGES.items() if "\n## " not in make(orrery)]
+    if (REFERENCE / "system-calls.md").read_text(encoding="utf-8") != GENERATED + system_calls():
+        problems.append(f"system-calls.md is out of date: run tools/dev/reference.py {orrery}")
+    print(*problems, f"{len(PACKAGED_PAGES) + 1 - len(problems)} passed, {len(problems)} failed", sep="\n")
+    return 1 if problems else 0
+
+
 def main(arguments: list[str]) -> int:
-    if not arguments or arguments[1:] not in ([], ["--check"]):
-        print(__doc__, file=sys.stderr)
-        return 2
-    pages = {"command-options.md": command_options, "properties.md": properties, "system-options.md": system_options,
-             "system-calls.md": system_calls}
-    stale = 0
-    for name, make in pages.items():
-        text = GENERATED + make(arguments[0])
-        if len(arguments) == 1:
-            (REFERENCE / name).write_text(text, encoding="utf-8")
-        elif (REFERENCE / name).read_text(encoding="utf-8") != text:
-            print(f"{name} is out of date: run tools/dev/reference.py {arguments[0]}")
-            stale += 1
-    print(f"{len(pages) - stale} passed, {stale} failed")
-    return 1 if stale else 0
+    match arguments:
+        case [_]:
+            (REFERENCE / "system-calls.md").write_text(GENERATED + system_calls(), encoding="utf-8")
+        case [orrery, "--out", directory]:
+            write_packaged_pages(orrery, pathlib.Path(directory))
+        case [orrery, "--check"]:
+            return check(orrery)
+        case _:
+            print(__doc__, file=sys.stderr)
+            return 2
+    return 0
 
 
 if __name__ == "__main__":

@@ -77,5 +77,10 @@ manual = custom_target('manual', command: [python, files('../dev/manual.py'), in
   output: manual_pages + ['orrery', '_orrery', 'orrery.fish'], install: true,
   install_dir: places + [share / 'bash-completion/completions', share / 'zsh/vendor-completions', share / 'fish/vendor_completions.d'])
 
+# From --help and `orrery list`. Always rebuilt, because one page also depends on every scenario.
+reference_pages = custom_target('reference', command: [python, files('../dev/reference.py'), installed_program, '--out', '@OUTDIR@'],
+  output: ['command-options.md', 'properties.md', 'system-options.md', 'shipped-scenarios.md'], build_always_stale: true,
+  install: true, install_dir: share / 'doc/orrery')
+
 # All that `meson install` needs, and none of the tests.
-alias_target('installed', installed_program, orrery_lib, manual)
+alias_target('installed', installed_program, orrery_lib, manual, reference_pages)

@@ -1,4 +1,4 @@
-// Locates the histories that other projects publish. They are not in the repository; writing-tests.md lists them.
+// Locates the histories that other projects publish. They are not in the repository; tests/README.md lists them.
 #pragma once
 
 #include <cstdlib>

@@ -1,7 +1,7 @@
 // The on-disk format of the write-ahead log. Data is stored in groups, each written with one sync and made of
 // self-describing sectors. A disk writes a sector atomically, so a crash can be distinguished from corruption, even in
 // the last group: a crash leaves zeros where the group should continue, and corruption leaves a sector with a wrong
-// checksum. The layout is in tools/docs/reference/store-files.md.
+// checksum. The layout is in tools/real/README.md.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // Everything that the page shows for one point in a run, as JSON. The keys are listed in
-// tools/docs/reference/web-core-protocol.md.
+// tools/teach/web/core/README.md.
 #pragma once
 
 #include <cstdint>

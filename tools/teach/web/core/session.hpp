@@ -1,5 +1,5 @@
 // The runs that the page has open, and the JSON requests and responses about them. The protocol is specified in
-// tools/docs/reference/web-core-protocol.md.
+// tools/teach/web/core/README.md.
 #pragma once
 
 #include <cstdint>

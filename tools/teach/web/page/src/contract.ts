@@ -1,5 +1,5 @@
 // The types of the core's responses. Times are simulated nanoseconds. Each request is described in
-// tools/docs/reference/web-core-protocol.md.
+// tools/teach/web/core/README.md.
 
 export interface NodeInfo {
   name: string;
