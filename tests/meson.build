@@ -237,5 +237,6 @@ endif
 
 # The manual says what the program does.
 test('manual', python, args: [files('system/manual_test.py'), orrery], suite: 'unit', timeout: test_time)
+test('manual site', python, args: [files('system/manual_site_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('generated reference', python, args: [files('../tools/dev/reference.py'), orrery, '--check'], suite: 'unit',
   timeout: test_time)

@@ -1,13 +1,14 @@
 # The simulator as a web page, in a browser: built and clicked through when the page or a lesson changes, and each week,
 # since everything that it compiles may break it. It takes longer than a push should wait for.
 #
-# Where GitHub Pages is on (Settings, Pages, Source: GitHub Actions), the default branch publishes the page, and below
-# class/ the site for students.
+# Where GitHub Pages is on (Settings, Pages, Source: GitHub Actions), the default branch publishes the page, the site
+# for students under class/, and the manual under manual/.
 name: web
 
 on:
   push:
-    paths: ["tools/web/**", "tools/teach/web/**", "tools/teach/pages/**", "scenarios/**", ".github/workflows/web.yml"]
+    paths: ["tools/web/**", "tools/teach/web/**", "tools/teach/pages/**", "tools/docs/**", "scenarios/**",
+      ".github/workflows/web.yml"]
   schedule:
     - cron: "41 3 * * 1"
   workflow_dispatch:
@@ -50,6 +51,12 @@ jobs:
           cp -r site public/class
           cp build-web/orrery.html public/index.html
           cp build-web/orrery.html public/orrery.html
+      - name: Build the manual
+        if: steps.pages.outputs.base_url
+        run: |
+          apt-get install -y --no-install-recommends mkdocs mkdocs-material
+          tools/build-all --no-web
+          tools/dev/manual_site.py build/tools/orrery public/manual --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
       - if: steps.pages.outputs.base_url
         uses: actions/upload-pages-artifact@v5
         with:
