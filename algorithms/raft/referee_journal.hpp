@@ -2,6 +2,9 @@
 // the server wrote and from how many of them are actually durable.
 #pragma once
 
+#include <cstdint>
+#include <vector>
+
 #include "algorithms/process/effect.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/reference.hpp"
@@ -12,19 +15,20 @@ class SeenJournal {
  public:
   [[nodiscard]] Lsn appended() const { return base_ + records_.size(); }
   [[nodiscard]] Lsn durable() const { return durable_; }
-  [[nodiscard]] bool writes_checkpoint() const { return !writing_.empty(); }
+  [[nodiscard]] bool writes_checkpoint() const { return finished_ < checkpoints_.size(); }
   /// While a checkpoint is being written, the same records may be synced, and reported durable, twice.
   [[nodiscard]] bool may_answer_again() const { return durable_ <= asked_twice_; }
 
   void append(const Message& record) {
     records_.push_back(record);
-    if (!writing_.empty()) asked_twice_ = appended();
+    if (writes_checkpoint()) asked_twice_ = appended();
   }
   void write(const Checkpoint& checkpoint);
   /// REQUIRES: durable() < upto <= appended().
   void on_durable(Lsn upto);
-  /// A crash of a real disk can keep a checkpoint and lose the record after it. The index that the server has applied
-  /// at its restart shows whether that happened. Call this before keep().
+  /// A crash of a real disk can keep a checkpoint and lose the record after it. It can also keep later records and lose
+  /// the checkpoints that were being written in the background. The index that the server has applied at its restart
+  /// shows which checkpoint it has found. Call this before keep().
   void on_restart(LogIndex applied);
   /// A crash kept the records up to `upto`. Returns false if that is more than were written.
   [[nodiscard]] bool keep(Lsn upto);
@@ -32,15 +36,15 @@ class SeenJournal {
   [[nodiscard]] bool replay(reference::Server& server) const;
 
  private:
-  void finish_checkpoint();
+  /// The last record that the newest checkpoint replaces.
+  [[nodiscard]] Lsn replaced() const { return checkpoints_.empty() ? Lsn{} : checkpoints_.back().upto; }
 
-  Message checkpoint_;
-  Lsn base_{};
+  std::vector<Checkpoint> checkpoints_;  // the last few, oldest first
+  std::uint32_t finished_ = 0;           // how many of them are followed by a durable record
+  Lsn base_{};                           // `records_` begin after it, early enough for each of the checkpoints
   Chunked<Message> records_;
   Lsn durable_{};
-  Message writing_;   // a checkpoint that is not on disk yet,
-  Lsn replaces_{};    // for the records up to here,
-  Lsn written_at_{};  // after this one
+  Lsn written_at_{};  // the last record before the newest checkpoint
   Lsn asked_twice_{};
 };
 

@@ -147,5 +147,27 @@ TEST_CASE("a crash may keep or lose a checkpoint that was not yet reported as du
   }
 }
 
+TEST_CASE("a crash may lose background checkpoints and keep the records after them") {
+  for (const std::uint64_t written : {3U, 9U}) {
+    for (std::uint64_t kept = written - 3; kept <= written; ++kept) {
+      SeenJournal journal;
+      for (std::uint64_t index = 1; index <= written; ++index) {
+        journal.append(Message::of(EntryAppended{LogIndex{index}, {}}));
+        Snapshot snapshot;
+        snapshot.last_index = LogIndex{index};
+        journal.write({Message::of(SavedSnapshot{{}, {}, Message::of(snapshot)}), journal.appended()});
+        journal.append(Message::of(Ballot{}));
+        journal.on_durable(journal.appended());
+      }
+      journal.on_restart(LogIndex{kept});
+      reference::Server model;
+      REQUIRE(journal.keep(journal.appended()));
+      REQUIRE(journal.replay(model));
+      CHECK(model.commit.value == kept);
+      CHECK(model.last_index().value == written);
+    }
+  }
+}
+
 }  // namespace
 }  // namespace orrery::raft::reference_test
