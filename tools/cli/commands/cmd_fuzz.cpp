@@ -76,6 +76,7 @@ campaign::CampaignLimits campaign_limits(const FuzzOptions& options) {
   campaign::CampaignLimits limits;
   limits.workers.workers = jobs_of(options.jobs);
   limits.workers.time = seed_time_of(options);
+  limits.workers.allows_slow_runs = options.seed_time.empty();
   limits.workers.memory = options.seed_memory.value_or(4'096) << 20U;
   limits.workers.interrupted = InterruptWatch::interrupted;
   limits.strategy = strategy_of(options.strategy);

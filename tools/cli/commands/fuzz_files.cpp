@@ -156,7 +156,7 @@ void FailureFiles::write_found(campaign::Group& group, bool has_web_page, Consol
 
 std::optional<std::string> FailureFiles::minimized_text(campaign::Group& group, Console& console) const {
   WorkerLimits workers = limits.workers;
-  workers.time = 4 * *shrink_time + diagram_time_limit;
+  workers.set_total_time(4 * *shrink_time + diagram_time_limit);
   // The worker prints its progress, and this process shows each whole line.
   ShrinkProgress progress(console);
   std::string printed;
@@ -188,7 +188,7 @@ void FailureFiles::keep_log(const std::string& text, campaign::Group& group, Con
   if (!campaign::can_be_repeated(group) || !sim::backend_of(*scenarios[group.scenario].system).runs_binaries) return;
   const std::string name = group.id + ".log";
   WorkerLimits workers = limits.workers;
-  workers.time = diagram_time_limit;
+  workers.set_total_time(diagram_time_limit);
   const auto answer = outside(workers, diagram_grace_period, [&]() -> std::string {
     const std::vector<scenario::Scenario> saved =
         scenario::load_scenarios(group.reproduction.file, text, known_systems(console), extended_file);
@@ -211,7 +211,7 @@ void FailureFiles::draw(const std::string& text, campaign::Group& group, Console
   if (!campaign::can_be_repeated(group)) return;
   const std::string name = group.id + ".svg";
   WorkerLimits workers = limits.workers;
-  workers.time = diagram_time_limit;
+  workers.set_total_time(diagram_time_limit);
   const auto answer = outside(workers, diagram_grace_period, [&]() -> std::string {
     try {
       return draw_reproduction(text, known_systems(console), limits.strategy, group, (folder / name).string()) ? "drawn"
@@ -255,7 +255,7 @@ void FailureFiles::explain(const std::string& text, bool has_web_page, campaign:
     return trace::line_of(said);
   };
   WorkerLimits workers = limits.workers;
-  workers.time = diagram_time_limit;
+  workers.set_total_time(diagram_time_limit);
   const auto answer = outside(workers, diagram_grace_period, explained);
   if (!answer || (!answer->death && answer->text.empty())) return;
   std::string why_not = answer->death ? answer->death->how : "";

@@ -2,7 +2,6 @@
 #include "tools/cli/commands/fuzz_options.hpp"
 
 #include <string_view>
-#include <type_traits>
 
 #include <fmt/format.h>
 
@@ -103,7 +102,7 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into) {
   command.flag("--require-sometimes", into.require_sometimes,
                "fail if there is a reachability (`sometimes`) property that no seed reaches");
   command.option("--seed-time TIME", into.seed_time,
-                 "report a hang when a seed uses this much CPU time (default: 60s)");
+                 "report a hang when a seed uses this much CPU time (default: 60s for one simulated second)");
   command.option("--seed-events N", into.seed_events,
                  "report a hang when a seed exceeds this many events (default: 20000000)");
   command.option("--seed-memory MIB", into.seed_memory,
@@ -125,11 +124,7 @@ std::chrono::milliseconds shrink_time_of(const FuzzOptions& options) {
 
 WordList limit_words(const FuzzOptions& options) {
   WordList words;
-  for_limits(options, [&](const char* option, const auto& value) {
-    if constexpr (std::is_same_v<std::decay_t<decltype(value)>, std::string>)
-      if (value == usual_limit) return;
-    add_word(words, option, value);
-  });
+  for_limits(options, [&](const char* option, const auto& value) { add_word(words, option, value); });
   return words;
 }
 

@@ -130,9 +130,14 @@ void Child::pass_on_output() {
 
 void Child::enforce_time_limit() {
   constexpr int sleeping_factor = 10;
+  constexpr Duration progress_min = std::chrono::seconds(1);  // a busy loop can advance the time too, but in tiny steps
   const std::chrono::nanoseconds limit = time_limit();
   if (limit.count() <= 0 || timed_out_) return;
-  if (const std::uint64_t running = task(); running != timed_task_) {
+  const Duration simulated_time = state_->at.now;
+  simulated_time_then_ = std::min(simulated_time_then_, simulated_time);  // a new run may have begun
+  const bool has_progressed = limits_.allows_slow_runs && simulated_time - simulated_time_then_ >= progress_min;
+  if (const std::uint64_t running = task(); running != timed_task_ || has_progressed) {
+    simulated_time_then_ = simulated_time;
     timed_task_ = running;
     task_seen_ = Clock::now();
     cpu_time_then_ = cpu_time_of(pid_);

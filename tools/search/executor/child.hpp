@@ -86,10 +86,11 @@ class Child {
   std::uint64_t output_passed_on_ = 0;
   std::uint64_t output_begin_ = 0;  // for the death record
 
-  // The task that was running at the last update, and the clocks when it was first seen.
+  // The task that was running at the last update, and the clocks when its time limit started.
   std::uint64_t timed_task_ = 0;
   Clock::time_point task_seen_{};
   std::chrono::nanoseconds cpu_time_then_{};
+  Duration simulated_time_then_{};
   bool timed_out_ = false;
 };
 

@@ -36,7 +36,14 @@ struct ProcessLimits {
   bool captures_stdout = false;     ///< stderr is always captured
   bool forwards_signals = false;    ///< the child handles SIGINT, SIGTERM and SIGHUP; otherwise it ignores them
   bool in_process = false;          ///< no child, so that a debugger sees the crash
+  bool allows_slow_runs = false;    ///< `time` restarts whenever simulated time has advanced by a second
   std::function<void(std::string_view)> on_output{};  ///< receives captured output as it is printed
+
+  /// Sets a limit for the whole task, however much progress it makes.
+  void set_total_time(std::chrono::nanoseconds total) {
+    time = total;
+    allows_slow_runs = false;
+  }
 };
 
 /// No limits, and nothing that the code under test prints reaches the terminal.

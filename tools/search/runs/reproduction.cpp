@@ -98,7 +98,8 @@ std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, c
   request.interrupted = InterruptWatch::interrupted;
   request.time_limit = time_limit;
   request.memory = workers.memory;
-  request.run_time = workers.time;
+  const bool may_be_slow = workers.allows_slow_runs && group.outcome != sim::RunOutcome::hang;
+  if (!may_be_slow) request.run_time = workers.time;
   request.progress = progress;
   const Shrunk shrunk = shrink(request);
   const std::string more = fmt::format("; use --shrink-time to allow more than {} s",

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <ctime>
 #include <map>
 #include <stdexcept>
 #include <string>
@@ -135,6 +136,25 @@ TEST_CASE("what counts is the time on the processor: who waits for it is not lat
   auto answers = all_answers(pool);
   CHECK(answers[0].text == "rested");
   CHECK(answers[1].death.value().how == "took longer than 0.35 s");
+}
+
+TEST_CASE("a run whose simulated time advances is slow, and no hang unless the limit is for the whole run") {
+  const auto is_hang = [](bool allows_slow_runs, Duration step) {
+    WorkerLimits all = limits(1);
+    all.time = 200ms;
+    all.allows_slow_runs = allows_slow_runs;
+    all.second_chance = false;
+    WorkerPool pool(all, [step](std::string_view) {
+      for (std::clock_t ticks = 0; ticks < CLOCKS_PER_SEC; ticks = std::clock())
+        sim::whereabouts->now = step * (ticks * 100 / CLOCKS_PER_SEC);
+      return std::string();
+    });
+    pool.submit("run");
+    return all_answers(pool).at(0).death.has_value();
+  };
+  CHECK_FALSE(is_hang(true, 1s));
+  CHECK(is_hang(true, 1ms));
+  CHECK(is_hang(false, 1s));
 }
 
 TEST_CASE("one who eats all memory is out of memory, and the next has all of it") {
