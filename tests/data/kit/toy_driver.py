@@ -5,7 +5,7 @@ import json
 import socket
 import time
 
-from orrery_kit.driver import Driver, FencingToken, Rejected, WatchEvent
+from orrery_kit.driver import Compacted, Driver, FencingToken, Rejected, WatchEvent
 
 FORWARDED = """read write compare_and_set add read_set increment read_counter open_accounts transfer balances transact
                enqueue dequeue append poll release change replica_state maintain check_integrity""".split()
@@ -29,7 +29,9 @@ class Toy(Driver):
 
     def watch(self, revision):
         while True:
-            for event in self.request("events", revision):
+            if isinstance(reply := self.request("events", revision), int):
+                raise Compacted(reply)
+            for event in reply:
                 revision = event[0] + 1
                 yield WatchEvent(*event)
             time.sleep(0.2)

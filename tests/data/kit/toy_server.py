@@ -128,6 +128,7 @@ class Server:
         self.earlier = []  # the database before each write
         self.final_host = socket.gethostbyname("audit")
         self.is_final = False
+        self.withheld = 0  # the last revision that watchers were denied before the final job
 
     def serve(self, host, method, arguments):
         """Returns no bytes for no answer."""
@@ -137,6 +138,14 @@ class Server:
                 self.database = self.earlier[0 if self.bug == "loses-everything" else -1]
         if self.bug in ("freezes", "only-errors") and method != "open_accounts":
             return b"" if self.bug == "freezes" else b'"rejected"'
+        if method == "events" and self.bug in ("late-events", "lost-events", "compacted-events"):
+            if not self.is_final:
+                self.withheld = len(self.database.changes)
+                return b"[]"
+            if self.bug == "compacted-events" and arguments[0] < self.withheld:
+                return b"%d" % self.withheld
+            if self.bug == "lost-events":
+                arguments = [max(arguments[0], self.withheld + 1)]
         before = copy.deepcopy(self.database)
         reply = json.dumps(getattr(self.database, method)(*arguments))
         if vars(before) != vars(self.database):

@@ -94,6 +94,11 @@ class DriverKit(ScenarioRuns):
         violation = self.violates("assert: the final read is served", system("watch", "silent-watch"))
         self.assertIn("went silent", violation["evidence"])
 
+    def test_a_watch_owes_the_events_of_a_silent_period_unless_they_are_compacted(self) -> None:
+        self.violates("assert: watch: no event is missing", system("watch", "lost-events"))
+        self.passes(system("watch", "late-events"))
+        self.passes(system("watch", "compacted-events"))
+
     def test_the_driver_of_redis_cluster_does_not_repeat_a_write(self) -> None:
         needs.program("redis-server")
         needs.file("/usr/lib/python3/dist-packages/redis")

@@ -2,12 +2,15 @@
 
 A watch is a stream and not an operation, so it is checked here, with assertions. Each watcher resumes after the last
 revision that it has seen, and now and then starts afresh at an earlier or a future revision. During the faults a
-stream may stay silent, so the final job checks that one catches up.
+stream may stay silent, so the final job checks that a new one catches up, from the oldest change that no stream has
+delivered. An old stream proves nothing by its silence: its connection may have died with the server.
 """
 
 import contextlib
 import dataclasses
+import json
 import math
+import pathlib
 import random
 import threading
 import time
@@ -19,6 +22,9 @@ from orrery_kit.output import always, print_entry, print_line, sometimes
 from orrery_kit.settings import Settings
 from orrery_kit.workloads import Workload
 
+# The jobs of a simulation share /node, which in an image is not their working directory.
+UNDELIVERED = pathlib.Path("/node" if pathlib.Path("/node").is_dir() else ".") / "undelivered-changes.jsonl"
+
 
 @dataclasses.dataclass
 class Stream:
@@ -28,6 +34,7 @@ class Stream:
     first: int
     last: int
     seen: set[int] = dataclasses.field(default_factory=set)
+    was_compacted: bool = False
 
 
 class Watch(Workload):
@@ -76,9 +83,10 @@ class Watch(Workload):
         self.delete_probability = 0
         if (first := self.write(client)).type != "ok":
             return first
-        stream = Stream(client.next_server, first.result, first.result - 1)
+        start = min([first.result, *self.load_undelivered()])
+        stream = Stream(client.next_server, start, start - 1)
         self.streams.append(stream)
-        threading.Thread(target=self.watch_once, args=(client.settings, stream, math.inf), daemon=True).start()
+        threading.Thread(target=self.catch_up, args=(client.settings, stream), daemon=True).start()
         for _ in range(self.FINAL_CHANGES):
             time.sleep(0.05)
             self.write(client)
@@ -87,7 +95,7 @@ class Watch(Workload):
         deadline = time.monotonic() + min(self.CATCH_UP_SECONDS, client.settings.patience)
         while stream.last < self.acknowledged and time.monotonic() < deadline:
             time.sleep(0.1)
-        self.finish()
+        self.check_streams()
         if stream.last >= self.acknowledged:
             return Outcome("ok")
         return Outcome("fail", error=f"a watch on {stream.server} from revision {stream.first} went silent after "
@@ -132,10 +140,18 @@ class Watch(Workload):
             with contextlib.closing(settings.driver(stream.server, settings.servers)) as driver:
                 self.follow(driver.watch(stream.first), stream, seconds)
         except Compacted as compacted:
+            stream.was_compacted = True
             return compacted.revision
         except Exception as error:
             Client(settings, "watch", "watcher").note(error)
         return self.next_start(stream)
+
+    def catch_up(self, settings: Settings, stream: Stream) -> None:
+        """Skips the revisions that have been compacted. The final job compacts no further ones."""
+        revision = self.watch_once(settings, stream, math.inf)
+        if stream.was_compacted:
+            stream.first, stream.last = revision + 1, revision
+            self.watch_once(settings, stream, math.inf)
 
     def keep_watching(self, settings: Settings) -> None:
         """A stream to a partitioned server just stays silent, which is one of the cases to test."""
@@ -146,7 +162,21 @@ class Watch(Workload):
             revision = self.watch_once(settings, stream, random.expovariate(1 / self.mean_stream_seconds))
             time.sleep(0.1)
 
+    def load_undelivered(self) -> list[int]:
+        """Records the changes that the load has left to the final job, and returns their revisions."""
+        lines = UNDELIVERED.read_text().splitlines() if UNDELIVERED.exists() else []
+        events = [WatchEvent(**json.loads(line)) for line in lines]
+        for event in events:
+            self.record(event)
+        return [event.revision for event in events]
+
     def finish(self) -> None:
+        self.check_streams()
+        undelivered = set(self.changes).difference(*(stream.seen for stream in self.streams))
+        with UNDELIVERED.open("a") as file:
+            file.writelines(json.dumps(vars(self.changes[revision])) + "\n" for revision in sorted(undelivered))
+
+    def check_streams(self) -> None:
         revisions = sorted(self.changes)
         # A missing first event comes last, because it is the more common bug and would hide the other.
         for name, is_first in (("no event is missing", False), ("the event at the start revision is delivered", True)):
