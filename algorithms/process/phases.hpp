@@ -25,13 +25,19 @@ class Phases {
     NodeId node = no_node;
     std::string evidence;
   };
+  /// A period in which a liveness property was false, and after which it was not seen to be true again.
+  struct Outage {
+    Overdue failure;
+    Duration from{};
+    Duration until{};
+  };
   struct Requests {
     std::vector<NodeId> wake{};  ///< these get the timer NodeMachine::disk_answers at once
     std::optional<Overdue> overdue{};
   };
 
   virtual ~Phases() = default;
-  /// Whether the run has jobs or readiness checks. If not, only finish() and check_whole_run() are called.
+  /// Whether the run has jobs or readiness checks. If not, only finish() and the functions after it are called.
   [[nodiscard]] virtual bool is_active() const = 0;
   /// Called after every event, and at next_time().
   [[nodiscard]] virtual Requests advance(const WorldView& world, const Progress& progress) = 0;
@@ -45,6 +51,8 @@ class Phases {
   [[nodiscard]] virtual std::optional<Overdue> finish(const WorldView& world, Duration now) = 0;
   /// Called after finish(), or instead of it if the scenario's "stop" ends the run, unless there is a violation.
   [[nodiscard]] virtual std::optional<Overdue> check_whole_run() = 0;
+  /// Called last. An outage is a violation if its part after the faults exceeds the property's time limit.
+  [[nodiscard]] virtual std::vector<Outage> outages(const WorldView&) const { return {}; }
 };
 
 }  // namespace orrery

@@ -19,6 +19,7 @@ programs_sources = files(
   'checks/record_reader.cpp',
   'checks/record_syntax.cpp',
   'checks/run_notes.cpp',
+  'checks/unflushed_assertions.cpp',
   'clients/client.cpp',
   'clients/client_history.cpp',
   'clients/operations.cpp',

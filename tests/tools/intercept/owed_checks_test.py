@@ -36,6 +36,18 @@ class OwedChecks(ImageRuns):
     def test_a_final_check_does_not_excuse_a_driver_that_was_never_answered(self) -> None:
         self.violates("programs.answers", {"nodes": {"n1": SILENT}, "drivers": {"d": ASKS}, "final": {"f": "true"}})
 
+    def test_a_driver_that_times_out_is_unanswered_but_one_that_only_sends_is_not(self) -> None:
+        def repeating(count: int, step: str) -> dict:
+            code = ("import select, socket, time\ndef connect(): return socket.create_connection(('n1', 7000))\n"
+                    f"s = connect()\nfor _ in range({count}): s.send(b'?'); {step}")
+            return {"nodes": {"n1": SILENT}, "drivers": {"d": "python3 -S d.py"}, "files": {"d.py": code}}
+
+        wait = "select.select([s], [], [], 1)"
+        self.violates("programs.answers", repeating(99, wait))
+        self.violates("programs.answers", repeating(2, f"{wait}; s.close(); s = connect()"))
+        for system in (repeating(1, wait), repeating(5, "time.sleep(1); select.select([s], [], [], 0.001)")):
+            self.assertIn("d sent data, but never got an answer", self.passes(system)["warnings"])
+
     def test_a_driver_that_hangs_fails_a_generated_scenario(self) -> None:
         self.call("new", "p", "--programs", "n1=sleep 999", "--driver", "d=sleep 999", status=0)
         self.assertIn("programs.jobs_finish", self.call("run", "p", status=1))

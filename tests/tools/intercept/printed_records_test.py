@@ -121,6 +121,20 @@ class PrintedRecords(ScenarioRuns):
                 subprocess.run([*compiler, "-xc", "-"], input=C_PROGRAM, text=True, cwd=self.directory, check=True)
                 self.check_both({"nodes": {"n1": "exec {cwd}/a.out"}})
 
+    def test_a_failed_assertion_in_any_other_buffer_gets_a_warning(self) -> None:
+        needs.program("c++")
+        needs.program("perl")
+        source = ("#include <iostream>\n#include <unistd.h>\nint main(int, char** words) {"
+                  " std::ios::sync_with_stdio(false); std::cout << words[1] << '\\n'; sleep(99); }")
+        subprocess.run(["c++", "-xc++", "-"], input=source, text=True, cwd=self.directory, check=True)
+        python = "python3 -S -c 'import io, sys, time; out = %s; print(sys.argv[1], file=out); time.sleep(99)' \"$R\""
+        for command in ('{cwd}/a.out "$R"', python % 'open(1, "w")', python % "io.TextIOWrapper(sys.stdout.buffer)",
+                        '(echo "$R"; sleep 99) | grep . | cat', "perl -le 'print shift; sleep 99' \"$R\" | cat"):
+            for holds in ("false", "true"):
+                with self.subTest(command, holds=holds):
+                    system = {"nodes": {"n1": command}, "environment": {"R": RECORD.replace("HOLDS", holds)}}
+                    self.assertEqual("in a buffer" in str(self.passes(system).get("warnings")), holds == "false")
+
     def test_threads_that_print_in_pieces_do_not_mix_their_lines(self) -> None:
         self.check_both({"nodes": {"n1": "exec python3 -S app.py"}, "files": {"app.py": THREADS}})
 

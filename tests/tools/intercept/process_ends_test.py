@@ -23,8 +23,18 @@ CRASHES = {
     "ruby --disable-gems -e 'raise \"no card\"'": "no card",
     "printf 'loading... '; echo 'panic: no room'; exit 2": "panic: no room",
     "python3 -S -c 'raise OSError(\"long\" + \"\\n.\" * 20)'": "OSError: long",
+    "python3 -S -c 'int(\"x\")' 2>&1 | sed 's/^/[app] /'": "ValueError",
+    "perl -e 'die \"no card\"'": "no card",
+    "perl -e 'open(F, \"missing\") or die \"no file: $!\"'": "no file",
     "kill -ABRT $$": "killed by SIGABRT",
 }
+RICH_TRACEBACK = """╭─── Traceback (most recent call last) ───╮
+│ /app/a.py:3 in <module>                 │
+│                                         │
+│ ❱ 3 int("x")                            │
+╰─────────────────────────────────────────╯
+ValueError: invalid literal
+"""
 WORKER = "sh -c 'sleep 2; kill -SEGV $$'; sleep 99"
 STOP = {"budget": "none", "faults": [{"at": "2s", "terminate": "n1", "for": "1s"}]}
 
@@ -90,8 +100,41 @@ class ProcessEnds(ScenarioRuns):
         self.passes(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')\n"
                             "logging.os.system('false')"))
         for code in ("import socket; socket.create_connection(('127.0.0.1', 1))",
-                     "import threading; threading.Timer(99, print).start(); int('x')"):
+                     "import threading, traceback\nthreading.Timer(99, print).start()\n"
+                     "try: int('x')\nexcept ValueError: traceback.print_exc()"):
             self.assertIn("reached the top of a script", str(self.passes(running(code))["warnings"]))
+
+    def test_the_main_thread_must_not_die_while_others_live(self) -> None:
+        needs.that(sys.version_info < (3, 13), "a Python that prints tracebacks in C")
+        code = "import threading; threading.Timer(99, print).start(); raise ConnectionError(1)"
+        for script in ("a.py", f"-c '{code}'"):
+            self.violates(NO_CRASH, {"nodes": {"n1": f"exec python3 -S {script}"}, "files": {"a.py": code}})
+
+    def test_a_decorated_traceback_counts_only_if_something_has_died(self) -> None:
+        script = "python3 -S -c 'print(open(\"text\").read()); raise SystemExit(%d)'"
+        self.violates(NO_CRASH, {**once(script % 1), "files": {"text": RICH_TRACEBACK}})
+        self.passes({**once(script % 0), "files": {"text": RICH_TRACEBACK}})
+        prefixed = "python3 -S -c 'import logging, threading\n%s' 2>&1 | sed 's/^/app: /'"
+        self.violates(NO_CRASH, once(prefixed % "threading.Thread(target=int, args=\"x\").start()"))
+        self.passes(once(prefixed % "try: [][1]\nexcept IndexError: logging.exception(0); raise SystemExit(1)"))
+
+    def test_a_warning_of_perl_is_no_crash(self) -> None:
+        for rest in ("exit 1", "sleep 1; exit 2"):
+            self.passes(once(f"perl -e 'warn \"no card\"; {rest}'"))
+
+    def test_a_panic_has_a_stack_or_ends_its_process(self) -> None:
+        self.passes(once("echo 'panic: false'; echo 'fatal error: none'; /bin/false; sleep 1; exit 2"))
+        self.violates(NO_CRASH, once("printf 'panic: false\\n\\ngoroutine 1 [running]:\\n'; sleep 99"))
+
+    def test_a_probe_may_assert_if_the_command_waits_for_it_or_it_is_expected(self) -> None:
+        def running(command: str, **options: object) -> dict:
+            return {"nodes": {"n1": command}, "files": {"a.py": "import os; assert os.path.exists('up')"}, **options}
+
+        self.passes(running("until python3 -S a.py; do sleep 1; touch up; done; sleep 99"))
+        self.passes(running("sleep 1; touch up; sleep 99", ready={"n1": "python3 -S a.py"}))
+        self.passes(running("while sleep 4; do python3 -S a.py; done", expected_ends="a[.]py"))
+        self.violates(NO_CRASH, running("until python3 -S a.py; do sleep 1; done"))
+        self.violates(NO_CRASH, running("until true; do sleep 1; done; python3 -S a.py; sleep 99"))
 
     def test_a_job_that_succeeds_may_still_have_crashed(self) -> None:
         self.violates(NO_CRASH, {"nodes": {"n1": "sleep 99"}, "final": {"audit": "echo 'a.c:1:2: runtime error: x'"}})

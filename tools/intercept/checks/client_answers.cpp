@@ -1,5 +1,8 @@
 // An ordinary node may wait for a long time on purpose, as a worker does in BLPOP, so only requests that it gives up or
 // that fail count against it. A driver's request also counts while it is open.
+//
+// On the wire, a request that is sent again looks like a stream that needs no answer. The difference is that the driver
+// has blocked in between, to read from a connection.
 #include "tools/intercept/checks/client_answers.hpp"
 
 #include <algorithm>
@@ -10,11 +13,16 @@
 
 #include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/nodes/facts.hpp"
+#include "tools/intercept/nodes/node.hpp"
 
 namespace orrery::programs {
 namespace {
 
 constexpr std::uint32_t failures_to_count = 3;
+/// Enough for a driver that no fault has reached. A single timeout may be due to a lost packet.
+constexpr std::uint32_t timeouts_to_count = 2;
+/// Failures that are closer together are one burst.
+constexpr Duration shortest_outage = std::chrono::seconds(1);
 /// A client that closes its connection sooner did not wait for an answer.
 constexpr Duration shortest_timeout = std::chrono::milliseconds(50);
 /// A client that has been idle for longer has stopped asking.
@@ -46,6 +54,7 @@ void ClientAnswers::follow(const Step& step) {
     if (!segment->by_opener) received(step, *segment);
   const auto asker = askers_.find(step.node);
   if (asker != askers_.end() && step.kind == EventKind::start) asker->second.connections.clear();
+  if (asker != askers_.end()) measure_waits(step.now, asker->second);
   for (const Effect& effect : step.effects) {
     if (const auto* const observed = std::get_if<Observe>(&effect)) printed(step.node, observed->fact);
     if (const auto* const send = std::get_if<Send>(&effect))
@@ -54,6 +63,23 @@ void ClientAnswers::follow(const Step& step) {
   }
   if (const Face* const face = step.after.get<Face>(); face != nullptr && askers_.contains(step.node))
     askers_.at(step.node).runs = face->runs;
+  if (is_driver(step.node) && askers_.contains(step.node)) begin_waits(step, askers_.at(step.node));
+}
+
+void ClientAnswers::measure_waits(Duration now, Asker& asker) {
+  for (auto& [key, request] : asker.connections)
+    if (now - request.blocked_since.value_or(now) >= shortest_timeout) request.was_awaited = asker.has_awaited = true;
+}
+
+void ClientAnswers::begin_waits(const Step& step, Asker& asker) const {
+  if (!asker.was_answered && is_disturbed(step.world, step.node)) asker.was_disturbed = true;
+  const Node* const node = step.process.as<Node>();
+  const bool is_blocked =
+      node != nullptr && !step.world.parted(step.node, step.node) && node->is_blocked_on_connection();
+  for (auto& [key, request] : asker.connections) {
+    const bool is_awaited = is_blocked && request.is_open && request.sent >= asker.last_activity;
+    request.blocked_since = is_awaited ? std::optional(request.blocked_since.value_or(step.now)) : std::nullopt;
+  }
 }
 
 void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
@@ -68,6 +94,8 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   Request& request = found->second;
   if (const std::uint64_t end = segment.first + segment.bytes.size();
       !segment.bytes.empty() && end > request.stream_end) {
+    if (request.is_open && request.was_awaited) fail(step, fmt::format("{} did not answer", step.world.name(to)));
+    asker.has_sent_data = true;
     request = {.sent = step.now, .stream_end = end, .received_end = request.received_end};
     asker.last_activity = step.now;
   }
@@ -128,7 +156,9 @@ void ClientAnswers::fail(const Step& step, std::string reason) {
   asker.was_refused = false;
   asker.last_activity = step.now;
   asker.reason = std::move(reason);
-  if (!is_disturbed(step.world, step.node) && asker.failures++ == 0) asker.first_failure = step.now;
+  if (is_disturbed(step.world, step.node)) return;
+  if (asker.failures++ == 0) asker.first_failure = step.now;
+  asker.last_failure = step.now;
 }
 
 std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const {
@@ -166,9 +196,10 @@ std::string ClientAnswers::why_not(const WorldView& world, Duration now) const {
 std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& world, Duration now) const {
   for (const auto& [node, asker] : askers_) {
     if (asker.was_answered || !is_client(node)) continue;
-    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.first_failure >= std::chrono::seconds(1) &&
+    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.first_failure >= shortest_outage &&
                                                  now - asker.last_activity <= longest_pause);
-    if (asker.failures >= failures_to_count && kept_asking)
+    const std::uint32_t enough = asker.has_awaited && !asker.was_disturbed ? timeouts_to_count : failures_to_count;
+    if (asker.failures >= enough && kept_asking)
       return {{answers_property, node,
                fmt::format("{} never got an answer: {} requests failed while no fault was active; most recently, {}",
                            world.name(node), asker.failures, asker.reason)}};
@@ -180,6 +211,31 @@ std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& wo
                              world.name(key.first), print_duration(request.sent))}};
   }
   return std::nullopt;
+}
+
+std::vector<Phases::Outage> ClientAnswers::outages(const WorldView& world) const {
+  std::vector<Phases::Outage> all;
+  for (const auto& [node, asker] : askers_) {
+    if (!asker.was_answered || !is_client(node) || asker.failures < failures_to_count ||
+        asker.last_failure - asker.first_failure < shortest_outage)
+      continue;
+    std::string evidence = fmt::format("{} got no more answers: {} requests failed from {} to {}; most recently, {}",
+                                       world.name(node), asker.failures, print_duration(asker.first_failure),
+                                       print_duration(asker.last_failure), asker.reason);
+    all.push_back({{answers_property, node, std::move(evidence)}, asker.first_failure, asker.last_failure});
+  }
+  return all;
+}
+
+std::vector<std::string> ClientAnswers::warnings(const WorldView& world) const {
+  std::vector<std::string> all;
+  for (const auto& [node, asker] : askers_)
+    if (is_driver(node) && asker.has_sent_data && !asker.was_answered)
+      all.push_back(fmt::format("{} sent data, but never got an answer", world.name(node)));
+  for (const Phases::Outage& outage : outages(world))
+    all.push_back(fmt::format("the last requests of {} all failed, so it never saw the servers recover",
+                              world.name(outage.failure.node)));
+  return all;
 }
 
 }  // namespace orrery::programs

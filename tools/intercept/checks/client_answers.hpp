@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "algorithms/process/phases.hpp"
 #include "tools/intercept/linux/net/segment.hpp"
@@ -37,6 +38,10 @@ class ClientAnswers {
   [[nodiscard]] std::string why_not(const WorldView& world, Duration now) const;
   /// At the end of a run: a client that kept asking in the absence of faults, and never got a single answer.
   [[nodiscard]] std::optional<Phases::Overdue> never_answered(const WorldView& world, Duration now) const;
+  /// At the end of a run: the clients that were answered at first, and whose later requests all failed.
+  [[nodiscard]] std::vector<Phases::Outage> outages(const WorldView& world) const;
+  /// At the end of a run: the clients that were left without an answer, whether or not that proves a failure.
+  [[nodiscard]] std::vector<std::string> warnings(const WorldView& world) const;
 
  private:
   struct Request {
@@ -45,15 +50,21 @@ class ClientAnswers {
     bool is_open = true;             // it waits for an answer
     bool is_one_way = false;         // the client closed its side right after sending
     std::uint64_t received_end = 0;  // how much of the server's stream has arrived
+    std::optional<Duration> blocked_since{};  // while a driver does nothing but wait for the answer
+    bool was_awaited = false;                 // in that way, and for long enough to be a timeout
   };
   struct Asker {
     std::map<std::pair<NodeId, std::uint32_t>, Request> connections;  // by server and number
     bool was_answered = false;
+    bool has_sent_data = false;
+    bool has_awaited = false;    // some request; see Request::was_awaited
+    bool was_disturbed = false;  // before its first answer
     bool runs = true;
     std::uint32_t failures = 0;  // since the last answer, not counting those during faults
     bool last_failed = false;
     bool was_refused = false;  // the last failure was that of a connection attempt
     Duration first_failure{};
+    Duration last_failure{};
     Duration last_activity{};
     std::optional<std::uint32_t> reconnects;  // since its last history entry, if that was an `info`
     Duration last_connect{};
@@ -64,6 +75,9 @@ class ClientAnswers {
   [[nodiscard]] bool is_driver(NodeId node) const;
   [[nodiscard]] bool is_client(NodeId node) const;
   [[nodiscard]] bool is_disturbed(const WorldView& world, NodeId client) const;
+  /// These two measure how long a driver blocks for an answer. Call them before and after the rest of a step.
+  static void measure_waits(Duration now, Asker& asker);
+  void begin_waits(const Step& step, Asker& asker) const;
   void sent(const Step& step, NodeId to, const Segment& segment);
   void received(const Step& step, const Segment& segment);
   void printed(NodeId node, const Message& fact);

@@ -11,6 +11,10 @@ namespace orrery::programs {
 namespace {
 
 constexpr std::size_t exception_size_max = 400;
+constexpr std::string_view traceback_heading = "Traceback (most recent call last):";
+/// Up to Python 3.12, the interpreter writes the parts of a line one by one. The modules `traceback` and `logging` need
+/// one write for a line, and print() needs two.
+constexpr std::uint32_t interpreter_writes_min = 3;
 
 bool has_any_part(std::string_view line, std::initializer_list<std::string_view> parts) {
   return std::ranges::any_of(parts, [&](std::string_view part) { return line.find(part) != std::string_view::npos; });
@@ -41,6 +45,16 @@ bool is_chain_heading(std::string_view line) {
   return has_any_prefix(line, {"During handling of the above exception", "The above exception was the direct"});
 }
 
+bool is_error_log(std::string_view line) { return has_any_part(line, {"ERROR", "WARNING", "CRITICAL"}); }
+
+bool is_top_level_frame(std::string_view line) {
+  return has_any_part(line, {" in <module>", " in _run_module_as_main"});
+}
+
+std::string_view from_column(std::string_view line, std::size_t column) {
+  return line.substr(std::min(column, line.size()));
+}
+
 bool is_python_mistake(std::string_view line) {
   return has_any_prefix(line, {"AttributeError", "IndexError", "KeyError", "NameError", "RecursionError", "TypeError",
                                "UnboundLocalError", "ZeroDivisionError"});
@@ -54,10 +68,15 @@ bool is_programming_error(std::string_view exception) {
          (is_python_mistake(exception) && exception != "TypeError: fetch failed");
 }
 
-void ExceptionWatch::add(std::string_view line, bool follows_in_write) {
+void ExceptionWatch::add(std::string_view line, bool follows_in_write, std::uint32_t writes) {
   if (line.empty()) return;
   if (!is_indented(line)) ++lines_since_top_level_;
+  // A line that is not indented may be another thread's, but `python -c` has no source lines to go by.
+  if (writes >= interpreter_writes_min && (is_indented(line) || frame_.starts_with("File \"<string>")))
+    is_by_interpreter_ = true;
   add_python(without_group_margin(line), follows_in_write);
+  if (decorated_ && !add_decorated(*decorated_, line)) decorated_.reset();
+  begin_decorated(line, follows_in_write);
   add_ruby(line);
   add_javascript_or_java(line);
 }
@@ -66,6 +85,42 @@ std::optional<ExceptionWatch::Exception> ExceptionWatch::take_last_words() {
   constexpr std::uint32_t lines_of_exit_handlers_max = 32;
   if (lines_since_top_level_ > lines_of_exit_handlers_max) return std::nullopt;
   return std::exchange(top_level_, std::nullopt);
+}
+
+/// Perl prints `no such card at app.pl line 3.`
+std::optional<ExceptionWatch::Exception> ExceptionWatch::perl_message() const {
+  const std::size_t place = previous_.rfind(" at ");
+  if (previous_.find(" line ", place) == std::string::npos || !previous_.ends_with('.') ||
+      !sim::is_digit(previous_[previous_.size() - 2]))
+    return std::nullopt;
+  return Exception{previous_, ""};
+}
+
+void ExceptionWatch::begin_decorated(std::string_view line, bool follows_in_write) {
+  if (line.starts_with("╭─") && has_any_part(line, {" Traceback "}) && !follows_in_write) decorated_ = Decorated{};
+  if (!line.ends_with(traceback_heading) || line == traceback_heading || is_indented(line)) return;
+  const std::size_t prefix_size = line.size() - traceback_heading.size();
+  const std::string_view before = from_column(previous_, prefix_size);
+  if (!is_error_log(before)) decorated_ = Decorated{prefix_size, is_death_heading(before)};
+}
+
+/// A filter or a logger has hidden how the lines were written, so the type of the exception proves nothing here.
+bool ExceptionWatch::add_decorated(Decorated& traceback, std::string_view line) {
+  line = from_column(line, traceback.prefix_size);
+  if (line.starts_with("  File \"") || (line.starts_with("│ ") && !line.starts_with("│  "))) {
+    if (traceback.frame.empty()) traceback.is_top_level = is_top_level_frame(line);
+    if (has_any_part(line, {" in "})) traceback.frame = excerpt_of(sim::trimmed(line, "│ "), exception_size_max);
+  }
+  if (traceback.frame.empty()) return false;
+  if (line.empty() || has_any_prefix(line, {" ", "│", "╰"})) return true;
+  const Exception exception{excerpt_of(line, exception_size_max), traceback.frame};
+  if (line == "KeyboardInterrupt") return false;
+  if (traceback.has_ended_thread && !found_) found_ = exception;
+  if (traceback.is_top_level) {
+    top_level_ = exception;
+    lines_since_top_level_ = 0;
+  }
+  return false;
 }
 
 /// Ruby prints ``app.rb:3:in `charge': no such card (KeyError)``.
@@ -82,14 +137,14 @@ void ExceptionWatch::add_ruby(std::string_view line) {
 
 void ExceptionWatch::add_python(std::string_view line, bool follows_in_write) {
   constexpr std::uint32_t heading_lines_max = 2;
-  if (line.ends_with("Traceback (most recent call last):")) {
+  if (line.ends_with(traceback_heading)) {
     if (lines_since_catcher_ > heading_lines_max) catcher_ = Catcher::unknown;
     is_in_traceback_ = true;
-    if (!is_chain_heading(previous_))
-      is_logged_ = follows_in_write && has_any_part(previous_, {"ERROR", "WARNING", "CRITICAL"});
+    is_top_level_ = is_by_interpreter_ = false;
+    if (!is_chain_heading(previous_)) is_logged_ = follows_in_write && is_error_log(previous_);
     frame_.clear();
   } else if (is_in_traceback_ && line.starts_with("  File \"")) {
-    if (frame_.empty()) is_top_level_ = has_any_part(line, {", in <module>", ", in _run_module_as_main"});
+    if (frame_.empty()) is_top_level_ = is_top_level_frame(line);
     if (is_top_level_ && !is_logged_ && catcher_ == Catcher::unknown)
       catcher_ = Catcher::framework;  // the interpreter, or the script's outermost handler
     frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
@@ -111,7 +166,7 @@ void ExceptionWatch::end_traceback(std::string_view line) {
   is_in_traceback_ = false;
   const bool is_stop_signal = line == "KeyboardInterrupt";
   if (is_top_level_ && !is_logged_ && !is_stop_signal) {
-    top_level_ = {excerpt_of(line, exception_size_max), frame_};
+    top_level_ = {excerpt_of(line, exception_size_max), frame_, is_by_interpreter_};
     lines_since_top_level_ = 0;
   }
   last_catcher_ = std::exchange(catcher_, Catcher::unknown);

@@ -1,4 +1,4 @@
-// Recognizes uncaught exceptions of Python, Node.js, Ruby and the JVM in a program's output.
+// Recognizes uncaught exceptions of Python, Node.js, Ruby, Perl and the JVM in a program's output.
 //
 // Correct programs also log stack traces, most of all while faults are injected, and a web framework answers a timeout
 // in a handler with status 500. An exception of any type therefore counts only if the runtime says that it ended a
@@ -21,10 +21,11 @@ class ExceptionWatch {
   struct Exception {
     std::string text;      ///< its type and message
     std::string location;  ///< where it was thrown; may be empty
+    bool has_ended_main_thread = false;  ///< for certain, even if other threads keep the process alive
   };
 
-  /// `follows_in_write`: it was written together with the line before it.
-  void add(std::string_view line, bool follows_in_write);
+  /// `follows_in_write`: it was written together with the line before it. `writes`: how many the line took.
+  void add(std::string_view line, bool follows_in_write, std::uint32_t writes);
   /// The first exception since the last take(). Later lines may still replace it with one that it has caused.
   [[nodiscard]] const std::optional<Exception>& found() const { return found_; }
   [[nodiscard]] std::optional<Exception> take() { return std::exchange(found_, std::nullopt); }
@@ -35,11 +36,24 @@ class ExceptionWatch {
   [[nodiscard]] const Exception* new_at_top_level() const {
     return top_level_ && lines_since_top_level_ == 0 ? &*top_level_ : nullptr;
   }
+  /// The last message, if it has the form of Perl's `die`. `warn` prints the same, but the process goes on.
+  [[nodiscard]] std::optional<Exception> perl_message() const;
 
  private:
   /// Where the exception of a Python traceback ended up.
   enum class Catcher : std::uint8_t { unknown, framework, nobody };
 
+  /// A Python traceback in the box that `rich` draws, or with a prefix on each line.
+  struct Decorated {
+    std::size_t prefix_size = 0;  // 0: in a box
+    bool has_ended_thread = false;
+    bool is_top_level = false;
+    std::string frame{};
+  };
+
+  void begin_decorated(std::string_view line, bool follows_in_write);
+  /// Returns whether the traceback goes on.
+  [[nodiscard]] bool add_decorated(Decorated& traceback, std::string_view line);
   void add_python(std::string_view line, bool follows_in_write);
   void end_traceback(std::string_view line);
   void add_ruby(std::string_view line);
@@ -47,9 +61,11 @@ class ExceptionWatch {
 
   std::optional<Exception> found_;
   std::optional<Exception> top_level_;
+  std::optional<Decorated> decorated_;
   std::uint32_t lines_since_top_level_ = 0;
   bool is_top_level_ = false;  // the last traceback
   bool is_logged_ = false;     // likewise: it was written with a log line, as by logging.exception()
+  bool is_by_interpreter_ = false;  // likewise: no handler has printed it
   Catcher catcher_ = Catcher::unknown;
   Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback
   std::uint32_t lines_since_catcher_ = 0;

@@ -19,14 +19,18 @@ namespace {
 constexpr Duration time_to_die = std::chrono::milliseconds(100);
 constexpr Duration time_to_clean_up = std::chrono::seconds(5);
 
-/// Recognizes the crash reports of Go, Rust, the JVM and the sanitizers. The process may survive one, or be the child
-/// of a process that does.
+/// The first line of Go's crash reports.
+bool is_panic_line(std::string_view line) {
+  constexpr std::string_view fatal = "fatal error: ";  // Go continues in lower case, unlike other tools
+  return line.starts_with("panic: ") || (line.starts_with(fatal) && line.substr(fatal.size()) >= "a");
+}
+
+/// Recognizes the crash reports of net/http, Rust, the JVM and the sanitizers. The process may survive one, or be the
+/// child of a process that does.
 bool is_report(std::string_view line) {
   const auto has = [&](std::string_view part) { return line.find(part) != std::string_view::npos; };
-  constexpr std::string_view fatal = "fatal error: ";            // Go continues in lower case, unlike other tools
   const std::size_t undefined = line.find(": runtime error: ");  // after FILE:LINE:COLUMN, or the client of net/http
-  return line.starts_with("panic: ") || (line.starts_with(fatal) && line.substr(fatal.size()) >= "a") ||
-         (line.starts_with("thread '") && has(" panicked at ")) ||
+  return (line.starts_with("thread '") && has(" panicked at ")) ||
          line.starts_with("# A fatal error has been detected") ||
          (has("Sanitizer: ") && (has("ERROR: ") || has("WARNING: "))) ||
          (undefined > 0 && undefined < line.size() &&
@@ -48,7 +52,8 @@ bool is_crash_signal(int signal) {
 
 /// The first line about an exception of Python, the JVM or Node.js.
 bool begins_exception(std::string_view line) {
-  return line.starts_with("Traceback (most") || line.starts_with("Exception in thread ") || sim::trimmed(line) == "^";
+  return line.find("Traceback (most") != std::string_view::npos || line.starts_with("Exception in thread ") ||
+         sim::trimmed(line) == "^";
 }
 
 bool is_interpreter(std::string_view name) {
@@ -61,6 +66,27 @@ bool mentions_network_error(std::string_view line) {
                              "timed out",         "ETIMEDOUT",       "TimeoutError",
                              "HTTP Error 5",      "not connect"};
   return std::ranges::any_of(parts, [&](const char* part) { return line.find(part) != std::string_view::npos; });
+}
+
+/// The script of a Python frame as a command names it: `File "/app/ping.py", line 3` gives `ping.py`.
+std::string_view script_of(std::string_view frame) {
+  frame = frame.substr(0, frame.rfind('"'));
+  frame.remove_prefix(frame.find_last_of("/\"") + 1);
+  return frame == "<string>" ? "assert " : frame;
+}
+
+/// Whether the command is like `until SCRIPT; do ...; done; MORE`. Without MORE, the loop restarts a server instead.
+bool waits_for_script(std::string_view command, std::string_view script) {
+  constexpr std::size_t none = std::string_view::npos;
+  for (const std::string_view keyword : {"until ", "while ! "})
+    for (std::size_t loop = command.find(keyword); loop != none; loop = command.find(keyword, loop + 1)) {
+      const std::size_t body = std::min(command.find("; do", loop), command.find("\ndo", loop));
+      const std::size_t end = command.find("done", body);
+      if (script.empty() || end == none || command.find(script, loop) > body) continue;
+      const std::string_view rest = sim::trimmed(command.substr(end + std::strlen("done")), " ;\n'\"");
+      if (!rest.empty() && !rest.starts_with("& ")) return true;
+    }
+  return false;
 }
 
 }  // namespace
@@ -90,12 +116,26 @@ ProcessEnds::ProcessEnds(const Config& config, NodeId node, RunNotes& notes)
 
 bool ProcessEnds::is_expected(const std::string& end) const { return expected_ && expected_->match(end); }
 
+bool ProcessEnds::is_expected(const ExceptionWatch::Exception& exception) const {
+  return is_expected(exception.text) || (!exception.location.empty() && is_expected(exception.location));
+}
+
+bool ProcessEnds::has_lost_main_thread() const {
+  return suspicions_.at_top_level && suspicions_.at_top_level->has_ended_main_thread && !suspicions_.has_exited;
+}
+
+void ProcessEnds::confirm_panic(Monotonic now) {
+  if (now >= panic_.expires || suspicions_.crashed) return;
+  suspicions_.crashed = {std::exchange(panic_, {}).text, true};
+  report_by(now, {});
+}
+
 Message ProcessEnds::crash() const {
   if (suspicions_.crashed) return Message::of(*suspicions_.crashed);
-  const auto& exception =
-      exceptions_.found() || !suspicions_.has_exited ? exceptions_.found() : suspicions_.at_top_level;
-  return exception && !is_expected(exception->text) ? Message::of(Uncaught{exception->text, exception->location})
-                                                    : Message();
+  const bool was_fatal = suspicions_.has_exited || has_lost_main_thread();
+  const auto& exception = exceptions_.found() || !was_fatal ? exceptions_.found() : suspicions_.at_top_level;
+  return exception && !is_expected(*exception) ? Message::of(Uncaught{exception->text, exception->location})
+                                               : Message();
 }
 
 bool ProcessEnds::is_network_error(const Message& cause, Monotonic now) const {
@@ -108,8 +148,12 @@ bool ProcessEnds::is_network_error(const Message& cause, Monotonic now) const {
 /// Scripts run programs that are meant to fail: `until python3 ping.py; do sleep 1; done`, or a driver's `... || true`.
 bool ProcessEnds::may_be_probe(Monotonic now) const {
   const bool is_job = config_.plans.at(node_).kind != NodeKind::server;
-  return suspicions_.has_exited && !suspicions_.crashed &&
-         (is_network_error(crash(), now) || (is_job && !exceptions_.found()));
+  if (!suspicions_.has_exited || suspicions_.crashed) return false;
+  if (is_network_error(crash(), now)) return true;
+  const auto& exception = exceptions_.found();
+  if (!exception) return is_job;
+  return exception->text.starts_with("AssertionError") &&
+         waits_for_script(config_.own.at(node_).run, script_of(exception->location));
 }
 
 void ProcessEnds::report_by(Monotonic now, Duration delay) {
@@ -126,7 +170,7 @@ void ProcessEnds::forget_crash() {
 
 void ProcessEnds::dismiss_with_warning() {
   const auto& exception = exceptions_.found() ? exceptions_.found() : suspicions_.at_top_level;
-  if (exception && !is_expected(exception->text))
+  if (exception && !is_expected(*exception))
     notes_.warn(
         fmt::format("an exception reached the top of a script on {}: {}", name_, signature_of_line(exception->text)));
   forget_crash();
@@ -140,6 +184,7 @@ void ProcessEnds::report_crash(Context& context) {
 
 void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
   last_writer_ = line.writer.process;
+  last_line_at_ = now;
   const std::string text(without_progress(without_colors(line.text)));
   if (begins_exception(text)) {
     if (suspicions_.is_probe) dismiss_with_warning();
@@ -149,19 +194,25 @@ void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
   if (is_expected(text)) {
     expected_until_ = now + time_to_die;
     if (suspicions_.crashed && suspicions_.crashed->line.ends_with(':')) suspicions_.crashed.reset();  // Rust's heading
+  } else if (is_panic_line(text)) {
+    panic_ = {excerpt_of(text, 1000), line.writer.process, now + time_to_die};
+  } else if (text.starts_with("goroutine ") && text.ends_with("]:")) {
+    confirm_panic(now);
   } else if (!suspicions_.crashed && is_report(text)) {
     suspicions_.crashed = {excerpt_of(text, 1000), true};
     return report_by(now, {});
   }
   if (config_.talks) return;
-  exceptions_.add(text, line.follows_in_write);
+  // The exit status of a command that runs beside the node's own is checked elsewhere.
+  exceptions_.add(text, line.follows_in_write, line.writer.command == 0 ? line.writes : 1);
   suspicions_.has_exited = suspicions_.has_exited || script_failed_at_ == now;
-  if (exceptions_.found() && is_expected(exceptions_.found()->text)) static_cast<void>(exceptions_.take());
+  if (exceptions_.found() && is_expected(*exceptions_.found())) static_cast<void>(exceptions_.take());
   if (const auto* const exception = exceptions_.new_at_top_level()) suspicions_.at_top_level = *exception;
-  report_by(now, time_to_die);
+  report_by(now, has_lost_main_thread() && !exceptions_.found() ? time_to_clean_up : time_to_die);
 }
 
 void ProcessEnds::add_process(const FailedProcess& process, Monotonic now) {
+  if (process.own_id == panic_.process && (process.signal == 0 || is_crash_signal(process.signal))) confirm_panic(now);
   if (config_.talks || suspicions_.crashed) return;
   if (process.status == 1 && process.command == 0) {
     const bool has_printed = process.own_id == last_writer_;
@@ -170,6 +221,11 @@ void ProcessEnds::add_process(const FailedProcess& process, Monotonic now) {
       script_failed_at_ = now;
     else if (auto last_words = exceptions_.take_last_words())
       suspicions_.at_top_level = std::move(last_words);
+    suspicions_.has_exited = true;
+  } else if (process.signal == 0 && process.command == 0) {  // Perl's `die` exits with errno, or with 255
+    auto message = exceptions_.perl_message();
+    if (!message || process.own_id != last_writer_ || now >= last_line_at_ + time_to_die) return;
+    suspicions_.at_top_level = std::move(message);
     suspicions_.has_exited = true;
   } else if (is_crash_signal(process.signal) && (process.signal != SIGABRT || now >= expected_until_)) {
     std::string end = fmt::format("{} was killed by SIG{}", without_colors(process.name), sigabbrev_np(process.signal));

@@ -48,11 +48,21 @@ class ProcessEnds {
   struct Suspicions {
     std::optional<ProcessCrashed> crashed;
     std::optional<ExceptionWatch::Exception> at_top_level;
-    bool has_exited = false;  // the process that threw it, with status 1
+    bool has_exited = false;  // the process that threw it
     bool is_probe = false;
     Monotonic due = Monotonic::max();
   };
 
+  /// A line such as `panic: ...`. It is a crash if the stacks of goroutines follow, or if its process fails.
+  struct PanicLine {
+    std::string text;
+    int process = 0;
+    Monotonic expires{};  // by then, one of the two has to happen
+  };
+
+  void confirm_panic(Monotonic now);
+  /// Whether the main thread of a process has died of an exception, and the process has not exited yet.
+  [[nodiscard]] bool has_lost_main_thread() const;
   /// An Uncaught or a ProcessCrashed; empty if there is none that the scenario does not expect.
   [[nodiscard]] Message crash() const;
   /// Whether an exception that has ended a process other than the node's is only worth a warning.
@@ -64,6 +74,7 @@ class ProcessEnds {
   void dismiss_with_warning();
   void warn_of_exit(const Exit& exit);
   [[nodiscard]] bool is_expected(const std::string& end) const;
+  [[nodiscard]] bool is_expected(const ExceptionWatch::Exception& exception) const;
 
   const Config& config_;
   NodeId node_;
@@ -72,6 +83,8 @@ class ProcessEnds {
   std::optional<LinePattern> expected_;
   ExceptionWatch exceptions_;
   Suspicions suspicions_;
+  PanicLine panic_;
+  Monotonic last_line_at_{};
   std::optional<Monotonic> script_failed_at_;  // without a line of its own: its output may go through a pipeline
   int last_writer_ = 0;                        // the process that printed the last line
   Monotonic expected_until_{};                 // an expected line or signal also excuses the abort or exit that follows

@@ -40,6 +40,7 @@ class Coordinator final : public Phases {
   [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
   [[nodiscard]] std::optional<Overdue> finish(const WorldView& world, Duration now) override;
   [[nodiscard]] std::optional<Overdue> check_whole_run() override { return check_at_end(); }
+  [[nodiscard]] std::vector<Outage> outages(const WorldView& world) const override { return answers_.outages(world); }
   /// Whether the faults have healed and the drivers have ended. Never true in a run without final checks.
   [[nodiscard]] bool is_test_over() const { return phase_ > Phase::test; }
 

@@ -10,7 +10,9 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <poll.h>
 
+#include "tools/intercept/linux/net/tcp_socket.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
 namespace orrery::programs {
@@ -30,6 +32,14 @@ class ContextRandomness final : public Picker {
  private:
   Context& context_;
 };
+
+bool only_reads_connection(const std::unique_ptr<Thread>& thread) {
+  if (thread->state != Thread::State::blocked || thread->process->threads.size() != 1 || thread->wait.files.size() != 1)
+    return false;
+  const Wait::Watch& watch = thread->wait.files.front();
+  const auto* const socket = watch.file->as<TcpSocket>();
+  return socket != nullptr && !socket->is_listening() && (watch.events & POLLIN) != 0;
+}
 
 }  // namespace
 
@@ -77,6 +87,7 @@ void Node::start(Context& context) {
 void Node::stop(Context& context) {
   ContextRandomness random(context);
   output_.ends().report_crash(context);
+  warn_of_unflushed_assertions(context.self());
   for (Send& last : machine_.crash(Lose::nothing, random)) context.send_now(last.to, std::move(last.message));
   has_program_ = face_.runs = false;
   context.cancel_timer(next_turn);
@@ -166,6 +177,11 @@ std::vector<std::uint16_t> Node::ports() const {
 bool Node::is_reachable_at(std::uint16_t port) const {
   return std::ranges::any_of(machine_.listeners(),
                              [&](const Endpoint& each) { return each.port == port && !each.address.is_loopback(); });
+}
+
+bool Node::is_blocked_on_connection() const {
+  return face_.runs && machine_.has_program() &&
+         std::ranges::any_of(machine_.program().kernel().processes.threads(), only_reads_connection);
 }
 
 void Node::tell_facts(Context& context) {

@@ -51,10 +51,15 @@ class Node final : public Process {
   [[nodiscard]] std::vector<std::uint16_t> ports() const;
   /// Whether other nodes can connect to the port.
   [[nodiscard]] bool is_reachable_at(std::uint16_t port) const;
+  /// Whether a process with a single thread waits for data on one TCP connection, and on nothing else.
+  [[nodiscard]] bool is_blocked_on_connection() const;
   /// What its threads wait for, if it is deadlocked; otherwise empty.
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
   [[nodiscard]] bool is_inside_record() const {
     return face_.runs && output_.is_inside_record(machine_.program().streams());
+  }
+  void warn_of_unflushed_assertions(NodeId self) const {
+    if (face_.runs) output_.warn_of_unflushed_assertions(self, machine_.program());
   }
   [[nodiscard]] bool has_had_fault() const { return machine_.has_had_fault(); }
   [[nodiscard]] bool has_unreported_crash() const { return output_.ends().crash_due() != Monotonic::max(); }

@@ -11,6 +11,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/intercept/checks/assertion_lines.hpp"
 #include "tools/intercept/checks/record_syntax.hpp"
+#include "tools/intercept/checks/unflushed_assertions.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
@@ -67,11 +68,21 @@ bool NodeOutput::is_inside_record(StandardStreams& streams) const {
          reader_.is_inside_record(streams.sdk().unfinished_texts());
 }
 
+void NodeOutput::warn_of_unflushed_assertions(NodeId node, Program& program) const {
+  if (config_.talks) return;
+  for (const std::string& name : failed_assertions_in_memory(program.kernel().processes))
+    if (!failed_assertions_.contains(name))
+      notes_.warn(fmt::format(R"({} may have the failed assertion "{}" in a buffer, where it was not checked; )"
+                              "flush the output after each line",
+                              config_.names[node.value], excerpt_of(name, 100)));
+}
+
 void NodeOutput::add_records(Context& context, const RecordReader::Records& records) {
   for (const PrintedRecord& record : records) {
     if (record.kind == PrintedRecord::Kind::history_entry) operations_.take(context, record);
     if (config_.talks) continue;
     if (std::optional<Asserted> assertion = assertion_in(record)) context.observe(*std::move(assertion));
+    if (reports_failure(record.fields)) failed_assertions_.insert(name_in(record.fields, "name"));
     has_completed_setup_ = has_completed_setup_ || completes_setup(record);
   }
 }

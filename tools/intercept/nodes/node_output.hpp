@@ -1,6 +1,7 @@
 // Turns what one start of a node's command prints into facts: patterns, history entries, assertions and crashes.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ class NodeOutput {
   [[nodiscard]] bool has_completed_setup() const { return has_completed_setup_; }
   /// Whether a program has printed only the start of a record.
   [[nodiscard]] bool is_inside_record(StandardStreams& streams) const;
+  /// Call before the program is killed, which discards its buffers.
+  void warn_of_unflushed_assertions(NodeId node, Program& program) const;
 
   [[nodiscard]] ProcessEnds& ends() { return ends_; }
   [[nodiscard]] const ProcessEnds& ends() const { return ends_; }
@@ -46,6 +49,7 @@ class NodeOutput {
   PrintedOperations operations_;
   RecordReader reader_;
   ProcessEnds ends_;
+  std::set<std::string> failed_assertions_;  // the names of those that were printed
   bool has_completed_setup_ = false;
 };
 

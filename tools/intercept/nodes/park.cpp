@@ -156,6 +156,9 @@ Machine* Park::machine(NodeId node) {
 
 void Park::warn_of_unfinished_work(const WorldView& world) {
   for (const std::string& warning : coordinator_.tests().warnings()) notes_.warn(warning);
+  for (const std::string& warning : answers_.warnings(world)) notes_.warn(warning);
+  for (const auto& [node, each] : machines_)
+    if (world.up(node) && each.has_program()) world.process(node).as<Node>()->warn_of_unflushed_assertions(node);
   for (const auto& [node, each] : machines_)
     if (world.up(node) && each.has_program() && world.process(node).as<Node>()->is_inside_record())
       notes_.warn(

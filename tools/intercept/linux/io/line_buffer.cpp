@@ -22,12 +22,12 @@ void LineBuffer::add(const LineWriter& writer, std::string_view bytes, const Wri
   if (line.was_ended && bytes.starts_with('\n')) bytes.remove_prefix(1);
   const std::size_t earlier_lines = lines_.size();
   for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos; bytes.remove_prefix(end + 1))
-    lines_.push_back(
-        {writer, std::exchange(line.text, {}).append(bytes.substr(0, end)), lines_.size() > earlier_lines});
+    lines_.push_back({writer, std::exchange(line.text, {}).append(bytes.substr(0, end)), lines_.size() > earlier_lines,
+                      std::exchange(line.writes, 0) + 1});
   line.text += bytes;
   if (!line.text.empty())
     unfinished_[writer] = {std::move(line.text), line.has_new_brace || bytes.find('}') != std::string_view::npos, false,
-                           is_buffered};
+                           is_buffered, line.writes + 1};
 }
 
 void LineBuffer::end(const WriterTest& has_ended) {

@@ -26,6 +26,7 @@ struct WrittenLine {
   LineWriter writer;
   std::string text;
   bool follows_in_write = false;  ///< the same write has ended the line before it
+  std::uint32_t writes = 1;       ///< how many it took
 };
 
 class LineBuffer {
@@ -56,6 +57,7 @@ class LineBuffer {
     bool has_new_brace = false;  // since the last end_if_whole()
     bool was_ended = false;      // by end_if_whole(), so a newline that follows adds no empty line
     bool is_buffered = false;    // the last write emptied a full buffer, whose rest any thread may write
+    std::uint32_t writes = 0;
   };
 
   std::size_t capacity_;
