@@ -6,6 +6,7 @@ root=$(CDPATH='' cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
 # shellcheck disable=SC2034  # the package lists are for the scripts that source this file
 packages_base=(g++ meson ninja-build pkg-config python3 libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev
   zlib1g-dev libyaml-dev libpcre2-dev libnghttp2-dev libarchive-dev liblua5.1-0-dev graphviz fonts-liberation
+  poppler-utils  # joins the pages of a PDF
   fonts-dejavu-core)  # for the ticks and crosses of diagrams
 # shellcheck disable=SC2034
 packages_test=(doctest-dev git python3-jsonschema python3-yaml)

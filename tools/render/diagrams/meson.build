@@ -9,6 +9,7 @@ diagrams_sources = files(
   'causality.cpp',
   'cdf_axis.cpp',
   'circle.cpp',
+  'combine.cpp',
   'difference.cpp',
   'filter.cpp',
   'frame.cpp',

@@ -1,4 +1,4 @@
-// Runs neato directly, without a shell. Its input and output are files in memory.
+// Runs neato and pdfunite directly, without a shell. Their input and output are files in memory.
 #include "tools/render/diagrams/render.hpp"
 
 #include <array>
@@ -18,6 +18,7 @@
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/render/diagrams/combine.hpp"
 
 extern char** environ;
 
@@ -25,6 +26,9 @@ namespace orrery::diagrams {
 namespace {
 
 namespace fs = std::filesystem;
+
+// In points, at two pixels each. Many image viewers cannot show more than 16,384 pixels.
+constexpr double kStackedBitmapHeightMax = 8192;
 
 // An in-memory file for a child process to read or write, so that a full disk cannot affect the exchange.
 class MemoryFile {
@@ -68,8 +72,9 @@ void write_text(const std::string& path, const std::string& text) {
   }
 }
 
-// Runs a program found on PATH. Returns its wait status. Throws RenderError if it does not start.
-int run(std::vector<std::string> words, const MemoryFile& in, const MemoryFile& out, const MemoryFile& errors) {
+// Runs a program found on PATH. Returns its wait status. Throws RenderError, with `hint`, if it does not start.
+int run(std::vector<std::string> words, std::string_view hint, const MemoryFile& in, const MemoryFile& out,
+        const MemoryFile& errors) {
   std::vector<char*> argv;
   argv.reserve(words.size() + 1);
   for (std::string& word : words) argv.push_back(word.data());
@@ -83,8 +88,7 @@ int run(std::vector<std::string> words, const MemoryFile& in, const MemoryFile& 
   const int failed = posix_spawnp(&child, argv[0], &actions, nullptr, argv.data(), environ);
   posix_spawn_file_actions_destroy(&actions);
   if (failed != 0) {
-    throw RenderError(fmt::format("cannot run `{}`: {} (Graphviz draws the diagrams; on Debian: apt install graphviz)",
-                                  words[0], std::generic_category().message(failed)));
+    throw RenderError(fmt::format("cannot run `{}`: {} ({})", words[0], std::generic_category().message(failed), hint));
   }
   int status = 0;
   while (waitpid(child, &status, 0) < 0) {
@@ -113,11 +117,12 @@ bool graphviz_reported_error(const std::string& said) {
 std::string drawn_by_neato(const std::string& dot, const std::string& ending, const std::string& path) {
   std::vector<std::string> words{"neato", "-n2", "-T" + ending.substr(1)};
   if (ending == ".png") words.emplace_back("-Gdpi=144");
+  if (ending == ".pdf") words.emplace_back("-Gmargin=0");  // the default adds half an inch on each side
   const MemoryFile text(dot + "\n// " + tools::escape_xml_line(path) +
                         "\n");  // identifies the diagram for anyone who reads the input
   const MemoryFile image;
   const MemoryFile errors;
-  const int status = run(words, text, image, errors);
+  const int status = run(words, "Graphviz draws the diagrams; on Debian: apt install graphviz", text, image, errors);
   std::string said = errors.text();
   while (!said.empty() && said.back() == '\n') said.pop_back();
   constexpr std::string_view input = "<stdin>";
@@ -127,6 +132,32 @@ std::string drawn_by_neato(const std::string& dot, const std::string& ending, co
   if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || picture.empty() || graphviz_reported_error(said))
     throw RefusedDiagram(path, fmt::format("neato failed: {}", said.empty() ? "it printed no error message" : said));
   return picture;
+}
+
+// One PDF with the pages of these files. Graphviz cannot write more than one page.
+std::string united_pdf(const std::vector<std::string>& paths) {
+  std::vector<std::string> words{"pdfunite"};
+  for (const std::string& path : paths) words.push_back(fs::absolute(path).string());  // never looks like an option
+  words.emplace_back("/dev/stdout");
+  const MemoryFile pdf;
+  const MemoryFile errors;
+  if (run(words, "it joins PDF pages; on Debian: apt install poppler-utils", MemoryFile(), pdf, errors) == 0)
+    return pdf.text();
+  const std::string message = errors.text();
+  throw RenderError("pdfunite failed: " + message.substr(0, message.find('\n')));
+}
+
+// The contents of the file with all figures. `pages` are the files that already hold one figure each.
+std::string combined(const std::vector<Figure>& figures, const std::vector<std::string>& pages, const std::string& path,
+                     bool animated) {
+  const std::string ending = fs::path(path).extension().string();
+  if (ending == ".pdf") return united_pdf(pages);
+  if (ending == ".dot") return stacked_dot(figures);
+  if (ending == ".png") return drawn_by_neato(stacked_dot(figures, kStackedBitmapHeightMax), ending, path);
+  std::vector<WantedSvg> svgs;
+  svgs.reserve(figures.size());
+  for (const Figure& figure : figures) svgs.push_back({figure.dot, figure.alt, path});
+  return animated ? animated_svg(drawn_together(svgs)) : stacked_svg(drawn_together(svgs));
 }
 
 }  // namespace
@@ -192,10 +223,19 @@ std::vector<std::string> page_paths(const std::string& path, std::size_t pages) 
   return paths;
 }
 
-std::vector<std::string> render_all(const std::vector<Figure>& figures, const std::string& path) {
+std::vector<std::string> render_all(const std::vector<Figure>& figures, const std::string& path,
+                                    const CombineOptions& options) {
   check_ending(path);
   std::vector<std::string> paths = page_paths(path, figures.size());
   for (std::size_t i = 0; i < figures.size(); ++i) render(figures[i], paths[i]);
+  if (figures.size() < 2) return paths;
+  try {
+    write_text(path, combined(figures, paths, path, options.animated || figures.front().graph == kStoryboardGraph));
+    paths.push_back(path);
+  } catch (const RenderError& error) {
+    if (!options.warn) throw;
+    options.warn(fmt::format("{} was not written: {}", path, error.what()));
+  }
   return paths;
 }
 

@@ -1,7 +1,9 @@
-// Renders DOT text to an image file. This is the only part of the diagram code that runs a program: Graphviz's `neato`.
+// Renders DOT text to an image file. This is the only part of the diagram code that runs programs: Graphviz's `neato`,
+// and Poppler's `pdfunite`.
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -52,9 +54,16 @@ void render(const std::string& dot, const std::string& path);
 // The same for a figure. An .svg also gets its text description, for screen readers.
 void render(const Figure& figure, const std::string& path);
 
-// Writes each figure: one goes to `path`, of several the first to FILE-1.ENDING and so on. Returns the paths. Throws as
-// render() does.
-std::vector<std::string> render_all(const std::vector<Figure>& figures, const std::string& path);
+struct CombineOptions {
+  bool animated = false;  // the figures are steps of one diagram, so an .svg shows them in turn
+  // If set, a failure to write the combined file is reported here instead of thrown.
+  std::function<void(const std::string& message)> warn{};
+};
+
+// Writes the figures to `path`: as the pages of a PDF, or combined into one image (combine.hpp). If there are several,
+// each also gets its own file, FILE-1.ENDING and so on. Returns the paths written. Throws as render() does.
+std::vector<std::string> render_all(const std::vector<Figure>& figures, const std::string& path,
+                                    const CombineOptions& options = {});
 
 // Where the figures of render_all() go.
 [[nodiscard]] std::vector<std::string> page_paths(const std::string& path, std::size_t pages);

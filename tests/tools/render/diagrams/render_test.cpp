@@ -14,6 +14,7 @@
 #include "tests/support/needs.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
 #include "tools/render/diagrams/canvas.hpp"
+#include "tools/render/diagrams/combine.hpp"
 
 namespace orrery::diagrams::render_test {
 namespace {
@@ -67,9 +68,62 @@ TEST_CASE("several figures are numbered files, and an SVG says what is to be see
   CHECK(figure.alt.find("n1 stops") != std::string::npos);
   figure.alt = "a < b & c";
   const std::vector<std::string> paths = render_all({figure, figure}, folder.file("a.b.svg"));
-  CHECK(paths == std::vector<std::string>{folder.file("a.b-1.svg"), folder.file("a.b-2.svg")});
+  CHECK(paths == std::vector<std::string>{folder.file("a.b-1.svg"), folder.file("a.b-2.svg"), folder.file("a.b.svg")});
   CHECK(tests::text_of(paths[1]).find("<desc>a &lt; b &amp; c</desc>") != std::string::npos);
   CHECK(render_all({figure}, folder.file("one.dot")) == std::vector<std::string>{folder.file("one.dot")});
+}
+
+std::vector<Figure> numbered_pages(int count) {
+  std::vector<Figure> figures;
+  for (int page = 1; page <= count; ++page) {
+    Canvas canvas;
+    canvas.text({50, 50}, "page " + std::to_string(page), {.color = "#000000"});
+    figures.push_back(page_of(canvas, "g", {300, 150}, theme(ThemeName::light), ""));
+  }
+  return figures;
+}
+
+TEST_CASE("a PDF has one page per figure, with the figure's size") {
+  NEEDS(need::program("neato"));
+  NEEDS(need::program("pdfunite"));
+  const Folder folder;
+  render_all(numbered_pages(3), folder.file("a.pdf"));
+  CHECK(tests::occurrences(tests::text_of(folder.file("a.pdf")), "/MediaBox [0 0 300 150 ]") == 3);
+  CHECK(folder.files() == 4);
+}
+
+TEST_CASE("an SVG stacks pages and animates steps") {
+  NEEDS(need::program("neato"));
+  const Folder folder;
+  render_all(numbered_pages(3), folder.file("pages.svg"));
+  const std::string pages = tests::text_of(folder.file("pages.svg"));
+  CHECK(tests::has(pages, R"(viewBox="0 0 400.00 600.00")"));
+  CHECK(tests::occurrences(pages, ">page ") == 3);
+  CHECK(tests::occurrences(pages, "<?xml") == 1);
+  CHECK_FALSE(tests::has(pages, "animation"));
+
+  render_all(numbered_pages(3), folder.file("steps.svg"), {.animated = true});
+  const std::string steps = tests::text_of(folder.file("steps.svg"));
+  CHECK(tests::has(steps, R"(viewBox="0 0 400.00 200.00")"));
+  CHECK(tests::has(steps, "prefers-reduced-motion"));
+  CHECK(tests::occurrences(steps, R"(visibility="hidden")") == 2);
+  CHECK(tests::has(steps, R"(visibility="visible" style="animation-delay: 6s")"));
+}
+
+TEST_CASE("a stack that would be too tall says how many figures it shows") {
+  CHECK(tests::occurrences(stacked_dot(numbered_pages(5)), "\"page ") == 5);
+  const std::string limited = stacked_dot(numbered_pages(5), 400);
+  CHECK(tests::occurrences(limited, "\"page ") == 2);
+  CHECK(tests::has(limited, "Showing 2 of 5 figures"));
+}
+
+TEST_CASE("the numbered files are kept if the combined file cannot be written") {
+  const Folder folder;
+  fs::create_directory(folder.file("a.dot"));
+  std::string warning;
+  const CombineOptions options{.warn = [&](const std::string& message) { warning = message; }};
+  CHECK(render_all(numbered_pages(2), folder.file("a.dot"), options).size() == 2);
+  CHECK(tests::has(warning, "a.dot was not written"));
 }
 
 TEST_CASE("what Graphviz says is an error, and leaves nothing behind") {
