@@ -22,6 +22,7 @@ runners += {'tools': [files(
   'cli/read_results_test.cpp',
   'cli/run_test.cpp',
   'cli/show_test.cpp',
+  'cli/storyboard_test.cpp',
   'cli/streams_test.cpp',
   'cli/validate_test.cpp',
   'fatal.cpp',

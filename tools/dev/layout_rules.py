@@ -70,7 +70,8 @@ CORE = ("base", "render", "search", "sdk", "cli")
 COMPONENTS = {
     "base": Component("console, input files", (), ("console", "input", "scaffold")),
     "render": Component("diagrams, exports", ("base",),
-                        ("traffic", "diagrams", "diagrams/requests", "diagrams/views", "exports", "html")),
+                        ("traffic", "diagrams", "diagrams/requests", "diagrams/storyboard", "diagrams/views",
+                         "exports", "html")),
     "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render"),
                         ("executor", "campaign", "shrink", "reports", "runs", "why", "explore")),
     "sdk": Component("the installed library", ()),

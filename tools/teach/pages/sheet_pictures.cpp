@@ -108,6 +108,8 @@ ViewOptions options_until(const Recording& seen, const Drawing& drawing, TraceTi
   options.to = end;
   if (is_space_time(*drawing.view))
     options.from = start_with(seen.story, options, end, messages);
+  else if (drawing.view->name == "storyboard")
+    options.from = end;  // a single frame
   else if (options.from && end - *options.from < end / kLeastPart)
     options.from.reset();
   return options;

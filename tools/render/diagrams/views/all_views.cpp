@@ -56,7 +56,7 @@ std::vector<Figure> foot_below(const SweepResults& results, const ViewOptions& o
   return figures;
 }
 
-constexpr std::array<View, 19> kViews{{
+constexpr std::array<View, 20> kViews{{
     {.name = "space-time",
      .help = "a space-time diagram: nodes side by side, time running downward, messages as arrows",
      .takes = " from to time messages pages build nodes only packets ",
@@ -77,6 +77,11 @@ constexpr std::array<View, 19> kViews{{
      .help = "two runs side by side, at the point where they diverge",
      .takes = " from to time messages nodes only ",
      .compare = with_foot<draw_divergence>},
+    {.name = "storyboard",
+     .help =
+         "the cluster at each key event, one frame each: roles, votes, messages, partitions, logs, locks and the ring",
+     .takes = " from to event pages build nodes packets ",
+     .draw = decoded<draw_storyboard>},
     {.name = "log",
      .help = "the contents of each node's log at a few points in time",
      .takes = " from to pages build nodes ",

@@ -12,6 +12,7 @@ namespace orrery::diagrams {
 [[nodiscard]] std::vector<Figure> draw_requests(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_past(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_cone(const Recording& recording, const ViewOptions& options);
+[[nodiscard]] std::vector<Figure> draw_storyboard(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_log(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_timeline(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_lock(const Recording& recording, const ViewOptions& options);

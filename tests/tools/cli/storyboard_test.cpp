@@ -1,0 +1,158 @@
+// Storyboards of the standard lessons show their point, and those of the shipped scenarios have no layout defects.
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "tests/support/needs.hpp"
+#include "tests/tools/program.hpp"
+#include "tests/tools/render/diagrams/page_check.hpp"
+#include "tests/tools/render/diagrams/traces.hpp"
+#include "tools/search/runs/picture_runs.hpp"
+
+namespace orrery::tools::storyboard_test {
+namespace {
+
+using diagrams::Figure;
+using diagrams::PageSize;
+using diagrams::tests::has;
+using diagrams::tests::written;
+
+constexpr diagrams::TraceTime ms = 1'000'000;
+
+diagrams::Recording record(const std::string& target, const std::vector<std::string>& settings = {}) {
+  std::istringstream in;
+  std::ostringstream out;
+  Console console{in, out, out, {catalog().begin(), catalog().end()}};
+  Overrides overrides;
+  overrides.set = settings;
+  DrawingWords words;
+  words.view = "storyboard";
+  return picture_runs(load_all({{target}, overrides, {}}, console), words, overrides, {}, console, 10'000)
+      .subjects.front()
+      .recording;
+}
+
+std::vector<Figure> draw(const diagrams::Recording& recording,
+                         const diagrams::ViewOptions& options = {.size = PageSize::slide}) {
+  std::vector<Figure> frames = diagrams::find_view("storyboard")->draw(recording, options);
+  for (const Figure& frame : frames) {
+    const std::vector<std::string> faults = diagrams::tests::faults_of_page(frame, options.size);
+    if (!faults.empty()) FAIL_CHECK(recording.trace.header.file << ": " << faults.front() << ": " << frame.alt);
+  }
+  return frames;
+}
+
+std::vector<Figure> lesson(const std::string& name) { return draw(record("tests/data/storyboard/" + name)); }
+
+Figure frame_with(const std::vector<Figure>& frames, const std::string& sentence) {
+  const auto found = std::ranges::find_if(frames, [&](const Figure& frame) { return has(frame.alt, sentence); });
+  REQUIRE_MESSAGE(found != frames.end(), sentence);
+  return *found;
+}
+
+void check_layout(const std::string& target) {
+  const diagrams::Recording recording = record(target);
+  for (const PageSize size : {PageSize::slide, PageSize::a4, PageSize::column})
+    CHECK_FALSE(draw(recording, {.size = size}).empty());
+}
+
+TEST_CASE("a storyboard of a split vote shows the timers, the tie and the winner") {
+  const auto frames = lesson("split-vote.json");
+  CHECK(written(frames.front(), "timeout in 150 ms") == 2);
+  CHECK(has(frames.front().alt,
+            "S2: follower T0."));  // its timer is reset before it fires, so the trace does not have it
+  const Figure tie = frame_with(frames, "S1 and S4 did not receive enough votes.");
+  CHECK(written(tie, "2 votes") == 2);
+  CHECK(written(tie, "vote T1") == 2);
+  CHECK(written(tie, "no vote T1") == 4);
+  CHECK(written(frame_with(frames, "S1 became leader in term 2."), "leader T2") == 1);
+}
+
+TEST_CASE("a storyboard of a partition shows both leaders, and a wall until it heals") {
+  const auto frames = lesson("old-leader.json");
+  const Figure split = frame_with(frames, "n3 became leader");
+  for (const char* text : {"leader T1", "leader T2", "pending: put x 3"}) CHECK(written(split, text) == 1);
+  CHECK(has(frame_with(frames, "bob completed “put x 8”").dot, "// partition"));
+  CHECK_FALSE(has(frame_with(frames, "The partition healed.").dot, "// partition"));
+}
+
+TEST_CASE("a storyboard draws no wall for a single cut link") {
+  const auto frames =
+      draw(record("tests/data/storyboard/split-vote.json", {R"(faults=[{"at": "1ms", "cut": "S1->S4"}])"}));
+  const Figure cut = frame_with(frames, "drop messages from S1 to S4");
+  CHECK(written(cut, "cut one way") == 1);
+  CHECK_FALSE(has(cut.dot, "// partition"));
+}
+
+TEST_CASE("a storyboard does not show a restarted leader in its old role") {
+  CHECK(has(frame_with(draw(record("scenarios/raft/leader-crash.json")), "n3 restarted").alt, "n3: follower"));
+}
+
+TEST_CASE("a storyboard shows a note when it has come true") {
+  const auto frames = lesson("log-repair.json");
+  CHECK(written(frame_with(frames, "L wins term 8"), "leader T8") == 1);
+  CHECK(written(frame_with(frames, "Every log now matches"), "8") == 7 + 1);  // in each log, and as an index
+}
+
+TEST_CASE("a storyboard shows a lock's holder and queue beside what clients believe") {
+  const auto herd = lesson("herd.json#watch-all");
+  for (const char* client : {"c1", "c2", "c5"}) CHECK(written(frame_with(herd, "c1 releases the lock"), client) == 2);
+  CHECK(has(herd.back().alt, "Violation of lock.no_herd"));
+  const Figure stale = frame_with(lesson("fencing.json"), "granted L to Client_2");
+  CHECK(has(stale.alt, "Client_1: holder, paused, believes: holds L, token 33"));
+  CHECK(written(stale, "Client_1") == 1);
+  CHECK(written(stale, "Client_2") == 2);
+}
+
+TEST_CASE("a storyboard of a ring counts all keys, not the sample") {
+  const auto frames = lesson("ring-leave.json");
+  CHECK(written(frames.front(), "C: 156 keys") == 1);
+  CHECK(written(frame_with(frames, "updated the ring"), "B: 506 keys (was 350)") == 1);
+}
+
+TEST_CASE("a storyboard of a failover reaches the promotion") {
+  const Figure promotion = frame_with(lesson("failover.json"), "db2 changed from replica to primary");
+  CHECK(written(promotion, "crashed") == 1);
+  CHECK(written(promotion, "db1: dead") == 3);
+}
+
+TEST_CASE("a storyboard of 50 nodes shows the leader and counts the omitted nodes") {
+  const Figure frame =
+      frame_with(draw(record("tests/data/storyboard/old-leader.json", {"system.nodes=50"})), "became leader");
+  CHECK(has(frame.alt, ": leader T"));
+  CHECK(has(frame.dot, "not drawn: 42 nodes"));
+}
+
+TEST_CASE("options choose the frames of a storyboard") {
+  const diagrams::Recording run = record("tests/data/storyboard/old-leader.json");
+  CHECK(draw(run, {.pages = 4}).size() == 4);
+  CHECK(has(draw(run).front().note, "events omitted"));
+  CHECK(draw(run, {.pages = 1000}).front().note.empty());
+  CHECK(draw(run, {.from = 900 * ms, .to = 900 * ms}).size() == 1);
+  CHECK(draw(run, {.event = 101}).size() == 1);
+  CHECK_THROWS_AS(draw(run, {.event = 1'000'000}), std::invalid_argument);
+  CHECK_THROWS_AS(draw(run, {.nodes = {"nobody"}}), std::invalid_argument);
+}
+
+TEST_CASE("storyboards of some shipped scenarios have no layout defects") {
+  for (const char* name :
+       {"raft/figure-8", "raft/joint-consensus-vs-one-shot", "locking/redlock-restart", "locking/deadlock-two-locks",
+        "cluster/swim-suspicion-refute", "cluster/fence-fails", "hashing/ring-join-leave"})
+    check_layout(std::string("scenarios/") + name + ".json");
+}
+
+TEST_CASE("storyboards of all shipped lessons have no layout defects") {
+  NEEDS(need::variable("ORRERY_SLOW_TESTS"));
+  for (const char* directory : {"raft", "locking", "cluster", "hashing", "keyspace", "transactions", "echo"})
+    for (const auto& entry :
+         std::filesystem::recursive_directory_iterator(std::filesystem::path("scenarios") / directory))
+      if (entry.path().extension() == ".json") CHECK_NOTHROW(check_layout(entry.path().string()));
+}
+
+}  // namespace
+}  // namespace orrery::tools::storyboard_test
