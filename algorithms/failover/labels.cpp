@@ -1,7 +1,9 @@
-// Labels say which epoch and whom; what happens all the time stays silent.
+// Labels say which epoch and whom; facts that occur all the time have none.
 #include "algorithms/failover/labels.hpp"
 
+#include <algorithm>
 #include <string>
+#include <string_view>
 
 #include <fmt/format.h>
 
@@ -19,67 +21,87 @@
 namespace orrery::failover {
 namespace {
 
+std::string spaced(std::string_view name) {
+  std::string words(name);
+  std::replace(words.begin(), words.end(), '_', ' ');
+  return words;
+}
+
 std::string silent(const Message&) { return {}; }
 std::string label_ship(const Message& m) {
   const auto& ship = *m.as<Ship>();
-  if (ship.entries.empty()) return {};
+  if (ship.entries.empty()) return "heartbeat";
   return fmt::format("{} {} from {}", ship.entries.size(), ship.entries.size() == 1 ? "entry" : "entries",
                      ship.prev_index.value + 1);
 }
 std::string label_ship_reply(const Message& m) {
   const auto& reply = *m.as<ShipReply>();
-  return reply.ok ? fmt::format("has {}", reply.index.value) : fmt::format("no, after {}", reply.index.value);
+  return reply.ok ? fmt::format("ack {}", reply.index.value)
+                  : fmt::format("rejected, resend after {}", reply.index.value);
 }
 std::string label_request(const Message& m) { return kv::command_text(m.as<kv::Request>()->command); }
 std::string label_answer(const Message& m) {
   const auto& answer = *m.as<Answer>();
-  return answer.status == AnswerStatus::done ? kv::result_text(answer.result) : std::string(name_of(answer.status));
+  if (answer.status != AnswerStatus::done) return "rejected: " + spaced(name_of(answer.status));
+  const std::string result = kv::result_text(answer.result);
+  return result.empty() ? "ok" : "ok " + result;
 }
 std::string label_ask(const Message& m) { return fmt::format("vote in epoch {}?", m.as<AskVote>()->epoch.value); }
 std::string label_vote(const Message& m) { return m.as<Vote>()->granted ? "vote" : "no vote"; }
 std::string label_configure(const Message& m) {
-  return fmt::format("epoch {} v{}", m.as<Configure>()->config.epoch.value, m.as<Configure>()->config.version);
+  return fmt::format("config v{1} of epoch {0}", m.as<Configure>()->config.epoch.value,
+                     m.as<Configure>()->config.version);
 }
 std::string label_promote(const Message& m) {
-  return fmt::format("lead epoch {}", m.as<Promote>()->config.epoch.value);
+  return fmt::format("promote, epoch {}", m.as<Promote>()->config.epoch.value);
 }
 std::string label_announce(const Message& m) {
   return fmt::format("primary of epoch {}", m.as<Announce>()->epoch.value);
 }
-/// What the monitors' log gets; its heartbeats stay silent.
+/// What the monitors' log gets.
 std::string label_append(const Message& m) {
   const auto& entries = m.as<raft::AppendEntries>()->entries;
   const auto* request = entries.empty() ? nullptr : entries.back().command.as<kv::Request>();
-  if (request == nullptr) return {};
+  if (request == nullptr) return entries.empty() ? "heartbeat" : "log entry";
   if (const auto* open = request->command.as<OpenEpoch>()) return fmt::format("opens epoch {}", open->epoch.value);
   return label_configure(request->command);
 }
-std::string label_fence(const Message& m) { return fmt::format("fence below {}", m.as<FenceOrder>()->epoch.value); }
+std::string label_fence(const Message& m) { return fmt::format("fence epochs < {}", m.as<FenceOrder>()->epoch.value); }
+std::string label_outgoing(const Message&) { return "reply"; }
+std::string label_beat(const Message&) { return "heartbeat"; }
+std::string label_ack(const Message&) { return "ack"; }
+std::string label_hello(const Message&) { return "gossip"; }
+std::string label_configured(const Message&) { return "config saved"; }
+std::string label_hand_over(const Message&) { return "hand over"; }
+std::string label_handed_over(const Message&) { return "handed over"; }
+std::string label_transfer_order(const Message&) { return "switch primary"; }
+std::string label_fence_report(const Message&) { return "fenced"; }
+std::string label_power_off(const Message&) { return "you are fenced"; }
 
 std::string label_belief(const Message& m) { return std::string(name_of(m.as<BeliefChanged>()->belief)); }
-std::string label_agreed(const Message& m) { return fmt::format("{} agree", m.as<Agreed>()->monitors); }
+std::string label_agreed(const Message& m) { return fmt::format("{} agree: primary down", m.as<Agreed>()->monitors); }
 std::string label_elected(const Message& m) {
   return fmt::format("coordinates epoch {}", m.as<Elected>()->epoch.value);
 }
-std::string label_fencing(const Message&) { return "fences"; }
+std::string label_fencing(const Message&) { return "starts fencing"; }
 std::string label_fenced(const Message& m) { return m.as<FencingEnded>()->done ? "fenced" : "fence failed"; }
 std::string label_catching_up(const Message&) { return "catches up"; }
 std::string label_took_over(const Message& m) {
   return fmt::format("primary of epoch {}", m.as<TookOver>()->epoch.value);
 }
 std::string label_abdicated(const Message& m) {
-  return fmt::format("no primary ({})", name_of(m.as<Abdicated>()->cause));
+  return fmt::format("steps down ({})", spaced(name_of(m.as<Abdicated>()->cause)));
 }
 std::string label_discarded(const Message& m) {
   const auto& cut = *m.as<Discarded>();
-  return fmt::format("cuts {} to {}, {} acknowledged", cut.from.value, cut.upto.value, cut.acknowledged);
+  return fmt::format("truncates {}..{}, {} acknowledged", cut.from.value, cut.upto.value, cut.acknowledged);
 }
 std::string label_lost_disk(const Message&) { return "lost its disk"; }
-std::string label_regained(const Message&) { return "has all again"; }
-std::string label_blocked(const Message&) { return "kept back"; }
-std::string label_recovery(const Message&) { return "too soon"; }
-std::string label_failed_back(const Message&) { return "back"; }
-std::string label_transferred(const Message&) { return "as asked"; }
+std::string label_regained(const Message&) { return "caught up"; }
+std::string label_blocked(const Message&) { return "reply blocked"; }
+std::string label_recovery(const Message&) { return "failover delayed"; }
+std::string label_failed_back(const Message&) { return "failback"; }
+std::string label_transferred(const Message&) { return "planned failover"; }
 
 std::optional<LogExtent> log_extent(const FaceBox& box) {
   const auto* face = box.get<NodeFace>();
@@ -107,39 +129,41 @@ std::vector<MessageSpec> message_specs() {
       {&type_of<kv::Request>(), 0, false, label_request,
        "a client's request to a node, with a serial number that retries reuse"},
       {&type_of<Answer>(), 0, true, label_answer, "the result of an operation, or a redirect to the primary"},
-      {&type_of<Outgoing>(), 0, true, silent,
+      {&type_of<Outgoing>(), 0, true, label_outgoing,
        "a node's response on its way through the fencing controller, which can block it"},
-      {&type_of<NodeBeat>(), 1, false, silent, "a node's heartbeat to every monitor, with its log position"},
-      {&type_of<BeatAck>(), 1, true, silent, "a monitor acknowledges a heartbeat and renews the lease"},
-      {&type_of<Hello>(), 2, false, silent,
+      {&type_of<NodeBeat>(), 1, false, label_beat, "a node's heartbeat to every monitor, with its log position"},
+      {&type_of<BeatAck>(), 1, true, label_ack, "a monitor acknowledges a heartbeat and renews the lease"},
+      {&type_of<Hello>(), 2, false, label_hello,
        "a monitor sends the others its view of the nodes and the configurations that it has accepted"},
       {&type_of<AskVote>(), 3, false, label_ask, "a monitor requests votes to become the coordinator of an epoch"},
       {&type_of<Vote>(), 3, true, label_vote,
        "a monitor grants or refuses its vote, and includes the newest shard configuration that it knows"},
       {&type_of<Configure>(), 4, false, label_configure,
        "a coordinator or a primary proposes a new configuration to every monitor"},
-      {&type_of<Configured>(), 4, true, silent,
+      {&type_of<Configured>(), 4, true, label_configured,
        "a monitor confirms that it has written the proposed configuration to disk"},
       {&type_of<Promote>(), 5, false, label_promote, "a coordinator makes a node the primary"},
       {&type_of<Announce>(), 5, false, label_announce, "a monitor announces the current primary to the clients"},
-      {&type_of<HandOver>(), 5, false, silent, "a coordinator asks a healthy primary to hand over to another node"},
-      {&type_of<HandedOver>(), 5, true, silent,
+      {&type_of<HandOver>(), 5, false, label_hand_over,
+       "a coordinator asks a healthy primary to hand over to another node"},
+      {&type_of<HandedOver>(), 5, true, label_handed_over,
        "a primary confirms that it has stopped serving and that its successor has its whole log"},
-      {&type_of<TransferOrder>(), 5, false, silent, "an operator asks a monitor to make a node the primary"},
+      {&type_of<TransferOrder>(), 5, false, label_transfer_order,
+       "an operator asks a monitor to make a node the primary"},
       {&type_of<Ship>(), 6, false, label_ship, "a primary ships log entries to a replica, or none as a heartbeat"},
       {&type_of<ShipReply>(), 6, true, label_ship_reply,
        "a replica reports how far the log on its disk matches the primary's"},
       {&type_of<FenceOrder>(), 7, false, label_fence,
        "a coordinator asks a controller to block a node's responses from older epochs"},
-      {&type_of<FenceReport>(), 7, true, silent, "a controller reports that the node is fenced"},
-      {&type_of<PowerOff>(), 7, false, silent,
+      {&type_of<FenceReport>(), 7, true, label_fence_report, "a controller reports that the node is fenced"},
+      {&type_of<PowerOff>(), 7, false, label_power_off,
        "a fencing controller tells its node that the node's responses are now blocked"},
       {&type_of<kv::Reply>(), 8, true, silent, "the result of a request to the monitors' Raft group"},
   };
   for (MessageSpec spec : raft::message_specs()) {
     if (spec.type == &type_of<kv::Request>() || spec.type == &type_of<kv::Reply>()) continue;
     spec.family += 8;
-    spec.label = spec.type == &type_of<raft::AppendEntries>() ? label_append : silent;
+    if (spec.type == &type_of<raft::AppendEntries>()) spec.label = label_append;
     specs.push_back(spec);
   }
   return specs;
@@ -193,7 +217,7 @@ const Showing& showing() {
     showing.log = LogSpec{"settled", "epoch", "E", log_extent, log_cell};
     showing.intervals = {
         {"believes", false, &type_of<BeliefChanged>(), {}, "", "of"},
-        {"fences", true, &type_of<FencingBegan>(), {&type_of<FencingEnded>()}, "", "of"},
+        {"starts fencing", true, &type_of<FencingBegan>(), {&type_of<FencingEnded>()}, "", "of"},
         {"primary", true, &type_of<TookOver>(), {&type_of<Abdicated>()}, "shard", ""},
         {"sends to", false, &type_of<Routed>(), {}, "shard", "to", false, true},
     };
@@ -205,7 +229,7 @@ const Showing& showing() {
     handover.whom = "of";
     handover.belief = "believes";
     handover.beliefs.assign(enum_names<Belief>.begin(), enum_names<Belief>.end());
-    handover.fence = "fences";
+    handover.fence = "starts fencing";
     handover.route = "sends to";
     handover.phases = {{"detect", &type_of<Agreed>()},      {"elect", &type_of<Elected>()},
                        {"fence", &type_of<FencingEnded>()}, {"agree", &type_of<CatchingUp>()},

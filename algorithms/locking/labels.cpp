@@ -22,9 +22,9 @@ std::string reply_text(const Message& message) {
     case LeaseStatus::done:
       return with_token("ok", reply.token);
     case LeaseStatus::refused:
-      return "no";
+      return "denied";
     case LeaseStatus::elsewhere:
-      return "ask another";
+      return "rejected: try another";
   }
   return {};
 }
@@ -33,27 +33,27 @@ std::string reply_text(const Message& message) {
 
 std::vector<MessageSpec> lease_message_specs() {
   return {
-      {&type_of<SetNx>(), 0, false, [](const Message& m) { return fmt::format("take {}", m.as<SetNx>()->lock); },
+      {&type_of<SetNx>(), 0, false, [](const Message& m) { return fmt::format("acquire {}", m.as<SetNx>()->lock); },
        "a client acquires a lock if it is free"},
       {&type_of<Extend>(), 0, false, [](const Message& m) { return fmt::format("extend {}", m.as<Extend>()->lock); },
        "a client extends its lease if it still holds the lock"},
-      {&type_of<Free>(), 0, false, [](const Message& m) { return fmt::format("free {}", m.as<Free>()->lock); },
+      {&type_of<Free>(), 0, false, [](const Message& m) { return fmt::format("release {}", m.as<Free>()->lock); },
        "a client releases a lock if it still holds it"},
       {&type_of<LeaseReply>(), 0, true, reply_text, "a server tells a client whether it holds the lock"},
       {&type_of<Replicate>(), 1, false,
-       [](const Message& m) { return fmt::format("change {}", m.as<Replicate>()->offset); },
+       [](const Message& m) { return fmt::format("replicate {}", m.as<Replicate>()->offset); },
        "the primary sends a change to a replica"},
       {&type_of<Snapshot>(), 1, false,
-       [](const Message& m) { return fmt::format("all {}", m.as<Snapshot>()->table.leases.size()); },
+       [](const Message& m) { return fmt::format("snapshot, leases: {}", m.as<Snapshot>()->table.leases.size()); },
        "the primary sends its full state to a replica, which may have missed a change"},
       {&type_of<Replicated>(), 1, true,
-       [](const Message& m) { return fmt::format("has {}", m.as<Replicated>()->offset); },
+       [](const Message& m) { return fmt::format("ack {}", m.as<Replicated>()->offset); },
        "a replica acknowledges all changes up to this one"},
       {&type_of<Write>(), 2, false,
        [](const Message& m) { return with_token("write " + m.as<Write>()->value, m.as<Write>()->token); },
        "a client writes to a resource while holding a lock"},
       {&type_of<WriteReply>(), 2, true,
-       [](const Message& m) { return std::string(m.as<WriteReply>()->accepted ? "ok" : "fenced"); },
+       [](const Message& m) { return std::string(m.as<WriteReply>()->accepted ? "ok" : "rejected: old token"); },
        "whether the storage accepted the write, or rejected it because a later holder has written"},
   };
 }
@@ -61,11 +61,11 @@ std::vector<MessageSpec> lease_message_specs() {
 std::vector<FactSpec> lease_fact_specs() {
   return {
       {&type_of<Granted>(), "the service grants a lock to a client, or continues an existing grant",
-       [](const Message& m) { return with_token("gives " + m.as<Granted>()->lock, m.as<Granted>()->token); }},
+       [](const Message& m) { return with_token("grants " + m.as<Granted>()->lock, m.as<Granted>()->token); }},
       {&type_of<Extended>(), "a lease is extended", [](const Message&) { return std::string(); }},
       {&type_of<Freed>(), "a lock is released", [](const Message&) { return std::string(); }},
       {&type_of<Expired>(), "a lease expires",
-       [](const Message& m) { return "lease of " + m.as<Expired>()->lock + " over"; }},
+       [](const Message& m) { return "lease of " + m.as<Expired>()->lock + " expired"; }},
       {&type_of<Wanted>(), "a client requests a lock", [](const Message&) { return std::string(); }},
       {&type_of<Forgone>(), "a client gives up without acquiring the lock",
        [](const Message&) { return std::string(); }},
@@ -81,7 +81,7 @@ std::vector<FactSpec> lease_fact_specs() {
        [](const Message& m) { return with_token(m.as<WriteAccepted>()->value, m.as<WriteAccepted>()->token); }},
       {&type_of<WriteFenced>(), "a resource rejects a write because it has seen a newer fencing token",
        [](const Message& m) {
-         return fmt::format("refuses {} < {}", m.as<WriteFenced>()->token.value, m.as<WriteFenced>()->newest.value);
+         return fmt::format("rejected: {} < {}", m.as<WriteFenced>()->token.value, m.as<WriteFenced>()->newest.value);
        }},
       {&type_of<TookOver>(), "a replica has become the primary",
        [](const Message&) { return std::string("takes over"); }},

@@ -115,7 +115,7 @@ System make_system() {
       {&type_of<Carried>(), 0, true,
        [](const Message& m) { return std::string(m.as<Carried>()->refused.empty() ? "done" : "refused"); },
        "the directory confirms a membership change, or says why it refused it"},
-      {&type_of<Share>(), 1, false, [](const Message& m) { return fmt::format("{} keys", m.as<Share>()->keys); },
+      {&type_of<Share>(), 1, false, [](const Message& m) { return fmt::format("holds {} keys", m.as<Share>()->keys); },
        "the directory tells a node its new share of the keys"},
   };
   system.facts = {
@@ -123,7 +123,7 @@ System make_system() {
       {&type_of<KeysMoved>(), "the keys that a membership change moved",
        [](const Message& m) { return fmt::format("{} keys move", m.as<KeysMoved>()->moved); }},
       {&type_of<ChangeRefused>(), "a membership change that the algorithm does not support",
-       [](const Message& m) { return m.as<ChangeRefused>()->why; }},
+       [](const Message& m) { return "refused: " + m.as<ChangeRefused>()->why; }},
       {&type_of<RingShown>(), "the state of the ring, for diagrams", silent},
   };
   system.client_timers = {"retry"};

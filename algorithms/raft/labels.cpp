@@ -47,7 +47,7 @@ std::string label_append_entries(const Message& message) {
 std::string label_append_entries_reply(const Message& message) {
   const auto& reply = *message.as<AppendEntriesReply>();
   return reply.success ? fmt::format("ack {}", reply.match_index.value)
-                       : fmt::format("no {} T{}", reply.prev_log_index.value, reply.term.value);
+                       : fmt::format("rejected at {} T{}", reply.prev_log_index.value, reply.term.value);
 }
 std::string label_request_vote(const Message& message) {
   return fmt::format("RequestVote T{}", message.as<RequestVote>()->term.value);
@@ -61,7 +61,7 @@ std::string label_pre_vote(const Message& message) {
 }
 std::string label_pre_vote_reply(const Message& message) {
   const auto& reply = *message.as<PreVoteReply>();
-  return fmt::format("{} T{}", reply.vote_granted ? "would" : "would not", reply.term.value);
+  return fmt::format("{} T{}", reply.vote_granted ? "pre-vote" : "no pre-vote", reply.term.value);
 }
 std::string label_timeout_now(const Message& message) {
   return fmt::format("TimeoutNow T{}", message.as<TimeoutNow>()->term.value);
@@ -72,7 +72,8 @@ std::string label_install_snapshot(const Message& message) {
 }
 std::string label_install_snapshot_reply(const Message& message) {
   const auto& reply = *message.as<InstallSnapshotReply>();
-  return reply.installed ? fmt::format("has {}", reply.last_index.value) : fmt::format("{} bytes", reply.received);
+  return reply.installed ? fmt::format("installed {}", reply.last_index.value)
+                         : fmt::format("received {} bytes", reply.received);
 }
 std::string label_read_index(const Message&) { return "read index?"; }
 std::string label_read_index_reply(const Message& message) {
@@ -83,12 +84,12 @@ std::string label_reply(const Message& message) {
   const auto& reply = *message.as<kv::Reply>();
   switch (reply.status) {
     case kv::Status::ok: {
-      if (reply.result.as<kv::SessionOver>() != nullptr) return "session over";
+      if (reply.result.as<kv::SessionOver>() != nullptr) return "rejected: session expired";
       const std::string result = kv::result_text(reply.result);
       return result.empty() ? "ok" : "ok " + result;
     }
     case kv::Status::not_leader:
-      return "not leader";
+      return "rejected: not leader";
     case kv::Status::rejected:
       return "rejected";
   }
@@ -99,24 +100,24 @@ std::string silent(const Message&) { return {}; }
 std::string label_committed(const Message& fact) { return fmt::format("commit {}", fact.as<Committed>()->index.value); }
 std::string label_truncated(const Message& fact) {
   const auto& truncated = *fact.as<EntriesTruncated>();
-  return truncated.from == truncated.to ? fmt::format("cut {}", truncated.from.value)
-                                        : fmt::format("cut {}..{}", truncated.from.value, truncated.to.value);
+  return truncated.from == truncated.to ? fmt::format("truncates {}", truncated.from.value)
+                                        : fmt::format("truncates {}..{}", truncated.from.value, truncated.to.value);
 }
 std::string label_duplicate(const Message& fact) {
-  return fmt::format("duplicate {}", fact.as<DuplicateSuppressed>()->serial.value);
+  return fmt::format("duplicate request {}", fact.as<DuplicateSuppressed>()->serial.value);
 }
-std::string label_torn(const Message&) { return "torn tail cut"; }
+std::string label_torn(const Message&) { return "drops torn record"; }
 std::string label_quorum_lost(const Message&) { return "no quorum"; }
 std::string label_empty_disk(const Message&) { return "empty disk"; }
 std::string label_removed(const Message&) { return "removed"; }
 std::string label_rolled_back(const Message& fact) {
-  return fmt::format("config {} undone", fact.as<ConfigurationRolledBack>()->index.value);
+  return fmt::format("config {} rolled back", fact.as<ConfigurationRolledBack>()->index.value);
 }
 std::string label_taken(const Message& fact) {
   return fmt::format("snapshot {}", fact.as<SnapshotTaken>()->index.value);
 }
 std::string label_installed(const Message& fact) {
-  return fmt::format("installs {}", fact.as<SnapshotInstalled>()->index.value);
+  return fmt::format("installs snapshot {}", fact.as<SnapshotInstalled>()->index.value);
 }
 
 }  // namespace

@@ -15,29 +15,27 @@ namespace orrery::store {
 
 namespace {
 
-std::string of_epoch(const View& view) { return fmt::format("E{}", view.stamp().epoch.value); }
+std::string of_epoch(const View& view) { return fmt::format("epoch {}", view.stamp().epoch.value); }
+std::string keys_text(std::uint64_t count) { return fmt::format("{} key{}", count, count == 1 ? "" : "s"); }
 
 std::string label_heartbeat(const Message&) { return "heartbeat"; }
-std::string label_ring_update(const Message& m) { return "ring " + of_epoch(m.as<RingUpdate>()->view); }
-std::string label_get_ring(const Message& m) {
-  return fmt::format("ring after E{}?", m.as<GetRing>()->stamp.epoch.value);
-}
+std::string label_ring_update(const Message& m) { return "ring of " + of_epoch(m.as<RingUpdate>()->view); }
+std::string label_get_ring(const Message&) { return "get latest ring"; }
 std::string label_read(const Message& m) { return fmt::format("read {}", m.as<Read>()->key); }
 std::string label_read_reply(const Message& m) {
   const Entry& entry = m.as<ReadReply>()->entry;
-  return entry.version == Version{} ? "none" : fmt::format("{} v{}", entry.value, entry.version.counter);
+  return entry.version == Version{} ? "not found" : fmt::format("{} v{}", entry.value, entry.version.counter);
 }
 std::string label_write(const Message& m) {
   const Entry& entry = m.as<Write>()->entry;
   return fmt::format("write {}={} v{}", entry.key, entry.value, entry.version.counter);
 }
-std::string label_write_reply(const Message&) { return "kept"; }
-std::string label_stale(const Message& m) { return "stale: " + of_epoch(m.as<Stale>()->view); }
-std::string label_pull(const Message& m) { return fmt::format("pull keys of E{}", m.as<Pull>()->epoch.value); }
+std::string label_write_reply(const Message&) { return "stored"; }
+std::string label_stale(const Message& m) { return "rejected: now " + of_epoch(m.as<Stale>()->view); }
+std::string label_pull(const Message& m) { return fmt::format("get keys for epoch {}", m.as<Pull>()->epoch.value); }
 std::string label_handoff(const Message& m) {
   const auto& part = *m.as<HandOff>();
-  return fmt::format("{} key{}{}", part.entries.size(), part.entries.size() == 1 ? "" : "s",
-                     part.last ? "" : " and more");
+  return keys_text(part.entries.size()) + (part.last ? "" : ", more follow");
 }
 std::string label_ask(const Message& m) {
   const Message& command = m.as<Ask>()->command;
@@ -45,7 +43,7 @@ std::string label_ask(const Message& m) {
 }
 std::string label_answer(const Message& m) {
   const auto& answer = *m.as<Answer>();
-  if (answer.status == AnswerStatus::other_boot) return "restarted";
+  if (answer.status == AnswerStatus::other_boot) return "rejected: restarted";
   if (answer.status == AnswerStatus::rejected) return "rejected";
   const std::string result = kv::result_text(answer.result);
   return result.empty() ? "ok" : "ok " + result;
@@ -54,14 +52,16 @@ std::string label_answer(const Message& m) {
 std::string silent(const Message&) { return {}; }
 std::string label_ring_changed(const Message& m) {
   const auto& changed = *m.as<RingChanged>();
-  return fmt::format("epoch {} (+{} -{})", changed.epoch.value, changed.joined.size(), changed.left.size());
+  std::string label = fmt::format("epoch {}", changed.epoch.value);
+  if (!changed.joined.empty()) label += fmt::format(", {} joined", changed.joined.size());
+  if (!changed.left.empty()) label += fmt::format(", {} left", changed.left.size());
+  return label;
 }
-std::string label_ended(const Message& m) { return fmt::format("E{} synced", m.as<HandOffEnded>()->epoch.value); }
-std::string label_took_over(const Message& m) { return fmt::format("+{} keys", m.as<TookOver>()->keys); }
-std::string label_forgot(const Message& m) { return fmt::format("-{} keys", m.as<Forgot>()->keys.size()); }
+std::string label_ended(const Message& m) { return fmt::format("epoch {} in sync", m.as<HandOffEnded>()->epoch.value); }
+std::string label_took_over(const Message& m) { return "receives " + keys_text(m.as<TookOver>()->keys); }
+std::string label_forgot(const Message& m) { return "deletes " + keys_text(m.as<Forgot>()->keys.size()); }
 std::string label_corrected(const Message& m) {
-  const auto& corrected = *m.as<RouterCorrected>();
-  return fmt::format("E{} not E{}", corrected.to.value, corrected.from.value);
+  return fmt::format("learns of epoch {}", m.as<RouterCorrected>()->to.value);
 }
 std::string label_repaired(const Message& m) { return fmt::format("repairs {}", m.as<ReadRepaired>()->key); }
 

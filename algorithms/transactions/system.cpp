@@ -108,7 +108,7 @@ Parts bind(const SystemSetup& setup) {
 std::string request_label(const Message& message) { return command_text(message.as<kv::Request>()->command); }
 std::string reply_label(const Message& message) {
   const kv::Reply& reply = *message.as<kv::Reply>();
-  return reply.status == kv::Status::ok ? result_text(reply.result) : "not leader";
+  return reply.status == kv::Status::ok ? result_text(reply.result) : "rejected: not leader";
 }
 
 System make_system() {

@@ -9,37 +9,50 @@
 #include "algorithms/cluster/balancing/facts.hpp"
 #include "algorithms/cluster/balancing/messages.hpp"
 #include "algorithms/cluster/monitoring/labels.hpp"
+#include "algorithms/kv/commands.hpp"
 
 namespace orrery::balancing {
 namespace {
 
-std::string word(Status status) { return std::string(name_of(status)); }
+std::string word(Status status) {
+  return status == Status::overloaded ? "rejected: overloaded" : std::string(name_of(status));
+}
 
-std::string label_request(const Message& m) { return fmt::format("k{}", m.as<Request>()->key); }
+/// With a command, `key` is only a hash for choosing a backend, and means nothing to a reader.
+template <class Asked>
+std::string request_text(const Asked& request) {
+  const Message& command = request.command;
+  if (command.empty()) return fmt::format("fetch {}", request.key);
+  if (const auto* join = command.as<JoinPool>()) return "join " + join->backend;
+  if (const auto* leave = command.as<LeavePool>()) return "leave " + leave->backend;
+  return kv::command_text(command);
+}
+
+std::string label_request(const Message& m) { return request_text(*m.as<Request>()); }
 std::string label_response(const Message& m) { return word(m.as<Response>()->status); }
-std::string label_serve(const Message& m) { return fmt::format("serve k{}", m.as<Serve>()->key); }
+std::string label_serve(const Message& m) { return request_text(*m.as<Serve>()); }
 std::string label_served(const Message& m) { return word(m.as<Served>()->status); }
-std::string label_check(const Message&) { return "check"; }
-std::string label_healthy(const Message& m) { return fmt::format("healthy, {} here", m.as<Healthy>()->load); }
+std::string label_check(const Message&) { return "health check"; }
+std::string label_healthy(const Message& m) { return fmt::format("healthy, load {}", m.as<Healthy>()->load); }
 
 std::string no_label(const Message&) { return {}; }
 std::string label_refused(const Message& m) {
   switch (m.as<Refused>()->cause) {
     case RefusalCause::circuit:
-      return "circuit open";
+      return "refused: circuit open";
     case RefusalCause::no_backend:
-      return "nobody to ask";
+      return "refused: no backend";
     case RefusalCause::waited:
       break;
   }
-  return "waited too long";
+  return "refused: waited too long";
 }
-std::string label_retry_refused(const Message&) { return "no retry: budget"; }
-std::string label_health(const Message& m) { return m.as<HealthChanged>()->up ? "up" : "down"; }
-std::string label_word(const Message& m) { return m.as<WordChanged>()->out ? "out" : "in"; }
-std::string label_ejected(const Message& m) { return fmt::format("ejected ({})", m.as<Ejected>()->times); }
+std::string label_retry_refused(const Message&) { return "no retry: budget spent"; }
+std::string label_health(const Message& m) { return m.as<HealthChanged>()->up ? "backend up" : "backend down"; }
+std::string label_word(const Message& m) { return m.as<WordChanged>()->out ? "backend excluded" : "backend included"; }
+std::string label_ejected(const Message& m) { return fmt::format("backend ejected (#{})", m.as<Ejected>()->times); }
 std::string label_readmitted(const Message&) { return "readmitted"; }
-std::string label_panic(const Message& m) { return m.as<PanicChanged>()->on ? "panic" : "no panic"; }
+std::string label_panic(const Message& m) { return m.as<PanicChanged>()->on ? "panic mode" : "panic mode ends"; }
 
 }  // namespace
 

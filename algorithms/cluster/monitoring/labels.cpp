@@ -19,7 +19,7 @@ std::string label_standing(const Message& m) {
   const auto* standing = m.as<Standing>();
   return word_of(standing->state) + (standing->out && !is_out(standing->state) ? ", suppressed" : "");
 }
-std::string label_recycle(const Message&) { return "start again"; }
+std::string label_recycle(const Message&) { return "restart"; }
 
 std::string label_nothing(const Message&) { return {}; }
 std::string label_state(const Message& m) {
@@ -27,11 +27,17 @@ std::string label_state(const Message& m) {
   return fmt::format("{}: {}", word_of(changed->state), word_of(changed->cause));
 }
 std::string label_opened(const Message& m) { return fmt::format("alarm: {}", word_of(m.as<AlarmOpened>()->metric)); }
-std::string label_closed(const Message& m) { return fmt::format("{} over", word_of(m.as<AlarmClosed>()->metric)); }
-std::string label_suppressed(const Message& m) { return fmt::format("suppressed ({})", m.as<Suppressed>()->penalty); }
-std::string label_reused(const Message& m) { return fmt::format("used again ({})", m.as<Reused>()->penalty); }
-std::string label_stale(const Message&) { return "stale"; }
-std::string label_restarted(const Message& m) { return m.as<Restarted>()->ordered ? "recycled" : "out of memory"; }
+std::string label_closed(const Message& m) {
+  return fmt::format("alarm cleared: {}", word_of(m.as<AlarmClosed>()->metric));
+}
+std::string label_suppressed(const Message& m) {
+  return fmt::format("suppressed, penalty {}", m.as<Suppressed>()->penalty);
+}
+std::string label_reused(const Message& m) { return fmt::format("used again, penalty {}", m.as<Reused>()->penalty); }
+std::string label_stale(const Message&) { return "reports overdue"; }
+std::string label_restarted(const Message& m) {
+  return m.as<Restarted>()->ordered ? "restarted by monitor" : "out of memory";
+}
 
 }  // namespace
 

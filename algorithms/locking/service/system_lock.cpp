@@ -157,20 +157,51 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
 }
 
 std::string command_text(const Message& command) {
-  if (const auto* take = command.as<Take>()) return "take " + take->lock;
-  if (const auto* drop = command.as<Drop>()) return "drop " + drop->lock;
-  if (command.as<KeepAlive>() != nullptr) return "alive";
-  if (command.as<Open>() != nullptr) return "open";
-  if (const auto* create = command.as<Create>()) return "create in " + create->parent;
+  if (const auto* take = command.as<Take>()) return "acquire " + take->lock;
+  if (const auto* drop = command.as<Drop>()) return "release " + drop->lock;
+  if (command.as<KeepAlive>() != nullptr) return "keep-alive";
+  if (command.as<Open>() != nullptr) return "open session";
+  if (const auto* create = command.as<Create>()) return "create key in " + create->parent;
   if (const auto* list = command.as<List>()) return "list " + list->parent;
-  if (const auto* gone = command.as<AwaitGone>()) return fmt::format("watch {}", gone->created.value);
-  if (const auto* remove = command.as<Remove>()) return fmt::format("remove {}", remove->created.value);
-  if (const auto* own = command.as<Own>()) return "own " + own->parent;
-  if (const auto* disown = command.as<Disown>()) return "disown " + disown->parent;
-  if (const auto* raise = command.as<RaiseFlag>()) return "open " + raise->parent;
+  if (const auto* gone = command.as<AwaitGone>()) return fmt::format("watch key {}", gone->created.value);
+  if (const auto* remove = command.as<Remove>()) return fmt::format("delete key {}", remove->created.value);
+  if (const auto* own = command.as<Own>()) return "acquire " + own->parent;
+  if (const auto* disown = command.as<Disown>()) return "release " + disown->parent;
+  if (const auto* raise = command.as<RaiseFlag>()) return "open barrier " + raise->parent;
   if (const auto* flag = command.as<AwaitFlag>()) return "watch " + flag->parent;
   if (const auto* change = command.as<AwaitChange>()) return "watch " + change->parent;
   return {};
+}
+
+std::string_view denial_text(Denial why) {
+  switch (why) {
+    case Denial::expired:
+      return "session expired";
+    case Denial::held:
+      return "lock is held";
+    case Denial::twice:
+      return "not reentrant";
+    case Denial::not_held:
+      return "not the holder";
+    case Denial::deadlock:
+      return "deadlock";
+    case Denial::permits:
+      break;
+  }
+  return "wrong permit count";
+}
+
+/// To Raft, a denied request is a successful command, so its label would be "ok".
+std::string service_reply_label(const Message& message) {
+  const Message& result = message.as<kv::Reply>()->result;
+  if (const auto* denied = result.as<Denied>()) return fmt::format("denied: {}", denial_text(denied->why));
+  if (const auto* busy = result.as<Busy>()) return busy->delayed ? "denied: lock-delay" : "denied: lock is held";
+  if (const auto* created = result.as<Created>()) return fmt::format("created key {}", created->key.created.value);
+  if (const auto* children = result.as<Children>())
+    return fmt::format("{} key{}", children->keys.size(), children->keys.size() == 1 ? "" : "s");
+  if (const auto* taken = result.as<Taken>(); taken != nullptr && taken->token != Token{})
+    return fmt::format("ok, token {}", taken->token.value);
+  return std::ranges::find(raft::system().messages, &type_of<kv::Reply>(), &MessageSpec::type)->label(message);
 }
 
 std::vector<FactSpec> lock_fact_specs() {
@@ -178,18 +209,18 @@ std::vector<FactSpec> lock_fact_specs() {
   std::vector<FactSpec> specs{
       {&type_of<LockGranted>(), "a lock is granted to a client",
        [](const Message& m) {
-         return fmt::format("gives {}, token {}", m.as<LockGranted>()->lock, m.as<LockGranted>()->token.value);
+         return fmt::format("grants {}, token {}", m.as<LockGranted>()->lock, m.as<LockGranted>()->token.value);
        }},
       {&type_of<LockQueued>(), "a client joins a lock's wait queue", silent},
       {&type_of<LockLeft>(), "a client leaves the wait queue without the lock", silent},
       {&type_of<LockKept>(), "a client releases a reentrant lock once and still holds it", silent},
       {&type_of<LockFreed>(), "a client no longer holds a lock", silent},
       {&type_of<SessionExpired>(), "a session expires, and its client is presumed dead",
-       [](const Message&) { return std::string("session over"); }},
+       [](const Message&) { return std::string("session expired"); }},
       {&type_of<DelayBegan>(),
        "a lock-delay starts: the lock cannot be granted for a while after its holder's session has expired", silent},
       {&type_of<DeadlockFound>(), "a request would have caused a deadlock",
-       [](const Message& m) { return "deadlock over " + m.as<DeadlockFound>()->lock; }},
+       [](const Message& m) { return "deadlock on " + m.as<DeadlockFound>()->lock; }},
   };
   for (const FactSpec& spec : lease_fact_specs())
     for (const Type* type :
@@ -246,9 +277,11 @@ System make_service_system(LockService service) {
   system.timers.emplace_back("watch");
   system.client_timers = {"retry", "end", "lapse", "beat"};
   system.messages = raft.messages;
-  for (MessageSpec& spec : system.messages)
+  for (MessageSpec& spec : system.messages) {
+    if (spec.type == &type_of<kv::Reply>()) spec.label = service_reply_label;
     if (spec.type == &type_of<kv::Request>())
       spec.label = [](const Message& m) { return command_text(m.as<kv::Request>()->command); };
+  }
   for (const MessageSpec& spec : lease_message_specs())
     if (spec.type == &type_of<Write>() || spec.type == &type_of<WriteReply>()) {
       system.messages.push_back(spec);

@@ -105,7 +105,8 @@ TEST_CASE("a file with two variants gives one diagram of both at the same scale"
   const Ran ran = orrery({"draw", "scenarios/locking/gc-pause.json", "-o", folder.at("a.dot")});
   CHECK_MESSAGE(ran.status == 0, ran.err);
   const std::string dot = read_file(folder.at("a.dot")).value_or("");
-  for (const char* words : {"<B>fenced</B>", "<B>unfenced</B>", "refuses 33", "v1, token 33", "gc-pause.json#unfenced"})
+  for (const char* words :
+       {"<B>fenced</B>", "<B>unfenced</B>", "rejected: 33", "v1, token 33", "gc-pause.json#unfenced"})
     CHECK_MESSAGE(dot.find(words) != std::string::npos, words);
 }
 
@@ -175,7 +176,7 @@ TEST_CASE("a run continues after a scenario property is violated, which is repor
   const std::size_t told = dot.find("VIOLATED   never buried");
   CHECK(told != std::string::npos);
   CHECK(dot.find("VIOLATED", told + 1) == std::string::npos);
-  CHECK(has(dot, "another buries it"));
+  CHECK(has(dot, "another evicts it"));
 }
 
 TEST_CASE("a slide sequence shows two variants up to the same times, or each change of a ring") {

@@ -23,14 +23,14 @@ bool shows(const std::string& picture, const std::string& words) { return pictur
 TEST_CASE("the picture of a fenced lock: belief, truth, the end of the lease, the refusal and the resource") {
   const Folder folder;
   const std::string fenced = picture(folder, "scenarios/locking/gc-pause.json#fenced", "a.dot");
-  for (const char* words : {"believes: holds L, token 33", "still believes it: stale", "L: c2", "lease of L over",
-                            "refuses 33", "v2, token 34", "write v1, token 33", "paused"}) {
+  for (const char* words : {"believes: holds L, token 33", "still believes it: stale", "L: c2", "lease of L expired",
+                            "rejected: 33", "v2, token 34", "write v1, token 33", "paused"}) {
     CAPTURE(words);
     CHECK(shows(fenced, words));
   }
   CHECK(fenced == picture(folder, "scenarios/locking/gc-pause.json#fenced", "b.dot"));
   const std::string unfenced = picture(folder, "scenarios/locking/gc-pause.json#unfenced", "c.dot");
-  CHECK(!shows(unfenced, "refuses 33"));
+  CHECK(!shows(unfenced, "rejected: 33"));
   CHECK(shows(unfenced, "lock.resource_never_goes_back"));
 }
 
