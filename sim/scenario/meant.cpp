@@ -113,6 +113,14 @@ std::string time_line(const JsonValue& value) {
   return fmt::format("\"{}{}\"", value.text, whole && *whole >= 100 ? "ms" : "s");
 }
 
+/// A probability applies to each message if the verb allows that, and otherwise to the action as a whole.
+std::string_view probability_key(std::string_view verb) {
+  const auto takes_share = [&](const VerbSpec& spec) {
+    return orrery::name_of(spec.verb) == verb && has_word(spec.parameters, "share");
+  };
+  return std::ranges::any_of(verb_specs(), takes_share) ? "share" : "chance";
+}
+
 /// Collects the parts of an action, whatever they are called.
 class ActionWords {
  public:
@@ -135,7 +143,7 @@ class ActionWords {
     else if (has_word(whom_keys, key))
       whom_ = &value;
     else if (const std::string_view meant = action_key_of(key); !meant.empty())
-      (meant == "at" ? before_ : after_).push_back(fmt::format("\"{}\": {}", meant, time_line(value)));
+      synonym(meant, value);
     else
       clear_ = false;
   }
@@ -149,6 +157,8 @@ class ActionWords {
     const bool of_link = verb_ == "isolate" && whom.find("->") != std::string::npos;
     parts.push_back(fmt::format("\"{}\": {}", of_link ? "cut" : verb_, whom));
     parts.insert(parts.end(), after_.begin(), after_.end());
+    if (probability_ != nullptr)
+      parts.push_back(fmt::format("\"{}\": {}", probability_key(verb_), line_of(*probability_)));
     return MeantAction{first_, words_, fmt::format("{{{}}}", fmt::join(parts, ", "))};
   }
 
@@ -156,6 +166,14 @@ class ActionWords {
   void known(const JsonMember& member) {
     const bool when = has_word("id at when every", member.key);
     (when ? before_ : after_).push_back(fmt::format("\"{}\": {}", member.key, line_of(member.value)));
+  }
+  void synonym(std::string_view key, const JsonValue& value) {
+    if (key == "chance") {
+      probability_ = &value;
+      return;
+    }
+    const std::string text = has_word("at for until every", key) ? time_line(value) : line_of(value);
+    (key == "at" ? before_ : after_).push_back(fmt::format("\"{}\": {}", key, text));
   }
   /// In `"crash": {"node": "n1", "at": "1s"}`, the verb's value contains the other parts.
   void verb(std::string_view name, const JsonValue& value) {
@@ -172,6 +190,7 @@ class ActionWords {
   std::vector<std::string> after_;   // how long, and parameters
   std::string_view verb_;
   const JsonValue* whom_ = nullptr;
+  const JsonValue* probability_ = nullptr;  // its key depends on the verb, which may come later
   bool ends_ = false;
   bool clear_ = true;
 };
