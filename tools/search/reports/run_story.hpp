@@ -2,6 +2,7 @@
 // was no leader. It works for any algorithm: a leader is a node whose role the system declares as active.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -22,11 +23,25 @@ class RunStory final : public trace::Recorder {
   /// In time order. Omits roles that change constantly, such as which node is busy.
   [[nodiscard]] std::vector<Line> lines() const;
 
+  void on_fact(const sim::World& world, NodeId node, const Message& fact) override;
+
  private:
+  /// A membership change of a system that places keys on nodes.
+  struct PlacementChange {
+    std::uint64_t event = 0;
+    Duration at{};
+    std::string cause{};   ///< "leave C"; empty if the system does not report it
+    std::string effect{};  ///< "156 keys move"; likewise
+  };
+
+  [[nodiscard]] std::vector<Line> fault_and_leader_lines() const;
+  /// The entry of the world's current event, which is added if it is new.
+  PlacementChange& current_change(const sim::World& world);
   void take(const trace::TraceRecord& record);
 
   const System& system_;
   trace::Turns turns_;
+  std::vector<PlacementChange> changes_;
 };
 
 }  // namespace orrery::tools
