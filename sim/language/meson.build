@@ -3,6 +3,7 @@ sim_language_sources = files(
   'condition.cpp',
   'condition_text.cpp',
   'decimal.cpp',
+  'identifiers.cpp',
   'nearest.cpp',
   'number_test.cpp',
   'operation_result.cpp',

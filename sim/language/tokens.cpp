@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/identifiers.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
 #include "sim/language/words.hpp"
@@ -21,7 +22,7 @@ constexpr std::array<std::string_view, 22> kSymbols = {"<->", "->", "..", "==", 
                                                        "&",   "(",  ")",  "[",  "]",  ",",  ".",  "#", "*", "/", "-"};
 
 /// What people write elsewhere, and what has that meaning here. Longer ones before those they begin with.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 21> kForeign = {{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 23> kForeign = {{
     {"&&", "combine conditions with `and`, not &&"},
     {"||", "combine conditions with `or`, not ||"},
     {"|", "write a list of nodes as [n1,n2], and a link between two lists as [n1,n2]<->[n3]"},
@@ -36,6 +37,8 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 21> kForeign
     {"\u2264", "\"at most\" is written <="},
     {"\u2265", "\"at least\" is written >="},
     {"\u2260", "\"not equal\" is written !="},
+    {"\uff0c", "separate names with an ASCII comma"},
+    {"\u3001", "separate names with an ASCII comma"},
     {"`", "quote a string with ' or \""},
     {"\u00b4", "quote a string with ' or \""},
     {"\u2018", "quote a string with ' or \""},
@@ -45,15 +48,10 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 21> kForeign
     {"\u201e", "quote a string with ' or \""},
 }};
 
-bool begins_name(char c) { return is_letter(c) || c == '_'; }
-bool continues_name(char c) { return begins_name(c) || is_digit(c); }
 bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
 
 /// The end of the run of characters of a name from `from` on.
-std::size_t end_of_name(std::string_view text, std::size_t from) {
-  while (from < text.size() && continues_name(text[from])) ++from;
-  return from;
-}
+std::size_t end_of_name(std::string_view text, std::size_t from) { return from + identifier_length(text.substr(from)); }
 
 /// A number, or a duration when letters follow at once.
 Token read_number(std::string_view text, std::size_t begin) {
@@ -98,9 +96,9 @@ Token read_token(std::string_view text, std::size_t begin) {
   if (text[begin] == '"' || text[begin] == '\'') return read_quoted(text, begin);
   Token token;
   token.position = begin;
-  if (begins_name(text[begin])) {
+  if (const std::size_t end = end_of_name(text, begin); end > begin) {
     token.kind = Token::Kind::name;
-    token.source = text.substr(begin, end_of_name(text, begin) - begin);
+    token.source = text.substr(begin, end - begin);
     return token;
   }
   for (const auto& [foreign, meant] : kForeign)

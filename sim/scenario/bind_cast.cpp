@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/identifiers.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
 
@@ -306,7 +307,7 @@ class Cast {
     for (const JsonMember* each : in_order_of_use(all->members)) {
       const JsonMember& member = *each;
       if (member.value.is(Kind::null)) continue;
-      if (!is_name(member.key)) {
+      if (!sim::is_identifier(member.key)) {
         read_.fail(member, fmt::format("\"{}\" is not a valid name", member.key));
         continue;
       }

@@ -19,6 +19,12 @@ void check_words(const Reader& read, const JsonValue& value) {
   for (const JsonValue& item : value.items) (void)read.text(item, "a string");
 }
 
+void check_display_names(const Reader& read, const JsonValue& value) {
+  if (!value.is(Kind::object)) return read.fail_expected(value, R"(an object such as {"c1": "Client 1"})");
+  for (const JsonMember& member : value.members)
+    if (!member.value.is(Kind::null)) (void)read.text(member.value, "the name to show");
+}
+
 /// An object whose values mean nothing to a run: its keys are known, and their values of the right kind.
 void check_remarks(const Reader& read, const JsonValue& object, std::span<const Keyword> keys) {
   if (!read.object(object)) return;
@@ -36,6 +42,8 @@ void check_remarks(const Reader& read, const JsonValue& object, std::span<const 
       (void)read.flag(member.value);
     else if (key->value == Value::text)
       (void)read.text(member.value, "a string");
+    else if (key->value == Value::display_names)
+      check_display_names(read, member.value);
     else
       check_words(read, member.value);
   }

@@ -11,6 +11,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/language/decimal.hpp"
+#include "sim/language/identifiers.hpp"
 #include "sim/language/selector.hpp"
 #include "sim/language/value_error.hpp"
 #include "sim/language/words.hpp"
@@ -52,9 +53,8 @@ std::optional<Sides> sides_of(std::string_view text) {
       text.remove_prefix(1);
       continue;
     }
-    const auto ends = [](char c) { return c != '_' && !is_name({&c, 1}) && !sim::is_digit(c); };
-    const auto length = static_cast<std::size_t>(std::ranges::find_if(text, ends) - text.begin());
-    if (!is_name(text.substr(0, length))) return std::nullopt;
+    const std::size_t length = sim::identifier_length(text);
+    if (!sim::is_identifier(text.substr(0, length))) return std::nullopt;
     const std::string_view word = text.substr(0, length);
     text.remove_prefix(length);
     if (word == "vs" || word == "versus" || word == "from")
@@ -75,7 +75,7 @@ std::optional<Sides> sides_of(const JsonValue& list) {
     if (item.is(Kind::string)) side.push_back(item.text);
     for (const JsonValue& each : item.items)
       if (each.is(Kind::string)) side.push_back(each.text);
-    if (side.empty() || !std::ranges::all_of(side, [](const std::string& name) { return is_name(name); }))
+    if (side.empty() || !std::ranges::all_of(side, [](const std::string& name) { return sim::is_identifier(name); }))
       return std::nullopt;
     result.sides.push_back(std::move(side));
   }

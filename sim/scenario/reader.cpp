@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/language/decimal.hpp"
+#include "sim/language/identifiers.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/meant.hpp"
@@ -81,7 +82,7 @@ std::optional<std::string> Reader::text(const JsonValue& value, std::string_view
 std::optional<std::string> Reader::name(const JsonValue& value, std::string_view expected) const {
   if (!value.is(Kind::string) || value.text.empty()) {
     fail_expected(value, expected);
-  } else if (!is_name(value.text)) {
+  } else if (!sim::is_identifier(value.text)) {
     fail(value, fmt::format("\"{}\" is not a valid name: expected letters, digits and _, not starting with a digit",
                             quotable(value.text)));
   } else {

@@ -41,14 +41,19 @@ void write(std::string& text, const Json& value, std::size_t indent) {
 
 constexpr std::string_view kKindPattern = "^[A-Za-z_][A-Za-z0-9_-]*$";
 
+/// Systems share properties and mutants, but the values of an `enum` must be unique.
+void add_once(std::vector<std::string>& names, std::string_view name) {
+  if (std::ranges::find(names, name) == names.end()) names.emplace_back(name);
+}
+
 class Schema {
  public:
   explicit Schema(std::span<const System* const> systems) : systems_(systems) {
     for (const System* system : systems) {
       kinds_.push_back(system->name);
-      for (const ClaimInfo& claim : claims_of(*system)) claims_.emplace_back(claim.name);
-      for (const BundleSpec& bundle : system->bundles) claims_.push_back(bundle.name);
-      for (const MutantSpec& mutant : system->mutants) mutants_.push_back(mutant.name);
+      for (const ClaimInfo& claim : claims_of(*system)) add_once(claims_, claim.name);
+      for (const BundleSpec& bundle : system->bundles) add_once(claims_, bundle.name);
+      for (const MutantSpec& mutant : system->mutants) add_once(mutants_, mutant.name);
     }
   }
 
@@ -173,6 +178,8 @@ class Schema {
         return whole_keys(teach_keys());
       case Value::draw:
         return whole_keys(draw_keys());
+      case Value::display_names:
+        return map_of(one_of({text(), Json{{"type", "null"}}}));
       case Value::explore:
         return whole_keys(explore_keys());
       case Value::picks:

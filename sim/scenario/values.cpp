@@ -12,7 +12,10 @@
 #define ORRERY_SIZE ORRERY_DECIMAL "(B|kB|MB|GB|KiB|MiB|GiB)"
 #define ORRERY_LUCKY_SPREAD "exp\\( *" ORRERY_DURATION " *\\)|tail\\( *" ORRERY_DURATION " *, *" ORRERY_DURATION " *\\)"
 #define ORRERY_WHOLE "[-+]?[0-9]+"
-#define ORRERY_NAME "[A-Za-z_][A-Za-z0-9_]*"
+// The rule of sim/language/identifiers.hpp. It lists what is excluded, because not every validator knows \p{L}.
+#define ORRERY_NAME                                                                                                  \
+  "(?![0-9])[^\\u0000-/:-@\\[-^`{-\\u00bf\\u00d7\\u00f7\\u2000-\\u200b\\u200e-\\u2bff\\u3000-\\u3004\\u3008-\\u3020" \
+  "\\ufe10-\\ufe6f\\ufeff-\\uff65\\uffe0-\\uffff]+"
 
 namespace orrery::scenario {
 namespace {
@@ -28,7 +31,7 @@ constexpr std::string_view kTerm =
 constexpr std::array kValues = std::to_array<ValueSpec>({
     {Value::version, "version", "the format version", "1", "1", ""},
     {Value::text, "text", "a string", "\"...\"", "\"the switch fails\"", ""},
-    {Value::name, "name", "a name", "letters, digits and _, not starting with a digit", "gc_pause",
+    {Value::name, "name", "a name", "letters of any script, digits and _, not starting with a digit", "gc_pause",
      "^" ORRERY_NAME "$"},
     {Value::flag, "flag", "a boolean", "true | false", "true", ""},
     {Value::whole, "whole", "a whole number, 0 or more", "0, 1, 2 ...", "7", ""},
@@ -111,6 +114,8 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
     {Value::teach, "teach", "information about a lesson", "{title, given, objective, needs, minutes}",
      "{\"minutes\": 10}", ""},
     {Value::draw, "draw", "diagram options", "{view, from, to, ...}", "{\"view\": \"space-time\"}", ""},
+    {Value::display_names, "display_names", "the names to show in diagrams", "{OLD: NEW, ...}",
+     "{\"c1\": \"Client 1\"}", ""},
     {Value::explore, "explore", "the bounds for model checking", "{terms, timers, crashes, ops, ...}",
      "{\"crashes\": 1}", ""},
     {Value::picks, "picks",

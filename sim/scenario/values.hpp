@@ -61,6 +61,7 @@ enum class Value : std::uint8_t {
   remarks,
   teach,
   draw,
+  display_names,
   explore,
   picks,
   system,

@@ -5,7 +5,6 @@
 // costs one short run.
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <chrono>
 #include <map>
 #include <string>
@@ -15,6 +14,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/digest.hpp"
+#include "sim/language/identifiers.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/search/executor/run_here.hpp"
@@ -66,16 +66,12 @@ void rename_in(Json& value, const std::map<std::string, std::string>& names) {
     for (Json& part : value) rename_in(part, names);
   if (!value.is_string()) return;
   const std::string text = value.get<std::string>();
-  const auto is_of_name = [](char letter) {
-    return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '_';
-  };
   std::string renamed;
-  for (auto at = text.begin(); at != text.end();) {
-    const auto end = is_of_name(*at) ? std::find_if_not(at, text.end(), is_of_name) : at + 1;
-    const std::string word(at, end);
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string word(rest.substr(0, std::max<std::size_t>(sim::identifier_length(rest), 1)));
     const auto found = names.find(word);
     renamed += found == names.end() ? word : found->second;
-    at = end;
+    rest.remove_prefix(word.size());
   }
   value = renamed;
 }
