@@ -126,6 +126,9 @@ endif
 yaml_dep = dependency('yaml-0.1', required: false, include_type: 'system')
 # Without libnghttp2, diagrams show HTTP/2 and gRPC messages without their paths and methods.
 nghttp2_dep = dependency('libnghttp2', required: false, include_type: 'system')
+# Without libunistring, diagrams may break Chinese and Japanese lines before punctuation. It has no pkg-config file.
+has_unistring = fs.is_file('/usr/include/unilbrk.h') or cpp.has_header('unilbrk.h')
+unistring_dep = has_unistring ? cpp.find_library('unistring', required: false) : no_dep
 # Without libarchive, container images must be unpacked directories.
 archive_dep = dependency('libarchive', required: false, include_type: 'system')
 # Without Lua, the store refuses scripts. This is Debian's C++ build of it, which reports errors as exceptions.
@@ -137,8 +140,8 @@ pcre2_dep = dependency('libpcre2-8', required: false, include_type: 'system')
 has_programs = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
 # What every library of the project is compiled with.
 common_dep = declare_dependency(include_directories: root_include, compile_args: has_programs ? ['-DORRERY_PROGRAMS'] : [],
-  dependencies: [archive_dep, cli11_dep, fmt_dep, json_dep, nettle_dep, nghttp2_dep, pcre2_dep, threads_dep, xxhash_dep,
-    xxhash_lib_dep, yaml_dep, zlib_dep])
+  dependencies: [archive_dep, cli11_dep, fmt_dep, json_dep, nettle_dep, nghttp2_dep, pcre2_dep, threads_dep, unistring_dep,
+    xxhash_dep, xxhash_lib_dep, yaml_dep, zlib_dep])
 
 python = find_program('python3')
 # Where shipped scenarios are found by a program that does not stand beside them.

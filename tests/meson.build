@@ -147,6 +147,9 @@ test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], 
 test('questions', python, args: [files('tools/search/campaign/questions_test.py'), orrery], suite: 'unit', timeout: 600,
   workdir: meson.project_source_root())
 
+test('names and labels', python, args: [files('tools/search/runs/display_names_test.py'), orrery], suite: 'unit',
+  timeout: test_time)
+
 test('outputs of one run', python, args: [files('tools/search/runs/run_files_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 

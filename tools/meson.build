@@ -56,7 +56,7 @@ libraries = {
   'bench': {'level': warm, 'sources': [bench_sources, bench_command_sources]},
   'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
     'sources': [scenario_sources, console_sources, input_sources, scaffold_sources]},
-  'render': {'level': cool, 'args': traffic_args,
+  'render': {'level': cool, 'args': traffic_args + diagrams_args,
     'sources': [traffic_sources, diagrams_sources, views_sources, exports_sources, html_sources]},
   'search': {'level': cool, 'sources': [executor_sources, campaign_sources, shrink_sources]},
   'cli': {'level': cool, 'uses': own_systems,

@@ -5,7 +5,7 @@
 root=$(CDPATH='' cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
 # shellcheck disable=SC2034  # the package lists are for the scripts that source this file
 packages_base=(g++ meson ninja-build pkg-config python3 libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev
-  zlib1g-dev libyaml-dev libpcre2-dev libnghttp2-dev libarchive-dev liblua5.1-0-dev graphviz fonts-liberation
+  zlib1g-dev libyaml-dev libpcre2-dev libnghttp2-dev libarchive-dev liblua5.1-0-dev libunistring-dev graphviz fonts-liberation
   fonts-dejavu-core)  # for the ticks and crosses of diagrams
 # shellcheck disable=SC2034
 packages_test=(doctest-dev git python3-jsonschema python3-yaml)
@@ -102,7 +102,7 @@ optional_libraries() {
   for library in raft libmemcached opendht yaml-0.1 libpcre2-8 libnghttp2 libarchive lua5.1-c++; do
     printf '%s\n' "$library $(pkg-config --modversion "$library" 2>/dev/null)"
   done
-  for package in "${packages_test[@]}"; do
+  for package in libunistring-dev "${packages_test[@]}"; do
     # shellcheck disable=SC2016
     printf '%s\n' "$package $(dpkg-query -W -f='${Version}' "$package" 2>/dev/null)"
   done

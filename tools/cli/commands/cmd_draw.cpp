@@ -19,6 +19,7 @@
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/exports/exports.hpp"
 #include "tools/search/runs/drawing.hpp"
+#include "tools/search/runs/drawing_names.hpp"
 #include "tools/search/runs/picture_runs.hpp"
 #include "tools/search/runs/sweeping.hpp"
 #include "tools/search/runs/tracing.hpp"
@@ -43,6 +44,15 @@ std::string sheet_text(const DrawOptions& options, const Subject& subject,
                        const std::optional<scenario::Scenario>& scenario) {
   return exercise_sheet(subject.recording, scenario ? &*scenario : nullptr, options.sheet == SheetFor::answers,
                         options.output);
+}
+
+std::string export_text(const DrawOptions& options, const Drawing& drawing, const diagrams::Recording& recording) {
+  const exports::Export& format = *options.as;
+  const diagrams::Presentation& presentation = drawing.presentation;
+  const diagrams::ViewOptions asked = (format.whole ? drawing_of(nullptr, options.words) : drawing).options;
+  if (presentation.empty()) return format.write(recording, asked);
+  return format.write(diagrams::presented(diagrams::without_hidden_nodes(recording, presentation), presentation),
+                      diagrams::presented_options(asked, recording.story, presentation));
 }
 
 /// A text for another tool, or a page. `make` may throw std::invalid_argument; `name` is for that error.
@@ -95,7 +105,8 @@ int draw_command(Console& console, const DrawOptions& options) {
   if (picture) diagrams::check_ending(options.output);
   const bool of_results = options.as != nullptr && options.as->write_results != nullptr;
   if (options.as != nullptr && !of_results)
-    refuse_drawing(options.words, fmt::format("--as {}", options.as->name), options.as->takes);
+    refuse_drawing(options.words, fmt::format("--as {}", options.as->name),
+                   fmt::format("{} rename hide order ", options.as->takes));
   if (options.sheet) refuse_drawing(options.words, "--sheet", "");
   check_drawing(options.words);
   if (options.subjects.empty()) throw BadInput("nothing to draw: name a trace or a scenario");
@@ -133,6 +144,8 @@ int draw_command(Console& console, const DrawOptions& options) {
   }
   const Drawing drawing = own ? *std::move(own) : drawing_of(scenario ? &*scenario : nullptr, options.words);
   if (picture) check_taken(options.words, *drawing.view);
+  check_presentation(options.words, subjects);
+  if (options.as != nullptr) warn_of_unmatched_names(drawing, subjects, console);
   if (picture)
     draw_to(options.output, drawing, subjects, &console);
   else if (of_results)
@@ -140,10 +153,8 @@ int draw_command(Console& console, const DrawOptions& options) {
         fmt::format("--as {} needs many runs, but {} is a single run", options.as->name, subjects.front().name));
   else if (subjects.size() == 1)
     write_text(options, subjects.front().name, console, [&] {
-      return options.sheet
-                 ? sheet_text(options, subjects.front(), scenario)
-                 : options.as->write(subjects.front().recording,
-                                     (options.as->whole ? drawing_of(nullptr, options.words) : drawing).options);
+      return options.sheet ? sheet_text(options, subjects.front(), scenario)
+                           : export_text(options, drawing, subjects.front().recording);
     });
   else
     throw BadInput(fmt::format("--{} takes one run, found {}", options.sheet ? "sheet" : "as", subjects.size()));

@@ -1,4 +1,5 @@
 # Pictures drawn from a trace file.
+diagrams_args = unistring_dep.found() ? ['-DORRERY_UNISTRING'] : []
 diagrams_sources = files(
   'arrow_places.cpp',
   'arrows.cpp',
@@ -11,6 +12,7 @@ diagrams_sources = files(
   'circle.cpp',
   'difference.cpp',
   'filter.cpp',
+  'fonts.cpp',
   'frame.cpp',
   'geometry.cpp',
   'handovers.cpp',
@@ -30,6 +32,8 @@ diagrams_sources = files(
   'paint_messages.cpp',
   'paint_scene.cpp',
   'paint_violations.cpp',
+  'presentation.cpp',
+  'renaming.cpp',
   'render.cpp',
   'ring_circle.cpp',
   'ring_legend.cpp',
@@ -49,6 +53,7 @@ diagrams_sources = files(
   'theme.cpp',
   'thinning.cpp',
   'time_axis.cpp',
+  'unicode.cpp',
   'view.cpp',
   'violation_words.cpp',
   'visible_flights.cpp',

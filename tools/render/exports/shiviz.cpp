@@ -26,6 +26,13 @@ using namespace diagrams;
 constexpr std::string_view kParser = R"re((?<host>\S*) (?<time>\d+) (?<kind>\w+) (?<clock>{.*})\n(?<event>.*))re";
 constexpr std::string_view kDelimiter = R"re(^=== (?<trace>.*) ===$)re";
 
+/// A display name as a host, which must match kParser and be a JSON key without escapes.
+std::string shiviz_host(std::string name) {
+  for (const std::string_view unusable : {" ", "\u00a0", "\u3000", "\"", "\\"})
+    name = sim::replaced(name, unusable, "_");
+  return name;
+}
+
 class Log {
  public:
   Log(const Recording& recording, const ViewOptions& options)
@@ -48,7 +55,7 @@ class Log {
     std::string out =
         fmt::format("{}\n{}\n=== {}, seed {} ===\n", kParser, kDelimiter, sim::one_line(label), header_.seed);
     for (const Line& line : lines_) {
-      out += fmt::format("{} {} {} {}\n{}", header_.nodes[line.node].name, line.time, line.kind, line.clock,
+      out += fmt::format("{} {} {} {}\n{}", shiviz_host(name(line.node)), line.time, line.kind, line.clock,
                          sim::one_line(line.text));
       out += '\n';
     }
@@ -76,7 +83,7 @@ class Log {
     std::string clock;
     for (std::size_t i = 0; i < header_.nodes.size(); ++i)
       if (clocks_[node][i] > 0)
-        clock += fmt::format("{}\"{}\":{}", clock.empty() ? "" : ",", header_.nodes[i].name, clocks_[node][i]);
+        clock += fmt::format("{}\"{}\":{}", clock.empty() ? "" : ",", shiviz_host(name(i)), clocks_[node][i]);
     last_line_[node] = lines_.size();
     lines_.push_back({node, record.time, record.event, kind, "{" + clock + "}", std::move(text)});
   }

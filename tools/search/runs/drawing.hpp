@@ -8,6 +8,7 @@
 #include "sim/scenario/load.hpp"
 #include "tools/base/console/arguments.hpp"
 #include "tools/base/console/console.hpp"
+#include "tools/render/diagrams/presentation.hpp"
 #include "tools/render/diagrams/view.hpp"
 
 namespace orrery::tools {
@@ -15,7 +16,7 @@ namespace orrery::tools {
 /// The options of a picture as they are written; empty: not given.
 struct DrawingWords {
   std::string view, from, to, time, theme, size, event, messages, pages, build, x, footer, packets, direction;
-  std::vector<std::string> nodes, only, y, by, variants, highlight;
+  std::vector<std::string> nodes, only, y, by, variants, highlight, rename, hide, order;
 };
 
 /// Declares them: `--view`, `--from` ...
@@ -26,6 +27,7 @@ struct Drawing {
   diagrams::ViewOptions options;
   std::vector<std::string> variants{};  ///< to be drawn beside each other; empty: nobody said which
   bool is_view_named = false;           ///< otherwise a run of unmodified binaries may be drawn in the view `requests`
+  diagrams::Presentation presentation{};  ///< figures_of() applies it
 };
 
 /// The default view, then what the scenario's `draw` says, then what the command line says. `scenario` may be null.

@@ -2,6 +2,8 @@
 runs_sources = files(
   'determinism.cpp',
   'drawing.cpp',
+  'drawing_names.cpp',
+  'drawing_options.cpp',
   'drawn_run.cpp',
   'picture_runs.cpp',
   'reproduction.cpp',

@@ -13,6 +13,7 @@ runners += {'diagrams': [files(
   'render_test.cpp',
   'requests_test.cpp',
   'ring_test.cpp',
+  'scripts_test.cpp',
   'space_time_test.cpp',
   'story_views_test.cpp',
   'sweep_test.cpp',
