@@ -104,19 +104,22 @@ constexpr std::array<ViewRule, 8> view_rules{{{"waits", has_deadlock},
                                               {"lock", is_about_lock, true},
                                               {"log", has_initial_logs},
                                               {"metrics", has_gauges},
-                                              {"load", is_about_load},
+                                              {"performance", is_about_load},
                                               {"membership", has_suspicion}}};
 
-}  // namespace
-
+/// Whether the options ask for a time axis, or for every message.
 bool needs_space_time(const ViewOptions& options) {
   return options.packets || !options.only.empty() || options.pages > 1 || options.build > 1 ||
          options.time != TimeMode::compressed || options.reveal || options.blank;
 }
 
+}  // namespace
+
 const View& default_view(const Recording& recording, const ViewOptions& options) {
-  if (needs_space_time(options)) return *find_view("space-time");
-  if (traffic::has_packets(recording.trace.header)) return *find_view("requests");
+  const bool needs_sequence = options.direction || !options.highlight.empty();
+  if (needs_space_time(options)) return *find_view(needs_sequence ? "sequence" : "space-time");
+  if (traffic::has_packets(recording.trace.header) && !options.direction) return *find_view("requests");
+  if (needs_sequence) return *find_view("sequence");
   if (options.max_messages != ViewOptions().max_messages) return *find_view("space-time");
   for (const ViewRule& rule : view_rules) {
     const View& view = *find_view(rule.view);

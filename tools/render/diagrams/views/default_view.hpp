@@ -9,7 +9,4 @@ namespace orrery::diagrams {
 /// The view that shows the run's subject best, among those that can honor the options.
 [[nodiscard]] const View& default_view(const Recording& recording, const ViewOptions& options);
 
-/// Whether the options ask for something that only a diagram with a time axis and every message can do.
-[[nodiscard]] bool needs_space_time(const ViewOptions& options);
-
 }  // namespace orrery::diagrams

@@ -35,6 +35,16 @@ std::string coverage_text(const sequence::EventGraph& graph, const sequence::Sce
   return joined(parts);
 }
 
+/// Marks these words wherever they occur, and the whole label of a message whose type is among them.
+void highlight_in(sequence::Scene& scene, const sequence::EventGraph& graph, const std::vector<std::string>& words) {
+  scene.marked_words = words;
+  const auto is_named = [&](sequence::Index event) {
+    return graph.is(event, sequence::Event::Kind::message) && std::ranges::count(words, graph.story().types[graph.flight(event).type].type) > 0;
+  };
+  for (sequence::Item& item : scene.items)
+    if (std::ranges::any_of(item.events, is_named)) item.emphasis = sequence::Emphasis::highlighted;
+}
+
 sequence::Area sequence_area(const Story& story, const ViewOptions& options, const ViolationMark* violation) {
   constexpr double top = 36;
   constexpr double below_on_slide = 30;  // for the caption and the footer
@@ -63,7 +73,7 @@ std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions&
   const bool is_small = options.size == PageSize::slide || !area.is_down();
   sequence::Scene scene =
       sequence::fitted_scene(graph, subject, area, std::max<std::size_t>(options.pages, is_small ? 2 : 1));
-  scene.marked_words = options.highlight;
+  highlight_in(scene, graph, options.highlight);
   const sequence::Layout layout = sequence::lay_out(scene, area);
   const std::string coverage = coverage_text(graph, scene);
   const double width = area.rect.right + kPageMargin;
