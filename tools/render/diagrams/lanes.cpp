@@ -36,6 +36,7 @@ constexpr std::size_t kTransitionWeight = 1000;  // more than any count of inver
 }  // namespace
 
 std::vector<std::size_t> order_lanes(const Story& story, std::vector<std::size_t> nodes, TraceTime from, TraceTime to) {
+  if (story.keeps_order) return nodes;
   std::stable_partition(nodes.begin(), nodes.end(), [&](std::size_t node) { return !story.is_client(node); });
   const auto servers = static_cast<std::size_t>(
       std::count_if(nodes.begin(), nodes.end(), [&](std::size_t node) { return !story.is_client(node); }));

@@ -149,7 +149,9 @@ Recording presented(const Recording& recording, const Presentation& presentation
   hide_events(trace, presentation.hide);
   reorder_nodes(trace, presentation.order);
   rename_in(trace, presentation.rename);
-  return edited_recording(recording, std::move(trace));
+  Recording edited = edited_recording(recording, std::move(trace));
+  edited.story.keeps_order = !presentation.order.empty();
+  return edited;
 }
 
 ViewOptions presented_options(ViewOptions options, const Story& story, const Presentation& presentation) {

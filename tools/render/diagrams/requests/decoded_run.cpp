@@ -53,6 +53,7 @@ std::optional<Recording> decoded_run(const Recording& recording, const ViewOptio
   }
   Recording decoded = recording_of(std::move(trace));
   decoded.story.goes_on = recording.story.goes_on;
+  decoded.story.keeps_order = recording.story.keeps_order;
   decoded.story.end = recording.story.end;
   return decoded;
 }

@@ -38,6 +38,7 @@ std::vector<std::size_t> lanes_of(const std::vector<Row>& rows, const Story& sto
   std::ranges::stable_sort(lanes, {}, [&](std::size_t node) { return depths.at(node); });
   // The client that comes first in time is drawn next to the servers, and a final check on the outside.
   std::reverse(lanes.begin(), std::ranges::find_if(lanes, [&](std::size_t node) { return depths.at(node) > 0; }));
+  if (story.keeps_order) std::ranges::sort(lanes);
   return lanes;
 }
 

@@ -104,7 +104,7 @@ class SpanTracker {
 
 /// Puts the sides of the first partition next to each other, with their clients on the outside.
 void group_by_side(const Story& story, std::vector<Index>& nodes) {
-  if (story.cuts.empty() || nodes.empty()) return;
+  if (story.keeps_order || story.cuts.empty() || nodes.empty()) return;
   const Cut& cut = story.cuts.front();
   if (std::ranges::any_of(nodes,
                           [&](Index node) { return !story.is_client(node) && cut.groups_with(node).size() != 1; }))

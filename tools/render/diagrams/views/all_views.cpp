@@ -64,7 +64,7 @@ std::vector<Figure> foot_below(const SweepResults& results, const ViewOptions& o
   return figures;
 }
 
-constexpr std::array<View, 20> kViews{{
+constexpr std::array<View, 22> kViews{{
     {.name = "space-time",
      .help = "a space-time diagram: nodes side by side, time running downward, messages as arrows",
      .takes = " from to time messages pages build nodes only packets ",
@@ -97,7 +97,8 @@ constexpr std::array<View, 20> kViews{{
      .help =
          "the cluster at each key event, one frame each: roles, votes, messages, partitions, logs, locks and the ring",
      .takes = " from to event pages build nodes packets ",
-     .draw = decoded<draw_storyboard>},
+     .draw = decoded<draw_storyboard>,
+     .has_frames = true},
     {.name = "log",
      .help = "the contents of each node's log at a few points in time",
      .takes = " from to pages build nodes ",
