@@ -148,7 +148,7 @@ class PresentationTest(ScenarioTest):
         self.assertRegex(self.orrery("draw", "test.json", "-o", "out.dot"), 'warning: .*draw.hide: .*"S9"')
 
     def test_a_scenario_may_list_nodes_that_only_some_seeds_have(self):
-        self.use("chinese-names", system={"kind": "raft", "nodes": {"pick": [3, 5]}},
+        self.use("chinese-names", system={"kind": "raft", "nodes": {"pick": [3, 5]}}, luck="seed",
                  draw={"view": "timeline", "nodes": ["n1", "n5"]})
         self.assertEqual({">n5<" in self.draw("--seed", str(seed)) for seed in range(1, 7)}, {True, False})
 
