@@ -97,6 +97,9 @@ TEST_CASE("a storyboard shows a note when it has come true") {
   const auto frames = lesson("log-repair.json");
   CHECK(written(frame_with(frames, "L wins term 8"), "leader T8") == 1);
   CHECK(written(frame_with(frames, "Every log now matches"), "8") == 7 + 1);  // in each log, and as an index
+  const auto figure_8 = draw(record("scenarios/raft/figure-8.json#correct"));
+  CHECK(has(frame_with(figure_8, "(c) n1 returns").alt, "n1: leader T4"));
+  CHECK(has(frame_with(figure_8, "(d) n5 returns").alt, "n5: leader T5"));
 }
 
 TEST_CASE("a storyboard shows a lock's holder and queue beside what clients believe") {

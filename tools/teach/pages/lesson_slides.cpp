@@ -62,6 +62,19 @@ bool add_with_figures(std::vector<Slide>& slides, const Slide& slide, const std:
   return slides.size() > before;
 }
 
+/// The run up to `until`, for the answer to a question asked at `asked`. Steps take no time, so the first steps after
+/// a note at `until` happen at that time too. They are omitted with their note, or the previous note would caption
+/// them.
+diagrams::Recording run_for_answer(diagrams::Recording recording, diagrams::TraceTime asked,
+                                   diagrams::TraceTime until) {
+  std::vector<diagrams::TraceRecord>& records = recording.trace.records;
+  const auto note = std::ranges::find_if(records, [&](const diagrams::TraceRecord& record) {
+    return record.time == until && std::holds_alternative<diagrams::NoteSaid>(record.what);
+  });
+  if (asked < until) records.erase(note, records.end());
+  return seen_until(recording, until);
+}
+
 class QuestionSlides {
  public:
   QuestionSlides(const diagrams::Recording& recording, const SheetWords& words, const PlaceFigures& place)
@@ -126,9 +139,9 @@ class QuestionSlides {
     const bool is_last = index + 1 == questions_.size();
     const diagrams::TraceTime until = is_last ? recording_.story.end : last_untold(question, questions_[index + 1]);
     const DrawBelow draw = [&](const QuestionPicture& picture) {
-      std::vector<diagrams::Figure> figures =
-          is_last ? draw_answer(recording_, picture, question.time, question.judged)
-                  : draw_answer(seen_until(recording_, until), picture, question.time, question.judged);
+      std::vector<diagrams::Figure> figures = is_last ? draw_answer(recording_, picture, question.time, question.judged)
+                                                      : draw_answer(run_for_answer(recording_, question.time, until),
+                                                                    picture, question.time, question.judged);
       // The previous slide already shows the old ring.
       if (figures.size() == 2 && figures.back().graph == "ring") figures.erase(figures.begin());
       // The next question is asked at once: no time has passed.

@@ -100,6 +100,15 @@ TEST_CASE("the answer to one question does not reveal what the next one asks") {
   CHECK(first_answer.find("overwrites") == std::string::npos);
 }
 
+TEST_CASE("an answer does not show the steps of the next note under the previous note") {
+  const scenario::Scenario scenario = loaded("scenarios/raft/figure-8.json#correct").front();
+  const std::vector<diagrams::Figure> figures = all_figures_of(scenario, drawing_of(&scenario, {}));
+  const diagrams::Figure& first_answer = figures.at(2);  // after the whole run and the first question
+  CHECK(times_on(first_answer, "(c)") == 1);
+  CHECK(times_on(first_answer, "(d)") == 0);
+  CHECK(times_on(first_answer, "leader T4") == 1);
+}
+
 TEST_CASE("each election of a split vote has a slide of its own") {
   const std::vector<diagrams::Figure> slides = story_of("scenarios/raft/split-vote.json");
   REQUIRE(slides.size() >= 2);

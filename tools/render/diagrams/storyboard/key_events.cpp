@@ -5,11 +5,13 @@
 #include <cctype>
 #include <cstdlib>
 #include <map>
+#include <span>
 #include <utility>
 #include <variant>
 
 #include "sim/trace/reading.hpp"
 #include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/storyboard/cluster.hpp"
 #include "tools/render/diagrams/storyboard/notable_records.hpp"
 
 namespace orrery::diagrams::storyboard {
@@ -80,6 +82,18 @@ std::vector<KeyEvent> one_per_step(std::vector<KeyEvent> found, const std::vecto
   return events;
 }
 
+// The event that shows the outcome of a note's events: the last one, unless they end with a crash. That would hide the
+// role of the node, so the event before those faults is used. REQUIRES: at least one event.
+KeyEvent& outcome_of(std::span<KeyEvent> events) {
+  const auto before =
+      std::find_if(events.rbegin(), events.rend(), [](const KeyEvent& event) { return event.topic != Topic::fault; });
+  const auto status = std::find_if(events.rbegin(), before, [](const KeyEvent& event) {
+    return !event.clauses.empty() && !event.clauses.back().nodes.empty();
+  });
+  const bool ends_with_crash = status != before && status->clauses.back().predicate == status_name(NodeStatus::crashed);
+  return ends_with_crash && before != events.rend() ? *before : events.back();
+}
+
 // A note announces what happens next, so it belongs to the last event that it covers, when it has come true.
 void attach_notes(std::vector<KeyEvent>& events, const TraceFile& trace) {
   const std::vector<TraceRecord>& records = trace.records;
@@ -101,7 +115,7 @@ void attach_notes(std::vector<KeyEvent>& events, const TraceFile& trace) {
       while (event.end < limit && records[event.end].time - records[at].time <= kNoteWindow) ++event.end;
       events.insert(first, std::move(event));
     } else {
-      std::prev(end)->note = note->text;
+      outcome_of({first, end}).note = note->text;
     }
     next_note = at;
   }

@@ -51,7 +51,9 @@ class EventFinder {
     const Role after = role_in(header_, face);
     if (!cluster_.node(node).has_started || story_.is_client(node) || after.name.empty()) return;
     const bool is_new_rank = before.rank != after.rank;
-    if (before.style == RoleStyle::contending && is_new_rank) add_stalemate(node);
+    // A pre-candidate that becomes a candidate has not failed.
+    const bool has_advanced = after.style != RoleStyle::idle && after.name != before.name;
+    if (before.style == RoleStyle::contending && is_new_rank && !has_advanced) add_stalemate(node);
     if (before.name != after.name || (is_new_rank && after.style == RoleStyle::contending))
       add_role_change(record, before, after);
     if (after.vote && after.vote != node && (is_new_rank || after.vote != before.vote))

@@ -31,7 +31,7 @@ constexpr double kPanelShare = 0.33;  // of the width between the margins
 constexpr double kPanelGap = 12;
 constexpr double kRowDistanceRoomy = 95;
 constexpr std::size_t kStageNodesMax = 12, kStageNodesMin = 4;
-constexpr std::size_t kStageNodesRoomy = 6;  // beyond these, idle clients and auxiliary nodes are omitted
+constexpr std::size_t kStageNodesRoomy = 6;  // beyond these, idle auxiliary nodes are omitted
 constexpr std::size_t kNamedFaultsMax = 2;
 
 class StoryboardPages {
@@ -83,7 +83,8 @@ class StoryboardPages {
     nodes_ = nodes_asked_for(story_, options_);
     std::ranges::stable_sort(nodes_, [&](std::size_t a, std::size_t b) { return weights[a] > weights[b]; });
     const auto is_bystander = [&](std::size_t node) {
-      return options_.nodes.empty() && weights[node] == 0 && story_.nodes[node].kind != "server";
+      return options_.nodes.empty() && weights[node] == 0 && story_.nodes[node].kind != "server" &&
+             !story_.is_client(node);
     };
     while (count > kStageNodesRoomy && (count > nodes_.size() || is_bystander(nodes_[count - 1]))) --count;
     const auto end = nodes_.begin() + static_cast<std::ptrdiff_t>(std::min(count, nodes_.size()));
