@@ -94,7 +94,7 @@ std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions&
       figure.alt += fmt::format(" Violated: {}. {}", violation->title, violation->evidence);
     }
     put_on_page(figure, std::move(canvas), "sequence", width, bottom + 4, look);
-    if (!coverage.empty()) figure.note = coverage + "; --view space-time shows others";
+    if (!coverage.empty() && !options.from && !options.to) figure.note = coverage + "; --view space-time shows others";
     finish_page(figure, options,
                 fmt::format("{}arrows run from a dot to each head, at the time of arrival",
                             coverage.empty() ? "" : coverage + kSeparator));
