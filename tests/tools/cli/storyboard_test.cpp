@@ -124,10 +124,12 @@ TEST_CASE("a storyboard of a failover reaches the promotion") {
   CHECK(written(promotion, "db1: dead") == 3);
 }
 
-TEST_CASE("a storyboard of 50 nodes shows the leader and counts the omitted nodes") {
-  const Figure frame =
-      frame_with(draw(record("tests/data/storyboard/old-leader.json", {"system.nodes=50"})), "became leader");
-  CHECK(has(frame.alt, ": leader T"));
+TEST_CASE("a storyboard of 50 nodes shows both leaders and counts the omitted nodes") {
+  const Figure frame = frame_with(draw(record("tests/data/storyboard/old-leader.json", {"system.nodes=50"}),
+                                       {.to = 800 * ms, .size = PageSize::slide, .pages = 4}),
+                                  "became leader");
+  CHECK(has(frame.alt, "n1: leader T1"));
+  CHECK(has(frame.alt, "n3: leader T2"));
   CHECK(has(frame.dot, "not drawn: 42 nodes"));
 }
 

@@ -106,7 +106,12 @@ TEST_CASE("an answer does not show the steps of the next note under the previous
   const diagrams::Figure& first_answer = figures.at(2);  // after the whole run and the first question
   CHECK(times_on(first_answer, "(c)") == 1);
   CHECK(times_on(first_answer, "(d)") == 0);
-  CHECK(times_on(first_answer, "leader T4") == 1);
+  const auto time_of_stage = [](const std::string& alt) {
+    const std::size_t note = alt.find("(c)");
+    const std::size_t at = alt.rfind("At ", note);
+    return alt.substr(at, note - at);
+  };
+  CHECK(time_of_stage(first_answer.alt) == time_of_stage(figures.front().alt));
 }
 
 TEST_CASE("each election of a split vote has a slide of its own") {

@@ -69,17 +69,30 @@ class StoryboardPages {
  private:
   [[nodiscard]] std::size_t columns_max() const { return static_cast<std::size_t>(stage_width_ / kColumnWidthMin); }
 
-  // Prefers the nodes that the frames are about.
-  void choose_nodes(std::size_t count) {
+  // How much each node matters to the frames. The members of a group share its weight, so a minority comes first.
+  [[nodiscard]] std::vector<double> node_weights() const {
     std::vector<double> weights(story_.nodes.size());
-    for (const Snapshot& frame : board_.frames)
-      for (const Clause& clause : frame.event.clauses)
-        for (const std::size_t node : clause.nodes)
-          weights[node] += static_cast<double>(frame.event.topic) / static_cast<double>(clause.nodes.size());
-    for (const Snapshot& frame : board_.frames)
+    const auto share = [&](Topic topic, const std::vector<std::size_t>& nodes) {
+      for (const std::size_t node : nodes)
+        weights[node] += static_cast<double>(topic) / static_cast<double>(nodes.size());
+    };
+    for (const Snapshot& frame : board_.frames) {
+      for (const Clause& clause : frame.event.clauses) share(frame.event.topic, clause.nodes);
+      for (const FaultPhase* fault : frame.cluster.faults())
+        for (const auto& group : fault->groups) share(Topic::fault, group);
       for (const auto& [route, transfers] : frame.messages) ++weights[route.first], ++weights[route.second];
+      std::vector<std::size_t> active;
+      for (std::size_t node = 0; node < weights.size(); ++node)
+        if (frame.cluster.node(node).role.style == RoleStyle::active) active.push_back(node);
+      share(Topic::role, active);
+    }
     for (const ViolationMark& violation : story_.violations)
-      if (violation.node) weights[*violation.node] += static_cast<double>(Topic::violation);
+      if (violation.node) share(Topic::violation, {*violation.node});
+    return weights;
+  }
+
+  void choose_nodes(std::size_t count) {
+    const std::vector<double> weights = node_weights();
     nodes_ = nodes_asked_for(story_, options_);
     std::ranges::stable_sort(nodes_, [&](std::size_t a, std::size_t b) { return weights[a] > weights[b]; });
     const auto is_bystander = [&](std::size_t node) {
