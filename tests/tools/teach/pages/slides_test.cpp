@@ -106,12 +106,10 @@ TEST_CASE("an answer does not show the steps of the next note under the previous
   const diagrams::Figure& first_answer = figures.at(2);  // after the whole run and the first question
   CHECK(times_on(first_answer, "(c)") == 1);
   CHECK(times_on(first_answer, "(d)") == 0);
-  const auto time_of_stage = [](const std::string& alt) {
-    const std::size_t note = alt.find("(c)");
-    const std::size_t at = alt.rfind("At ", note);
-    return alt.substr(at, note - at);
-  };
-  CHECK(time_of_stage(first_answer.alt) == time_of_stage(figures.front().alt));
+  const std::vector<std::string> words = words_on(first_answer);
+  const auto stage = std::ranges::find_if(words, [](const std::string& text) { return text.starts_with("(c)"); });
+  // The first row is n1, which still leads term 4. Only n5, in the last row, is down.
+  CHECK((std::find(stage, words.end(), "T4") < std::find(stage, words.end(), "down")));
 }
 
 TEST_CASE("each election of a split vote has a slide of its own") {
