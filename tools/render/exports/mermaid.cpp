@@ -182,7 +182,7 @@ class Sheet {
   }
 
   void add(const TraceRecord& record, const StatusChanged& changed) {
-    if (shown(record)) note(*record.node, words_of_status(changed));
+    if (shown(record) && !is_first_boot(story_, record, changed)) note(*record.node, words_of_status(changed));
   }
 
   /// Partitions may overlap and coloured blocks may not: one block lasts as long as there is any.
