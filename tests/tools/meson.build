@@ -9,6 +9,7 @@ runners += {'tools': [files(
   'cli/defects_test.cpp',
   'cli/diff_test.cpp',
   'cli/drawn_pictures_test.cpp',
+  'cli/drawn_views_test.cpp',
   'cli/fmt_test.cpp',
   'cli/formats_test.cpp',
   'cli/hash_test.cpp',

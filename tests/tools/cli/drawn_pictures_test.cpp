@@ -175,7 +175,7 @@ TEST_CASE("a run continues after a scenario property is violated, which is repor
   const std::size_t told = dot.find("VIOLATED   never buried");
   CHECK(told != std::string::npos);
   CHECK(dot.find("VIOLATED", told + 1) == std::string::npos);
-  CHECK(has(dot, "another buries it"));
+  CHECK(has(dot, "declared dead by"));
 }
 
 TEST_CASE("a slide sequence shows two variants up to the same times, or each change of a ring") {

@@ -23,8 +23,8 @@ bool shows(const std::string& picture, const std::string& words) { return pictur
 TEST_CASE("the picture of a fenced lock: belief, truth, the end of the lease, the refusal and the resource") {
   const Folder folder;
   const std::string fenced = picture(folder, "scenarios/locking/gc-pause.json#fenced", "a.dot");
-  for (const char* words : {"believes: holds L, token 33", "still believes it: stale", "L: c2", "lease of L over",
-                            "refuses 33", "v2, token 34", "write v1, token 33", "paused"}) {
+  for (const char* words : {"believes: holds L, token 33", "still believes it: stale", "L granted to c2",
+                            "lease of L over", "refuses 33", "v2, token 34", "write v1, token 33", "paused"}) {
     CAPTURE(words);
     CHECK(shows(fenced, words));
   }
@@ -37,8 +37,8 @@ TEST_CASE("the picture of a fenced lock: belief, truth, the end of the lease, th
 TEST_CASE("the picture of Redlock: each server says whom it has given the lock") {
   const Folder folder;
   const std::string jump = picture(folder, "scenarios/locking/redlock-clock-jump.json#wall-clock", "a.dot");
-  CHECK(shows(jump, "L: c1"));
-  CHECK(shows(jump, "L: c2"));
+  CHECK(shows(jump, "L granted to c1"));
+  CHECK(shows(jump, "L granted to c2"));
   CHECK(shows(jump, "lock.belief_exclusion"));
 }
 

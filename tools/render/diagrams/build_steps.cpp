@@ -25,6 +25,26 @@ std::set<TraceTime> notable_times(const Story& story, TimeSpan window) {
   return moments;
 }
 
+// Clears the plot to the right of `x`, but keeps the labels there that describe an earlier event: it is cleared in
+// horizontal bands, and the band of such a label only from where the label begins.
+void clear_later_events(Canvas& canvas, double x, const Rect& plot) {
+  std::vector<Rect> kept;
+  std::set<double> edges{plot.bottom};
+  for (const DrawnText& text : canvas.texts()) {
+    if (!text.until || *text.until > x || text.rect.left < x) continue;
+    kept.push_back(text.rect);
+    for (const double y : {text.rect.top, text.rect.bottom}) edges.insert(std::clamp(y, plot.top, plot.bottom));
+  }
+  double top = plot.top;
+  for (const double bottom : edges) {
+    const Rect band{plot.left, std::exchange(top, bottom), plot.right, bottom};
+    double cut = x;
+    for (const Rect& label : kept)
+      if (overlap(label, band)) cut = std::max(cut, label.left + 0.5);
+    canvas.clear_right_of(cut, band);
+  }
+}
+
 }  // namespace
 
 std::vector<TraceTime> build_steps(const Story& story, TimeSpan window, std::size_t build) {
@@ -45,7 +65,7 @@ Figure shown_until(const Figure& whole, const Story& story, TraceTime step) {
   Figure figure = whole;
   if (step == kNever) return figure;
   const TimeToTheRight& time = *whole.time_right;
-  figure.canvas.clear_right_of(time.place_of(step) + 0.5, time.plot);
+  clear_later_events(figure.canvas, time.place_of(step) + 0.5, time.plot);
   for (const ViolationMark& mark : story.violations)
     if (mark.time > step) figure.canvas.drop(violation_section(mark));
   return figure;

@@ -80,13 +80,36 @@ class HandoverFinder {
     return last;
   }
 
+  // A node that cannot reach its watcher resigns only when its lease expires, but the outage began with the fault.
+  // Returns the start of the fault since which all its heartbeats were lost, or `resigned` if there is none.
+  [[nodiscard]] TraceTime unreachable_since(const Handover& handover, TraceTime after, TraceTime resigned) const {
+    const Flight* first_lost = nullptr;
+    for (const Flight& flight : story_.flights) {
+      if (flight.sent >= resigned) break;
+      if (flight.from != handover.lost || flight.to != handover.watcher || story_.types[flight.type].type != spec_.sign)
+        continue;
+      if (flight.fate == Fate::delivered) {
+        after = std::max(after, flight.sent);
+        first_lost = nullptr;
+      } else if (first_lost == nullptr && flight.fate == Fate::lost) {
+        first_lost = &flight;
+      }
+    }
+    if (first_lost == nullptr) return resigned;
+    for (const FaultSpan& fault : story_.fault_spans)
+      if (after <= fault.from && fault.from <= first_lost->ended && fault.to >= resigned)
+        return std::min(fault.from, resigned);
+    return resigned;
+  }
+
   [[nodiscard]] Handover follow(std::size_t first, std::size_t lost, TraceTime after) const {
     Handover handover;
     handover.lost = lost;
     handover.watcher = facts_[first].node;
     const auto begins = loss(lost, after, facts_[first].time);
     handover.heard = !begins;
-    handover.begins = begins ? *begins : last_word(lost, handover.watcher, facts_[first].time);
+    handover.begins =
+        begins ? unreachable_since(handover, after, *begins) : last_word(lost, handover.watcher, facts_[first].time);
     const std::size_t last = spec_.phases.size() - 1;
     // The last phase can't end before the one ahead of it: what looks like its end belongs to the node that is lost.
     const auto ended = [&](auto from, std::size_t phase) {

@@ -20,7 +20,7 @@ struct Handover {
   };
   std::size_t lost = 0;           // who served
   std::size_t watcher = 0;        // who told that a phase ended: of the second, else of the first
-  TraceTime begins = 0;           // it went down, or let go of its role; else the watcher last heard of it
+  TraceTime begins = 0;           // it went down, was partitioned or resigned; else the watcher last heard of it
   bool heard = false;             // the latter
   std::vector<Part> parts;        // phases that came about, in their order; those that took no time too
   std::optional<TraceTime> ends;  // the last phase; nothing: the service did not come back

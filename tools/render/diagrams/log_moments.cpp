@@ -3,8 +3,10 @@
 #include "tools/render/diagrams/log_moments.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -77,7 +79,7 @@ class Candidates {
       note(mark.time, "violated: " + mark.title, 3);
       at(mark.time).violation = &mark;
     }
-    if (!moments_.contains(end)) note(end, "the end of the window", 3);
+    if (!moments_.contains(end)) note(end, "the end", 3);
   }
 
   // Chooses at most `most`, in time order. By priority: the last one, essential ones, useful ones, and log changes,
@@ -215,6 +217,43 @@ std::vector<Moment> log_stages(const Recording& recording, TimeSpan window) {
   for (const ViolationMark& mark : recording.story.violations)
     if (!moments.empty() && mark.time == moments.back().time) moments.back().violation = &mark;
   return moments;
+}
+
+std::optional<std::uint64_t> first_log_conflict(const std::vector<std::size_t>& nodes, const Moment& moment,
+                                                std::uint64_t low, std::uint64_t high) {
+  for (std::uint64_t index = low; index <= high; ++index) {
+    const TraceLogCell* first = nullptr;
+    for (const std::size_t node : nodes) {
+      const TraceLogCell* cell = moment.nodes[node].log.at(index);
+      if (cell == nullptr) continue;
+      if (first != nullptr && *first != *cell) return index;
+      first = cell;
+    }
+  }
+  return std::nullopt;
+}
+
+std::pair<std::uint64_t, std::uint64_t> log_extent(const std::vector<std::size_t>& nodes, const Moment& moment,
+                                                   const Moment* before) {
+  std::uint64_t low = std::numeric_limits<std::uint64_t>::max();
+  std::uint64_t high = 0;
+  for (const Moment* at : {&moment, before})
+    for (std::size_t i = 0; at != nullptr && i < nodes.size(); ++i) {
+      const LogState& log = at->nodes[nodes[i]].log;
+      if (log.cells.empty()) continue;
+      low = std::min(low, log.first);
+      high = std::max(high, log.last());
+    }
+  return {low, high};
+}
+
+const LogState& reference_log(const std::vector<std::size_t>& nodes, const Moment& moment) {
+  const auto authority = [&](std::size_t node) {
+    const NodeMoment& each = moment.nodes[node];
+    return std::tuple(each.style == RoleStyle::active && !each.down,
+                      each.log.cells.empty() ? 0 : each.log.cells.back().rank, each.log.last());
+  };
+  return moment.nodes[std::ranges::max(nodes, {}, authority)].log;
 }
 
 }  // namespace orrery::diagrams

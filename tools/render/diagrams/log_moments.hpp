@@ -3,7 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/render/diagrams/time_axis.hpp"
@@ -54,5 +56,18 @@ struct LogMoments {
 // For a run with notes: one moment for each note in the window, captioned with the note. It is the last event before
 // the next note that changed a log or violated a property. O(records + notes * entries).
 [[nodiscard]] std::vector<Moment> log_stages(const Recording& recording, TimeSpan window);
+
+// The first index at which two nodes have different entries.
+[[nodiscard]] std::optional<std::uint64_t> first_log_conflict(const std::vector<std::size_t>& nodes,
+                                                              const Moment& moment, std::uint64_t low,
+                                                              std::uint64_t high);
+
+// The first and the last index that any node has or had; 0: there is none.
+[[nodiscard]] std::pair<std::uint64_t, std::uint64_t> log_extent(const std::vector<std::size_t>& nodes,
+                                                                 const Moment& moment, const Moment* before);
+
+// The log that the others are compared with: a leader's if there is one, and of those the most up to date.
+// REQUIRES: there is a node.
+[[nodiscard]] const LogState& reference_log(const std::vector<std::size_t>& nodes, const Moment& moment);
 
 }  // namespace orrery::diagrams

@@ -142,7 +142,7 @@ void paint_operation_lanes(Canvas& canvas, const Strip& strip, const Theme& them
   };
   for (std::size_t i = lanes.operations.size(); i-- > 0;) {
     const Operation& operation = story.operations[lanes.operations[i]];
-    Rect bar = strip.stretch(row + lanes.lane[i], operation.from, operation.to, 1.5);
+    Rect bar = strip.bar(row + lanes.lane[i], operation.from, operation.to, 1.5);
     bar.left = std::min(bar.left, strip.plot.right - kBarWidthMin);
     bar.right = std::max(bar.right, bar.left + kBarWidthMin);
     OutcomeLook look = look_of(operation.outcome, theme);

@@ -17,6 +17,8 @@
 namespace orrery::diagrams {
 namespace {
 
+constexpr double kSummaryWidthLeast = 230;      // outside the circle
+constexpr double kHeadlineBoldWidth = 1.06;     // relative to regular text
 constexpr double kRadians = 6.283185307179586;  // in radians
 constexpr double kPointSize = 9;
 constexpr double kKeySize = 8.5;
@@ -202,7 +204,8 @@ class Circle {
   void place_middle() {
     const std::vector<std::string> words = middle_words();
     const bool inside = place_.radius >= kRoomyRadius;
-    const double width = inside ? 2 * (place_.radius - kRingBand) - 90 : 2 * (place_.radius + kRingLabelAt);
+    const double width = inside ? 2 * (place_.radius - kRingBand) - 90
+                                : std::max(kSummaryWidthLeast, 2 * (place_.radius + kRingLabelAt));
     const TextStyle large{13, shows_change_ ? sheet_.theme.violation : sheet_.theme.ink, true};
     const TextStyle small{9, sheet_.theme.muted};
     double tall = 0;
@@ -214,8 +217,9 @@ class Circle {
       wide = std::max(wide, text_width(line, style.size, style.bold));
     };
     for (std::size_t i = 0; i < words.size(); ++i) {
-      const bool is_large = i == 0 && !state_.keys.empty();
-      if (is_large) add(fit_text(words[i], width, large.size, true), large);
+      const bool is_large = i == 0 && (!state_.keys.empty() || state_.keys_moved);
+      if (is_large)
+        for (const std::string& line : wrap_text(words[i], width / kHeadlineBoldWidth, large.size)) add(line, large);
       // Two go on one line if there is room.
       if (!is_large && !small_words.empty() && text_width(small_words + "; " + words[i], small.size) <= width) {
         small_words += "; " + words[i];
@@ -245,16 +249,17 @@ class Circle {
       if (drawn < all) words.push_back(fmt::format("{} of them shown", tools::grouped(drawn)));
       return words;
     }
-    if (drawn > 0) {
-      words.push_back(keys(facts_.moved.size()) + " moved");
-      if (drawn < all)
-        words.push_back(fmt::format("of {} shown ({} in all)", tools::grouped(drawn), tools::grouped(all)));
-      words.push_back(percent_text(facts_.moved.size(), drawn) + (drawn < all ? " of those" : " of keys"));
+    if (const std::uint64_t among = state_.keys_moved ? all : drawn; among > 0) {
+      const std::uint64_t moved = state_.keys_moved.value_or(facts_.moved.size());
+      words.push_back(fmt::format("{} of {} moved", tools::grouped(moved), keys(among)));
+      if (among < all) words.push_back("a sample of " + keys(all));
+      words.push_back(percent_text(moved, among) + (among < all ? " of the sample" : " of keys"));
       if (const std::string fair = fair_share(); !fair.empty()) words.push_back("a fair share is " + fair);
     }
     double turns = 0;
     for (const RingRange& range : facts_.changed_hands) turns += range.turns;
     words.push_back(percent_text(static_cast<std::uint64_t>(std::floor(turns * 1000 + 0.5)), 1000) + " of the circle");
+    if (state_.keys_moved && drawn < all) words.push_back(keys(drawn) + " shown");
     return words;
   }
 

@@ -24,12 +24,29 @@ RingOwner owner_in(const TraceFile& trace, const Json& value) {
   return owner;
 }
 
-RingState read_state(const TraceFile& trace, const TraceRecord& record) {
+// The ring's fact holds only a sample of the keys. The count behind the run's statistic is the field `moved` of a fact
+// that the same event reported before it.
+std::optional<std::uint64_t> keys_moved_at(const TraceFile& trace, std::size_t index) {
+  const TraceRecord& ring = trace.records[index];
+  while (index-- > 0 && trace.records[index].event == ring.event) {
+    const auto* fact = std::get_if<FactObserved>(&trace.records[index].what);
+    if (fact == nullptr) continue;
+    if (fact->type == std::get<FactObserved>(ring.what).type) break;
+    const Json body = fact->body.parse();
+    if (const auto moved = body.find("moved"); moved != body.end() && moved->is_number_unsigned())
+      return moved->get<std::uint64_t>();
+  }
+  return std::nullopt;
+}
+
+RingState read_state(const TraceFile& trace, std::size_t index) {
+  const TraceRecord& record = trace.records[index];
   RingState state;
   state.event = record.event;
   state.time = record.time;
   try {
     const Json body = std::get<FactObserved>(record.what).body.parse();
+    state.keys_moved = keys_moved_at(trace, index);
     state.epoch = body.at("epoch").get<std::uint64_t>();
     state.change = body.at("change").get<std::string>();
     state.about = body.at("about").get<std::string>();
@@ -243,8 +260,8 @@ std::vector<RingChange> ring_changes(const TraceFile& trace, const ViewOptions& 
   std::vector<RingChange> out;
   for (std::size_t at = last + 1 - pages; at <= last; ++at) {
     RingChange change;
-    if (at > 0) change.before = out.empty() ? read_state(trace, trace.records[told[at - 1]]) : out.back().after;
-    change.after = read_state(trace, trace.records[told[at]]);
+    if (at > 0) change.before = out.empty() ? read_state(trace, told[at - 1]) : out.back().after;
+    change.after = read_state(trace, told[at]);
     change.number = at;
     change.changes = told.size() - 1;
     out.push_back(std::move(change));

@@ -36,6 +36,7 @@ struct RingState {
   std::vector<Arc> arcs;                       // in ascending order of their ends
   std::vector<Key> keys;                       // in ascending order of their places
   std::map<std::size_t, std::uint64_t> loads;  // all keys, by node
+  std::optional<std::uint64_t> keys_moved{};   // of all keys, by the change that led here, if the run counted them
 
   [[nodiscard]] std::uint64_t keys_in_all() const;
   // Of the keys that are drawn, by node, without their first copies.

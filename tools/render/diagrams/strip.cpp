@@ -12,6 +12,7 @@
 #include <fmt/ranges.h>
 
 #include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/page.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
 
 namespace orrery::diagrams {
@@ -34,6 +35,8 @@ constexpr double kTickSize = 9;
 constexpr double kAir = 0.05;  // of the width
 constexpr double kSaidSize = 9.5;
 constexpr double kSaidLine = 14;
+constexpr double kSaidBoldWidth = 1.1;  // relative to regular text
+constexpr std::size_t kLinesOfFaultMost = 3;
 
 double names_width(const std::vector<StripRow>& rows) {
   double width = kNamesMin;
@@ -47,6 +50,27 @@ struct FaultGroup {
   std::vector<std::string> texts;  // of each
   FaultLine line;
   double left = 0, right = 0;
+  std::size_t height = 1;  // in lines
+};
+
+// Lines of labels above the rows, each filled from left to right.
+class LabelLines {
+ public:
+  // The first of `count` consecutive lines that are free from `left` on.
+  [[nodiscard]] std::size_t first_free(double left, std::size_t count) const {
+    std::size_t first = 0;
+    for (std::size_t line = 0; line < std::min(ends_.size(), first + count); ++line)
+      if (ends_[line] > left) first = line + 1;
+    return first;
+  }
+  void take(std::size_t first, std::size_t count, double right) {
+    ends_.resize(std::max(ends_.size(), first + count));
+    std::ranges::fill(std::span(ends_).subspan(first, count), right);
+  }
+  [[nodiscard]] double height(double line) const { return line * static_cast<double>(ends_.size()); }
+
+ private:
+  std::vector<double> ends_;
 };
 
 // Faults of one id are one group; one without an id is one by itself.
@@ -112,7 +136,7 @@ void place_words(FaultGroup& group, const Rect& plot) {
     group.right = begins.back() + kFaultWordsAt + text_width(group.texts.back(), kFaultSize);
     return;
   }
-  std::string text = group_label(group);
+  const std::string text = group_label(group);
   const double width = text_width(text, kFaultSize);
   const double room_right = plot.right - begins.back() - kFaultWordsAt;
   const double room_left = begins.front() - kFaultWordsAt - plot.left;
@@ -120,30 +144,31 @@ void place_words(FaultGroup& group, const Rect& plot) {
   const double room = turned ? room_left : room_right;
   if (room < width && place_label_within(group.line, text)) return;
   if (room < kFaultWordsLeast && room < width) return;  // its tooltip says it
-  text = fit_text(text, room, kFaultSize);
-  group.line.words.push_back({turned ? begins.front() - kFaultWordsAt : begins.back() + kFaultWordsAt, text, turned});
-  (turned ? group.left : group.right) += (turned ? -1 : 1) * (kFaultWordsAt + text_width(text, kFaultSize));
+  std::vector<std::string> lines = wrap_text(text, room, kFaultSize);
+  if (lines.empty() || lines.size() > kLinesOfFaultMost) lines = {fit_text(text, room, kFaultSize)};
+  group.height = lines.size();
+  const double x = turned ? begins.front() - kFaultWordsAt : begins.back() + kFaultWordsAt;
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    group.line.words.push_back({x, lines[i], turned, kFaultLine * static_cast<double>(i)});
+  (turned ? group.left : group.right) += (turned ? -1 : 1) * (kFaultWordsAt + std::min(width, room));
 }
 
 // Notes stand in as many lines as they need, each from its moment on or, at the right edge, a little before. Returns
 // the y below them.
 double place_notes(const Story& story, Strip& strip) {
-  std::vector<double> line_ends;
+  LabelLines taken;
   for (const NoteMark& note : story.notes) {
     if (note.time < strip.window.from || note.time > strip.window.to) continue;
-    const std::string text = fit_text(note.text, strip.plot.width(), kSaidSize, true);
-    const double width = text_width(text, kSaidSize, true);
+    const double width = std::min(text_width(note.text, kSaidSize, true), strip.plot.width());
+    std::vector<std::string> lines{note.text};
+    if (width == strip.plot.width()) lines = wrap_text(note.text, width / kSaidBoldWidth, kSaidSize);
     const double x = strip.x(note.time);
     const double left = std::min(x, strip.plot.right - width);
-    const auto free = std::find_if(line_ends.begin(), line_ends.end(), [&](double end) { return end < left; });
-    const auto line = static_cast<double>(free - line_ends.begin());
-    if (free == line_ends.end())
-      line_ends.push_back(left + width + 8);
-    else
-      *free = left + width + 8;
-    strip.notes.push_back({x, {left, strip.top + kSaidLine * (line + 0.5)}, text});
+    const std::size_t line = taken.first_free(left, lines.size());
+    taken.take(line, lines.size(), left + width + 8);
+    strip.notes.push_back({x, {left, strip.top + kSaidLine * (static_cast<double>(line) + 0.5)}, std::move(lines)});
   }
-  return strip.top + kSaidLine * static_cast<double>(line_ends.size());
+  return strip.top + taken.height(kSaidLine);
 }
 
 // The stretches in which at least one of the faults that last is in force.
@@ -186,6 +211,8 @@ void paint_strip_breaks(Canvas& canvas, const Strip& strip, const Theme& theme) 
 
 }  // namespace
 
+bool is_slide_high(const PageShape& page) { return page.width <= kSlideWidth && page.height < kSlideHeightMost; }
+
 Rect Strip::stretch(std::size_t row, TraceTime from, TraceTime to, double inset) const {
   const Rect& all = rows[row];
   const double left = x(from);
@@ -211,28 +238,26 @@ Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows
   top = place_notes(story, strip);
   for (const FaultSpan& span : story.fault_spans)
     if (span.to >= window.from && span.from <= window.to) strip.faults.push_back(span);
-  const bool on_slide = page.tight >= 1 && page.height < kSlideHeightMost;
+  const bool on_slide = page.tight >= 1 && is_slide_high(page);
   const std::size_t lines_most = on_slide ? kFaultLinesOnSlide : kFaultLinesMax;
-  std::vector<double> line_ends;  // the right ends of what stands in each line
+  LabelLines taken;
   for (FaultGroup& group : grouped_faults(strip)) {
     place_words(group, strip.plot);
-    std::size_t line = 0;
-    while (line < line_ends.size() && line_ends[line] > group.left) ++line;
-    if (line == lines_most || group.line.words.empty()) {
+    const std::size_t line = taken.first_free(group.left, group.height);
+    if (line >= lines_most || group.line.words.empty()) {
       strip.unnamed += group.texts.size();
       strip.unnamed_labels.push_back(group_label(group));
     }
-    if (line == lines_most) continue;
-    if (line == line_ends.size()) line_ends.push_back(0);
-    line_ends[line] = group.right + kDiamond / 2;
+    if (line >= lines_most) continue;
+    taken.take(line, group.height, group.right + kDiamond / 2);
     group.line.y = top + kFaultLine * (static_cast<double>(line) + 0.5);
     strip.fault_lines.push_back(std::move(group.line));
   }
   strip.bands = bands_of(strip.faults, window);
-  double y = top + kFaultLine * static_cast<double>(line_ends.size()) + 8;
+  double y = top + taken.height(kFaultLine) + 8;
   const auto is_shown = [&](const ViolationMark& mark) { return window.from <= mark.time && mark.time <= window.to; };
-  if (!line_ends.empty() && std::any_of(story.violations.begin(), story.violations.end(), is_shown))
-    y += kViolationRoom;
+  const bool has_labels = !strip.fault_lines.empty() || !strip.notes.empty();
+  if (has_labels && std::any_of(story.violations.begin(), story.violations.end(), is_shown)) y += kViolationRoom;
   strip.plot.top = y;
   for (std::size_t i = 0; i < strip.what.size(); ++i) {
     StripRow& row = strip.what[i];
@@ -252,7 +277,9 @@ void paint_strip(Canvas& canvas, const Strip& strip, const Theme& theme) {
   canvas.section("notes");
   for (const StripNote& note : strip.notes) {
     canvas.line({{note.x, note.at.y + kSaidLine / 2}, {note.x, strip.plot.bottom}}, {theme.ink, 0.8, "dotted"});
-    canvas.text(note.at, note.text, {kSaidSize, theme.ink, true, Align::left});
+    for (std::size_t i = 0; i < note.lines.size(); ++i)
+      canvas.text({note.at.x, note.at.y + kSaidLine * static_cast<double>(i)}, note.lines[i],
+                  {kSaidSize, theme.ink, true, Align::left});
   }
   canvas.section("faults");
   for (const TimeSpan& band : strip.bands)
@@ -267,8 +294,9 @@ void paint_strip(Canvas& canvas, const Strip& strip, const Theme& theme) {
     for (const double x : line.begins)
       canvas.shape("diamond", {x, line.y}, 8, {theme.cut, theme.background, 0.8}, "", {8, theme.ink});
     for (const FaultLine::Words& words : line.words)
-      canvas.text({words.x, line.y}, words.text,
-                  {kFaultSize, theme.cut_text, false, words.turned ? Align::right : Align::left});
+      canvas.text({words.x, line.y + words.below}, words.text,
+                  {kFaultSize, theme.cut_text, false, words.turned ? Align::right : Align::left},
+                  words.x + (words.turned ? kFaultWordsAt : -kFaultWordsAt));
   }
   if (strip.unnamed > 0)
     canvas.text({strip.plot.right, strip.plot.bottom + 22}, unnamed_faults_note(strip),

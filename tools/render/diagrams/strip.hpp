@@ -29,11 +29,14 @@ struct StripRow {
 // The least height of a bar with words in it.
 inline constexpr double kBarWithWords = 10.5;
 
+// Whether the page is a slide, or one of two diagrams on a slide.
+[[nodiscard]] bool is_slide_high(const PageShape& page);
+
 // What the scenario says of a moment, above the rows.
 struct StripNote {
   double x = 0;  // of the moment
   Point at;      // where the words begin
-  std::string text;
+  std::vector<std::string> lines;
 };
 
 // The faults of one id, on one line above the rows: a diamond at each, and what it is.
@@ -44,6 +47,7 @@ struct FaultLine {
     double x = 0;
     std::string text;
     bool turned = false;  // they end there
+    double below = 0;     // the offset of a continuation line
   };
   std::vector<Words> words;
 };

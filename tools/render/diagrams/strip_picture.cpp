@@ -1,6 +1,7 @@
 // Violations outside the time window are not shown in the diagram.
 #include "tools/render/diagrams/strip_picture.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -14,9 +15,24 @@ namespace orrery::diagrams {
 namespace {
 
 constexpr double kStripMargin = 12;
-constexpr double kStatusSize = 8.5;
+constexpr double kStripMarginOnSlide = 7;
+constexpr double kStripTextSize = 8.5;
+constexpr double kBarTextGap = 3;
+constexpr double kOmissionLine = 11;
+constexpr double kFooterReserve = 16;
+constexpr double kPairReserve = 24;  // the common title of two diagrams side by side
+constexpr double kTightStep = 0.0625;
+constexpr double kTightest = 2;
+constexpr TraceTime kMarginsInFocus = 4;  // the margin on each side is this many times shorter than the focus
+constexpr double kFocusShareMost = 0.75;  // of the window; narrowing it by less gains too little
+constexpr std::size_t kNamedNodesMost = 4;
 
 }  // namespace
+
+std::vector<std::string> not_shown(const std::vector<std::string>& omitted) {
+  if (omitted.empty()) return {};
+  return {"not shown: " + joined(omitted, "; ")};
+}
 
 StripPicture::StripPicture(const Recording& recording, const ViewOptions& options)
     : trace_(recording.trace),
@@ -25,14 +41,76 @@ StripPicture::StripPicture(const Recording& recording, const ViewOptions& option
       page_(wide_page(options)),
       window_(asked_window(options, recording.story.end)),
       has_faults_(!recording.story.fault_spans.empty()),
-      evidence_lines_(options.size == PageSize::slide ? kEvidenceLinesOnSlide : kEvidenceLines) {}
+      evidence_lines_(options.size == PageSize::slide ? kEvidenceLinesOnSlide : kEvidenceLines),
+      slide_reserve_(kFooterReserve + (options.size == PageSize::slide ? 0 : kPairReserve)) {}
 
-void StripPicture::lay_out(std::vector<std::string> sentences, std::vector<StripRow> rows,
+void StripPicture::focus_on(std::vector<TraceTime> times, const ViewOptions& options) {
+  if (options.axis_to || times.empty()) return;
+  for (const FaultSpan& fault : story_.fault_spans) times.insert(times.end(), {fault.from, fault.to});
+  for (const NoteMark& note : story_.notes) times.push_back(note.time);
+  for (const ViolationMark& mark : story_.violations) times.push_back(mark.time);
+  std::erase_if(times, [&](TraceTime time) { return !shows(time); });
+  if (times.empty()) return;
+  const auto [first, last] = std::ranges::minmax(times);
+  const TraceTime margin = (last - first) / kMarginsInFocus;
+  const TimeSpan focus{options.from ? window_.from : std::max(window_.from, first - margin),
+                       options.to ? window_.to : std::min(window_.to, last + margin)};
+  const auto length = [](TimeSpan span) { return static_cast<double>(span.to - span.from); };
+  if (margin > 0 && length(focus) <= kFocusShareMost * length(window_)) window_ = focus;
+}
+
+void StripPicture::lay_out(std::vector<std::string> sentences, const std::vector<StripRow>& rows,
                            const std::vector<TimeSpan>* active) {
   sentences.insert(sentences.begin(), window_text(window_, story_));
   const Heading heading = make_heading(trace_.header, "simulated time, to scale", sentences, page_.width);
-  strip_ = make_strip(story_, window_, std::move(rows), page_, heading.height() + 6, active);
+  Canvas scratch;
+  const double bottom_most = page_.height - slide_reserve_ - kStripMarginOnSlide - describe_violations(scratch, 0);
+  for (PageShape page = page_;; page.tight += kTightStep) {
+    strip_ = make_strip(story_, window_, rows, page, heading.height() + 6, active);
+    if (!fills_slide_ || strip_.bottom() <= bottom_most || page.tight >= kTightest) break;
+  }
   paint_heading(canvas_, heading, theme_, page_.width);
+}
+
+std::string StripPicture::names_of(const std::vector<std::size_t>& nodes) const {
+  if (nodes.size() > kNamedNodesMost) return counted(nodes.size(), "node");
+  std::vector<std::string> names(nodes.size());
+  std::ranges::transform(nodes, names.begin(), [&](std::size_t node) { return name(node); });
+  return joined(names);
+}
+
+bool StripPicture::label_inside(const Rect& bar, const std::vector<std::string>& wordings, const Color& ink,
+                                bool bold) {
+  for (const std::string& text : wordings) {
+    const double width = text_width(text, kStripTextSize, bold);
+    if (width + 4 >= bar.width()) continue;
+    canvas_.text(bar.center(), text, {kStripTextSize, ink, bold}, bar.center().x + width / 2);
+    return true;
+  }
+  return false;
+}
+
+std::size_t StripPicture::label_bars(const std::vector<LabeledBar>& bars) {
+  std::size_t unlabeled = 0;
+  double free = strip_.plot.left;
+  for (std::size_t i = 0; i < bars.size(); ++i) {
+    const Rect& box = bars[i].box;
+    const double next = i + 1 < bars.size() ? bars[i + 1].box.left : strip_.plot.right;
+    const Rect inside{std::max(box.left, free), box.top, std::min(box.right - bars[i].reserved, next), box.bottom};
+    const auto place = [&](const std::string& text) {
+      if (label_inside(inside, {text}, bars[i].ink)) return true;
+      const double width = text_width(text, kStripTextSize) + 2 * kBarTextGap;
+      const double left = box.right + width <= next ? box.right : box.left - width;
+      if (left < free) return false;
+      canvas_.text({left + kBarTextGap, box.center().y}, text, {kStripTextSize, theme_.ink, false, Align::left},
+                   box.right);
+      free = left + width;
+      return true;
+    };
+    if (std::ranges::none_of(bars[i].wordings, place)) ++unlabeled;
+    free = std::max(free, box.right);
+  }
+  return unlabeled;
 }
 
 std::vector<const ViolationMark*> StripPicture::violations() const {
@@ -51,10 +129,22 @@ void StripPicture::paint_violations() {
   }
 }
 
+double StripPicture::describe_violations(Canvas& canvas, double top) const {
+  for (const ViolationMark* mark : violations())
+    top = paint_violation_words(canvas, theme_, story_, *mark, page_.width, top, evidence_lines_);
+  return top;
+}
+
 double StripPicture::paint_below(std::vector<LegendEntry> entries) {
   double bottom = strip_.bottom();
-  for (const ViolationMark* mark : violations())
-    bottom = paint_violation_words(canvas_, theme_, story_, *mark, page_.width, bottom, evidence_lines_);
+  if (unlabeled_ > 0) {  // above the legend, which a slide may lose
+    if (strip_.unnamed > 0) bottom += kOmissionLine;
+    canvas_.text({strip_.plot.right, bottom - kOmissionLine / 2},
+                 counted(unlabeled_, "label") + " omitted for lack of space",
+                 {kStripTextSize, theme_.muted, false, Align::right});
+  }
+  bottom = describe_violations(canvas_, bottom);
+  if (fills_slide_) return bottom;
   if (has_faults_) entries.push_back(fault_entry());
   if (!violations().empty()) entries.push_back(violation_entry());
   if (!strip_.axis.breaks().empty()) entries.push_back(break_entry());
@@ -63,7 +153,9 @@ double StripPicture::paint_below(std::vector<LegendEntry> entries) {
 
 Figure StripPicture::finished(std::string_view view, double bottom, std::string alt) {
   canvas_.part_lines_for_words();
-  Figure figure = page_of(std::move(canvas_), view, {page_.width, bottom + kStripMargin}, theme_, std::move(alt));
+  bottom += fills_slide_ ? kStripMarginOnSlide : kStripMargin;
+  Figure figure = page_of(std::move(canvas_), view, {page_.width, bottom}, theme_, std::move(alt));
+  figure.left_out = unlabeled_;
   figure.time_right = TimeToTheRight{window_.from,
                                      window_.to,
                                      {strip_.plot.left - 4, strip_.top, page_.width, strip_.plot.bottom + 1},
@@ -75,20 +167,18 @@ BoxStyle StripPicture::status_style(const StatusSpan& span) {
   const bool paused = span.status == NodeStatus::paused;
   (paused ? paused_ : down_) = true;
   return {paused ? theme_.paused_fill : theme_.down_fill, paused ? theme_.paused_stroke : theme_.down_stroke, 1, false,
-          true};
+          !paused};
 }
 
 void StripPicture::explain_statuses(std::vector<LegendEntry>& entries) const {
   if (down_) entries.push_back(down_entry());
-  if (paused_) entries.push_back(paused_entry());
+  if (paused_) entries.push_back(box_entry("node paused", {theme_.paused_fill, theme_.paused_stroke, 1}));
 }
 
 void StripPicture::paint_status(const Rect& box, const StatusSpan& span) {
-  BoxStyle style = status_style(span);
-  style.dashed = span.status != NodeStatus::paused;
+  const BoxStyle style = status_style(span);
   canvas_.box(box, style);
-  const std::string word = style.dashed ? "down" : "paused";
-  if (text_width(word, kStatusSize) + 4 < box.width()) canvas_.text(box.center(), word, {kStatusSize, theme_.ink});
+  label_inside(box, {style.dashed ? "down" : "paused"}, theme_.ink);
 }
 
 std::string StripPicture::alt_title(std::string_view what) const {

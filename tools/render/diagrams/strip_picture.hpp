@@ -15,15 +15,39 @@
 
 namespace orrery::diagrams {
 
+// A bar, and the wordings of its label from the longest to the shortest.
+struct LabeledBar {
+  Rect box;
+  std::vector<std::string> wordings;
+  Color ink;            // of a label inside the bar
+  double reserved = 0;  // the width at its right end that a label must leave free
+};
+
+// "not shown: heartbeats, 2 clients", as the sentences of a caption; none if nothing is omitted.
+[[nodiscard]] std::vector<std::string> not_shown(const std::vector<std::string>& omitted);
+
 class StripPicture {
  protected:
   StripPicture(const Recording& recording, const ViewOptions& options);
 
+  // Narrows the window to these times and the run's faults, notes and violations, with a margin, if they take up only
+  // a small part of it. An end of the window that the options give stays where it is.
+  void focus_on(std::vector<TraceTime> times, const ViewOptions& options);
+  // For a view whose rows explain themselves: on a slide they get the legend's space, and are lowered only as far as
+  // needed. Call it before lay_out().
+  void fill_slide() { fills_slide_ = is_slide_high(page_); }
+
   // Lays out the rows below a caption that gives the time window and `sentences`. Whatever is painted before
   // paint_frame() lies behind the frame. `active`: as for make_strip().
-  void lay_out(std::vector<std::string> sentences, std::vector<StripRow> rows,
+  void lay_out(std::vector<std::string> sentences, const std::vector<StripRow>& rows,
                const std::vector<TimeSpan>* active = nullptr);
   void paint_frame() { paint_strip(canvas_, strip_, theme_); }
+
+  // Writes the first wording that fits into the bar. Returns false if none does.
+  bool label_inside(const Rect& bar, const std::vector<std::string>& wordings, const Color& ink, bool bold = false);
+  // Labels each bar of a row inside, or else in the gap after or before it. Returns how many got no label.
+  // REQUIRES: the bars are ordered by their left ends.
+  std::size_t label_bars(const std::vector<LabeledBar>& bars);
 
   // Draws a marker across all rows at each violation in the window.
   void paint_violations();
@@ -34,6 +58,8 @@ class StripPicture {
   [[nodiscard]] Figure finished(std::string_view view, double bottom, std::string alt);
 
   [[nodiscard]] const std::string& name(std::size_t node) const { return story_.nodes[node].name; }
+  // Their names, or their number if there are many.
+  [[nodiscard]] std::string names_of(const std::vector<std::size_t>& nodes) const;
   [[nodiscard]] const TraceInterval& spec(const Interval& interval) const {
     return trace_.header.intervals[interval.kind];
   }
@@ -60,11 +86,16 @@ class StripPicture {
   Canvas canvas_;
   Strip strip_;
   bool has_faults_;  // for the legend
+  std::size_t unlabeled_ = 0;  // labels that did not fit; paint_below() reports them
 
  private:
   [[nodiscard]] std::vector<const ViolationMark*> violations() const;
+  // Returns the y below them.
+  double describe_violations(Canvas& canvas, double top) const;
 
   std::size_t evidence_lines_;
+  double slide_reserve_;  // the height of a slide that is not available to this diagram
+  bool fills_slide_ = false;
   bool down_ = false, paused_ = false;
 };
 

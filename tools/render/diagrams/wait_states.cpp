@@ -96,6 +96,7 @@ WaitGraph wait_graph_of(const TraceFile& trace, TraceTime until, std::optional<s
   const TraceWaits& spec = trace.header.waits.value();
   WaitReplay replay(trace);
   replay.graph().time = until;
+  std::ptrdiff_t waiting_most = 0;
   for (const TraceRecord& record : trace.records) {
     if (record.time > until) break;
     const auto* fact = std::get_if<FactObserved>(&record.what);
@@ -107,6 +108,10 @@ WaitGraph wait_graph_of(const TraceFile& trace, TraceTime until, std::optional<s
       break;
     }
     replay.apply(*fact, body);
+    if (const auto waiting = std::ranges::count(replay.graph().edges, false, &WaitEdge::has); waiting > waiting_most) {
+      waiting_most = waiting;
+      replay.graph().busiest = record.time;
+    }
   }
   return std::move(replay.graph());
 }

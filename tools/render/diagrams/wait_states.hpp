@@ -29,6 +29,7 @@ struct WaitGraph {
   std::vector<WaitEdge> edges;         // in the order in which they came to be: a queue is in its order
   std::vector<WaitLink> cycle;         // empty: nobody would wait for himself
   std::optional<std::uint64_t> event;  // of the fact that told of the cycle
+  std::optional<TraceTime> busiest{};  // when the most nodes were waiting, up to `time`
   [[nodiscard]] bool is_in_cycle(const WaitEdge& edge) const;
 };
 

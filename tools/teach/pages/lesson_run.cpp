@@ -39,7 +39,7 @@ constexpr std::size_t kMessagesOfOtherViews = 30;
 constexpr std::uint32_t kMostRunsOfPoint = 100;
 
 // These views are uninformative for most runs. A scenario that needs one names it in its `draw`.
-constexpr std::array<std::string_view, 3> kSeldomTelling{"links", "load", "states"};
+constexpr std::array<std::string_view, 4> kSeldomTelling{"links", "load", "performance", "states"};
 
 constexpr std::string_view kCauses = "past";               // the view that follows the vector clocks
 constexpr std::string_view kWithoutMessages = "timeline";  // the view for a run whose messages were dropped

@@ -49,8 +49,8 @@ TEST_CASE("each doubt is a bar, and what is no doubt is none") {
   CHECK(says(figure.alt, "n1 buries n3 4 to 10 s"));
   CHECK(says(figure.alt, "n2 suspects n3 3 to 5 s"));
   CHECK(!says(figure.alt, "holds"));
-  CHECK(says(figure.dot, "another suspects it"));
-  CHECK(says(figure.dot, "another buries it"));
+  CHECK(says(figure.dot, "suspected by n1"));
+  CHECK(says(figure.dot, "declared dead by"));
   CHECK(!says(figure.dot, "holds"));
   CHECK(!says(figure.dot, "admin"));
 }
@@ -68,8 +68,8 @@ TEST_CASE("a doubt of the last moment is a bar that can be seen, with its name i
   trace.header.duration = 2 * kSecond;
   const Figure figure = tests::pages("membership", std::move(trace)).front();
   CHECK(says(figure.alt, "n1 suspects n3"));
-  CHECK(says(figure.dot, "another suspects it"));
-  CHECK(!says(figure.dot, "another buries it"));
+  CHECK(says(figure.dot, "suspected by n1"));
+  CHECK(!says(figure.dot, "declared dead by"));
 }
 
 TEST_CASE("a system without doubts has no such picture") {

@@ -208,8 +208,11 @@ TEST_CASE("rings of all sizes: every key is a dot, and no text covers another or
       CHECK(occurrences(figure.dot, fmt::format("from {}1 to ", ring.name)) >= moved);
       std::size_t legend = 1 + (moved > 0 ? 1 : 0);
       CHECK(occurrences(figure.dot, "shape=circle") == (size == PageSize::slide ? drawn : 2 * drawn + legend));
-      const std::string words = tools::grouped(moved) + (moved == 1 ? " key moved" : " keys moved");
-      CHECK_MESSAGE(has(figure.dot, words), words);
+      const std::string words =
+          fmt::format("{} of {} {} moved", tools::grouped(moved), tools::grouped(drawn), drawn == 1 ? "key" : "keys");
+      std::string texts;  // the headline may take two lines
+      for (const DrawnText& text : figure.canvas.texts()) texts += text.text + " ";
+      CHECK_MESSAGE(has(texts, words), words);
     }
 }
 
@@ -220,7 +223,7 @@ TEST_CASE("what moved is what the second node had, and the bars say where it wen
   REQUIRE(had > 3);
   CHECK(ring_changes(trace, {}).front().moved().size() == had);
   const Figure figure = tests::pages("ring", trace, {}).front();
-  CHECK(has(figure.dot, fmt::format("{} keys moved", had)));
+  CHECK(has(figure.dot, fmt::format("{} of 48 keys moved", had)));
   CHECK(has(figure.dot, percent_text(had, 48)));
   CHECK(has(figure.dot, "a fair share is 25 %"));
   CHECK(has(figure.dot, "0 left"));

@@ -56,7 +56,7 @@ std::vector<Figure> foot_below(const SweepResults& results, const ViewOptions& o
   return figures;
 }
 
-constexpr std::array<View, 19> kViews{{
+constexpr std::array<View, 20> kViews{{
     {.name = "space-time",
      .help = "a space-time diagram: nodes side by side, time running downward, messages as arrows",
      .takes = " from to time messages pages build nodes only packets ",
@@ -95,6 +95,11 @@ constexpr std::array<View, 19> kViews{{
      .help = "concurrent requests at each node, as a heat map",
      .takes = " from to build nodes ",
      .draw = on_page<draw_load>,
+     .time_right = true},
+    {.name = "performance",
+     .help = "the latency and throughput of client operations and each backend's share of the requests, over time",
+     .takes = " from to ",
+     .draw = on_page<draw_performance, false>,
      .time_right = true},
     {.name = "metrics",
      .help = "the metrics that nodes report about themselves, with thresholds and states",

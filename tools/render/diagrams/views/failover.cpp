@@ -67,20 +67,19 @@ class FailoverPicture : StripPicture {
     for (Handover& handover : handovers_of(recording))
       if (meets(TimeSpan{handover.begins, handover.ends.value_or(story_.end)}))
         handovers_.push_back(std::move(handover));
+    focus_on(changes(), options);
     choose_bins();
     choose_lanes(nodes_asked_for(recording.story, options));
   }
 
   Figure draw() {
-    std::vector<std::string> sentences;
-    if (loads_left_out_ > 0)
-      sentences.push_back(fmt::format("not shown: requests to {}", counted(loads_left_out_, "node")));
-    if (clients_left_out_ > 0)
-      sentences.push_back(fmt::format("not shown: {}", counted(clients_left_out_, "other client")));
-    if (signs_left_out_) sentences.emplace_back("not shown: heartbeats (too many)");
+    std::vector<std::string> omitted;
+    if (loads_left_out_ > 0) omitted.push_back("requests to " + counted(loads_left_out_, "node"));
+    if (clients_left_out_ > 0) omitted.push_back(counted(clients_left_out_, "other client"));
+    if (signs_left_out_) omitted.emplace_back("heartbeats (too many)");
     std::vector<StripRow> rows;
     for (const Lane& lane : lanes_) rows.push_back(row_of(lane));
-    lay_out(std::move(sentences), std::move(rows));
+    lay_out(not_shown(omitted), rows);
     canvas_.section("without service");
     for (const Handover& handover : handovers_)
       canvas_.box({strip_.x(handover.begins), strip_.plot.top, strip_.x(handover.ends.value_or(story_.end)),
@@ -100,6 +99,19 @@ class FailoverPicture : StripPicture {
   }
   // On a slide one of each kind tells the story.
   [[nodiscard]] bool is_small() const { return page_.tight >= 1 && page_.width < kSmallPage; }
+
+  // When an outage begins or ends, and when a node takes over or stops serving.
+  [[nodiscard]] std::vector<TraceTime> changes() const {
+    std::vector<TraceTime> times;
+    for (const Handover& each : handovers_) times.insert(times.end(), {each.begins, each.ends.value_or(window_.to)});
+    TraceTime first_served = kNever;  // the start of the service is no change
+    for (const RoleSpan& span : roles_)
+      if (span.role == handover_.role) first_served = std::min(first_served, span.from);
+    for (const RoleSpan& span : roles_)
+      for (const TraceTime time : {span.from, span.to})
+        if (span.role == handover_.role && first_served < time && time < story_.end) times.push_back(time);
+    return times;
+  }
 
   // A round time of which the window has about kBins.
   void choose_bins() {
@@ -193,17 +205,17 @@ class FailoverPicture : StripPicture {
   [[nodiscard]] StripRow row_of(const Lane& lane) const {
     switch (lane.what) {
       case Lane::What::signs:
-        return {fmt::format("{} to {}", name(lane.node), name(lane.other)), kSignLane, false, false, kSignLaneLeast, 1};
+        return {"heartbeats", kSignLane, false, false, kSignLaneLeast, 1};
       case Lane::What::belief:
-        return {fmt::format("{} about {}", name(lane.other), name(lane.node)), kStateLane};
+        return {fmt::format("{} sees {} as", name(lane.other), name(lane.node)), kStateLane};
       case Lane::What::fence:
         return {"fence", kStateLane};
       case Lane::What::downtime:
         return {"downtime", kStateLane + kWordLine, false, false, kStateLane + kWordLine - 2};
       case Lane::What::load:
-        return {name(lane.node), kLoadLane, false, false, kLoadLaneLeast};
+        return {"requests to " + name(lane.node), kLoadLane, false, false, kLoadLaneLeast};
       case Lane::What::route:
-        return {name(lane.node), kStateLane, true, false};
+        return {name(lane.node) + " sends to", kStateLane, true, false};
       default:
         return {name(lane.node), kStateLane};
     }
@@ -236,8 +248,7 @@ class FailoverPicture : StripPicture {
     if (!meets(time)) return;
     const Rect box = strip_.bar(row, time.from, time.to, 1);
     canvas_.box(box, style, tooltip);
-    if (text_width(words, kStateWords, true) + 4 < box.width())
-      canvas_.text(box.center(), words, {kStateWords, ink, true, Align::center});
+    label_inside(box, {words}, ink, true);
   }
 
   void paint_roles(std::size_t row, std::size_t node) {
@@ -300,11 +311,10 @@ class FailoverPicture : StripPicture {
   }
   void dot(Point at, const BoxStyle& style) { canvas_.shape("circle", at, 7, style, "", {6, style.stroke}); }
 
-  // The best belief is drawn as what is in charge, the worst as what is down, those between as what contends.
-  [[nodiscard]] std::pair<Color, Color> fill_and_ink_of(std::size_t belief) const {
-    if (belief > 0 && belief + 1 == handover_.beliefs.size()) return {theme_.ink, theme_.background};
-    const RoleLook& look = theme_.role(belief == 0 ? RoleStyle::active : RoleStyle::contending);
-    return {look.pill_fill, look.pill_text};
+  // The worse a belief, the darker. Colors are left to the roles and phases in the legend.
+  [[nodiscard]] Color belief_fill(std::size_t belief) const {
+    if (belief == 0) return theme_.header_fill;
+    return belief + 1 == handover_.beliefs.size() ? theme_.ink : theme_.grid;
   }
   [[nodiscard]] std::size_t belief_of(const Interval& interval) const {
     for (std::size_t i = handover_.beliefs.size(); i-- > 0;)
@@ -319,8 +329,8 @@ class FailoverPicture : StripPicture {
       if (is_kind(interval, handover_.belief) && interval.node == lane.node && interval.by == lane.other)
         first = std::min(first, interval.from);
     const auto paint = [&](std::size_t belief, TimeSpan time) {
-      const auto [fill, ink] = fill_and_ink_of(belief);
-      bar(row, time, {fill, theme_.background, 0.8}, ink, handover_.beliefs[belief],
+      const Color fill = belief_fill(belief);
+      bar(row, time, {fill, theme_.muted, 0.6}, readable_on(fill, theme_), handover_.beliefs[belief],
           fmt::format("{} believes {} {}, {}", name(lane.other), name(lane.node), handover_.beliefs[belief],
                       time_range_text(time)));
     };
@@ -330,47 +340,35 @@ class FailoverPicture : StripPicture {
         paint(belief_of(interval), {interval.from, interval.to});
   }
 
-  // Bars first, then the words of each where no bar and no other words are: before it, since the line that ends the
-  // downtime comes soon after, or else behind it. What has no room is said by its tooltip.
+  // A coordinator that is replaced never reports the end of its attempt, so the next attempt ends it.
   void paint_fence(std::size_t row, std::size_t node) {
     canvas_.section("fences of " + name(node));
-    struct Fence {
-      Rect box;
-      std::vector<std::string> words;  // in full, and in short
-    };
-    std::vector<Fence> fences;
-    for (const Interval& interval : intervals_) {
-      if (!is_kind(interval, handover_.fence) || interval.node != node || !meets(interval)) continue;
-      const Rect box = strip_.stretch(row, interval.from, interval.to, 2);
-      canvas_.box(box, part_style(2), time_range_text({interval.from, interval.to}));
-      std::string words = interval.last_words.empty() ? interval.words : interval.last_words;
-      if (words.starts_with("fence ")) words.erase(0, 6);  // the row says it
-      fences.push_back({box, {fmt::format("{} at {}", words, strip_.axis.in_unit(interval.to)), words}});
-    }
-    double free = strip_.plot.left;
+    std::vector<Interval> fences = intervals_;
+    std::erase_if(fences, [&](const Interval& each) { return !is_kind(each, handover_.fence) || each.node != node; });
+    const BoxStyle style = part_style(2);
+    std::vector<LabeledBar> bars;
     for (std::size_t i = 0; i < fences.size(); ++i) {
-      const Rect& box = fences[i].box;
-      const double next = i + 1 < fences.size() ? fences[i + 1].box.left : strip_.plot.right;
-      const double begin = std::exchange(free, std::max(free, box.right));
-      for (const std::string& words : fences[i].words) {
-        const double width = text_width(words, kStateWords);
-        const bool before = box.left - width - 4 >= begin;
-        if (!before && box.right + width + 4 > next) continue;
-        const double left = before ? box.left - width - 3 : box.right + 3;
-        canvas_.text({left, box.center().y}, words, {kStateWords, theme_.ink, false, Align::left});
-        free = std::max(free, left + width);
-        break;
-      }
+      const Interval& fence = fences[i];
+      const bool is_retried = i + 1 < fences.size() && fences[i + 1].from < fence.to;
+      const TimeSpan time{fence.from, is_retried ? fences[i + 1].from : fence.to};
+      if (!meets(time)) continue;
+      std::string result = is_retried ? "retried" : fence.last_words;
+      if (result.starts_with("fence ")) result.erase(0, result.find(' ') + 1);  // the row says it
+      std::vector<std::string> wordings{"still fencing"};
+      if ((fence.ended || is_retried) && shows(time.to))
+        wordings = {fmt::format("{} at {}", result.empty() ? "ended" : result, rounded_text(time.to)), result};
+      bars.push_back({strip_.bar(row, time.from, time.to, 1), wordings, readable_on(style.fill, theme_)});
+      canvas_.box(bars.back().box, style, time_range_text(time));
     }
+    unlabeled_ += label_bars(bars);
   }
 
   void paint_route(std::size_t row, std::size_t client) {
     canvas_.section("whom " + name(client) + " asks");
     for (const Interval& interval : intervals_) {
       if (!is_kind(interval, handover_.route) || interval.by != client) continue;
-      const OwnerLook& look = theme_.owner(interval.node);
-      bar(row, {interval.from, interval.to}, {look.fill, theme_.background, 0.8}, readable_on(look.fill, theme_),
-          name(interval.node), time_range_text({interval.from, interval.to}));
+      bar(row, {interval.from, interval.to}, {theme_.header_fill, theme_.muted, 0.6}, theme_.ink, name(interval.node),
+          time_range_text({interval.from, interval.to}));
     }
   }
 
@@ -386,6 +384,7 @@ class FailoverPicture : StripPicture {
   // Phases one after the other; those too short for words are told beside the bar.
   void paint_downtime(std::size_t row) {
     canvas_.section("where the time went");
+    double free = strip_.plot.left;  // in the line below the bars
     for (std::size_t i = 0; i < handovers_.size(); ++i) {
       const Handover& handover = handovers_[i];
       std::vector<std::string> beside;
@@ -399,10 +398,7 @@ class FailoverPicture : StripPicture {
           canvas_.box(box, part_style(phase), fmt::format("{} {}", part.name, time_text(took)));
           told_parts_.insert(phase);
         }
-        if (text_width(words, kStateWords, true) + 4 < box.width())
-          canvas_.text(box.center(), words, {kStateWords, readable_on(theme_.owner(phase).fill, theme_), true});
-        else
-          beside.push_back(words);
+        if (!label_inside(box, {words}, readable_on(theme_.owner(phase).fill, theme_), true)) beside.push_back(words);
       }
       const double room = i + 1 < handovers_.size() ? strip_.x(handovers_[i + 1].begins) : strip_.plot.right + 1;
       if (handover.ends) {
@@ -416,12 +412,16 @@ class FailoverPicture : StripPicture {
       } else {
         beside.emplace_back("and ongoing");
       }
-      // Below the bar: from its beginning on, or up to the edge of the page.
-      const std::string words = joined(beside);
-      const double width = text_width(words, kStateWords);
-      const double left = std::min(strip_.x(handover.begins), strip_.plot.right - width);
-      if (left + width < room)
-        canvas_.text({left + 3, strip_.rows[row].bottom - 6}, words, {kStateWords, theme_.ink, false, Align::left});
+      // Below the bar: from its beginning on, or up to the next one. The total is the last to be omitted.
+      for (; !beside.empty(); beside.erase(beside.begin()), ++unlabeled_) {
+        const double width = text_width(joined(beside), kStateWords) + 6;
+        const double left = std::min(strip_.x(handover.begins), room - width);
+        if (left < free) continue;
+        canvas_.text({left + 3, strip_.rows[row].bottom - 6}, joined(beside),
+                     {kStateWords, theme_.ink, false, Align::left}, strip_.x(handover.ends.value_or(story_.end)));
+        free = left + width;
+        break;
+      }
     }
   }
 
@@ -444,8 +444,7 @@ class FailoverPicture : StripPicture {
       const std::string words = fmt::format("{}: {} requests in {}, {} lost", name(node),
                                             load.arrived[bin] + load.lost[bin], time_text(bin_), load.lost[bin]);
       if (arrived > 0)
-        canvas_.box({left, y(arrived), right, rect.bottom}, {over ? theme_.violation : theme_.owner(node).fill, "", 0},
-                    words);
+        canvas_.box({left, y(arrived), right, rect.bottom}, {over ? theme_.violation : theme_.operation, "", 0}, words);
       if (lost > 0) {
         canvas_.box({left, y(arrived + lost), right, y(arrived)}, {theme_.background, theme_.violation, 0.8}, words);
         refused_ = true;
@@ -491,10 +490,10 @@ class FailoverPicture : StripPicture {
     };
     for (const auto& [role, style] : told_roles_) box(role, {theme_.role(style).pill_fill, theme_.background, 0.8});
     for (const std::size_t part : told_parts_) box(handover_.phases[part].name, part_style(part));
-    if (!loads_.empty()) {
+    if (loads_.size() > loads_left_out_) {
       entries.push_back(
           {fmt::format("requests per {}", time_text(bin_)),
-           [fill = theme_.owner(0).fill](Canvas& canvas, const Theme&, Point at) {
+           [fill = theme_.operation](Canvas& canvas, const Theme&, Point at) {
              for (int i = 0; i < 3; ++i)
                canvas.box({at.x + 2 + i * 6, at.y - 4 + i % 2 * 2, at.x + 7 + i * 6, at.y + 5}, {fill, "", 0});
            }});

@@ -100,7 +100,7 @@ class ClientHistory : StripPicture {
       const double more = needs_labels_below(trial, story_, each) ? kOperationLabel : 0;
       for (std::size_t i = 0; i < std::max<std::size_t>(each.count, 1); ++i) (next_row++)->height += more;
     }
-    lay_out({caption}, std::move(rows), &active);
+    lay_out({caption}, rows, &active);
     paint_frame();
     paint_violations();
     std::size_t row = 0;

@@ -42,11 +42,11 @@ class LoadPicture : StripPicture {
   }
 
   Figure draw() {
-    std::vector<std::string> sentences;
+    std::vector<std::string> sentences{"darker: more concurrent requests"};
     if (left_out_ > 0) sentences.push_back(fmt::format("not shown: {} with less load", counted(left_out_, "node")));
     std::vector<StripRow> rows;
     for (const HeatRow& row : rows_) rows.push_back({name(row.node), kHeatRow});
-    lay_out(std::move(sentences), std::move(rows));
+    lay_out(std::move(sentences), rows);
     paint_frame();
     for (std::size_t i = 0; i < rows_.size(); ++i) paint_row(i);
     paint_down();

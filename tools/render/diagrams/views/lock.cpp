@@ -19,9 +19,9 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/intervals.hpp"
 #include "tools/render/diagrams/label_space.hpp"
+#include "tools/render/diagrams/lock_messages.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
-#include "tools/render/diagrams/thinning.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -36,38 +36,34 @@ constexpr double kBarGap = 3;
 constexpr double kWords = 8.5;
 constexpr double kMark = 15;
 constexpr std::size_t kLanesMax = 9;
-constexpr std::size_t kArrowsMax = 90;
 constexpr std::size_t kArrowsFew = 20;
+constexpr std::size_t kArrowsOnSlide = 40;
 constexpr std::size_t kRepeatsMost = 6;  // of one remark in a lane
 constexpr double kArrowHead = 6;
 constexpr double kTogether = 14;  // in points: arrows that begin this close together share a label
 
 class LockPicture : StripPicture {
  public:
-  LockPicture(const Recording& recording, const ViewOptions& options)
+  LockPicture(const Recording& recording, const ViewOptions& options, std::size_t arrows_most)
       : StripPicture(recording, options),
         intervals_(kept_intervals(recording)),
         truths_(trace_.header.rank ? intervals_of(recording.trace) : intervals_),
-        filter_(recording.story, options.only),
-        refusals_(find_refusals()) {
+        filter_(recording.story, options.only) {
+    refusals_ = find_refusals();
+    focus_on(changes(), options);
     choose_lanes(nodes_asked_for(recording.story, options), !options.nodes.empty());
-    choose_arrows();
+    choose_arrows(arrows_most);
   }
 
   Figure draw() {
-    std::vector<std::string> sentences;
-    if (left_out_ > 0) sentences.push_back(fmt::format("not shown: {} not involved", counted(left_out_, "node")));
-    if (repeated_ > 0) sentences.push_back(fmt::format("not shown: {}", counted(repeated_, "repeated message")));
-    if (arrows_left_out_ > 0)
-      sentences.push_back(fmt::format("not shown: {}{}", counted(arrows_left_out_, "message"),
-                                      arrows_.empty() ? "" : " that change no state"));
     std::vector<StripRow> rows;
     for (const std::size_t node : lanes_)
       rows.push_back({name(node), kLane + stack(node) - kBar, story_.is_client(node), false,
                       kLaneLeast + stack(node) - kBar,
                       (kLanePressed + stack(node) - kBar) / (kLaneLeast + stack(node) - kBar), true});
     for (const auto& state : states_) rows.push_back({state.second, kStateRow});
-    lay_out(std::move(sentences), std::move(rows));
+    fill_slide();
+    lay_out(not_shown(omitted_), rows);
     paint_frame();
     space_ = LabelSpace({strip_.plot.left, strip_.plot.top - 4, page_.width - 4, strip_.plot.bottom + 4});
     for (const ViolationMark& mark : story_.violations)
@@ -81,12 +77,7 @@ class LockPicture : StripPicture {
     paint_remarks();
     label_arrows();
     paint_violations();
-    double bottom = paint_below(legend());
-    if (unlabelled_ > 0) {
-      canvas_.text({strip_.plot.left, bottom + 8}, counted(unlabelled_, "label") + " omitted for lack of space",
-                   {kWords, theme_.muted, false, Align::left});
-      bottom += 16;
-    }
+    const double bottom = paint_below(legend());
     canvas_.drop_half_hidden();  // of bars that overlap: a lock that several hold
     Figure figure = finished("lock", bottom, alt());
     figure.labels = space_.labels();
@@ -113,6 +104,15 @@ class LockPicture : StripPicture {
     return found;
   }
 
+  // When a bar begins or ends, an operation begins or a request is rejected.
+  [[nodiscard]] std::vector<TraceTime> changes() const {
+    std::vector<TraceTime> times;
+    for (const Interval& each : intervals_) times.insert(times.end(), {each.from, each.ended ? each.to : each.from});
+    for (const Operation& operation : story_.operations) times.insert(times.end(), {operation.from, operation.to});
+    for (const FactRefused& refusal : refusals_) times.push_back(refusal.time);
+    return times;
+  }
+
   // Chooses the lanes: clients and the nodes that they talk to, with the first client on top to keep arrows short; then
   // states. `all`: include every requested node, even if it is not involved.
   void choose_lanes(const std::vector<std::size_t>& asked, bool all) {
@@ -130,6 +130,11 @@ class LockPicture : StripPicture {
       }
     }
     for (const FactRefused& refusal : refusals_) concerned.insert(refusal.node);
+    for (const Flight& flight : story_.flights)
+      if (story_.is_client(flight.from) && flight.fate == Fate::delivered && shows(flight.sent))
+        concerned.insert({flight.from, flight.to});
+    for (const StatusSpan& span : story_.statuses)
+      if (meets(span)) concerned.insert(span.node);
     std::vector<std::size_t> clients;
     std::vector<std::size_t> others;
     for (const std::size_t node : asked) {
@@ -150,8 +155,10 @@ class LockPicture : StripPicture {
     }
     for (std::size_t i = above; i < clients.size(); ++i) lanes_.push_back(clients[i]);
     lanes_.insert(lanes_.end(), last.begin(), last.end());
-    left_out_ = asked.size() - lanes_.size();
     for (std::size_t row = 0; row < lanes_.size(); ++row) row_of_[lanes_[row]] = row;
+    std::vector<std::size_t> hidden = asked;
+    std::erase_if(hidden, [&](std::size_t node) { return row_of_.contains(node); });
+    if (!hidden.empty()) omitted_.push_back(names_of(hidden));
     std::size_t rank = 0;
     for (std::size_t node = 0; node < story_.nodes.size(); ++node)
       if (story_.is_client(node)) rank_[node] = rank++;
@@ -181,15 +188,7 @@ class LockPicture : StripPicture {
   void paint_bar(const Rect& rect, const std::vector<std::string>& words, const Color& fill) {
     canvas_.box(rect, {fill, theme_.operation, 0.6}, words.front());
     space_.block(rect);
-    write_first(rect, words, readable_on(fill, theme_));
-  }
-  // Writes the first of these labels that fits.
-  void write_first(const Rect& rect, const std::vector<std::string>& all, const Color& ink) {
-    for (const std::string& words : all) {
-      const double width = text_width(words, kWords, true);
-      if (width + 6 > rect.width()) continue;
-      return canvas_.text(rect.center(), words, {kWords, ink, true}, rect.center().x + width / 2);
-    }
+    label_inside(rect, words, readable_on(fill, theme_), true);
   }
 
   // Painted behind everything else, because labels of the lane above may extend here.
@@ -204,7 +203,7 @@ class LockPicture : StripPicture {
       Rect box = bar(row, span.from, span.to);
       const double above = std::min(13.0, strip_.rows[row].height() - kBar);
       box.top -= above;
-      box.bottom += std::min(6.0, above / 2);
+      box.bottom += std::min(2.0, above / 2);
       canvas_.box(box, status_style(span));
       for (const double edge : {box.top, box.bottom}) space_.line({box.left, edge}, {box.right, edge});
       const std::string words = span.status == NodeStatus::paused ? "paused" : "down";
@@ -224,7 +223,9 @@ class LockPicture : StripPicture {
       if (spec(interval).truth && interval.by == node) {
         const std::string whom = name(interval.node);
         const Rect rect = bar(row, interval.from, interval.to, interval.of);
-        paint_bar(rect, {fmt::format("{}: {}", interval.of, whom), whom}, look(interval.node).fill);
+        paint_bar(rect,
+                  {fmt::format("{} granted to {}", interval.of, whom), fmt::format("{}: {}", interval.of, whom), whom},
+                  look(interval.node).fill);
         if (!interval.last_words.empty() && interval.to <= window_.to) paint_end(row, interval);
       } else if (spec(interval).wants && interval.node == node) {
         paint_wait(bar(row, interval.from, interval.to, interval.of), interval.of);
@@ -267,14 +268,14 @@ class LockPicture : StripPicture {
       }
     if (!known) right_until = belief.to;
     paint_bar(bar(row, belief.from, right_until, belief.of),
-              {fmt::format("believes: {}", belief.words), belief.words, belief.of}, owner.fill);
+              {fmt::format("believes: {}", belief.words), belief.words, "holds " + belief.of, belief.of}, owner.fill);
     if (right_until < belief.to && right_until < window_.to) {
       wrong_ = true;
       const Rect rest = bar(row, right_until, belief.to, belief.of);
       canvas_.box(rest, {theme_.background, "", 0});
       canvas_.box(rest, {owner.fill + "55", theme_.operation, 0.6});
       space_.block(rest);
-      write_first(rest, {"still believes it: stale", "stale"}, theme_.ink);
+      label_inside(rest, {"still believes it: stale", "stale"}, theme_.ink, true);
     }
     if (!belief.last_words.empty() && belief.to <= window_.to)
       remarks_.push_back(
@@ -287,9 +288,7 @@ class LockPicture : StripPicture {
       if (to < window_.from || from > window_.to) return;
       const Rect rect = strip_.bar(row, from, to, 1);
       canvas_.box(rect, {fill, theme_.background, 0.8}, words);
-      const double width = text_width(words, kWords);
-      if (width + 4 < rect.width())
-        canvas_.text(rect.center(), words, {kWords, theme_.ink}, rect.center().x + width / 2);
+      label_inside(rect, {words}, theme_.ink);
     };
     TraceTime first = story_.end;
     for (const Interval& interval : intervals_)
@@ -313,9 +312,8 @@ class LockPicture : StripPicture {
     }
   }
 
-  // Chooses the client messages that are not repeats, or that begin or end a bar or are rejected; only the latter if
-  // there are too many.
-  void choose_arrows() {
+  // Chooses among the messages between a client and another lane.
+  void choose_arrows(std::size_t most) {
     std::vector<std::size_t> asked;
     for (std::size_t i = 0; i < story_.flights.size(); ++i) {
       const Flight& flight = story_.flights[i];
@@ -325,28 +323,15 @@ class LockPicture : StripPicture {
       if (!story_.is_client(flight.from) && !story_.is_client(flight.to)) continue;
       if (shows(flight.sent) && filter_.passes(flight)) asked.push_back(i);
     }
-    std::set<std::pair<std::size_t, TraceTime>> telling;
+    LockChanges telling;
     for (const Interval& interval : intervals_) {
       telling.insert({interval.by, interval.from});
       if (interval.ended) telling.insert({spec(interval).truth ? interval.by : interval.node, interval.to});
     }
     for (const FactRefused& refusal : refusals_) telling.insert({refusal.node, refusal.time});
-    const auto tells = [&](std::size_t i) {
-      const Flight& flight = story_.flights[i];
-      return telling.count({flight.to, flight.ended}) != 0 || telling.count({flight.from, flight.sent}) != 0;
-    };
-    std::vector<std::size_t> drawn = thin(story_, asked, asked.size()).drawn;
-    for (const std::size_t i : asked)
-      if (tells(i)) drawn.push_back(i);
-    std::sort(drawn.begin(), drawn.end());
-    drawn.erase(std::unique(drawn.begin(), drawn.end()), drawn.end());
-    repeated_ = asked.size() - drawn.size();
-    if (drawn.size() > kArrowsMax) {
-      const std::size_t all = drawn.size();
-      std::erase_if(drawn, [&](std::size_t i) { return !tells(i); });
-      if (drawn.size() > kArrowsMax) drawn.clear();
-      arrows_left_out_ = all - drawn.size();
-    }
+    const auto [drawn, omits_only_repeats] = choose_lock_messages(story_, asked, telling, most);
+    if (drawn.size() < asked.size())
+      omitted_.push_back(counted(asked.size() - drawn.size(), omits_only_repeats ? "repeated message" : "message"));
     for (const std::size_t i : drawn) arrows_.push_back(&story_.flights[i]);
   }
 
@@ -369,11 +354,12 @@ class LockPicture : StripPicture {
       if (flight->label.empty()) continue;
       const bool speaks = story_.is_client(flight->from);
       const std::size_t client = speaks ? flight->from : flight->to;
-      Last& last = lasts[{client, speaks, speaks ? flight->label : std::string()}];
+      const std::string label = flight->label + (flight->fate == Fate::lost ? " (lost)" : "");
+      Last& last = lasts[{client, speaks, speaks ? label : std::string()}];
       const auto arrow = ends(*flight, end_of(*flight));
-      if (last.words != flight->label) {
-        last = {flight->label, all.size(), arrow.first.x};
-        all.push_back({flight->label, {}});
+      if (last.words != label) {
+        last = {label, all.size(), arrow.first.x};
+        all.push_back({label, {}});
       }
       if (arrow.first.x - last.x <= kTogether) all[last.told].arrows.push_back(arrow);
     }
@@ -417,7 +403,7 @@ class LockPicture : StripPicture {
           each.arrows.size() > 1 ? fmt::format("{} \xC3\x97{}", each.words, each.arrows.size()) : each.words;
       const double width = text_width(words, kWords);
       std::vector<Rect> candidates;
-      for (const double part : {0.5, 0.35, 0.65, 0.2, 0.8, 0.12, 0.88, 0.27, 0.73})
+      for (const double part : {0.5, 0.35, 0.65, 0.2, 0.8, 0.12, 0.88, 0.27, 0.73, 0.0, 1.0})
         for (const auto& [a, b] : each.arrows) {
           const Point at{a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part};
           // The flatter an arrow, the farther its label must be moved to clear it.
@@ -430,7 +416,7 @@ class LockPicture : StripPicture {
                     [&](const Rect& rect) { return arrows_through(rect) > (arrows_.size() > kArrowsFew ? 0U : 1U); });
       if (const auto placed = space_.place(candidates, words, false, costs_by_order(candidates)))
         canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.ink, false, Align::left},
-                     each.arrows.front().first.x);
+                     each.arrows.front().second.x);
       else
         unplaced.push_back({words, each.arrows});
     }
@@ -450,12 +436,12 @@ class LockPicture : StripPicture {
       for (const auto& [a, b] : label.arrows) anchors.push_back({std::lerp(a.x, b.x, part), std::lerp(a.y, b.y, part)});
     const auto callout = place_callout(anchors, label.words, false);
     if (!callout) {
-      ++unlabelled_;
+      ++unlabeled_;
       return;
     }
     canvas_.line({callout->anchor, callout->end}, {theme_.muted, 0.6});
     canvas_.text({callout->rect.left + 2, callout->rect.center().y}, label.words,
-                 {kWords, theme_.ink, false, Align::left}, label.arrows.front().first.x);
+                 {kWords, theme_.ink, false, Align::left}, label.arrows.front().second.x);
   }
 
   [[nodiscard]] std::size_t arrows_through(const Rect& rect) const {
@@ -518,7 +504,9 @@ class LockPicture : StripPicture {
                                  {left.x - width - 6, left.y - 5, left.x - 6, left.y + 5},
                                  {left.x, left.y + 7, left.x + width, left.y + 17},
                                  {left.x - width / 2, left.y - 19, left.x + width / 2, left.y - 9},
-                                 {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9}};
+                                 {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9},
+                                 {left.x + 3, left.y - 19, left.x + 3 + width, left.y - 9},
+                                 {left.x - width - 24, left.y - 5, left.x - 24, left.y + 5}};
     std::erase_if(candidates, [&](const Rect& rect) { return has_head(rect); });
     if (const auto placed = space_.place(candidates, words, true, costs_by_order(candidates))) {
       canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.violation, bold, Align::left}, moment);
@@ -529,12 +517,12 @@ class LockPicture : StripPicture {
       canvas_.text({callout->rect.left + 2, callout->rect.center().y}, words,
                    {kWords, theme_.violation, bold, Align::left}, moment);
     } else {
-      ++unlabelled_;
+      ++unlabeled_;
     }
   }
 
   [[nodiscard]] std::vector<LegendEntry> legend() const {
-    const Color& fill = theme_.owner(0).fill;
+    const Color& fill = look(lanes_.empty() ? 0 : lanes_.front()).fill;
     std::vector<LegendEntry> entries{box_entry(
         "client's lane: what it believes; other lanes: actual state (color = client)", {fill, theme_.operation, 0.6})};
     if (wrong_) entries.push_back(box_entry("believed, but no longer true", {fill + "55", theme_.operation, 0.6}));
@@ -545,7 +533,7 @@ class LockPicture : StripPicture {
                            canvas.shape("octagon", {at.x + kSampleWidth / 2, at.y}, 11,
                                         {look.violation, look.violation, 1}, "x", {7, look.background, true});
                          }});
-    if (lost_) entries.push_back(loss_entry());
+    if (lost_) entries.push_back(line_entry("message lost", {fill, 1.3, "dashed", "tee"}));
     if (under_way_) entries.push_back(leaving_entry());
     return entries;
   }
@@ -575,7 +563,7 @@ class LockPicture : StripPicture {
   std::set<std::uint64_t> refused_;                          // events
   std::vector<const Flight*> arrows_;
   std::vector<Remark> remarks_;
-  std::size_t left_out_ = 0, arrows_left_out_ = 0, repeated_ = 0, unlabelled_ = 0;
+  std::vector<std::string> omitted_;  // for the caption
   bool wrong_ = false, waits_ = false, lost_ = false, under_way_ = false;
 };
 
@@ -586,8 +574,13 @@ std::vector<Figure> draw_lock(const Recording& recording, const ViewOptions& opt
     throw std::invalid_argument("this view needs a system that reports locks or leases, and this one does not");
   ViewOptions own = options;
   if (options.size == PageSize::slide && !options.from)
-    own.from = start_on_slide(recording, asked_window(options, recording.story.end).to);
-  return {LockPicture(recording, own).draw()};
+    if (const TraceTime start = start_on_slide(recording, asked_window(options, recording.story.end).to); start > 0)
+      own.from = start;
+  if (!options.only.empty()) return {LockPicture(recording, own, kLockMessagesMost).draw()};
+  Figure figure =
+      LockPicture(recording, own, is_slide_high(wide_page(own)) ? kArrowsOnSlide : kLockMessagesMost).draw();
+  if (figure.left_out > 0) figure = LockPicture(recording, own, 0).draw();  // only the essential messages
+  return {std::move(figure)};
 }
 
 }  // namespace orrery::diagrams

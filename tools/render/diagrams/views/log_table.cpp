@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <limits>
+#include <cmath>
 #include <map>
 #include <optional>
 #include <set>
@@ -43,12 +43,17 @@ constexpr double kGapWidth = 46;   // of a column that stands for many
 constexpr double kMomentsApart = 16;
 constexpr double kStagesApart = 6;
 constexpr double kPillOfStage = 26;  // room for "down"
-constexpr double kCellOfStage = 20;  // room for "T5"
 constexpr double kRowOfStage = 19;
 constexpr double kStageWords = 9;
 constexpr double kStageLine = 10.5;
 constexpr std::size_t kStageLinesMost = 7;
 constexpr std::size_t kRanksExplained = 12;
+constexpr double kCellPadding = 5;
+constexpr double kNameShareMost = 0.2;  // of the page width
+constexpr double kNoteAt = 66;          // room for the time before it
+constexpr double kNoteBoldWidth = 1.1;  // relative to regular text
+constexpr double kTitleLine = 12;
+constexpr double kTightRow = 16.5;
 
 // A column: one index, or a collapsed range of them.
 struct Column {
@@ -78,6 +83,7 @@ class LogTable {
         grey_(options.theme == ThemeName::print),
         page_(tall_page(options)),
         window_(asked_window(options, recording.story.end)),
+        is_slide_(options.size == PageSize::slide),
         beside_(options.size == PageSize::slide ? 2 : 1),
         name_width_(beside_ > 1 ? kNameOnSlide : kNameWidth),
         pill_width_(beside_ > 1 ? kPillOnSlide : kPillWidth) {
@@ -85,23 +91,16 @@ class LogTable {
       if (!story_.is_client(node)) nodes_.push_back(node);
     for (const ViolationMark& mark : story_.violations)
       if (window_.from <= mark.time && mark.time <= window_.to) violations_.push_back(&mark);
-    const double room = page_.height - (beside_ > 1 ? 80 : 130) - 60 * static_cast<double>(violations_.size());
-    on_page_ = beside_ * static_cast<std::size_t>(std::max(1.0, room / panel_height()));
-    const std::size_t most = on_page_ * (options.build > 1 ? 1 : std::max<std::size_t>(options.pages, 1));
-    LogMoments told = log_moments(recording, window_, most);
-    caption_ = window_text(window_, story_) + kSeparator;
-    if (std::vector<Moment> stages = log_stages(recording, window_);
-        stages.size() > 1 && told.moments.size() < told.of) {
-      if (beside_ > 1 && stages.size() > beside_) line_up(stages);
-      if (is_lined_up_ || stages.size() <= most) {
-        moments_ = std::move(stages);
-        caption_ += fmt::format("the logs after each of {}", counted(moments_.size(), "stage"));
-        return;
-      }
-    }
-    moments_ = std::move(told.moments);
-    caption_ += counted(moments_.size(), "point") + " in time";
-    if (moments_.size() < told.of) caption_ += fmt::format(", of {} at which a log or a role changed", told.of);
+    for (const std::size_t node : nodes_)
+      name_width_ = std::max(name_width_,
+                             std::min(text_width(story_.nodes[node].name, 10, true) + 8, kNameShareMost * page_.width));
+    set_panels_in_row(beside_);
+    // A slide of a deck, or a step of a build, is a single page.
+    const bool may_add_pages = options.size == PageSize::slide && options.above == 0 && options.build <= 1;
+    choose_moments(recording, on_page_ * (options.build > 1 ? 1 : std::max<std::size_t>(options.pages, 1)),
+                   may_add_pages);
+    if (beside_ > 1 && !is_lined_up_) make_room_for_logs(may_add_pages);
+    if (page_.tight > 0) row_ = kTightRow;
   }
 
   // Draws the moments of a page: all of them, or the first `shown` with the same layout.
@@ -130,22 +129,83 @@ class LogTable {
   [[nodiscard]] std::size_t pages() const { return std::max<std::size_t>(1, (size() + on_page_ - 1) / on_page_); }
 
  private:
-  // Puts all stages in one row, if each has space for its whole logs and its note.
-  void line_up(const std::vector<Moment>& stages) {
-    const auto count = static_cast<double>(stages.size());
-    const double width = (page_.width - 2 * kPageMargin - name_width_ - kStagesApart * (count - 1)) / count;
-    std::size_t lines = 0;
-    for (const Moment& stage : stages) {
-      if (kPillOfStage + 2 + kCellOfStage * static_cast<double>(extent(stage, nullptr).second) > width) return;
-      lines = std::max(lines, wrap_text(stage.note, width, kStageWords).size());
+  void set_panels_in_row(std::size_t panels) {
+    beside_ = panels;
+    std::size_t lines = 1;
+    for (const NoteMark& note : story_.notes)
+      if (note.time <= window_.to) lines = std::max(lines, title_lines(note.text).size());
+    title_ = kTitle + kTitleLine * static_cast<double>(lines - 1);
+    const double room = page_.height - (is_slide_ ? 80 : 130) - 60 * static_cast<double>(violations_.size());
+    on_page_ = beside_ * static_cast<std::size_t>(std::max(1.0, room / panel_height()));
+  }
+
+  void choose_moments(const Recording& recording, std::size_t most, bool may_add_pages) {
+    LogMoments told = log_moments(recording, window_, most);
+    caption_ = window_text(window_, story_) + kSeparator;
+    moments_ = log_stages(recording, window_);
+    if (size() > 1 && told.moments.size() < told.of) {
+      if (is_slide_ && size() > beside_ && line_up(size())) on_page_ = size();
+      if (is_lined_up_ || size() <= most || may_add_pages) {
+        caption_ += fmt::format("the logs after each of {}", counted(size(), "stage"));
+        return;
+      }
     }
-    if (lines > kStageLinesMost) return;
+    moments_ = std::move(told.moments);
+    caption_ += counted(size(), "point") + " in time";
+    if (size() < told.of) caption_ += fmt::format(", of {} at which a log or a role changed", told.of);
+  }
+
+  // Half a slide holds few entries. Longer logs get compact tables or, if they conflict, the full width.
+  void make_room_for_logs(bool may_add_pages) {
+    if (longest_log() * kCellMin <= cells_width() || line_up(beside_)) return;
+    cell_least_ = narrowest_cell();
+    const bool conflict = std::ranges::any_of(moments_, [&](const Moment& moment) {
+      const auto [low, high] = log_extent(nodes_, moment, nullptr);
+      return first_log_conflict(nodes_, moment, low, high).has_value();
+    });
+    if (conflict && may_add_pages) set_panels_in_row(1);
+  }
+
+  [[nodiscard]] double longest_log() const {
+    std::uint64_t longest = 1;
+    for (const Moment& moment : moments_) longest = std::max(longest, log_extent(nodes_, moment, nullptr).second);
+    return static_cast<double>(longest);
+  }
+
+  // The least width in which every term and index can be read.
+  [[nodiscard]] double narrowest_cell() const {
+    std::uint64_t rank = 0;
+    for (const Moment& moment : moments_)
+      for (const NodeMoment& node : moment.nodes)
+        for (const TraceLogCell& cell : node.log.cells) rank = std::max(rank, cell.rank);
+    return kCellPadding +
+           std::max(text_width(rank_text(rank), 8.5, true), text_width(fmt::format("{}", longest_log()), 8.5));
+  }
+
+  // Switches to compact tables, `panels` in a row, if each then has space for its whole logs and its note.
+  bool line_up(std::size_t panels) {
+    const auto count = static_cast<double>(panels);
+    const double width = (page_.width - 2 * kPageMargin - name_width_ - kStagesApart * (count - 1)) / count;
+    const double cell = (width - kPillOfStage - 2) / longest_log();
+    std::size_t lines = 0;
+    for (const Moment& moment : moments_) lines = std::max(lines, note_lines(moment, width).size());
+    if (cell < narrowest_cell() || lines > kStageLinesMost) return false;
     is_lined_up_ = true;
-    on_page_ = beside_ = stages.size();
+    beside_ = panels;
     pill_width_ = kPillOfStage;
-    cell_least_ = kCellOfStage;
+    cell_least_ = std::min(std::floor(cell), kCellWide);
     title_ = kStageLine * static_cast<double>(lines) + 6;
-    row_ = page_.tight > 0 ? kRowOfStage - 2.5 : kRowOfStage;
+    row_ = kRowOfStage;
+    return true;
+  }
+
+  // The text above a compact table, and above a normal one.
+  [[nodiscard]] static std::vector<std::string> note_lines(const Moment& moment, double width) {
+    if (!moment.note.empty()) return wrap_text(moment.note, width - kStagesApart, kStageWords);
+    return {fit_text(time_text(moment.time) + ": " + moment.what, width, kStageWords)};
+  }
+  [[nodiscard]] std::vector<std::string> title_lines(const std::string& note) const {
+    return wrap_text(note, (panel_width() - kNoteAt) / kNoteBoldWidth, 10);
   }
 
   [[nodiscard]] double apart() const { return is_lined_up_ ? kStagesApart : kMomentsApart; }
@@ -178,44 +238,15 @@ class LogTable {
     return moment.violation == nullptr ? std::nullopt : index_in(moment.violation->evidence);
   }
 
-  // The first index at which two nodes have different entries.
-  [[nodiscard]] std::optional<std::uint64_t> diverging(const Moment& moment, std::uint64_t low,
-                                                       std::uint64_t high) const {
-    for (std::uint64_t index = low; index <= high; ++index) {
-      const TraceLogCell* first = nullptr;
-      for (const std::size_t node : nodes_) {
-        const TraceLogCell* cell = moment.nodes[node].log.at(index);
-        if (cell == nullptr) continue;
-        if (first != nullptr && *first != *cell) return index;
-        first = cell;
-      }
-    }
-    return std::nullopt;
-  }
-
-  // The first and the last index that any node has or had; 0: there is none.
-  [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> extent(const Moment& moment, const Moment* before) const {
-    std::uint64_t low = std::numeric_limits<std::uint64_t>::max();
-    std::uint64_t high = 0;
-    for (const Moment* at : {&moment, before})
-      for (std::size_t i = 0; at != nullptr && i < nodes_.size(); ++i) {
-        const LogState& log = at->nodes[nodes_[i]].log;
-        if (log.cells.empty()) continue;
-        low = std::min(low, log.first);
-        high = std::max(high, log.last());
-      }
-    return {low, high};
-  }
-
   // The indexes to show, ascending: the essential ones, the interesting ones and the last ones, as many as fit.
   [[nodiscard]] std::vector<std::uint64_t> shown_indices(const Moment& moment, const Moment* before) const {
-    const auto [low, high] = extent(moment, before);
+    const auto [low, high] = log_extent(nodes_, moment, before);
     if (high == 0) return {};
     auto most = static_cast<std::size_t>(std::max(2.0, cells_width() / cell_least_));
-    if (high > most) most = static_cast<std::size_t>(std::max(2.0, (cells_width() - 2 * kGapWidth) / kCellMin));
+    if (high > most) most = static_cast<std::size_t>(std::max(2.0, (cells_width() - 2 * kGapWidth) / cell_least_));
     std::set<std::uint64_t> kept;
     if (const auto index = violating(moment); index && low <= *index && *index <= high) kept.insert(*index);
-    if (const auto index = diverging(moment, low, high)) kept.insert(*index);
+    if (const auto index = first_log_conflict(nodes_, moment, low, high)) kept.insert(*index);
     for (std::uint64_t index = high; index >= low && index > 0 && kept.size() + 3 < most; --index)
       if (interesting(moment, before, index)) kept.insert(index);
     for (std::uint64_t index = high; index >= low && index > 0 && kept.size() < most; --index) kept.insert(index);
@@ -234,12 +265,12 @@ class LogTable {
       out.push_back({index, index});
       next = index + 1;
     }
-    skip_to(extent(moment, before).second + 1);
+    skip_to(log_extent(nodes_, moment, before).second + 1);
     const auto gaps = static_cast<double>(
         std::count_if(out.begin(), out.end(), [](const Column& column) { return column.is_gap(); }));
     const double singles = std::max(1.0, static_cast<double>(out.size()) - gaps);
     const double width =
-        is_lined_up_ ? kCellOfStage : std::clamp((cells_width() - kGapWidth * gaps) / singles, kCellMin, kCellWide);
+        is_lined_up_ ? cell_least_ : std::clamp((cells_width() - kGapWidth * gaps) / singles, cell_least_, kCellWide);
     const double gap = std::min(kGapWidth, (cells_width() - width * singles) / std::max(1.0, gaps));
     double x = cells_left();
     for (Column& column : out) {
@@ -253,7 +284,7 @@ class LogTable {
     const double left = left_ + name_width_;
     canvas.line({{left, top}, {left + panel_width(), top}}, {theme_.muted, 1});
     double y = top + 9;
-    for (const std::string& line : wrap_text(moment.note, panel_width(), kStageWords)) {
+    for (const std::string& line : note_lines(moment, panel_width())) {
       canvas.text({left, y}, line, {kStageWords, theme_.ink, false, Align::left});
       y += kStageLine;
     }
@@ -263,13 +294,12 @@ class LogTable {
     canvas.line({{left_, top}, {left_ + panel_width(), top}}, {theme_.grid, 1});
     const std::string when = time_text(moment.time);
     canvas.text({left_, top + 10}, when, {10, theme_.ink, true, Align::left});
-    double x = left_ + std::max(name_width_ + 42, text_width(when, 10, true) + 10);
+    double x = left_ + kNoteAt;
     const double right = left_ + panel_width();
-    if (!moment.note.empty()) {
-      const std::string note = fit_text(moment.note, right - x, 10, true);
-      canvas.text({x, top + 10}, note, {10, theme_.ink, true, Align::left});
-      x += text_width(note, 10, true) + 12;
-    }
+    const std::vector<std::string> lines = title_lines(moment.note);
+    for (std::size_t i = 0; i < lines.size(); ++i)
+      canvas.text({x, top + 10 + kTitleLine * static_cast<double>(i)}, lines[i], {10, theme_.ink, true, Align::left});
+    if (!lines.empty()) x += text_width(moment.note, 10, true) + 12;
     if (right - x > 60 || moment.note.empty())
       canvas.text({x, top + 10}, fit_text(moment.what, right - x, 9.5), {9.5, theme_.ink, false, Align::left});
   }
@@ -310,19 +340,18 @@ class LogTable {
     }
   }
 
-  // How many of a column's entries a node has, and whether they are those of the others.
+  // How many of a column's entries a node has, and whether they conflict with the reference log.
   void paint_gap(Canvas& canvas, const Moment& moment, std::size_t node, const Column& column, const Rect& rect) {
     const LogState& log = moment.nodes[node].log;
+    const LogState& reference = reference_log(nodes_, moment);
     const bool is_compacted = log.first > column.last;
     std::uint64_t count = 0;
     bool differs = false;
     for (std::uint64_t index = std::max(column.first, log.first); index <= std::min(column.last, log.last()); ++index) {
       ++count;
       const TraceLogCell* cell = log.at(index);
-      for (const std::size_t other : nodes_) {
-        const TraceLogCell* theirs = moment.nodes[other].log.at(index);
-        differs = differs || (theirs != nullptr && cell != nullptr && *theirs != *cell);
-      }
+      const TraceLogCell* theirs = reference.at(index);
+      differs = differs || (theirs != nullptr && cell != nullptr && *theirs != *cell);
     }
     if (count == 0 && !is_compacted) return;
     const std::uint64_t all = column.last - column.first + 1;
@@ -432,6 +461,7 @@ class LogTable {
     const std::string text = log.cells.empty()
                                  ? std::string("empty")
                                  : fmt::format("ends at {} ({})", log.last(), rank_text(log.cells.back().rank));
+    if (text_width(text, 8.5) + 3 > cells_left() + cells_width() - first->left) return;  // the count says it too
     const Point at{first->left + 3, y + row_ / 2 - 1};
     const TextStyle style{8.5, theme_.muted, false, Align::left};
     if (gone_) canvas.box(text_rect(at, text, style), {theme_.background, "", 0});  // over the edges of what is gone
@@ -473,11 +503,11 @@ class LogTable {
              canvas.line({{at.x + kSampleWidth, at.y - 5}, {at.x + kSampleWidth, at.y + 1.2}}, {look.fact, 2.4});
            }});
     if (fresh_)
-      entries.push_back(box_entry(beside_ > 1 ? "new" : "new since the table above", {"", theme_.ink, 1.7}, 12));
+      entries.push_back(box_entry(is_slide_ ? "new" : "new since the table above", {"", theme_.ink, 1.7}, 12));
     if (gone_) entries.push_back(box_entry("removed since then", {"", theme_.muted, 0.9, false, true}, 12));
     if (gaps_)
       entries.push_back(
-          {differs_ ? "number of entries; \xE2\x89\xA0: differs from other logs" : "entry count",
+          {differs_ ? "number of entries; \xE2\x89\xA0: conflicts with the newest log" : "entry count",
            [](Canvas& canvas, const Theme& look, Point at) {
              canvas.box(around({at.x + kSampleWidth / 2, at.y}, 20, 13), {look.header_fill, look.muted, 0.6});
              canvas.text({at.x + kSampleWidth / 2, at.y}, "99", {8.5, look.ink});
@@ -508,6 +538,7 @@ class LogTable {
   bool grey_ = false;
   PageShape page_;
   TimeSpan window_;
+  bool is_slide_;
   std::size_t beside_;  // panels in a row
   std::size_t on_page_ = 1;
   bool is_lined_up_ = false;

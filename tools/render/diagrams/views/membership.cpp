@@ -1,7 +1,10 @@
 // The failure detector view. Each member has a row with its actual status (up, paused or down), and below it a line for
 // each node that suspected it or declared it dead. A bar under a running member is a false positive; a member that is
-// down with no bar under it has not been detected yet.
+// down with no bar under it has not been detected yet. If that takes too many lines, the observers of a member share
+// one line for each level of suspicion, and members to which nothing happened are omitted.
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <set>
 #include <stdexcept>
 #include <utility>
@@ -13,15 +16,15 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/intervals.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
 namespace {
 
 constexpr double kMemberRow = 17;
-constexpr double kObserverRow = 12;
-constexpr double kWordSize = 8.5;
+constexpr double kObserverRow = 14;
+constexpr std::size_t kMemberLinesOnSlide = 11;
+constexpr std::size_t kMemberLinesOnPage = 40;
 constexpr double kShortest = 2.5;
 
 /// The fill for a running node; paler if it would look like one that was declared dead.
@@ -30,6 +33,19 @@ Color runs_fill(const Theme& theme) {
   return active == theme.ink ? theme.role(RoleStyle::idle).fill : active;
 }
 
+// A time throughout which at least one of the observers had this kind of suspicion.
+struct Suspicion {
+  TimeSpan time;
+  std::size_t kind = 0;
+  std::set<std::size_t> observers;
+};
+
+struct MemberLines {
+  std::size_t node = 0;
+  bool failed = false;                                    // it was down or paused
+  std::map<std::size_t, std::vector<Suspicion>> lines{};  // by observer or, if merged, by kind
+};
+
 class MembershipFigure : StripPicture {
  public:
   MembershipFigure(const Recording& recording, const ViewOptions& options)
@@ -37,34 +53,71 @@ class MembershipFigure : StripPicture {
     std::erase_if(intervals_, [&](const Interval& each) { return !trace_.header.intervals[each.kind].doubt; });
     for (std::size_t kind = 0; kind < trace_.header.intervals.size(); ++kind)
       if (trace_.header.intervals[kind].doubt) kinds_.push_back(kind);
-    for (const std::size_t node : nodes_asked_for(recording.story, options))
-      if (!story_.is_client(node)) members_.push_back(node);
+    std::vector<TraceTime> changes;
+    for (const Interval& each : intervals_)
+      changes.insert(changes.end(), {each.from, each.ended ? each.to : each.from});
+    focus_on(std::move(changes), options);
+    choose_members(options);
   }
 
   Figure draw() {
     std::vector<StripRow> rows;
-    for (const std::size_t member : members_) {
-      rows.push_back({name(member), kMemberRow});
-      for (std::size_t i = 0; i < observers_of(member).size(); ++i) rows.push_back({"", kObserverRow, false, true});
+    for (const MemberLines& member : members_) {
+      rows.push_back({name(member.node), kMemberRow});
+      rows.insert(rows.end(), member.lines.size(), {"", kObserverRow, false, true});
     }
-    lay_out({}, std::move(rows));
+    lay_out(not_shown(omitted_), rows);
     paint_frame();
     std::size_t row = 0;
-    for (const std::size_t member : members_) {
-      paint_member(row++, member);
-      for (const std::size_t observer : observers_of(member)) paint_doubts(row++, observer, member);
+    for (const MemberLines& member : members_) {
+      paint_member(row++, member.node);
+      for (const auto& line : member.lines) paint_doubts(row++, line.second);
     }
     paint_violations();
     return finished("membership", paint_below(legend()), alt());
   }
 
  private:
-  // The nodes that suspected the member during the window, in node order.
-  [[nodiscard]] std::set<std::size_t> observers_of(std::size_t member) const {
-    std::set<std::size_t> observers;
-    for (const Interval& each : intervals_)
-      if (each.of == name(member) && meets(each)) observers.insert(each.node);
-    return observers;
+  [[nodiscard]] MemberLines lines_of(std::size_t node, bool merged) const {
+    const auto is_own = [&](const StatusSpan& span) { return span.node == node && meets(span); };
+    MemberLines member{node, std::ranges::any_of(story_.statuses, is_own)};
+    for (const Interval& each : intervals_) {
+      if (each.of != name(node) || !meets(each)) continue;
+      std::vector<Suspicion>& line = member.lines[merged ? each.kind : each.node];
+      if (line.empty() || line.back().kind != each.kind || line.back().time.to < each.from)
+        line.push_back({{each.from, each.to}, each.kind, {}});
+      line.back().time.to = std::max(line.back().time.to, each.to);
+      line.back().observers.insert(each.node);
+    }
+    return member;
+  }
+
+  [[nodiscard]] bool has_room() const {
+    std::size_t lines = 0;
+    for (const MemberLines& member : members_) lines += 1 + member.lines.size();
+    return lines <= (is_slide_high(page_) ? kMemberLinesOnSlide : kMemberLinesOnPage);
+  }
+
+  void choose_members(const ViewOptions& options) {
+    for (const std::size_t node : nodes_asked_for(story_, options))
+      if (!story_.is_client(node)) members_.push_back(lines_of(node, false));
+    if (!has_room() && options.nodes.empty()) omit_healthy();
+    if (has_room()) return;
+    for (MemberLines& member : members_) member = lines_of(member.node, true);
+    if (has_room() || !options.nodes.empty()) return;
+    std::ranges::stable_sort(members_, std::greater(),
+                             [](const MemberLines& member) { return std::pair(member.failed, member.lines.size()); });
+    const std::size_t all = members_.size();
+    while (!has_room()) members_.pop_back();
+    omitted_.push_back(counted(all - members_.size(), "other node"));
+    std::ranges::sort(members_, {}, &MemberLines::node);
+  }
+
+  void omit_healthy() {
+    const auto is_healthy = [](const MemberLines& member) { return !member.failed && member.lines.empty(); };
+    if (std::ranges::all_of(members_, is_healthy)) return;
+    if (const std::size_t count = std::erase_if(members_, is_healthy); count > 0)
+      omitted_.push_back(counted(count, "running node") + " that nobody suspected");
   }
 
   void paint_member(std::size_t row, std::size_t member) {
@@ -87,39 +140,29 @@ class MembershipFigure : StripPicture {
     return kind == kinds_.front() ? theme_.role(RoleStyle::contending).pill_text : theme_.background;
   }
 
-  void paint_doubts(std::size_t row, std::size_t observer, std::size_t member) {
-    const std::string& who = name(observer);
-    for (const Interval& each : intervals_) {
-      if (each.node != observer || each.of != name(member) || !meets(each)) continue;
-      Rect bar = strip_.bar(row, each.from, each.to, 1);
+  [[nodiscard]] std::string doubt_name(std::size_t kind) const {
+    return kind == kinds_.front() ? "suspected" : "declared dead";
+  }
+
+  void paint_doubts(std::size_t row, const std::vector<Suspicion>& line) {
+    std::vector<LabeledBar> bars;
+    for (const Suspicion& each : line) {
+      Rect bar = strip_.bar(row, each.time.from, each.time.to, 1);
       // Keep a bar visible even if it began as the run ended.
       if (bar.width() < kShortest) bar.left = bar.right - kShortest;
       drawn_.insert(each.kind);
-      const std::string words = fmt::format("{} {} {}", who, spec(each).name, each.of);
-      canvas_.box(bar, doubt_style(each.kind), fmt::format("{}, {}", words, time_range_text({each.from, each.to})));
-      const bool inside = text_width(who, kWordSize) + 6 < bar.width();
-      if (inside)
-        canvas_.text({bar.left + 3, bar.center().y}, who, {kWordSize, doubt_ink(each.kind), false, Align::left});
-      // A short bar is labeled on its right, unless another bar follows.
-      const bool followed = std::any_of(intervals_.begin(), intervals_.end(), [&](const Interval& other) {
-        return other.node == observer && other.of == each.of && other.from >= each.to && &other != &each;
-      });
-      if (!inside && !followed) paint_beside(bar, who);
+      const std::string who = names_of({each.observers.begin(), each.observers.end()});
+      const std::string words = fmt::format("{} by {}", doubt_name(each.kind), who);
+      canvas_.box(bar, doubt_style(each.kind), fmt::format("{}, {}", words, time_range_text(each.time)));
+      bars.push_back({bar, {words, who}, doubt_ink(each.kind)});
     }
-  }
-
-  // Writes the label after the bar, or before it if there is no space.
-  void paint_beside(const Rect& bar, const std::string& who) {
-    const bool behind = bar.right + 2 + text_width(who, kWordSize) <= strip_.plot.right;
-    canvas_.text({behind ? bar.right + 2 : bar.left - 2, bar.center().y}, who,
-                 {kWordSize, theme_.ink, false, behind ? Align::left : Align::right});
+    unlabeled_ += label_bars(bars);
   }
 
   [[nodiscard]] std::vector<LegendEntry> legend() const {
-    std::vector<LegendEntry> entries{box_entry("runs", {runs_fill(theme_), "", 0})};
+    std::vector<LegendEntry> entries{box_entry("running", {runs_fill(theme_), "", 0})};
     explain_statuses(entries);
-    for (const std::size_t kind : drawn_)
-      entries.push_back(box_entry(fmt::format("another {} it", trace_.header.intervals[kind].name), doubt_style(kind)));
+    for (const std::size_t kind : drawn_) entries.push_back(box_entry(doubt_name(kind), doubt_style(kind)));
     return entries;
   }
 
@@ -135,7 +178,8 @@ class MembershipFigure : StripPicture {
   std::vector<Interval> intervals_;
   std::vector<std::size_t> kinds_;  // the kinds of interval that are suspicions
   std::set<std::size_t> drawn_;     // of these
-  std::vector<std::size_t> members_;
+  std::vector<MemberLines> members_;
+  std::vector<std::string> omitted_;  // for the caption
 };
 
 }  // namespace

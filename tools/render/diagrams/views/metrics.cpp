@@ -2,6 +2,7 @@
 // dotted lines, and behind them what was said of the node: the darker, the worse. Which facts tell that, the header
 // says; so the picture knows no metric by name.
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <map>
 #include <set>
@@ -23,7 +24,8 @@
 namespace orrery::diagrams {
 namespace {
 
-constexpr std::size_t kMetricNodes = 8;
+constexpr std::size_t kMetricPlotsOnPage = 18;
+constexpr std::size_t kMetricPlotsOnSlide = 3;
 constexpr double kMetricRow = 46;
 constexpr double kMetricRowLeast = 28;
 constexpr double kMetricWords = 8.5;
@@ -48,6 +50,7 @@ struct MetricNode {
   std::size_t node = 0;
   std::vector<std::vector<MetricPoint>> lines;  // by metric
   std::vector<StateSpan> states;
+  std::set<std::size_t> drawn;  // metrics
 };
 
 class MetricsPicture : StripPicture {
@@ -57,21 +60,24 @@ class MetricsPicture : StripPicture {
     gather(nodes_asked_for(recording.story, options));
     if (nodes_.empty())
       throw std::invalid_argument("no node reported metrics in this run; check that the scenario has a monitor");
+    choose_plots(!options.nodes.empty());
   }
 
   Figure draw() {
-    std::vector<std::string> sentences;
-    if (left_out_ > 0) sentences.push_back(fmt::format("not shown: {} more", counted(left_out_, "node")));
-    if (!flat_.empty()) sentences.push_back(fmt::format("not shown: {}, always 0", joined(flat_)));
     std::vector<StripRow> rows;
-    for (const MetricNode& node : nodes_)
-      for (const std::size_t metric : drawn_)
+    for (const MetricNode& node : nodes_) {
+      if (was_unwell(node)) rows.push_back({name(node.node) + " state"});
+      for (const std::size_t metric : node.drawn)
         rows.push_back(
             {name(node.node) + " " + gauges().lines[metric].field, kMetricRow, false, false, kMetricRowLeast});
-    lay_out(std::move(sentences), std::move(rows));
+    }
+    lay_out(not_shown(omitted_), rows);
     paint_frame();
-    for (std::size_t i = 0; i < nodes_.size(); ++i)
-      for (std::size_t place = 0; place < drawn_.size(); ++place) paint_row(i, place);
+    std::size_t row = 0;
+    for (const MetricNode& node : nodes_) {
+      if (was_unwell(node)) paint_states(row++, node);
+      for (const std::size_t metric : node.drawn) paint_row(row++, node, metric);
+    }
     paint_violations();
     return finished("metrics", paint_below(legend()), alt());
   }
@@ -100,15 +106,47 @@ class MetricsPicture : StripPicture {
     }
     for (auto& each : by_node)
       if (!each.second.lines.front().empty()) nodes_.push_back(std::move(each.second));
-    if (nodes_.size() > kMetricNodes) {
-      left_out_ = nodes_.size() - kMetricNodes;
-      nodes_.resize(kMetricNodes);
-    }
-    for (std::size_t metric = 0; metric < gauges().lines.size(); ++metric)
-      if (most_of(metric) > 0)
-        drawn_.push_back(metric);
+  }
+
+  [[nodiscard]] bool was_unwell(const MetricNode& node) const {
+    return std::ranges::any_of(node.states,
+                               [&](const StateSpan& span) { return badness(span.state) > 0 && meets(span); }) ||
+           std::ranges::any_of(story_.statuses,
+                               [&](const StatusSpan& span) { return span.node == node.node && meets(span); });
+  }
+
+  // The peak of a metric, relative to its highest threshold.
+  [[nodiscard]] double severity(const MetricNode& node, std::size_t metric) const {
+    const std::vector<double>& thresholds = gauges().lines[metric].thresholds;
+    const double limit = thresholds.empty() ? 0 : std::ranges::max(thresholds);
+    return limit > 0 ? highest_of(node.lines[metric]) / limit : 0;
+  }
+
+  // Keeps the plots that fit: first those of unwell nodes, and those that come closest to their thresholds.
+  // `every_node`: each node keeps at least one.
+  void choose_plots(bool every_node) {
+    std::vector<std::pair<MetricNode*, std::size_t>> plots;
+    std::vector<std::string> flat;
+    for (std::size_t metric = 0; metric < gauges().lines.size(); ++metric) {
+      if (most_of(metric) <= 0)
+        flat.push_back(gauges().lines[metric].field);
       else
-        flat_.push_back(gauges().lines[metric].field);
+        for (MetricNode& node : nodes_) plots.emplace_back(&node, metric);
+    }
+    std::ranges::stable_sort(plots, std::greater(), [&](const auto& plot) {
+      return severity(*plot.first, plot.second) * (was_unwell(*plot.first) ? 2 : 1);
+    });
+    const std::size_t most = is_slide_high(page_) ? kMetricPlotsOnSlide : kMetricPlotsOnPage;
+    std::size_t kept = 0;
+    for (const auto& [node, metric] : plots)
+      if (every_node && node->drawn.empty() && node->drawn.insert(metric).second) ++kept;
+    for (const auto& [node, metric] : plots)
+      if (kept < most && node->drawn.insert(metric).second) ++kept;
+    if (kept < plots.size()) {
+      omitted_.push_back(counted(plots.size() - kept, "other plot"));
+      std::erase_if(nodes_, [](const MetricNode& node) { return node.drawn.empty(); });
+    }
+    if (!flat.empty()) omitted_.push_back(joined(flat) + ", always 0");
   }
 
   // What the top of a metric's rows stands for: one scale for all nodes, and for shares of a whole the whole.
@@ -129,10 +167,24 @@ class MetricsPicture : StripPicture {
     return {theme_.ink.substr(0, 7) + fmt::format("{:02X}", 76 * bad / most), "", 0};
   }
 
-  void paint_row(std::size_t index, std::size_t place) {
-    const MetricNode& node = nodes_[index];
-    const std::size_t metric = drawn_[place];
-    const std::size_t row = index * drawn_.size() + place;
+  // Names the states whose shades lie behind the node's plots, and shows when it was down.
+  void paint_states(std::size_t row, const MetricNode& node) {
+    canvas_.section(strip_.what[row].name);
+    std::vector<LabeledBar> bars;
+    const auto add = [&](const auto& span, const BoxStyle& style, const std::string& label) {
+      bars.push_back({strip_.bar(row, span.from, span.to, 1), {label}, theme_.ink});
+      canvas_.box(bars.back().box, style, label);
+    };
+    for (const StateSpan& span : node.states)
+      if (meets(span)) add(span, look_of(badness(span.state)), span.state);
+    for (const StatusSpan& span : story_.statuses)
+      if (span.node == node.node && meets(span))
+        add(span, status_style(span), span.status == NodeStatus::paused ? "paused" : "down");
+    std::ranges::stable_sort(bars, {}, [](const LabeledBar& bar) { return bar.box.left; });
+    label_bars(bars);  // the legend explains those that are too short
+  }
+
+  void paint_row(std::size_t row, const MetricNode& node, std::size_t metric) {
     const Rect& rect = strip_.rows[row];
     canvas_.section(strip_.what[row].name);
     for (const StateSpan& span : node.states) {
@@ -208,6 +260,7 @@ class MetricsPicture : StripPicture {
     std::vector<LegendEntry> entries{line_entry("one sample per interval", {theme_.message(0, false).line, 1.2}),
                                      line_entry("thresholds", {theme_.muted, 0.6, "dotted"})};
     for (const std::size_t bad : seen_) entries.push_back(box_entry(gauges().states[bad], look_of(bad), 8));
+    explain_statuses(entries);
     return entries;
   }
 
@@ -226,9 +279,7 @@ class MetricsPicture : StripPicture {
   }
 
   std::vector<MetricNode> nodes_;
-  std::vector<std::size_t> drawn_;  // metrics that were ever above 0
-  std::vector<std::string> flat_;   // the others, by name
-  std::size_t left_out_ = 0;
+  std::vector<std::string> omitted_;  // for the caption
   std::set<std::size_t> seen_;  // states that are drawn
 };
 

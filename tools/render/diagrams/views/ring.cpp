@@ -196,6 +196,7 @@ class RingFigure {
     std::string text = fmt::format("Hash ring of \"{}\"", trace_.header.scenario);
     if (!change.after.change.empty()) text += ": " + change.after.change;
     text += fmt::format(", {}. {}.", time_text(change.after.time), counted(change.after.keys_in_all(), "key"));
+    if (change.before && change.after.keys_moved) text += fmt::format(" {} moved.", *change.after.keys_moved);
     if (change.before && !change.after.keys.empty())
       text += fmt::format(" {} of the {} shown changed owner.", facts_.moved.size(), change.after.keys.size());
     if (blank_) return text;

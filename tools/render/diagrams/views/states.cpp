@@ -1,6 +1,6 @@
-// The state machine of roles: a circle for each role that the system has and for being down, an arrow for each way from
-// one to another that some node went, with how often. What this run never did is grey: a test that never saw it has not
-// tested it.
+// The state machine of roles, as this run went through it: a box for each role that a node had and for being down, and
+// an arrow with a count for each transition. A trace does not say which other transitions are possible, so none is
+// drawn. The caption lists the roles that no node had.
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
@@ -21,7 +21,13 @@
 namespace orrery::diagrams {
 namespace {
 
-constexpr double kRadius = 46;
+constexpr double kStateWidth = 100;
+constexpr double kTwoWayBend = 22;
+constexpr double kStateHeight = 42;
+constexpr double kStatesAcrossMost = 420;
+constexpr double kStatesDownMost = 280;
+constexpr double kStatesDownLeast = 110;
+constexpr double kBelowStates = 52;  // for the legend and the footer
 constexpr double kHead = 0.75;  // of an arrow, in units of 10 points
 constexpr double kPi = 3.14159265358979323846;
 
@@ -32,6 +38,8 @@ struct StateNode {
   std::size_t entered = 0;  // how often, at the start too
   TraceTime time = 0;       // of all nodes together
   std::size_t ranks = 0;    // how often the rank rose in it
+
+  [[nodiscard]] bool occurs() const { return entered > 0 || time > 0; }
 };
 
 struct Machine {
@@ -136,7 +144,6 @@ class Walker {
 Point operator+(Point a, Point b) { return {a.x + b.x, a.y + b.y}; }
 Point operator-(Point a, Point b) { return {a.x - b.x, a.y - b.y}; }
 Point operator*(Point a, double k) { return {a.x * k, a.y * k}; }
-double length(Point a) { return std::sqrt(a.x * a.x + a.y * a.y); }
 
 class Picture {
  public:
@@ -145,37 +152,54 @@ class Picture {
 
   Figure draw(TimeSpan window) {
     const std::string text = window_text(window, recording_.story);
-    const Heading heading =
-        make_heading(recording_.trace.header, "server roles and the transitions between them", {text}, page_.width);
-    const double across = std::min(page_.width - 2 * kPageMargin - 3 * kRadius, 420.0);
-    const double down = std::min(across * 0.8, std::max(200.0, page_.height - heading.height() - 220));
-    const Point middle{page_.width / 2, heading.height() + 24 + kRadius + down / 2};
+    std::vector<std::string> sentences{text};
+    std::vector<std::string> unused;
+    std::vector<std::size_t> shown;
     for (std::size_t i = 0; i < machine_.states.size(); ++i) {
-      const double angle = 2 * kPi * static_cast<double>(i) / static_cast<double>(machine_.states.size()) - kPi / 2;
-      centers_.push_back({middle.x + std::cos(angle) * across / 2, middle.y + std::sin(angle) * down / 2});
+      const auto leaves = [&](const auto& way) { return way.first.first == i; };
+      if (machine_.states[i].occurs() || std::ranges::any_of(machine_.ways, leaves))
+        shown.push_back(i);
+      else
+        unused.push_back(machine_.states[i].name);
     }
+    if (!unused.empty()) sentences.push_back("never entered: " + joined(unused));
+    const Heading heading =
+        make_heading(recording_.trace.header, "server roles and the transitions between them", sentences, page_.width);
+    const double below = place_states(shown, heading.height() + 6);
     Canvas canvas;
     paint_heading(canvas, heading, theme_, page_.width);
-    canvas.section("transitions never taken");
-    for (std::size_t from = 0; from < centers_.size() && centers_.size() <= kUnseenMax; ++from)
-      for (std::size_t to = 0; to < centers_.size(); ++to)
-        if (from != to && !machine_.ways.contains({from, to})) paint_way(canvas, from, to, 0);
     canvas.section("transitions taken");
     for (const auto& [way, count] : machine_.ways) paint_way(canvas, way.first, way.second, count);
     canvas.section("counts");
     for (const auto& [way, count] : machine_.ways) paint_count(canvas, way.first, way.second, count);
     canvas.section("states");
-    for (std::size_t i = 0; i < machine_.states.size(); ++i) paint_state(canvas, i);
+    for (const std::size_t i : shown) paint_state(canvas, i);
     const std::vector<LegendEntry> entries{
         line_entry("transition, with its count", {theme_.ink, 1.8, "solid", "normal"}),
-        line_entry("never taken", {theme_.muted + "80", 0.8, "dashed", "normal"})};
-    const double bottom = paint_legend(canvas, theme_, entries, kPageMargin, page_.width - kPageMargin,
-                                       middle.y + down / 2 + kRadius + 20);
+        box_entry("role: times entered, and time in it over all nodes", {"", theme_.muted, 1, true})};
+    const double bottom = paint_legend(canvas, theme_, entries, kPageMargin, page_.width - kPageMargin, below + 4);
     return page_of(std::move(canvas), "states", {page_.width, bottom + 12}, theme_, alt(text));
   }
 
  private:
-  static constexpr std::size_t kUnseenMax = 5;  // with more states there would be more grey than picture
+  // Places the states on an ellipse, clockwise from the top. Returns the y below them.
+  double place_states(const std::vector<std::size_t>& states, double top) {
+    const double across = std::min(page_.width - 2 * kPageMargin - kStateWidth, kStatesAcrossMost);
+    const double down = std::clamp(page_.height - top - kStateHeight - kBelowStates, kStatesDownLeast, kStatesDownMost);
+    const Point middle{page_.width / 2, top + (kStateHeight + down) / 2};
+    centers_.resize(machine_.states.size());
+    for (std::size_t i = 0; i < states.size(); ++i) {
+      const double angle = 2 * kPi * static_cast<double>(i) / static_cast<double>(states.size()) - kPi / 2;
+      centers_[states[i]] = {middle.x + std::cos(angle) * across / 2, middle.y + std::sin(angle) * down / 2};
+    }
+    return top + kStateHeight + down;
+  }
+
+  // Where the line from the center of a state toward a point leaves its box.
+  [[nodiscard]] static Point edge_toward(Point center, Point toward) {
+    const auto inside = part_within(center, toward, around(center, kStateWidth + 5, kStateHeight + 5));
+    return center + (toward - center) * (inside ? inside->second : 0);
+  }
 
   // A bend to the right of the way, so that there and back are two lines.
   [[nodiscard]] std::vector<Point> way(std::size_t from, std::size_t to) const {
@@ -183,9 +207,10 @@ class Picture {
     const Point b = centers_[to];
     const Point along = b - a;
     const Point side{-along.y, along.x};
-    const Point bend = a + along * 0.5 + side * 0.16;
-    const Point begin = a + (bend - a) * ((kRadius + 2) / length(bend - a));
-    const Point end = b + (bend - b) * ((kRadius + 3) / length(bend - b));
+    const Point bend =
+        a + along * 0.5 + side * (machine_.ways.contains({to, from}) ? kTwoWayBend / std::hypot(along.x, along.y) : 0);
+    const Point begin = edge_toward(a, bend);
+    const Point end = edge_toward(b, bend);
     return {begin, begin + (bend - begin) * (2.0 / 3), end + (bend - end) * (2.0 / 3), end};
   }
 
@@ -194,10 +219,7 @@ class Picture {
         fmt::format("{} to {}: {}", machine_.states[from].name, machine_.states[to].name, counted(count, "time"));
     double width = 1.2;
     for (std::size_t rest = count; rest >= 4; rest /= 4) width += 0.6;
-    if (count == 0)
-      canvas.curve(way(from, to), {theme_.muted + "80", 0.8, "dashed", "normal", 0.6}, words);
-    else
-      canvas.curve(way(from, to), {theme_.ink, width, "solid", "normal", kHead}, words);
+    canvas.curve(way(from, to), {theme_.ink, width, "solid", "normal", kHead}, words);
   }
 
   void paint_count(Canvas& canvas, std::size_t from, std::size_t to, std::size_t count) {
@@ -213,24 +235,18 @@ class Picture {
   void paint_state(Canvas& canvas, std::size_t i) {
     const StateNode& state = machine_.states[i];
     const Point at = centers_[i];
-    const bool seen = state.entered > 0;
     const RoleLook& look = theme_.role(state.style);
-    const Color fill = !seen ? theme_.background : state.down ? theme_.header_fill : look.pill_fill;
-    const Color ink = !seen ? theme_.muted : state.down ? theme_.ink : look.pill_text;
-    canvas.shape(
-        "circle", at, 2 * kRadius,
-        {fill, seen ? (state.down ? theme_.down_stroke : look.stroke) : theme_.muted, 1.6, false, !seen || state.down},
-        "", {10, ink}, state.name);
-    canvas.text({at.x, at.y - 13}, fit_text(state.name, 2 * kRadius - 12, 12, true), {12, ink, true});
-    if (!seen) {
-      canvas.text({at.x, at.y + 4}, "never", {9, ink});
-      return;
-    }
-    canvas.text({at.x, at.y + 3}, counted(state.entered, "time"), {9, ink});
-    canvas.text({at.x, at.y + 15}, time_text(rounded(state.time)), {9, ink});
-    if (const auto& rank = recording_.trace.header.rank; rank && state.ranks > 0)
-      canvas.text({at.x, at.y + 27},
-                  fmt::format("{} \xE2\x86\x91{}", rank->field == "rank" ? "term" : rank->field, state.ranks),
+    const Color& ink = state.down ? theme_.ink : look.pill_text;
+    canvas.box(around(at, kStateWidth, kStateHeight),
+               {state.down ? theme_.header_fill : look.pill_fill, state.down ? theme_.down_stroke : look.stroke, 1.6,
+                true, state.down},
+               state.name);
+    const auto& rank = recording_.trace.header.rank;
+    const double y = at.y - (rank && state.ranks > 0 ? 12 : 6);
+    canvas.text({at.x, y}, fit_text(state.name, kStateWidth - 6, 12, true), {12, ink, true});
+    canvas.text({at.x, y + 13}, counted(state.entered, "time") + ", " + time_text(rounded(state.time)), {9, ink});
+    if (rank && state.ranks > 0)
+      canvas.text({at.x, y + 24}, counted(state.ranks, (rank->field == "rank" ? "term" : rank->field) + " change"),
                   {8.5, ink});
   }
 

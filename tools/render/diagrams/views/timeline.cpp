@@ -27,6 +27,8 @@ constexpr double kIntervalRow = 15;
 constexpr double kLabelSize = 8.5;
 constexpr double kRankSize = 8.5;  // the size of a term label next to its bar
 constexpr double kBarLeast = 2.5;
+constexpr std::size_t kLabeledOperationsMost = 6;  // of a client; more are a workload, not a script
+constexpr double kOutcomeSign = 10;
 
 // Consecutive terms of a role get adjacent shades of its color.
 std::size_t shade_of(const std::string& rank) {
@@ -63,6 +65,7 @@ class Timeline : StripPicture {
       for (const IntervalRow& belief : of_node) paint_intervals(row++, belief);
       if (const auto lanes = lanes_.find(node); lanes != lanes_.end()) {
         paint_operation_lanes(canvas_, strip_, theme_, story_, lanes->second, row, false);
+        label_operations(lanes->second, row);
         row += std::max<std::size_t>(lanes->second.count, 1);
       }
     }
@@ -102,6 +105,17 @@ class Timeline : StripPicture {
       lanes_[node] = lanes;
     }
     return rows;
+  }
+
+  void label_operations(const OperationLanes& lanes, std::size_t row) {
+    if (lanes.operations.size() > kLabeledOperationsMost) return;
+    std::vector<std::vector<LabeledBar>> bars(lanes.count);
+    for (std::size_t i = 0; i < lanes.operations.size(); ++i) {
+      const Operation& each = story_.operations[lanes.operations[i]];
+      const Rect bar = strip_.stretch(row + lanes.lane[i], each.from, each.to, 0);
+      bars[lanes.lane[i]].push_back({bar, {operation_words(each), each.label}, theme_.ink, kOutcomeSign});
+    }
+    for (const std::vector<LabeledBar>& lane : bars) unlabeled_ += label_bars(lane);
   }
 
   [[nodiscard]] std::vector<RoleSpan> roles_of(std::size_t node) const {
@@ -164,7 +178,7 @@ class Timeline : StripPicture {
                                 : what.node                 ? fmt::format("{} {}", spec(interval).name, interval.of)
                                             : fmt::format("{} {}", name(interval.node), spec(interval).name);
       // A belief is hollow, and actual state is solid.
-      paint_bar(bar, words, what.node ? theme_.background : theme_.message(interval.node, false).line,
+      paint_bar(bar, words, what.node ? theme_.background : theme_.message(0, false).line,
                 what.node ? theme_.ink : theme_.background, theme_.operation, words);
     }
   }
@@ -195,7 +209,8 @@ class Timeline : StripPicture {
   [[nodiscard]] std::vector<LegendEntry> legend() const {
     std::vector<LegendEntry> entries;
     for (const auto& [style, name] : roles_)
-      if (!name.empty()) entries.push_back(role_entry(static_cast<RoleStyle>(style), name));
+      if (!name.empty())
+        entries.push_back(box_entry(name, {theme_.role(static_cast<RoleStyle>(style)).pill_fill, "", 0}));
     if (shades_.size() > 1 && trace_.header.rank)
       entries.push_back(
           {fmt::format("one shade per {}", trace_.header.rank->field == "rank" ? "term" : trace_.header.rank->field),

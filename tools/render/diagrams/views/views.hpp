@@ -16,6 +16,7 @@ namespace orrery::diagrams {
 [[nodiscard]] std::vector<Figure> draw_timeline(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_lock(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_load(const Recording& recording, const ViewOptions& options);
+[[nodiscard]] std::vector<Figure> draw_performance(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_metrics(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_waits(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_membership(const Recording& recording, const ViewOptions& options);

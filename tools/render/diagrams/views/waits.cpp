@@ -46,6 +46,8 @@ class WaitPicture {
         theme_(theme(options.theme)),
         page_(wide_page(options)),
         graph_(wait_graph_of(recording.trace, asked_window(options, recording.story.end).to, options.event)) {
+    // Without a deadlock, the longest queues say more than the end of the run.
+    if (!graph_.event && !options.to && graph_.busiest) graph_ = wait_graph_of(trace_, *graph_.busiest, options.event);
     std::size_t rank = 0;
     for (std::size_t node = 0; node < trace_.header.nodes.size(); ++node)
       if (recording.story.is_client(node)) rank_[node] = rank++;

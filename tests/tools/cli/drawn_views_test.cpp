@@ -1,0 +1,172 @@
+// Draws short lessons on a slide in the specialized views, with no other option, and checks that each shows its point
+// and that its numbers are the run's statistics.
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/tools/program.hpp"
+#include "tests/tools/render/diagrams/page_check.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/search/runs/picture_runs.hpp"
+
+namespace orrery::tools::drawn_views_test {
+namespace {
+
+using diagrams::Figure;
+
+std::string lesson(const std::string& file) { return "tests/data/scenarios/views/" + file; }
+
+/// Also checks the layout of each slide.
+std::vector<Figure> slides_of(const std::string& target, const std::string& view, DrawingWords words = {}) {
+  std::istringstream in;
+  std::ostringstream out;
+  Console console{in, out, out, {catalog().begin(), catalog().end()}};
+  words.view = view;
+  words.size = "slide";
+  const std::vector<scenario::Scenario> scenarios = load_all({{target}, {}, {}}, console);
+  const PictureRuns runs = picture_runs(scenarios, words, {}, {}, console);
+  std::vector<Figure> slides = figures_of(runs.drawing, runs.subjects);
+  for (const Figure& slide : slides)
+    for (const std::string& fault : diagrams::tests::faults_of_page(slide, diagrams::PageSize::slide))
+      FAIL_CHECK(target, " as ", view, ": ", fault);
+  return slides;
+}
+
+/// The visible texts, each between two bars.
+std::string texts_of(const Figure& figure) {
+  std::string all = "|";
+  for (const diagrams::DrawnText& text : figure.canvas.texts()) all += text.text + "|";
+  return all;
+}
+
+std::string slide_text(const std::string& target, const std::string& view, const DrawingWords& words = {}) {
+  const std::vector<Figure> slides = slides_of(target, view, words);
+  REQUIRE(slides.size() == 1);
+  return texts_of(slides.front());
+}
+
+bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+
+void check_has(const std::string& text, const std::vector<std::string>& parts) {
+  for (const std::string& part : parts) CHECK_MESSAGE(has(text, part), part, " is not in ", text);
+}
+
+/// As `orrery run -v` prints it, without its unit.
+double statistic(const std::string& target, const std::string& name) {
+  const std::string out = orrery({"run", target, "-v"}).out;
+  const std::size_t at = out.find(name + " ", out.find("statistic "));
+  REQUIRE(at != std::string::npos);
+  return std::stod(out.substr(at + name.size()));
+}
+
+}  // namespace
+
+TEST_CASE("views: the headline of a ring is the run's count of moved keys, not that of the sample") {
+  const std::string file = lesson("ring-leave.json");
+  check_has(slide_text(file, "ring"), {fmt::format("|{} of 1,000 keys moved|", statistic(file, "hashing.moved"))});
+}
+
+TEST_CASE("views: two variants' performance fits on one slide, with the statistics of their runs") {
+  const std::string text = slide_text(lesson("slow-backend.json"), "performance");
+  check_has(text, {"slow b2", "|share of requests|b2|b1|b3|"});
+  for (const char* variant : {"#round-robin", "#least-connections"}) {
+    const std::string run = lesson("slow-backend.json") + variant;
+    check_has(text, {fmt::format("|{} ok|", statistic(run, "web.ops.ok")),
+                     fmt::format("mean {:.3g} ms, max {:.3g} ms", statistic(run, "web.latency.mean"),
+                                 statistic(run, "web.latency.max"))});
+  }
+}
+
+TEST_CASE("views: performance needs operations, but no backends") {
+  check_has(slide_text(lesson("old-leader.json"), "performance"), {"|1 ok|1 unknown|"});
+  DrawingWords empty;
+  empty.to = "1ms";
+  check_has(slide_text(lesson("old-leader.json"), "performance", empty), {"no operation succeeded"});
+  const Folder folder;
+  const Ran ran = orrery({"draw", lesson("suspicion.json"), "--view", "performance", "-o", folder.at("a.dot")});
+  CHECK(ran.status == 2);
+  check_has(ran.err, {"needs client operations"});
+}
+
+TEST_CASE("views: a slide of conflicting logs shows the term of every entry") {
+  check_has(slide_text(lesson("log-repair.json"), "log"),
+            {"|T1|T1|T1|T2|T2|T2|T3|T3|T3|T3|T3|", "|T1|T1|T1|T4|T4|T5|T5|T6|T6|T6|T7|T7|"});
+}
+
+TEST_CASE("views: names are whole and long notes wrap") {
+  for (const char* view : {"log", "timeline"})
+    check_has(slide_text(lesson("long-note.json"), view), {"|Shanghai|", "|Shenzhen|", "election|"});
+}
+
+TEST_CASE("views: the downtime of a partitioned primary begins with the partition") {
+  check_has(slide_text(lesson("downtime.json"), "failover"), {"1.357 s total", "detect 424 ms", "retried"});
+}
+
+TEST_CASE("views: a fence that has not ended has no time") {
+  DrawingWords words;
+  words.to = "1600ms";
+  check_has(slide_text(lesson("downtime.json"), "failover", words), {"|still fencing|"});
+}
+
+TEST_CASE("views: the default window is that of the faults and their effects, and a given end is kept") {
+  check_has(slide_text(lesson("late-crash.json"), "failover"), {"showing 9.", "|crash n1|", "ms total"});
+  check_has(slide_text(lesson("lock-queue.json"), "lock"), {"showing 0.", "|L granted to bob|"});
+  DrawingWords words;
+  words.from = "0s";
+  check_has(slide_text(lesson("late-crash.json"), "failover", words), {"showing 0 to "});
+}
+
+TEST_CASE("views: a state diagram has only the transitions that happened, and a legend") {
+  const Figure slide = slides_of(lesson("old-leader.json"), "states").front();
+  check_has(slide.dot, {"candidate to leader", "transition, with its count", "never entered: "});
+  CHECK_FALSE(has(slide.dot, "follower to leader"));
+}
+
+TEST_CASE("views: in every step of a build, a message has both its arrow and its label, or neither") {
+  for (const char* steps : {"4", "9"}) {
+    DrawingWords words;
+    words.build = steps;
+    const std::vector<Figure> slides = slides_of(lesson("fencing.json"), "lock", words);
+    CHECK(slides.back().left_out == 0);
+    for (const char* label : {"ok, token 33", "ok, token 34", "write b, token 34", "write a, token 33"})
+      for (const Figure& slide : slides)
+        CHECK_MESSAGE(has(texts_of(slide), label) == has(slide.dot, fmt::format("tooltip=\"{}\"", label)),
+                      std::string(label));
+  }
+}
+
+TEST_CASE("views: a lock server that got a request has a lane, even if it granted nothing") {
+  check_has(slide_text("scenarios/locking/split-brain-locks.json#needs-a-replica", "lock"), {"|A|", "|B|"});
+}
+
+TEST_CASE("views: without a deadlock, the wait-for graph shows the longest queue") {
+  check_has(slide_text(lesson("lock-queue.json"), "waits"), {"|alice|", "|bob|", "|carol|"});
+}
+
+TEST_CASE("views: a slide of many observers keeps the nodes that failed") {
+  check_has(slide_text(lesson("suspicion.json"), "membership"),
+            {"|n3|", "|down|", "|paused|", "declared dead by 7 nodes"});
+}
+
+TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, and names the states") {
+  check_has(slide_text("scenarios/cluster/memory-leak.json#watched", "metrics"), {"|b2 memory|", "|b2 state|"});
+}
+
+TEST_CASE("views: a timeline names scripted operations") {
+  check_has(slide_text(lesson("old-leader.json"), "timeline"), {"put x 3", "put x 8"});
+}
+
+TEST_CASE("views: in an export, only a node that was away is up again") {
+  const Folder folder;
+  for (const char* format : {"mermaid", "shiviz"}) {
+    REQUIRE(orrery({"draw", lesson("fencing.json"), "--as", format, "-o", folder.at("a.txt")}).status == 0);
+    const std::string text = read_file(folder.at("a.txt")).value_or("");
+    check_has(text, {"up again"});
+    CHECK(text.find("up again") == text.rfind("up again"));
+  }
+}
+
+}  // namespace orrery::tools::drawn_views_test

@@ -1,0 +1,301 @@
+// What clients experienced, as Jepsen plots it, with time running to the right and faults as bands: the latency of each
+// operation on a logarithmic scale, completed operations per second, and each backend's share of the requests. Each
+// plot has its key in the line above it, so the diagram needs no legend on a slide.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <numeric>
+#include <set>
+#include <stdexcept>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/strip_picture.hpp"
+#include "tools/render/diagrams/sweep_axes.hpp"
+#include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/views/views.hpp"
+
+namespace orrery::diagrams {
+namespace {
+
+constexpr double kLatencyPlot = 130;
+constexpr double kCountPlot = 85;
+constexpr double kCountPlotLeast = 38;
+constexpr double kKeyLine = 15;
+constexpr double kKeyText = 8.5;
+constexpr double kKeySwatch = 7;
+constexpr double kKeyGap = 6;
+constexpr double kScaleLabelsApart = 10;
+constexpr double kLatencyDot = 2;
+constexpr std::size_t kOperationsInBin = 30;  // enough for shares that are more than noise
+constexpr std::size_t kPlotBinsLeast = 12;
+constexpr std::size_t kPlotBinsMost = 60;
+constexpr TraceTime kLatencyLeast = 1'000;  // a logarithmic scale has no zero
+constexpr TraceTime kHalfDecade = 3;
+constexpr double kNanosInSecond = 1e9;
+constexpr std::array kEndings{OperationPhase::ok, OperationPhase::fail, OperationPhase::unknown};
+
+// One color of a stacked bar chart.
+struct CountSeries {
+  std::string name;
+  Color fill;
+  std::vector<std::size_t> counts{};  // by bin
+
+  [[nodiscard]] std::size_t total() const { return std::accumulate(counts.begin(), counts.end(), std::size_t{0}); }
+  [[nodiscard]] double key_width() const { return kKeyGap + kKeySwatch + 2 + text_width(name, kKeyText); }
+};
+
+double stack_height(const std::vector<CountSeries>& stack, std::size_t bin) {
+  std::size_t sum = 0;
+  for (const CountSeries& series : stack) sum += series.counts[bin];
+  return static_cast<double>(sum);
+}
+
+// To three significant digits: "17.6 ms".
+std::string latency_text(TraceTime latency) {
+  TraceTime step = 1;
+  while (latency / step >= 1'000) step *= 10;
+  return time_text((latency + step / 2) / step * step);
+}
+
+// The requests that balancers forward to backends or, in a system without backends, those that clients send.
+std::vector<const Flight*> served_requests(const Story& story) {
+  std::map<std::size_t, std::vector<const Flight*>> forwarded;  // by type; work is declared before health checks
+  std::vector<const Flight*> direct;
+  for (const Flight& flight : story.flights) {
+    if (flight.copy || story.types[flight.type].reply) continue;
+    if (story.nodes[flight.to].kind == "backends") forwarded[flight.type].push_back(&flight);
+    if (story.is_client(flight.from) && !story.is_client(flight.to)) direct.push_back(&flight);
+  }
+  return forwarded.empty() ? direct : forwarded.begin()->second;
+}
+
+class PerformancePicture : StripPicture {
+ public:
+  PerformancePicture(const Recording& recording, const ViewOptions& options) : StripPicture(recording, options) {
+    for (const Operation& operation : story_.operations)
+      if (operation.outcome != OperationPhase::invoke && shows(operation.to)) completed_.push_back(&operation);
+    bins_ = std::clamp(completed_.size() / kOperationsInBin, kPlotBinsLeast, kPlotBinsMost);
+  }
+
+  Figure draw() {
+    const std::vector<CountSeries> outcomes = count_outcomes();
+    const std::vector<CountSeries> shares = count_shares();
+    std::vector<StripRow> rows(shares.size() > 1 ? 3 : 2, {"", kCountPlot, false, false, kCountPlotLeast});
+    rows.front().height = kLatencyPlot;
+    fill_slide();
+    lay_out({}, rows);
+    paint_frame();
+    paint_latency(paint_key(0, "latency if ok: " + latency_summary(), {}));
+    paint_throughput(paint_key(1, "throughput", outcomes), outcomes);
+    if (shares.size() > 1) paint_shares(paint_key(2, kShareTitle, shares), shares);
+    paint_violations();
+    const double bottom =
+        paint_below({box_entry("an operation, at its start", {look_of(OperationPhase::ok).fill, "", 0}, 3, 3),
+                     line_entry("mean latency of ok operations", mean_line())});
+    return finished("performance", bottom, alt(outcomes, shares));
+  }
+
+ private:
+  static constexpr const char* kShareTitle = "share of requests";
+
+  [[nodiscard]] double bin_length() const {
+    return static_cast<double>(std::max<TraceTime>(1, window_.to - window_.from)) / static_cast<double>(bins_);
+  }
+  [[nodiscard]] std::size_t bin_of(TraceTime time) const {
+    const auto since = static_cast<double>(std::max<TraceTime>(0, time - window_.from));
+    return std::min(static_cast<std::size_t>(since / bin_length()), bins_ - 1);
+  }
+  [[nodiscard]] double bin_left(std::size_t bin) const {
+    return strip_.x(window_.from + static_cast<TraceTime>(bin_length() * static_cast<double>(bin)));
+  }
+  [[nodiscard]] LineStyle mean_line() const { return {theme_.ink, 1.2}; }
+  [[nodiscard]] CountSeries look_of(OperationPhase outcome) const {
+    if (outcome == OperationPhase::ok) return {"ok", theme_.fact + "70"};
+    if (outcome == OperationPhase::fail) return {"failed", theme_.violation};
+    return {"unknown", theme_.operation};
+  }
+
+  [[nodiscard]] std::vector<CountSeries> count_outcomes() const {
+    std::vector<CountSeries> stack;
+    for (const OperationPhase outcome : kEndings) {
+      CountSeries series = look_of(outcome);
+      series.counts.resize(bins_);
+      for (const Operation* operation : completed_)
+        if (operation->outcome == outcome) ++series.counts[bin_of(operation->to)];
+      series.name = fmt::format("{} {}", series.total(), series.name);
+      if (series.total() > 0) stack.push_back(std::move(series));
+    }
+    return stack;
+  }
+
+  [[nodiscard]] bool has_fault(std::size_t node) const {
+    return std::ranges::any_of(story_.fault_spans, [&](const FaultSpan& fault) {
+      return meets(fault) && (std::ranges::count(fault.nodes, node) > 0 || has_word(fault.text, name(node)));
+    });
+  }
+
+  // Nodes with a fault come first, since a share is easiest to read at the bottom of the stack. Nodes for which the key
+  // has no space are summed up.
+  [[nodiscard]] std::vector<CountSeries> count_shares() const {
+    std::map<std::size_t, std::vector<std::size_t>> counts;  // by node
+    for (const Flight* request : served_requests(story_))
+      if (shows(request->sent)) ++counts.try_emplace(request->to, bins_).first->second[bin_of(request->sent)];
+    std::vector<CountSeries> stack;
+    for (const bool faulty : {true, false})
+      for (const auto& [node, own] : counts)
+        if (has_fault(node) == faulty) stack.push_back({name(node), theme_.owner(stack.size()).fill, own});
+    const std::size_t all = stack.size();
+    while (stack.size() > theme_.owners.size() || (stack.size() > 2 && !key_fits(kShareTitle, stack))) {
+      CountSeries& rest = stack[stack.size() - 2];
+      std::ranges::transform(rest.counts, stack.back().counts, rest.counts.begin(), std::plus());
+      stack.pop_back();
+      rest.name = counted(all - stack.size() + 1, "other");
+      rest.fill = theme_.grid;
+    }
+    return stack;
+  }
+
+  // Of the operations that succeeded, as in the run's statistics.
+  [[nodiscard]] std::string latency_summary() const {
+    TraceTime sum = 0;
+    TraceTime longest = 0;
+    TraceTime count = 0;
+    for (const Operation* operation : completed_) {
+      if (operation->outcome != OperationPhase::ok) continue;
+      sum += operation->to - operation->from;
+      longest = std::max(longest, operation->to - operation->from);
+      ++count;
+    }
+    if (count == 0) return "no operation succeeded";
+    return fmt::format("mean {}, max {}", latency_text(sum / count), latency_text(longest));
+  }
+
+  [[nodiscard]] bool key_fits(const std::string& title, const std::vector<CountSeries>& stack) const {
+    double width = text_width(title, kKeyText, true);
+    for (const CountSeries& series : stack) width += series.key_width();
+    return width <= page_.width - 2 * kPageMargin;
+  }
+
+  // Paints the first line of a row. Returns the rest of the row, for the plot.
+  Rect paint_key(std::size_t row, const std::string& title, const std::vector<CountSeries>& stack) {
+    canvas_.section(title);
+    Rect plot = strip_.rows[row];
+    Point at{kPageMargin, plot.top + kKeyText / 2 + 1};
+    canvas_.text(at, title, {kKeyText, theme_.ink, true, Align::left});
+    at.x += text_width(title, kKeyText, true) + kKeyGap;
+    for (const CountSeries& series : stack) {
+      canvas_.box(around({at.x + kKeySwatch / 2, at.y}, kKeySwatch, kKeySwatch), {series.fill, "", 0});
+      canvas_.text({at.x + kKeySwatch + 2, at.y}, series.name, {kKeyText, theme_.ink, false, Align::left});
+      at.x += series.key_width();
+    }
+    plot.top += kKeyLine;
+    return plot;
+  }
+
+  void paint_level(double y, const std::string& label) {
+    canvas_.line({{strip_.plot.left, y}, {strip_.plot.right, y}}, {theme_.grid, 0.8});
+    canvas_.text({strip_.plot.left - 4, y}, label, {kKeyText, theme_.muted, false, Align::right});
+  }
+
+  // Paints a scale that covers all latencies, in steps of half a decade so that similar runs get the same one. Returns
+  // the function from a latency to its y. REQUIRES: an operation completed.
+  std::function<double(TraceTime)> paint_latency_scale(const Rect& plot) {
+    const auto latency = [](const Operation* operation) { return operation->to - operation->from; };
+    const auto [fastest, slowest] = std::ranges::minmax(completed_, {}, latency);
+    std::vector<TraceTime> levels{kLatencyLeast};
+    while (levels.front() <= latency(fastest) / 10) levels.front() *= 10;
+    while (levels.size() < 2 || levels.back() * kHalfDecade < latency(slowest)) levels.push_back(levels.back() * 10);
+    const double decade =
+        plot.height() / (static_cast<double>(levels.size()) - (levels.back() < latency(slowest) ? 0.5 : 1));
+    const auto y = [plot, decade, low = static_cast<double>(levels.front())](TraceTime time) {
+      return plot.bottom - decade * std::log10(std::max(1.0, static_cast<double>(time) / low));
+    };
+    const auto step = static_cast<std::size_t>(std::ceil(kScaleLabelsApart / decade));
+    for (std::size_t i = (levels.size() - 1) % step; i < levels.size(); i += step)
+      paint_level(y(levels[i]), time_text(levels[i]));
+    return y;
+  }
+
+  void paint_latency(const Rect& plot) {
+    if (completed_.empty()) return;
+    const auto y = paint_latency_scale(plot);
+    // Dots are snapped to a grid, so that their number is bounded by the size of the plot. Failures lie on top.
+    std::set<std::tuple<OperationPhase, double, double>> dots;
+    const auto snapped = [](double at) { return std::round(at / kLatencyDot) * kLatencyDot; };
+    std::vector<std::pair<TraceTime, TraceTime>> sums(bins_);  // of latencies, and their number
+    for (const Operation* operation : completed_) {
+      const TraceTime latency = operation->to - operation->from;
+      dots.emplace(operation->outcome, snapped(strip_.x(operation->from)), snapped(y(latency)));
+      if (operation->outcome != OperationPhase::ok) continue;
+      sums[bin_of(operation->from)].first += latency;
+      ++sums[bin_of(operation->from)].second;
+    }
+    const double size = completed_.size() < kPlotBinsMost ? 2 * kLatencyDot : kLatencyDot;
+    for (const auto& [outcome, left, top] : dots)
+      canvas_.box(around({left, top}, size, size), {look_of(outcome).fill, "", 0});
+    const auto mean = [&](std::size_t bin) {
+      return Point{(bin_left(bin) + bin_left(bin + 1)) / 2, y(sums[bin].first / sums[bin].second)};
+    };
+    for (std::size_t bin = 1; bin < bins_; ++bin)
+      if (sums[bin - 1].second > 0 && sums[bin].second > 0) canvas_.line({mean(bin - 1), mean(bin)}, mean_line());
+  }
+
+  // `full`: the count that would fill the height of the plot.
+  void paint_stack(const Rect& plot, const std::vector<CountSeries>& stack, std::size_t bin, double full) {
+    double bottom = plot.bottom;
+    for (const CountSeries& series : stack) {
+      if (series.counts[bin] == 0) continue;
+      const double top = bottom - plot.height() * static_cast<double>(series.counts[bin]) / full;
+      canvas_.box({bin_left(bin), top, bin_left(bin + 1), bottom}, {series.fill, theme_.background, 0.3});
+      bottom = top;
+    }
+  }
+
+  void paint_throughput(const Rect& plot, const std::vector<CountSeries>& outcomes) {
+    const double seconds = bin_length() / kNanosInSecond;
+    double peak = 1;
+    for (std::size_t bin = 0; bin < bins_; ++bin) peak = std::max(peak, stack_height(outcomes, bin) / seconds);
+    const auto step = static_cast<double>(tick_step(static_cast<std::int64_t>(peak)));
+    const double top = std::ceil(peak / step) * step;
+    paint_level(plot.bottom, "0");
+    paint_level(plot.top, fmt::format("{}/s", top));
+    for (std::size_t bin = 0; bin < bins_; ++bin) paint_stack(plot, outcomes, bin, top * seconds);
+  }
+
+  void paint_shares(const Rect& plot, const std::vector<CountSeries>& shares) {
+    paint_level(plot.bottom, "0");
+    paint_level(plot.top, "100 %");
+    for (std::size_t bin = 0; bin < bins_; ++bin) paint_stack(plot, shares, bin, stack_height(shares, bin));
+  }
+
+  [[nodiscard]] std::string alt(const std::vector<CountSeries>& outcomes,
+                                const std::vector<CountSeries>& shares) const {
+    std::string text = fmt::format("{} Latency: {}.", alt_title("Performance of"), latency_summary());
+    for (const CountSeries& series : outcomes) text += fmt::format(" {}.", series.name);
+    for (const CountSeries& series : shares)
+      text += fmt::format(" {}: {}.", series.name, counted(series.total(), "request"));
+    return text + alt_violations();
+  }
+
+  std::vector<const Operation*> completed_;  // in the window
+  std::size_t bins_ = 1;
+};
+
+}  // namespace
+
+std::vector<Figure> draw_performance(const Recording& recording, const ViewOptions& options) {
+  if (recording.story.operations.empty())
+    throw std::invalid_argument("this view needs client operations, and this run has none; add a workload");
+  return {PerformancePicture(recording, options).draw()};
+}
+
+}  // namespace orrery::diagrams
