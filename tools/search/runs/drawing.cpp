@@ -74,7 +74,8 @@ void draw_results(const std::string& path, const Drawing& drawing, const diagram
 }
 
 const diagrams::View& view_for(const Drawing& drawing, const diagrams::Recording& recording) {
-  const bool is_open = !drawing.is_view_named && (drawing.view->name == "space-time" || drawing.view->name == "sequence");
+  const bool is_open =
+      !drawing.is_view_named && (drawing.view->name == "space-time" || drawing.view->name == "sequence");
   return is_open ? diagrams::default_view(recording, drawing.options) : *drawing.view;
 }
 

@@ -39,7 +39,8 @@ std::string coverage_text(const sequence::EventGraph& graph, const sequence::Sce
 void highlight_in(sequence::Scene& scene, const sequence::EventGraph& graph, const std::vector<std::string>& words) {
   scene.marked_words = words;
   const auto is_named = [&](sequence::Index event) {
-    return graph.is(event, sequence::Event::Kind::message) && std::ranges::count(words, graph.story().types[graph.flight(event).type].type) > 0;
+    return graph.is(event, sequence::Event::Kind::message) &&
+           std::ranges::count(words, graph.story().types[graph.flight(event).type].type) > 0;
   };
   for (sequence::Item& item : scene.items)
     if (std::ranges::any_of(item.events, is_named)) item.emphasis = sequence::Emphasis::highlighted;
