@@ -175,7 +175,7 @@ Action add_draw(Program& program) {
                "a trace from `orrery run --trace`, FILE or FILE#variant; two are compared or drawn side by side");
   command.required("-o,--output FILE", options->output,
                    "the output file: .svg, .png, .pdf or .dot (.html with --sheet, any name with --as); several pages "
-                   "go to FILE-1.svg ...");
+                   "also go to FILE-1.svg ...");
   std::vector<std::pair<std::string, const exports::Export*>> formats;
   std::string about = "instead of a diagram, export text for another tool:";
   for (const exports::Export& format : exports::exports()) {

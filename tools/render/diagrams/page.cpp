@@ -280,7 +280,7 @@ double print_scale(double width, double height) {
 void finish_page(Figure& figure, const ViewOptions& options, const std::string& left_out) {
   const std::vector<std::string> lines = foot_lines(figure, options, left_out);
   const bool slide = options.size == PageSize::slide;
-  if (lines.empty() && !slide) return;
+  if (lines.empty() && !slide && print_scale(figure.width, figure.height) >= 1) return;
   PageShape page = page_shape(options.size);
   if (slide && options.above > 0) {
     cut_off_title(figure);
@@ -296,6 +296,7 @@ void finish_page(Figure& figure, const ViewOptions& options, const std::string& 
     figure.height = page.height / scale;
   } else {
     figure.height = height;
+    if (options.size == PageSize::a4 && can_be_read(figure, options)) zoom = print_scale(figure.width, height);
   }
   const Theme& look = theme(options.theme);
   figure.canvas.section("foot");

@@ -52,11 +52,15 @@ void warn_of_missing_fonts(const std::vector<diagrams::Figure>& figures, const s
 
 /// `make` may throw std::invalid_argument.
 template <class Make>
-void write_figures(const std::string& path, const std::string& name, Console* console, Make&& make) {
+void write_figures(const std::string& path, const std::string& name, Console* console, Make&& make,
+                   bool animated = false) {
+  const auto warn = [&](const std::string& message) {
+    if (console != nullptr) console->err << "warning: " << message << '\n';
+  };
   try {
     const std::vector<diagrams::Figure> figures = make();
     const std::string note = figures.front().note.empty() ? "" : " (" + figures.front().note + ")";
-    for (const std::string& written : diagrams::render_all(figures, path))
+    for (const std::string& written : diagrams::render_all(figures, path, {animated, warn}))
       if (console != nullptr && console->verbosity >= 0) console->err << "wrote " << written << note << '\n';
     if (console != nullptr) warn_of_missing_fonts(figures, path, *console);
   } catch (const diagrams::RenderError& error) {
@@ -99,7 +103,8 @@ void draw_to(const std::string& path, const Drawing& drawing, const std::vector<
                                view.compare != nullptr ? "two runs" : "one or two runs", subjects.size()));
   check_window(drawing.options, subjects);
   if (console != nullptr) warn_of_unmatched_names(drawing, subjects, *console);
-  write_figures(path, subjects.front().name, console, [&] { return figures_of(drawing, subjects); });
+  const auto make = [&] { return figures_of(drawing, subjects); };
+  write_figures(path, subjects.front().name, console, make, drawing.options.build > 1);
 }
 
 }  // namespace orrery::tools
