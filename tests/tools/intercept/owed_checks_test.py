@@ -43,9 +43,9 @@ class OwedChecks(ImageRuns):
             return {"nodes": {"n1": SILENT}, "drivers": {"d": "python3 -S d.py"}, "files": {"d.py": code}}
 
         wait = "select.select([s], [], [], 1)"
-        self.violates("programs.answers", repeating(99, wait))
         self.violates("programs.answers", repeating(2, f"{wait}; s.close(); s = connect()"))
-        for system in (repeating(1, wait), repeating(5, "time.sleep(1); select.select([s], [], [], 0.001)")):
+        for system in (repeating(1, wait), repeating(5, wait),
+                       repeating(5, "time.sleep(1); select.select([s], [], [], 0.001)")):
             self.assertIn("d sent data, but never got an answer", self.passes(system)["warnings"])
 
     def test_a_driver_that_hangs_fails_a_generated_scenario(self) -> None:

@@ -106,9 +106,16 @@ class ProcessEnds(ScenarioRuns):
 
     def test_the_main_thread_must_not_die_while_others_live(self) -> None:
         needs.that(sys.version_info < (3, 13), "a Python that prints tracebacks in C")
-        code = "import threading; threading.Timer(99, print).start(); raise ConnectionError(1)"
+        code = "import threading; threading.Timer(99, print).start(); raise ValueError(1)"
         for script in ("a.py", f"-c '{code}'"):
             self.violates(NO_CRASH, {"nodes": {"n1": f"exec python3 -S {script}"}, "files": {"a.py": code}})
+
+    def test_a_probe_with_a_thread_is_no_dead_server(self) -> None:
+        code = "import socket, threading; threading.Timer(9, print).start(); socket.create_connection(('n1', 1))"
+        self.passes({"nodes": {"n1": "timeout 2 python3 -S a.py; sleep 99"}, "files": {"a.py": code}})
+
+    def test_only_perl_dies_at_a_line(self) -> None:
+        self.passes(once("python3 -S -c 'print(\"Truncated at line 12.\"); raise SystemExit(2)'"))
 
     def test_a_decorated_traceback_counts_only_if_something_has_died(self) -> None:
         script = "python3 -S -c 'print(open(\"text\").read()); raise SystemExit(%d)'"
@@ -134,6 +141,8 @@ class ProcessEnds(ScenarioRuns):
         self.passes(running("sleep 1; touch up; sleep 99", ready={"n1": "python3 -S a.py"}))
         self.passes(running("while sleep 4; do python3 -S a.py; done", expected_ends="a[.]py"))
         self.violates(NO_CRASH, running("until python3 -S a.py; do sleep 1; done"))
+        self.violates(NO_CRASH, running("until python3 -S a.py; do sleep 1; done 2>&1"))
+        self.violates(NO_CRASH, running("until true wait_for_a.py; do sleep 1; done; python3 -S a.py; sleep 99"))
         self.violates(NO_CRASH, running("until true; do sleep 1; done; python3 -S a.py; sleep 99"))
 
     def test_a_job_that_succeeds_may_still_have_crashed(self) -> None:

@@ -1,8 +1,8 @@
 // An ordinary node may wait for a long time on purpose, as a worker does in BLPOP, so only requests that it gives up or
 // that fail count against it. A driver's request also counts while it is open.
 //
-// On the wire, a request that is sent again looks like a stream that needs no answer. The difference is that the driver
-// has blocked in between, to read from a connection.
+// On the wire, a request that is sent again looks like a stream that needs no answer. So only closing the
+// connection counts as a timeout.
 #include "tools/intercept/checks/client_answers.hpp"
 
 #include <algorithm>
@@ -68,7 +68,7 @@ void ClientAnswers::follow(const Step& step) {
 
 void ClientAnswers::measure_waits(Duration now, Asker& asker) {
   for (auto& [key, request] : asker.connections)
-    if (now - request.blocked_since.value_or(now) >= shortest_timeout) request.was_awaited = asker.has_awaited = true;
+    if (now - request.blocked_since.value_or(now) >= shortest_timeout) asker.has_awaited = true;
 }
 
 void ClientAnswers::begin_waits(const Step& step, Asker& asker) const {
@@ -94,7 +94,6 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   Request& request = found->second;
   if (const std::uint64_t end = segment.first + segment.bytes.size();
       !segment.bytes.empty() && end > request.stream_end) {
-    if (request.is_open && request.was_awaited) fail(step, fmt::format("{} did not answer", step.world.name(to)));
     asker.has_sent_data = true;
     request = {.sent = step.now, .stream_end = end, .received_end = request.received_end};
     asker.last_activity = step.now;

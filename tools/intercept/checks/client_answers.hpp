@@ -51,13 +51,12 @@ class ClientAnswers {
     bool is_one_way = false;         // the client closed its side right after sending
     std::uint64_t received_end = 0;  // how much of the server's stream has arrived
     std::optional<Duration> blocked_since{};  // while a driver does nothing but wait for the answer
-    bool was_awaited = false;                 // in that way, and for long enough to be a timeout
   };
   struct Asker {
     std::map<std::pair<NodeId, std::uint32_t>, Request> connections;  // by server and number
     bool was_answered = false;
     bool has_sent_data = false;
-    bool has_awaited = false;    // some request; see Request::was_awaited
+    bool has_awaited = false;    // it has blocked for an answer, for long enough to be a timeout
     bool was_disturbed = false;  // before its first answer
     bool runs = true;
     std::uint32_t failures = 0;  // since the last answer, not counting those during faults

@@ -75,6 +75,12 @@ std::string_view script_of(std::string_view frame) {
   return frame == "<string>" ? "assert " : frame;
 }
 
+bool names_script(std::string_view command, std::string_view script) {
+  return !script.empty() && std::ranges::any_of(std::string_view(" /;'\""), [&](char before) {
+    return command.find(before + std::string(script)) != std::string_view::npos;
+  });
+}
+
 /// Whether the command is like `until SCRIPT; do ...; done; MORE`. Without MORE, the loop restarts a server instead.
 bool waits_for_script(std::string_view command, std::string_view script) {
   constexpr std::size_t none = std::string_view::npos;
@@ -82,9 +88,9 @@ bool waits_for_script(std::string_view command, std::string_view script) {
     for (std::size_t loop = command.find(keyword); loop != none; loop = command.find(keyword, loop + 1)) {
       const std::size_t body = std::min(command.find("; do", loop), command.find("\ndo", loop));
       const std::size_t end = command.find("done", body);
-      if (script.empty() || end == none || command.find(script, loop) > body) continue;
-      const std::string_view rest = sim::trimmed(command.substr(end + std::strlen("done")), " ;\n'\"");
-      if (!rest.empty() && !rest.starts_with("& ")) return true;
+      if (end == none || !names_script(command.substr(loop, body - loop), script)) continue;
+      const std::size_t next = std::min(command.find_first_of(";\n", end), command.find("&&", end));
+      if (next < command.find(" & ", end) && !sim::trimmed(command.substr(next), " ;\n'\"").empty()) return true;
     }
   return false;
 }
@@ -121,7 +127,10 @@ bool ProcessEnds::is_expected(const ExceptionWatch::Exception& exception) const 
 }
 
 bool ProcessEnds::has_lost_main_thread() const {
-  return suspicions_.at_top_level && suspicions_.at_top_level->has_ended_main_thread && !suspicions_.has_exited;
+  const auto& exception = suspicions_.at_top_level;
+  if (!exception || !exception->has_ended_main_thread || suspicions_.has_exited) return false;
+  // Otherwise it may be a probe whose end went unnoticed, as in may_be_probe().
+  return config_.plans.at(node_).kind == NodeKind::server && !mentions_network_error(exception->text);
 }
 
 void ProcessEnds::confirm_panic(Monotonic now) {
@@ -225,6 +234,8 @@ void ProcessEnds::add_process(const FailedProcess& process, Monotonic now) {
   } else if (process.signal == 0 && process.command == 0) {  // Perl's `die` exits with errno, or with 255
     auto message = exceptions_.perl_message();
     if (!message || process.own_id != last_writer_ || now >= last_line_at_ + time_to_die) return;
+    // A script with a shebang line runs under its own name, which its message has too.
+    if (!process.name.starts_with("perl") && !names_script(message->text, process.name)) return;
     suspicions_.at_top_level = std::move(message);
     suspicions_.has_exited = true;
   } else if (is_crash_signal(process.signal) && (process.signal != SIGABRT || now >= expected_until_)) {
