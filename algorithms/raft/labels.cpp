@@ -40,6 +40,8 @@ std::string label_append_entries(const Message& message) {
   const auto& request = *message.as<AppendEntries>();
   if (request.entries.empty()) return fmt::format("heartbeat T{}", request.term.value);
   const std::uint64_t first = request.prev_log_index.value + 1;
+  if (request.entries.size() == 1 && brief(request.entries.front()).empty())
+    return fmt::format("AppendEntries T{} [{}]", request.term.value, first);
   if (request.entries.size() == 1)
     return fmt::format("AppendEntries T{} [{}:{}]", request.term.value, first, brief(request.entries.front()));
   return fmt::format("AppendEntries T{} [{}..{}]", request.term.value, first, first + request.entries.size() - 1);

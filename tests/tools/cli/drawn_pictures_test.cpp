@@ -227,7 +227,7 @@ TEST_CASE("the diagram of a tiny counterexample has the reply that was sent too 
       {"fuzz", folder.write("broken.json", broken_scenario), "--jobs", "1", "--out", folder.at("out"), "--json"});
   REQUIRE(ran.status == 1);
   const std::string name = nlohmann::json::parse(ran.out).at("groups").at(0).at("diagram");
-  CHECK(has(read_file(folder.at("out/" + name)).value(), "the whole run of"));
+  CHECK(has(read_file(folder.at("out/" + name)).value(), "n1 to c1: "));
 }
 
 }  // namespace orrery::tools::drawn_pictures_test

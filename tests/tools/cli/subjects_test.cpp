@@ -123,11 +123,21 @@ TEST_CASE("a failure shows the operations that its evidence names, and what its 
   DrawingWords past;
   past.view = "past";
   check_in_order(slides_of(lesson("lost-write.json"), past),
-                 {"put k147", "router1 to n3", "put k147 11.0: ok", "coordinator: watch timer", "Violated"});
+                 {"put k147", "router1 to n3", "put k147 11.0: ok", "epoch 2", "Violated"});
   check_in_order(slides_of(lesson("herd.json#watch-all")),
                  {"release L", "zk to c2", "zk to c3", "zk to c4", "zk to c5", "Violated"});
   check_in_order(slides_of(lesson("ejected-backend.json")),
                  {"cut n1 | b1", "n1 to b1", "(lost)", "ejected", "Violated"});
+}
+
+TEST_CASE("a client's role ends when it releases its lock") {
+  const PictureRuns runs = runs_of(lesson("herd.json"));
+  const sequence::EventGraph graph = sequence::graph_of(runs.subjects.front().recording);
+  const sequence::Scene scene = sequence::fitted_scene(graph, sequence::subject_of(graph, {}), {{0, 0, 500, 700}}, 1);
+  const auto holds_to_the_end = [](const sequence::Span& span) {
+    return span.text == "holder" && span.last == sequence::none;
+  };
+  CHECK(std::ranges::count_if(scene.spans, holds_to_the_end) == 1);
 }
 
 TEST_CASE("a crash shows what the disk lost") {

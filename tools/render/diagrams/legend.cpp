@@ -126,7 +126,7 @@ LegendEntry lasting_fault_entry() {
 }
 
 LegendEntry fact_entry() {
-  return {"fact emitted", [](Canvas& canvas, const Theme& theme, Point at) {
+  return {"reported event", [](Canvas& canvas, const Theme& theme, Point at) {
             canvas.text({at.x + 10, at.y}, "\xE2\x9C\x93", {kEntrySize, theme.fact, true});
           }};
 }

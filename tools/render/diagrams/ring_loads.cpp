@@ -149,7 +149,10 @@ class LoadBars {
     const double row = (most - kLoadsHead - (is_cut() ? kMoreRow : 0)) / static_cast<double>(rows_.size());
     low_ = std::min(row, kRowTight);
     for (LoadRow& each : rows_)
-      if (each.words.size() > 1) each.words = {count_words(each.after, each.copies_after)};
+      if (each.words.size() > 1)
+        each.words = {
+            count_words(each.after, each.copies_after) +
+            (each.before > 0 && each.after > each.before ? fmt::format(" (+{})", each.after - each.before) : "")};
     return row >= kRowLeast;
   }
 

@@ -151,7 +151,8 @@ const std::vector<Option>& options() {
        [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.max_messages = number_of(place, word, 1, kMost);
        }},
-      {"pages", &DrawingWords::pages, "N|all", "draw the whole selected range on at most this many pages (default: 1)",
+      {"pages", &DrawingWords::pages, "N|all",
+       "draw the whole selected range on at most this many pages (default: what the view needs)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
          into.options.pages = word == "all" ? kMost : number_of(place, word, 1, kMost);
        }},

@@ -109,8 +109,9 @@ class GraphBuilder {
 
   void take(const TraceRecord& record, const FaceChanged& /*face*/) {
     NodeState& node = nodes_[record.node.value()];
-    if (const FaceMark* const role = roles_.at(record); role != nullptr && !role->words().empty())
-      add_effect(record, Kind::role, static_cast<Index>(role - story_.faces.data())).is_repeat = node.face == none;
+    if (const FaceMark* const role = roles_.at(record); role != nullptr)
+      add_effect(record, Kind::role, static_cast<Index>(role - story_.faces.data())).is_repeat =
+          node.face == none || role->words().empty();
     if (node.face != none) add_effect(record, Kind::state, node.face);
     node.face = record_;
     if (node.synced.empty()) node.writers.push_back(node.step);

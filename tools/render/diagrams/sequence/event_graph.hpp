@@ -35,7 +35,7 @@ struct Event {
   };
 
   Kind kind = Kind::note;
-  bool is_repeat = false;  ///< the same message or fact has occurred before, like a heartbeat
+  bool is_repeat = false;  ///< no news: a repeated message or fact, a first role, or the lack of one
   Index record = none;     ///< for a message, that of its arrival or loss, if there is one
   Index detail = none;
   Index node = none;     ///< for a message, the sender

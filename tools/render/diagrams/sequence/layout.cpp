@@ -123,19 +123,20 @@ class RowPacker {
   [[nodiscard]] std::size_t earliest_row(const Item& item) const {
     const std::set<std::size_t> lanes = lanes_touched(item);
     for (std::size_t row = rows_.size(); row-- > 0;) {
-      bool has_own_handler = false;
+      bool is_earliest = false;
       for (const Cell& cell : rows_[row].cells) {
         const Item& other = scene_.items[cell.item];
         if (other.is_across() || other.kind == Item::Kind::fault ||
             std::max<TraceTime>(item.time - other.time, 0) > scene_.row_time)
           return row + 1;
+        is_earliest = is_earliest || other.kind == Item::Kind::operation;
         if (std::ranges::none_of(lanes_touched(other), [&](std::size_t lane) { return lanes.contains(lane); }))
           continue;
         if (!item.hops.empty() || item.step == none || item.step != other.step) return row + 1;
-        has_own_handler = true;
+        is_earliest = true;
       }
       // The order of faults and operations matters across lanes too.
-      if (has_own_handler || item.kind == Item::Kind::fault || item.kind == Item::Kind::operation ||
+      if (is_earliest || item.kind == Item::Kind::fault || item.kind == Item::Kind::operation ||
           item.kind == Item::Kind::violation)
         return row;
     }

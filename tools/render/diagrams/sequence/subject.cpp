@@ -4,18 +4,19 @@
 
 #include <algorithm>
 #include <ranges>
+#include <sstream>
 #include <utility>
 #include <variant>
 
 #include "tools/render/diagrams/asked.hpp"
 #include "tools/render/diagrams/filter.hpp"
+#include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/sequence/causes.hpp"
 #include "tools/render/diagrams/sequence/event_text.hpp"
 
 namespace orrery::diagrams::sequence {
 namespace {
 
-constexpr std::size_t scripted_operations_max = 12;  // more come from a workload generator
 constexpr std::size_t faults_max = 16;
 constexpr std::size_t role_changes_max = 14;
 constexpr std::size_t background_max = 60;
@@ -144,10 +145,20 @@ class SubjectFinder {
     return {};
   }
 
+  /// A client may first open a session, which says nothing about its operation. The request has the verb or the key.
+  [[nodiscard]] bool is_sent_at_once(Index invoke) const {
+    std::istringstream label(text_of(graph_, invoke));
+    for (std::string word; label >> word;)
+      for (const Index effect : graph_.steps[graph_.events[invoke].handler].effects)
+        if (graph_.is(effect, Kind::message) && has_word(graph_.flight(effect).label, word)) return true;
+    return false;
+  }
+
   [[nodiscard]] EventSet brief_explanation(Index event) const {
     const Event& own = graph_.events[event];
     if (own.kind == Kind::fault) return first_loss_after(event);
-    if (own.kind == Kind::invoke) return effects_of(graph_, own.handler, round_hops);
+    if (own.kind == Kind::invoke)
+      return is_sent_at_once(event) ? effects_of(graph_, own.handler, round_hops) : EventSet();
     if (own.kind == Kind::status) return effects_of(graph_, own.handler, 0);
     const RoleStyle style = own.kind == Kind::role ? graph_.role(event).style : RoleStyle::other;
     EventSet found =
@@ -205,11 +216,15 @@ class SubjectFinder {
     }
   }
 
-  /// Where the author wrote notes, only what they announce is worth another frame.
+  /// Where the author wrote notes, only elections and what the notes announce are worth another frame.
   void explain_pass() {
     const std::vector<Index> notes = all({Kind::note});
+    for (const Index event : subject_.events)
+      if (graph_.is(event, Kind::role) && graph_.role(event).style == RoleStyle::contending)
+        explain(brief_explanation(event));
     for (const Index note : notes) {
       EventSet group = brief_explanation(announced_by(note));
+      group.merge(effects_of(graph_, graph_.events[announced_by(note)].handler, round_hops));
       group.insert(announced_by(note));
       explain(std::move(group));
     }

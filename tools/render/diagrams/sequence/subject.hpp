@@ -10,6 +10,9 @@
 
 namespace orrery::diagrams::sequence {
 
+/// A client with more operations gets them from a workload generator.
+inline constexpr std::size_t scripted_operations_max = 12;
+
 struct Subject {
   EventSet events;    ///< includes the evidence
   Evidence evidence;  ///< empty if the window has no violation

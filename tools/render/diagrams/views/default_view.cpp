@@ -1,15 +1,17 @@
-// One rule for each view, and the first that applies wins. Most failures need their messages to be understood, so only
-// a few views are chosen for one.
+// One rule for each view, and the first that applies wins. Most failures need their messages to be understood, so most
+// views are never chosen for one.
 #include "tools/render/diagrams/views/default_view.hpp"
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <set>
 #include <string_view>
 #include <variant>
 
 #include "tools/render/diagrams/handovers.hpp"
 #include "tools/render/diagrams/intervals.hpp"
+#include "tools/render/diagrams/sequence/subject.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/traffic/packets.hpp"
 
@@ -32,16 +34,18 @@ bool is_about_ring(const Recording& run) {
   const std::optional<TraceRing>& ring = run.trace.header.ring;
   if (!ring) return false;
   const bool is_quiet = run.story.operations.empty() && run.story.fault_spans.empty();
-  const bool is_covered = std::ranges::all_of(run.story.violations, [&](const ViolationMark& mark) {
-    return std::ranges::count(ring->claims, mark.claim) > 0;
-  });
-  return count_facts(run, ring->shown) > (is_quiet ? 0 : 1) &&
-         (is_covered && (run.story.violations.empty() || run.story.flights.empty()));
+  return count_facts(run, ring->shown) > (is_quiet ? 0 : 1);
 }
 
-bool has_failover(const Recording& run) { return run.trace.header.handover && !handovers_of(run).empty(); }
+/// With scripted operations, the point is what became of them.
+bool has_failover(const Recording& run) {
+  const std::size_t operations = run.story.operations.size();
+  return run.trace.header.handover && (operations == 0 || operations > sequence::scripted_operations_max) &&
+         !handovers_of(run).empty();
+}
 
-/// Two nodes believe that they hold the same thing, or a fault strikes while one does.
+/// Two nodes believe that they hold the same thing, a fault strikes while one does, or it changes hands and no note
+/// points at something else.
 bool is_about_lock(const Recording& run) {
   if (run.trace.header.handover) return false;
   std::vector<Interval> beliefs = intervals_of(run.trace);
@@ -59,7 +63,8 @@ bool is_about_lock(const Recording& run) {
   };
   const bool has_overlap = std::ranges::adjacent_find(beliefs, overlaps) != beliefs.end();
   if (!run.story.violations.empty()) return has_overlap && run.trace.header.mutants.empty();
-  return has_overlap || std::ranges::any_of(beliefs, is_struck);
+  const bool changes_hands = std::ranges::adjacent_find(beliefs, std::not_equal_to{}, &Interval::node) != beliefs.end();
+  return has_overlap || (changes_hands && run.story.notes.empty()) || std::ranges::any_of(beliefs, is_struck);
 }
 
 /// Servers start with logs that the scenario gave them.
@@ -99,7 +104,7 @@ struct ViewRule {
 };
 
 constexpr std::array<ViewRule, 8> view_rules{{{"waits", has_deadlock},
-                                              {"ring", is_about_ring, true},
+                                              {"ring", is_about_ring},
                                               {"failover", has_failover},
                                               {"lock", is_about_lock, true},
                                               {"log", has_initial_logs},

@@ -410,7 +410,10 @@ class FailoverPicture : StripPicture {
         else
           beside.push_back(sum);
       } else {
-        beside.emplace_back("and ongoing");
+        // The last phase needs a client, so it does not end if none asks.
+        const bool is_ready = handover_.phases.size() > 1 && !handover.parts.empty() &&
+                              handover.parts.back().name == handover_.phases.end()[-2].name;
+        beside.emplace_back(is_ready ? "then ready" : "and ongoing");
       }
       // Below the bar: from its beginning on, or up to the next one. The total is the last to be omitted.
       for (; !beside.empty(); beside.erase(beside.begin()), ++unlabeled_) {
