@@ -46,10 +46,10 @@ class ClientAnswers {
  private:
   struct Request {
     Duration sent{};
-    std::uint64_t stream_end = 0;    // how much the client has sent on the connection
-    bool is_open = true;             // it waits for an answer
-    bool is_one_way = false;         // the client closed its side right after sending
-    std::uint64_t received_end = 0;  // how much of the server's stream has arrived
+    std::uint64_t stream_end = 0;             // how much the client has sent on the connection
+    bool is_open = true;                      // it waits for an answer
+    bool is_one_way = false;                  // the client closed its side right after sending
+    std::uint64_t received_end = 0;           // how much of the server's stream has arrived
     std::optional<Duration> blocked_since{};  // while a driver does nothing but wait for the answer
   };
   struct Asker {

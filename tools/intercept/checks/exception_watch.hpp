@@ -19,8 +19,8 @@ namespace orrery::programs {
 class ExceptionWatch {
  public:
   struct Exception {
-    std::string text;      ///< its type and message
-    std::string location;  ///< where it was thrown; may be empty
+    std::string text;                    ///< its type and message
+    std::string location;                ///< where it was thrown; may be empty
     bool has_ended_main_thread = false;  ///< for certain, even if other threads keep the process alive
   };
 
@@ -63,8 +63,8 @@ class ExceptionWatch {
   std::optional<Exception> top_level_;
   std::optional<Decorated> decorated_;
   std::uint32_t lines_since_top_level_ = 0;
-  bool is_top_level_ = false;  // the last traceback
-  bool is_logged_ = false;     // likewise: it was written with a log line, as by logging.exception()
+  bool is_top_level_ = false;       // the last traceback
+  bool is_logged_ = false;          // likewise: it was written with a log line, as by logging.exception()
   bool is_by_interpreter_ = false;  // likewise: no handler has printed it
   Catcher catcher_ = Catcher::unknown;
   Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback

@@ -122,7 +122,7 @@ struct Story {
   std::vector<ViolationMark> violations;
   TraceTime end = 0;  // the last moment of the run
   std::vector<NoteMark> notes;
-  bool goes_on = false;  // beyond the fall of a claim, where the run itself ended
+  bool goes_on = false;      // beyond the fall of a claim, where the run itself ended
   bool keeps_order = false;  // the author has ordered the nodes, so no view reorders them
 
   [[nodiscard]] bool is_client(std::size_t node) const { return nodes[node].kind == "client"; }

@@ -85,7 +85,7 @@ class StripPicture {
   TimeSpan window_;
   Canvas canvas_;
   Strip strip_;
-  bool has_faults_;  // for the legend
+  bool has_faults_;            // for the legend
   std::size_t unlabeled_ = 0;  // labels that did not fit; paint_below() reports them
 
  private:

@@ -152,9 +152,9 @@ struct View {
   Draw draw = nullptr;
   Compare compare = nullptr;
   Plot plot = nullptr;
-  bool of_samples = false;  // plot: uses all samples of the statistic `x`, not summaries of `y`
-  bool time_right = false;  // draw: time runs to the right, so there is space for what follows a violation
-  bool has_frames = false;  // draw: it takes as many pages as it needs, so two runs do not share one
+  bool of_samples = false;    // plot: uses all samples of the statistic `x`, not summaries of `y`
+  bool time_right = false;    // draw: time runs to the right, so there is space for what follows a violation
+  bool has_frames = false;    // draw: it takes as many pages as it needs, so two runs do not share one
   bool needs_clocks = false;  // draw: it reads the vector clocks of records
 };
 

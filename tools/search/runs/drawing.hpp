@@ -25,8 +25,8 @@ void add_drawing(Arguments& command, DrawingWords& into);
 struct Drawing {
   const diagrams::View* view = nullptr;  ///< never null
   diagrams::ViewOptions options;
-  std::vector<std::string> variants{};  ///< to be drawn beside each other; empty: nobody said which
-  bool is_view_named = false;           ///< otherwise view_for() may choose another
+  std::vector<std::string> variants{};    ///< to be drawn beside each other; empty: nobody said which
+  bool is_view_named = false;             ///< otherwise view_for() may choose another
   diagrams::Presentation presentation{};  ///< figures_of() applies it
 };
 

@@ -133,7 +133,7 @@ std::set<std::string> acting_clients(const Recording& recording) {
 
 // Draws blank timelines for the servers and those clients, showing only downtime and faults.
 std::vector<Figure> draw_lines(Recording seen, ViewOptions options, const std::set<std::string>& acting = {}) {
-  seen.trace.header.intervals.clear();  // they would be explained below the picture
+  seen.trace.header.intervals.clear();                   // they would be explained below the picture
   if (options.from == options.to) options.from.reset();  // the window of a storyboard frame
   const auto is_client = [&](const std::string& name) {
     return !acting.contains(name) &&

@@ -83,7 +83,10 @@ class RowPacker {
       const double lane = layout_.lanes[item.lane];
       std::vector<double> starts;
       if (item.kind == Item::Kind::role || item.kind == Item::Kind::violation) starts.push_back(lane - length / 2);
-      if (item.kind == Item::Kind::violation) return starts;
+      // A role that reaches the next lane would seem to be that node's.
+      const bool is_wide_role =
+          item.kind == Item::Kind::role && length + 2 * mark_clearance > layout_.lane_widths[item.lane];
+      if (item.kind == Item::Kind::violation || is_wide_role) return starts;
       if (lane + mark_clearance + length <= layout_.high) starts.push_back(lane + mark_clearance);
       if (lane - mark_clearance - length >= layout_.low || starts.empty())
         starts.push_back(lane - mark_clearance - length);

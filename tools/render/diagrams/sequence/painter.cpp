@@ -16,7 +16,7 @@ namespace {
 /// Seconds, to a millisecond.
 std::string seconds_text(TraceTime time) {
   constexpr TraceTime per_unit = 1000;
-  const TraceTime ms = time / per_unit / per_unit;
+  const TraceTime ms = (time / per_unit + per_unit / 2) / per_unit;
   return fmt::format("{}.{:03}", ms / per_unit, ms % per_unit);
 }
 

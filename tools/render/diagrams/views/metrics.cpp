@@ -280,7 +280,7 @@ class MetricsPicture : StripPicture {
 
   std::vector<MetricNode> nodes_;
   std::vector<std::string> omitted_;  // for the caption
-  std::set<std::size_t> seen_;  // states that are drawn
+  std::set<std::size_t> seen_;        // states that are drawn
 };
 
 }  // namespace

@@ -28,7 +28,7 @@ constexpr double kStatesAcrossMost = 420;
 constexpr double kStatesDownMost = 280;
 constexpr double kStatesDownLeast = 110;
 constexpr double kBelowStates = 52;  // for the legend and the footer
-constexpr double kHead = 0.75;  // of an arrow, in units of 10 points
+constexpr double kHead = 0.75;       // of an arrow, in units of 10 points
 constexpr double kPi = 3.14159265358979323846;
 
 struct StateNode {
