@@ -142,7 +142,7 @@ int draw_command(Console& console, const DrawOptions& options) {
     own = std::move(runs.drawing);
     scenario = *runs.runs.front();
   }
-  const Drawing drawing = own ? *std::move(own) : drawing_of(scenario ? &*scenario : nullptr, options.words);
+  const Drawing drawing = own ? *own : drawing_of(scenario ? &*scenario : nullptr, options.words);
   if (picture && !own) check_taken(options.words, *drawing.view);
   check_presentation(options.words, subjects);
   if (options.as != nullptr) warn_of_unmatched_names(drawing, subjects, console);

@@ -202,8 +202,8 @@ void paint_strip_breaks(Canvas& canvas, const Strip& strip, const Theme& theme) 
     canvas.box(rect, {theme.background, "", 0}, time_text(gap.skipped.to - gap.skipped.from) + " skipped");
     for (const double x : {rect.left, rect.right}) {
       std::vector<Point> points;
-      for (double y = rect.top, side = -1; y <= rect.bottom; y += 5, side = -side)
-        points.push_back({x + side * 1.6, y});
+      for (int i = 0; rect.top + 5 * i <= rect.bottom; ++i)
+        points.push_back({x + (i % 2 == 0 ? -1.6 : 1.6), rect.top + 5 * i});
       canvas.line(points, {theme.muted, 0.7});
     }
   }

@@ -46,8 +46,8 @@ std::string state_text(const TraceHeader& header, const FaceChanged& before, con
   constexpr std::size_t fields_max = 3;
   constexpr std::size_t value_size_max = 12;
   const auto plain = [](const nlohmann::ordered_json& value) -> std::string {
-    if (value.is_null() || value == "") return "none";
-    return value.is_string() ? value.get<std::string>() : value.dump();
+    const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+    return value.is_null() || text.empty() ? "none" : text;
   };
   const nlohmann::ordered_json old_fields = before.face.parse();
   const nlohmann::ordered_json new_fields = after.face.parse();
@@ -82,7 +82,7 @@ std::string fact_text(const TraceHeader& header, std::size_t reporter, const Fac
 }
 
 std::string fault_text(const FaultPhase& fault) {
-  const std::string text = fault.label.empty() ? with_spaces(fault.verb) : fault.label;
+  std::string text = fault.label.empty() ? with_spaces(fault.verb) : fault.label;
   if (fault.start) return text;
   return (fault.groups.empty() ? "ended: " : "healed: ") + text;
 }
