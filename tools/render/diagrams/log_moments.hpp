@@ -66,7 +66,7 @@ struct LogMoments {
 [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> log_extent(const std::vector<std::size_t>& nodes,
                                                                  const Moment& moment, const Moment* before);
 
-// The log that the others are compared with: a leader's if there is one, and of those the most up to date.
+// The log that the others are compared with: an active node's if there is one, and the most up to date of those.
 // REQUIRES: there is a node.
 [[nodiscard]] const LogState& reference_log(const std::vector<std::size_t>& nodes, const Moment& moment);
 

@@ -39,7 +39,7 @@ bool starts_with_words(std::string_view text, std::string_view words) {
 }
 
 /// Nodes are often called a, b and c. This guesses from the next word: "a crashes" and "a and b" are about a node,
-/// while "a leader" and "a process" are not.
+/// while "a holder" and "a process" are not.
 bool starts_with_article(std::string_view text) {
   constexpr std::string_view words_after_names =
       "and or but to from at in on for with by of until after before had did can cannot could will would must still "

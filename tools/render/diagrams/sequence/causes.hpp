@@ -1,4 +1,4 @@
-// Walks the event graph in whole rounds. One vote decides an election, but a reader needs to see every request and
+// Walks the event graph in whole rounds. One vote decides a contest, but a reader needs to see every request and
 // every reply of its round.
 #pragma once
 

@@ -200,7 +200,7 @@ class SubjectFinder {
   void explain(EventSet group) { subject_.explanations.push_back(only_allowed(std::move(group))); }
 
   /// The contests that came before the subject, the last first.
-  void explain_earlier_elections() {
+  void explain_earlier_contests() {
     std::vector<Index> wins = all({Kind::role});
     std::erase_if(wins,
                   [&](Index event) { return graph_.role(event).style != RoleStyle::active || !is_key_change(event); });
@@ -216,7 +216,7 @@ class SubjectFinder {
     }
   }
 
-  /// Where the author wrote notes, only elections and what the notes announce are worth another frame.
+  /// Where the author wrote notes, only contests and what the notes announce are worth another frame.
   void explain_pass() {
     const std::vector<Index> notes = all({Kind::note});
     for (const Index event : subject_.events)
@@ -247,7 +247,7 @@ class SubjectFinder {
     for (const Index node : subject_.evidence.nodes) explain_node(node);
     for (const Index event : rest) explain(brief_explanation(event));
     for (const Index event : evidence) explain(full_explanation(event));
-    explain_earlier_elections();
+    explain_earlier_contests();
     for (const Index event : rest) explain(full_explanation(event));
   }
 

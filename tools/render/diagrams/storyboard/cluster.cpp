@@ -62,7 +62,7 @@ std::size_t Cluster::votes_for(std::size_t node) const {
   return voters == voters_.end() ? 0 : voters->second.size();
 }
 
-std::optional<TraceTime> Cluster::election_timeout(std::size_t node) const {
+std::optional<TraceTime> Cluster::contest_timeout(std::size_t node) const {
   const Role& before = nodes_[node].role;
   std::optional<std::uint64_t> fired;
   for (const TraceRecord& record : std::span(trace_->records).subspan(position_)) {

@@ -60,7 +60,7 @@ class Cluster {
   [[nodiscard]] std::size_t votes_for(std::size_t node) const;
   // When the node will time out and become a candidate. A trace does not record when timers are set, so this is known
   // only if no message, which might reset the timer, reaches the node before then. O(records until its next message).
-  [[nodiscard]] std::optional<TraceTime> election_timeout(std::size_t node) const;
+  [[nodiscard]] std::optional<TraceTime> contest_timeout(std::size_t node) const;
 
  private:
   void replay(const TraceRecord& record);

@@ -85,7 +85,7 @@ class SnapshotTaker {
     for (std::size_t at = previous; at < event.end; ++at) event_ = std::max(event_, trace_.records[at].event);
     Snapshot frame{event, cluster_};
     for (std::size_t node = 0; node < header_.nodes.size(); ++node) {
-      if (const auto timeout = cluster_.election_timeout(node)) frame.timers[node] = *timeout - event.time;
+      if (const auto timeout = cluster_.contest_timeout(node)) frame.timers[node] = *timeout - event.time;
       frame.captions.push_back(captions_of(node, frame));
     }
     add_messages(frame, previous);

@@ -23,7 +23,7 @@ struct Snapshot {
   KeyEvent event;
   Cluster cluster;
   std::vector<std::vector<std::string>> captions{};   // by node: its role or status (maybe empty), then details
-  std::map<std::size_t, TraceTime> timers{};          // by node: the time left until its election timeout, if known
+  std::map<std::size_t, TraceTime> timers{};          // by node: the time left until its contest timeout, if known
   std::map<Route, std::vector<Transfer>> messages{};  // the first of each route is the one to draw
   std::map<std::string, LockState> locks{};           // by name
   std::optional<RingChange> ring{};                   // has `before` only in the first frame after a change

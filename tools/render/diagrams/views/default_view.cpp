@@ -87,7 +87,7 @@ bool has_gauges(const Recording& run) {
   return run.trace.header.gauges && count_facts(run, run.trace.header.gauges->state) > 0;
 }
 
-/// A workload runs, and no node wins an election during it.
+/// A workload runs, and no node wins a contest during it.
 bool is_about_load(const Recording& run) {
   constexpr std::size_t operations_min = 100;
   const Story& story = run.story;
