@@ -146,6 +146,7 @@ TEST_CASE("a line of any length is drawn, and so is any text") {
   NEEDS(need::program("neato"));
   const Folder folder;
   std::vector<Point> points;
+  points.reserve(2000);
   for (int i = 0; i < 2000; ++i) points.push_back({i / 10.0, i % 2 == 0 ? 0.0 : 50.0});
   Canvas canvas;
   canvas.text({10, 10}, "a \" in a bold label", {.color = "#000000", .bold = true});
