@@ -125,7 +125,7 @@ TEST_CASE("a failure shows the operations that its evidence names, and what its 
   check_in_order(slides_of(lesson("lost-write.json"), past),
                  {"put k147", "router1 to n3", "put k147 11.0: ok", "epoch 2", "Violated"});
   check_in_order(slides_of(lesson("herd.json#watch-all")),
-                 {"release L", "zk to c2", "zk to c3", "zk to c4", "zk to c5", "Violated"});
+                 {"release L", "zk to c2", "zk to c3", "zk to c4", "zk to c5", "×4", "Violated"});
   check_in_order(slides_of(lesson("ejected-backend.json")),
                  {"cut n1 | b1", "n1 to b1", "(lost)", "ejected", "Violated"});
 }

@@ -90,6 +90,7 @@ class EvidenceSearch {
       return is_own(event, Event::Kind::role) && !graph_.events[event].is_repeat && graph_.role(event).role_changed;
     };
     const auto is_fact_about = [&](Index event) {
+      if (const Index cause = graph_.cause(event); cause != none && graph_.events[cause].is_repeat) return false;
       return graph_.is(event, Event::Kind::fact) && has_word(text_of(graph_, event), graph_.story().nodes[node].name);
     };
     found_.events.merge(last(1, is_role_change));
