@@ -262,6 +262,9 @@ struct Parts {
   std::shared_ptr<Phases> phases{};
   /// Adds what the report of a run should say besides its verdict (remarks.hpp). Called when the run has ended.
   std::function<void(const WorldView& world, Remarks& remarks)> remark{};
+  /// Identifies the flow of a message that is being sent, such as one direction of a connection. If this is set, random
+  /// choices are addressed by their ordinal instead of their time, so a small shift in time redraws none of them.
+  std::function<std::uint64_t(NodeId from, NodeId to, const Message& message)> flow_of{};
 };
 
 struct Exploring;

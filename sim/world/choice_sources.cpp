@@ -9,7 +9,8 @@ std::uint32_t Seeded::pick(const Site& site, const PickAddress& address, std::ui
   // A sum of odd multiples keeps the parts apart; two rounds of multiply and shift spread them (murmur3's finaliser).
   std::uint64_t h = seed_ * 0x9e3779b97f4a7c15U + site.id;
   h ^= address.subject * 0xd6e8feb86659fd93U + address.type;
-  h += static_cast<std::uint64_t>(address.time.count()) * 0xa0761d6478bd642fU + address.repetition;
+  const Duration time = (address.repetition & PickAddress::is_ordinal) != 0 ? Duration(0) : address.time;
+  h += static_cast<std::uint64_t>(time.count()) * 0xa0761d6478bd642fU + address.repetition;
   h = (h ^ (h >> 33U)) * 0xff51afd7ed558ccdU;
   h = (h ^ (h >> 33U)) * 0xc4ceb9fe1a85ec53U;
   return static_cast<std::uint32_t>(((h >> 32U) * count) >> 32U);

@@ -20,6 +20,9 @@ inline constexpr std::uint32_t full_range = 0xffff'ffffU;
 
 /// What a pick is about.
 struct PickAddress {
+  /// A flag in `repetition`: it counts from the start of the run, and `time` has no influence on a seeded choice.
+  static constexpr std::uint32_t is_ordinal = 1U << 31U;
+
   std::uint64_t subject = 0;     ///< a node, a link (from << 32 | to) or an action's key
   std::uint64_t type = 0;        ///< the message type's id; 0: none
   Duration time{};               ///< true simulated time

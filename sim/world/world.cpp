@@ -231,7 +231,8 @@ bool World::may_take(Event& event) {
       return false;
     if (seen.erring > 0) [[unlikely]] {
       static constexpr Site site("node.erring");
-      if (pick_at(site, event.node.value, event.message.type().id, 0, billion) >= billion - seen.erring) {
+      const std::uint32_t repetition = counts_ordinals_ ? next_ordinal(site.id, event.node.value, 0) : 0;
+      if (pick_at(site, event.node.value, event.message.type().id, repetition, billion) >= billion - seen.erring) {
         lose({event.from, event.node}, event.message, {event.argument}, Loss::erring, true);
         return false;
       }

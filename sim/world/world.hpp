@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -353,8 +354,8 @@ class World final : public WorldView {
   /// Applies the rules for single messages; false: a rule took the message.
   bool pass_rules(Link link, const Message& message, SendId send, Duration& delay);
   void schedule_delivery(Link link, const Message& message, SendId send, Duration delay);
-  void schedule_on_faulty(Link link, const Message& message, SendId send, Duration delay, std::uint32_t repetition);
-  [[nodiscard]] Duration latency(const LinkParameters& parameters, const PickAddress& luck) const;
+  void schedule_on_faulty(Link link, const Message& message, SendId send, Duration delay, const PickAddress& address);
+  [[nodiscard]] Duration latency(const LinkParameters& parameters, PickAddress address, std::uint32_t nth) const;
   SendId copy_of(SendId original, Link link, const Message& message);
   void queue_delivery(Link link, const Message& message, SendId send, Duration at);
   void lose(Link link, const Message& message, SendId send, Loss why, bool at_receiver);
@@ -389,6 +390,13 @@ class World final : public WorldView {
   void judge_history();
   void note_fault(std::uint64_t what, NodeId node);
   void tell_director(const Event* event, NodeId node, bool face_changed, std::span<const Effect> effects);
+  /// PickAddress::repetition for the next choice with these parts.
+  std::uint32_t next_repetition(std::uint64_t site, std::uint64_t subject, std::uint64_t type) {
+    return counts_ordinals_ ? next_ordinal(site, subject, type) : scratch_->repetitions.next(site, subject, type);
+  }
+  [[gnu::noinline]] std::uint32_t next_ordinal(std::uint64_t site, std::uint64_t subject, std::uint64_t type);
+  /// The address of the random choices about a message that is sent now.
+  PickAddress next_address(Link link, const Message& message);
   std::uint32_t pick_at(const Site& site, std::uint64_t subject, std::uint64_t type, std::uint32_t repetition,
                         std::uint32_t count) const;
 
@@ -413,6 +421,8 @@ class World final : public WorldView {
   Cow<std::vector<std::uint64_t>> slots_;     // by stream: the next arrival
   Cow<std::vector<Pace>> paces_;              // by stream
   Cow<std::vector<Pinned>> pins_;
+  std::map<std::uint64_t, std::uint32_t> ordinals_;  // by the hash of what is chosen
+  bool counts_ordinals_ = setup_->parts.flow_of != nullptr;
   Counters counters_;
   std::uint64_t sends_ = 0;
   std::uint64_t operations_ = 0;

@@ -76,6 +76,20 @@ std::uint32_t World::pick_at(const Site& site, std::uint64_t subject, std::uint6
   return choices_->pick(site, {subject, type, now_, repetition, 0, 1}, count);
 }
 
+std::uint32_t World::next_ordinal(std::uint64_t site, std::uint64_t subject, std::uint64_t type) {
+  return PickAddress::is_ordinal | ordinals_[mix(mix(site, subject), type)]++;
+}
+
+PickAddress World::next_address(Link link, const Message& message) {
+  const std::uint64_t subject = subject_of(link);
+  if (counts_ordinals_) [[unlikely]] {
+    const std::uint64_t flow = setup_->parts.flow_of(link.from, link.to, message);
+    return {subject, mix(flow, next_ordinal(site_latency.id, subject, flow))};
+  }
+  const std::uint64_t type = message.type().id;
+  return {subject, type, now_, scratch_->repetitions.next(site_latency.id, subject, type)};
+}
+
 /// Sends that waited for records which are durable now leave before what the handler did about that.
 void World::release_held(NodeId id, Node& node) {
   std::size_t kept = 0;
@@ -194,27 +208,21 @@ void World::schedule_delivery(Link link, const Message& message, SendId send, Du
   const LinkParameters& parameters = network_->link(link.from, link.to);
   if (parameters.cut) [[unlikely]]
     return lose_at_sender(link, message, send, Loss::partition);
-  const std::uint64_t subject = subject_of(link);
-  const std::uint64_t type = message.type().id;
-  const std::uint32_t repetition = scratch_->repetitions.next(site_latency.id, subject, type);
+  const PickAddress address = next_address(link, message);
   if (parameters.is_faulty()) [[unlikely]]
-    return schedule_on_faulty(link, message, send, delay, repetition);
-  const Duration took = latency(parameters, {subject, type, now_, repetition << 2U});
+    return schedule_on_faulty(link, message, send, delay, address);
+  const Duration took = latency(parameters, address, 0);
   queue_delivery(link, message, send, now_ + delay + slowed(took, *nodes_[link.from.value]));
 }
 
 /// As schedule_delivery(), where messages may be lost, doubled or overtaken, or wait for their turn.
 [[gnu::noinline]] void World::schedule_on_faulty(Link link, const Message& message, SendId send, Duration delay,
-                                                 std::uint32_t repetition) {
+                                                 const PickAddress& address) {
   const LinkParameters& parameters = network_->link(link.from, link.to);
-  const std::uint64_t subject = subject_of(link);
-  const std::uint64_t type = message.type().id;
   const auto happens = [&](const Site& site, std::uint32_t chance) {
-    return chance > 0 && pick_at(site, subject, type, repetition, billion) >= billion - chance;
+    return chance > 0 && choices_->pick(site, address, billion) >= billion - chance;
   };
-  const auto nth_latency = [&](std::uint32_t nth) {
-    return latency(parameters, {subject, type, now_, repetition << 2U | nth});
-  };
+  const auto nth_latency = [&](std::uint32_t nth) { return latency(parameters, address, nth); };
   const bool stands = !parameters.ordered || network_->connections().stands(network_->place_of(link), now_);
   if (!stands) return lose(link, message, send, Loss::loss, false);
   if (happens(site_loss, parameters.loss)) return lose_at_sender(link, message, send, Loss::loss);
@@ -249,9 +257,10 @@ void World::schedule_delivery(Link link, const Message& message, SendId send, Du
   lose(link, message, send, why, false);
 }
 
-Duration World::latency(const LinkParameters& parameters, const PickAddress& luck) const {
+Duration World::latency(const LinkParameters& parameters, PickAddress address, std::uint32_t nth) const {
   if (parameters.latency.is_fixed()) return parameters.latency.usual();
-  return parameters.latency.at(choices_->pick(site_latency, luck, full_range));
+  address.repetition = address.repetition << 2U | nth;
+  return parameters.latency.at(choices_->pick(site_latency, address, full_range));
 }
 
 /// The number of a copy, which says in the digest what it copies.
@@ -282,7 +291,7 @@ void World::queue_delivery(Link link, const Message& message, SendId send, Durat
     ++rule.matched;
     if (!passes || rule.matched < rule.first || rule.matched > rule.last) continue;
     const std::uint64_t subject = subject_of(link);
-    const std::uint32_t repetition = scratch_->repetitions.next(site_rule.id ^ rule.id, subject, message.type().id);
+    const std::uint32_t repetition = next_repetition(site_rule.id ^ rule.id, subject, message.type().id);
     if (rule.share < billion &&
         pick_at(site_rule, subject, message.type().id ^ rule.id, repetition, billion) < billion - rule.share)
       continue;

@@ -312,7 +312,7 @@ void World::pin(NodeId node, const Site& site, std::uint32_t ordinal, Duration t
 }
 
 std::uint32_t World::pick(const Site& site, std::uint64_t key, std::uint32_t count) {
-  return pick_at(site, key, 0, scratch_->repetitions.next(site.id, key, 0), count);
+  return pick_at(site, key, 0, next_repetition(site.id, key, 0), count);
 }
 
 }  // namespace orrery::sim

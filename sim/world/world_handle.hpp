@@ -16,7 +16,7 @@ class World::NodePicker final : public Picker {
  public:
   NodePicker(World& world, NodeId node) : world_(world), node_(node) {}
   std::uint32_t pick(const Site& site, std::uint32_t count) override {
-    const std::uint32_t repetition = world_.scratch_->repetitions.next(site.id, node_.value, 0);
+    const std::uint32_t repetition = world_.next_repetition(site.id, node_.value, 0);
     const auto [rank, ranks] = world_.rank_of(node_);
     return world_.choices_->pick(site, {node_.value, 0, world_.now_, repetition, rank, ranks}, count);
   }
