@@ -109,6 +109,19 @@ Luck own_luck(const Document& document, std::optional<std::uint64_t> seed) {
   return Luck::seeded(static_cast<std::uint64_t>(written.value_or(1)));
 }
 
+/// The seed of a failure that an earlier version saved has its meaning only with that version's random choices.
+void keep_earlier_addressing(JsonValue& root) {
+  const JsonValue* origin = root.find("origin");
+  JsonValue* system = root.members.value_of("system");
+  if (origin == nullptr || system == nullptr || origin->find("build") == nullptr || origin->find("format") != nullptr)
+    return;
+  const JsonValue* kind = system->find("kind");
+  if (kind == nullptr || kind->text != "programs" || system->find("addressing") != nullptr) return;
+  JsonValue time = *kind;
+  time.text = "time";
+  system->members.push_back({"addressing", {}, std::move(time)});
+}
+
 }  // namespace
 
 std::vector<Scenario> load_scenarios(const std::string& file, std::string_view text,
@@ -117,6 +130,7 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
   ErrorList errors;
   std::vector<Scenario> scenarios;
   for (Document& document : expand(file, text, read_file, options, errors)) {
+    keep_earlier_addressing(document.root);
     Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors, options);
     for (std::uint32_t i = 0; i < std::min(bound.alternatives, kMostAlternatives); ++i)
       (void)bind_document(document, file, systems, Luck::always(i), errors, options);

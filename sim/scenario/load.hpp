@@ -15,6 +15,9 @@
 
 namespace orrery::scenario {
 
+/// `origin.format` of the failures that this version saves. Earlier ones have none.
+inline constexpr int origin_format = 2;
+
 /// One variant and sweep point of a file, merged and found good. Copyable.
 struct Scenario {
   Document document;

@@ -2,8 +2,7 @@
 
 Usage: applications_test.py ORRERY
 
-Which seeds fail depends on the installed interpreters and servers, so a campaign runs until its first failure. The
-seed of each variant `buggy` must not depend on exact timing. No seed is certain, so one of three timings may miss.
+The seed of each variant `buggy` must show its bug also when every packet is a little slower.
 """
 
 import functools
@@ -49,11 +48,10 @@ def check_application(path: pathlib.Path) -> None:
     require_programs(scenario["system"])
     found = violated_properties(f"{path}#buggy", "--set", "expect=pass", "--seeds", "1..50", "--max-failures", "1")
     assert found == [scenario["variants"]["buggy"]["expect"]["violates"]], found
-    # Each latency makes every random choice about a message anew, as other binaries would. The first is the default.
     statuses = [subprocess.run([ORRERY, "run", f"{path}#buggy", "--set", f"network.latency={latency}"], cwd=ROOT,
                                capture_output=True, check=False).returncode
                 for latency in ("1ms..5ms", "1011us..5011us", "1022us..5022us")]
-    assert sorted(statuses) in ([0, 0, 0], [0, 0, 1]), f"the seed of the variant rarely shows the bug: {statuses}"
+    assert statuses == [0, 0, 0], f"the seed of the variant misses the bug: {statuses}"
     assert violated_properties(f"{path}#fixed", "--seeds", "1..3") == []
 
 

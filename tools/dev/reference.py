@@ -98,9 +98,6 @@ The simulator supplies the result, or decides when the kernel executes the call.
 These are modeled for some arguments, and otherwise passed through:
 
 {names(("modeled",), lambda _handler, filtered: bool(filtered))}
-These are modeled in a [container image](../how-to/use-container-images.md), and otherwise passed through:
-
-{names(("in_images",))}
 ## Passed through
 
 The host kernel executes these, inside the node's namespaces.

@@ -72,7 +72,7 @@ class Isolation(unittest.TestCase):
         copy = self.directory / "a directory with a long name" / pathlib.Path(ORRERY).name
         copy.parent.mkdir()
         shutil.copy(ORRERY, copy)
-        script = f'echo "$PATH"; cut -d " " -f 28 /proc/self/stat; test -x "${{PATH##*:}}/{copy.name}" && echo found'
+        script = f'echo "$PATH"; cut -d " " -f 28 /proc/self/stat; test -x "$(command -v {copy.name})" && echo found'
         lines = self.output_of([ORRERY], script)
         self.assertEqual(lines[2:], ["found"])
         self.assertEqual(self.output_of([str(copy)], script), lines)

@@ -23,6 +23,8 @@ struct Console {
   bool progress = false;           ///< `err` is a terminal, so progress may be shown
   int verbosity = 0;               ///< -1: only failures, 1: all details
   std::string program = "orrery";  ///< argv[0]
+  /// Makes a pack the host of later runs, and returns the text of its scenario. Null: packs are not supported.
+  std::string (*open_pack)(const std::string& file) = nullptr;
 
   /// `text` in color, if color is enabled.
   [[nodiscard]] std::string painted(Paint paint, std::string_view text) const;

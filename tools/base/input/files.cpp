@@ -18,6 +18,7 @@
 
 #include "sim/language/nearest.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/input/run_inputs.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -190,6 +191,8 @@ PendingFile::PendingFile(std::filesystem::path path, Visible visible)
                      : ""),
       out_(open((temporary_.empty() ? path_ : temporary_).c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666)) {
   if (!out_) throw BadInput(fmt::format("{}: cannot be written: {}", path_.string(), error_text(errno)));
+  note_own_output(path_);
+  if (!temporary_.empty()) note_own_output(temporary_);
 }
 
 PendingFile::~PendingFile() {

@@ -19,6 +19,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/not_built.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/input/host.hpp"
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/program_versions.hpp"
@@ -48,19 +49,6 @@ std::string list_of(const std::string& values) {
   return list.dump();
 }
 
-scenario::LoadOptions options_of(const Target& target, const Overrides& overrides) {
-  scenario::LoadOptions options;
-  for (const std::string& each : overrides.set) options.set.push_back(setting_of("--set", each));
-  for (const std::string& each : overrides.sweep) {
-    auto [path, values] = setting_of("--sweep", each);
-    options.sweep.emplace_back(std::move(path), list_of(values));
-  }
-  options.mutants = overrides.mutants;
-  options.faults = overrides.faults;
-  options.variant = target.variant;
-  return options;
-}
-
 bool mentions(const sim::Plan& plan, const std::string& keyword) {
   return label_of(plan).find(keyword) != std::string::npos || plan.name.find(keyword) != std::string::npos;
 }
@@ -83,7 +71,21 @@ void prepare_programs(const Target& target, const std::vector<scenario::Scenario
 
 }  // namespace
 
+scenario::LoadOptions load_options(const Target& target, const Overrides& overrides) {
+  scenario::LoadOptions options;
+  for (const std::string& each : overrides.set) options.set.push_back(setting_of("--set", each));
+  for (const std::string& each : overrides.sweep) {
+    auto [path, values] = setting_of("--sweep", each);
+    options.sweep.emplace_back(std::move(path), list_of(values));
+  }
+  options.mutants = overrides.mutants;
+  options.faults = overrides.faults;
+  options.variant = target.variant;
+  return options;
+}
+
 std::string text_of(const std::string& file, Console& console) {
+  if (is_pack(file) && console.open_pack != nullptr) return console.open_pack(file);
   std::string text = plain_input(console.in, file, most_bytes, located(file));
   if (file == "-") note_standard_input(text);
   return text;
@@ -193,6 +195,10 @@ void require_system(const Console& console, std::string_view name) {
 std::vector<Target> targets_of(const std::vector<std::string>& arguments, Console& console) {
   std::vector<PassedOver> passed_over;
   std::vector<Target> targets = find_targets(arguments, &passed_over);
+  for (const Target& target : targets)
+    if (is_pack(target.file) && targets.size() > 1)
+      throw BadInput(
+          fmt::format("{}: a pack replaces this machine's files, so it must be the only target", target.file));
   for (const PassedOver& each : passed_over) {
     if (console.verbosity > 0 && each.why.empty())
       console.err << fmt::format("{}: skipped: not a scenario\n", each.file);
@@ -206,7 +212,7 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   const std::string text = text_of(target.file, console);
   if (const std::string traced = traced_target(text); !traced.empty())
     throw BadInput(fmt::format("{}: this is a trace, but this command needs its scenario: {}", target.file, traced));
-  scenario::LoadOptions options = options_of(target, overrides);
+  scenario::LoadOptions options = load_options(target, overrides);
   options.before_binding = validate_declaration;  // validating all systems takes longer than a short run
   std::vector<scenario::Scenario> scenarios =
       scenario::load_scenarios(target.file, text, console.systems, extended_file, options);

@@ -46,6 +46,9 @@ void add_overrides(Arguments& command, Overrides& into);
 /// Throws NotBuilt if this is the name of a system that is not built.
 void require_system(const Console& console, std::string_view name);
 
+/// The variant and the overrides, as the loader takes them. Throws BadInput.
+[[nodiscard]] scenario::LoadOptions load_options(const Target& target, const Overrides& overrides);
+
 /// The text of a file, or of standard input: `-`. Throws BadInput.
 [[nodiscard]] std::string text_of(const std::string& file, Console& console);
 

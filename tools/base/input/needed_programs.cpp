@@ -15,6 +15,7 @@
 
 #include "sim/plan/backend.hpp"
 #include "sim/scenario/binding.hpp"
+#include "tools/base/input/host.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -132,7 +133,7 @@ std::vector<NeededProgram> needed_programs(std::string_view command) {
 }
 
 std::string missing_program(const NeededProgram& needed) {
-  if (!installed_program(needed.name).empty()) return "";
+  if (packed_host() || !installed_program(needed.name).empty()) return "";
   return fmt::format("{} is not installed; on Debian, install the package {}", needed.name, needed.package);
 }
 

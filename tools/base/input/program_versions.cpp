@@ -16,6 +16,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/digest.hpp"
+#include "tools/base/input/host.hpp"
 #include "tools/base/input/needed_programs.hpp"
 
 namespace orrery::tools {
@@ -82,6 +83,7 @@ void add_word(const std::string& word, bool is_called, std::map<std::string, std
 
 std::map<std::string, std::string> versions_of(const sim::Plan& plan) {
   std::map<std::string, std::string> versions;
+  if (packed_host()) return versions;  // those of this machine are not used
   for (const std::string& command : commands_of(plan))
     for (const std::vector<std::string>& call : calls_in(command))
       for (const std::string& word : call)

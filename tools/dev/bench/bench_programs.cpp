@@ -37,7 +37,7 @@ void let_all_go() {
   programs::Tracee tracee(sandbox.spawn());
   for (tracee.wait_forever(); tracee.stop() != programs::Tracee::Stop::exiting; tracee.wait_forever()) {
     if (tracee.stop() == programs::Tracee::Stop::executed)  // the host's vDSO would execute RDTSCP
-      static_cast<void>(programs::prepare_image(tracee.id(), programs::Memory(tracee.id()), {}));
+      static_cast<void>(programs::prepare_image(tracee.id(), programs::Memory(tracee.id())));
     if (tracee.stop() == programs::Tracee::Stop::signal) {  // RDTSC, in the dynamic loader
       user_regs_struct registers = tracee.load_registers();
       registers.rip += 2;

@@ -5,6 +5,7 @@
 
 #include "sim/language/words.hpp"
 #include "sim/trace/json_text.hpp"
+#include "tools/intercept/linux/fs/fixed_paths.hpp"
 
 namespace orrery::programs {
 
@@ -39,7 +40,9 @@ void OutputTail::add(std::string_view line) {
   constexpr std::string_view between = " | ";
   if (line.empty()) return;
   if (lines_.size() == lines_max) lines_.pop_front();
-  lines_.push_back(excerpt_of(line, joined_max / 2));
+  // Reports name the files of the project as the user finds them.
+  lines_.push_back(
+      excerpt_of(sim::replaced(std::string(line), std::string(fixed_project_path) + "/", "./"), joined_max / 2));
   if (line.starts_with("  ") || line.starts_with('\t')) return;
   last_message_ = lines_.back();
   joined_.append(joined_.empty() ? "" : between).append(lines_.back());

@@ -10,7 +10,9 @@
 
 #include "algorithms/process/digest.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/linux/containers/image_paths.hpp"
+#include "tools/intercept/linux/fs/input_logging.hpp"
 #include "tools/intercept/nodes/config.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
@@ -40,8 +42,10 @@ Volume parse_volume(const std::string& node, const std::string& path, std::strin
   } else if (source.starts_with('/') || source.starts_with('.')) {
     std::error_code failed;
     volume.kind = Volume::Kind::host;
-    volume.source = fs::weakly_canonical(fs::absolute(source), failed);
-    if (failed) volume.source = fs::absolute(source);
+    const std::string absolute = fs::path(tools::project_directory()) / source;
+    log_host_file(absolute);
+    volume.source = fs::weakly_canonical(tools::host_path(absolute), failed);
+    if (failed) volume.source = tools::host_path(absolute);
   } else if (source.find_first_of("/:~") != std::string::npos) {
     throw OptionError("volumes",
                       fmt::format(R"(expected a name, tmpfs, or a path that starts with / or . for {} of {}, )"
@@ -71,6 +75,7 @@ bool is_shared_volume(const Config& config, const Volume& volume) {
 /// Copies a file or a tree, without sockets and devices, and records the owners that the image gives its files.
 void fill_volume(const fs::path& from, const fs::path& to, const ContainerImage& image, SharedOwners& owners) {
   const fs::file_status status = fs::symlink_status(from);
+  if (!is_within(from.native(), image.root)) log_host_file(from);
   if (is_directory(status)) {
     fs::create_directory(to);
     for (const fs::directory_entry& entry : fs::directory_iterator(from))

@@ -22,6 +22,7 @@
 #include <unistd.h>
 
 #include "tools/base/console/failure.hpp"
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/linux/scheduler/lifecycle.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
@@ -60,7 +61,7 @@ GdbConnection::GdbConnection(const UserStreams& user, const Places& places, cons
   std::vector<std::string> words{"gdb", "-q",
                                  host_path_of(places, link_target(fmt::format("/proc/{}/exe", process.id)))};
   for (const std::string& setting :
-       {fmt::format("set sysroot {}", places.image ? places.image->root : ""),
+       {fmt::format("set sysroot {}", places.image ? places.image->root : tools::host_path("/")),
         fmt::format("set solib-search-path {}", fmt::join(own_library_directories(places, process), ":")),
         std::string("set remotetimeout 600")})
     words.insert(words.end(), {"-iex", setting});

@@ -7,8 +7,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/linux/containers/image_paths.hpp"
+#include "tools/intercept/linux/fs/input_logging.hpp"
 #include "tools/intercept/nodes/node.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 
@@ -53,7 +55,14 @@ void Coordinator::add_test_commands(NodeId node, const Places* in_image) {
   const std::string& given = config_.plans.at(node).test_commands;
   if (given.empty()) return;
   const std::filesystem::path directory = filled_in(given, config_, node);
-  if (in_image == nullptr) return tests_.add_directory(node, absolute(directory), std::identity());
+  if (in_image == nullptr) {
+    const FixedPaths paths;
+    return tests_.add_directory(node, paths.fixed(tools::project_directory() / directory),
+                                [&](const std::string& path) {
+                                  log_host_file(paths.real(path));
+                                  return tools::host_path(paths.real(path));
+                                });
+  }
   try {
     tests_.add_directory(
         node, config_.containers.at(node)->working_directory / directory,

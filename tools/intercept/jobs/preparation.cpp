@@ -11,9 +11,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sys/file.h>
+#include <unistd.h>
 
 #include "algorithms/process/digest.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/input/run_inputs.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/nodes/machine.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
@@ -90,6 +92,7 @@ void copy_prepared_files(const Config& config, NodeId node, const std::string& h
   for (const Texts* const texts : {&options.files, &options.environment, &options.volumes})
     for (const auto& [name, text] : *texts) key = mix(mix(key, name_hash(name)), name_hash(text));
   key = mix(key, name_hash(config.plans.at(node).image));
+  if (tools::input_log()) key = mix(key, static_cast<std::uint64_t>(getpid()));  // it must run again to be logged
   const std::string entry = fmt::format("{:016x}", key);
   const std::string base = (preparation_cache().create() / entry).string();
   const Descriptor lock(open((base + ".lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));

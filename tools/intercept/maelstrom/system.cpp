@@ -14,6 +14,8 @@
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/input/host.hpp"
+#include "tools/intercept/linux/fs/fixed_paths.hpp"
 #include "tools/intercept/maelstrom/claims.hpp"
 #include "tools/intercept/maelstrom/client.hpp"
 #include "tools/intercept/maelstrom/node.hpp"
@@ -118,8 +120,9 @@ System make_system() {
 }  // namespace
 
 SystemSetup as_programs(SystemSetup setup, std::string_view before) {
-  std::error_code gone;  // on error, the nodes start in their own directories
-  const std::string there = fmt::format("cd {} && ", tools::shell_word(std::filesystem::current_path(gone).string()));
+  // Without names, only the system's declaration is checked, which must not probe the machine.
+  const std::string project = setup.names.empty() ? "." : programs::FixedPaths().fixed(tools::project_directory());
+  const std::string there = fmt::format("cd {} && ", tools::shell_word(project));
   for (const NodeId server : setup.servers) {
     const std::string command = read_options<Options>(option_specs(), setup.options_of(server)).command;
     if (command.empty() && !setup.names.empty())

@@ -36,6 +36,12 @@ enum class PauseScope : std::uint8_t {
 /// Whether a server that exits on its own is started again.
 enum class RestartPolicy : std::uint8_t { no, on_failure, always };
 
+/// What identifies a random choice, besides the seed.
+enum class Addressing : std::uint8_t {
+  ordinal,  ///< such as the third packet of a flow
+  time      ///< as in failures that were saved before `origin.format` 2
+};
+
 struct Options {
   std::string run;
   Protocol client = Protocol::redis;
@@ -54,8 +60,9 @@ struct Options {
   std::string errors, harmless_errors;  ///< regular expressions for output lines
   FileSystemKind file_system = FileSystemKind::ext4;
   ThreadStrategy threads = ThreadStrategy::random;
+  Addressing addressing = Addressing::ordinal;
   PauseScope pause = PauseScope::process;
-  std::string user;                                ///< a name, UID or UID:GID; empty: the user who runs Orrery
+  std::string user;                                ///< a name, UID or UID:GID; empty: see default_credentials()
   Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
   Texts assertions;                                ///< kinds, keyed by name
   Duration final_timeout = std::chrono::seconds(30);

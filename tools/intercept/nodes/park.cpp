@@ -10,11 +10,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <pwd.h>
+#include <unistd.h>
 
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/clients/operations.hpp"
 #include "tools/intercept/containers/container.hpp"
+#include "tools/intercept/containers/image_users.hpp"
 #include "tools/intercept/containers/volumes.hpp"
 #include "tools/intercept/jobs/preparation.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
 #include "tools/intercept/nodes/system.hpp"
@@ -58,6 +62,9 @@ std::vector<LinePattern> patterns_of(const Options& options) {
 }
 
 UserIds ids_of_user(const std::string& user) {
+  if (tools::packed_host() && user.find_first_not_of("0123456789:") != std::string::npos)
+    if (const auto packed = image_user(user, content_of(tools::host_path("/etc/passwd")), ""))
+      return {packed->credentials.user.real, packed->credentials.group.real};
   if (const passwd* const account = getpwnam(user.c_str())) return {account->pw_uid, account->pw_gid};
   const char* const end = user.data() + user.size();
   UserIds ids;
@@ -95,6 +102,8 @@ Config config_of(const SystemSetup& setup) {
     static_cast<void>(optional_pattern("expected_ends", own.expected_ends));
     check_container_options(config, node);
     if (!own.user.empty() && !has_image) config.users[node] = ids_of_user(own.user);
+    if (own.user.empty() && !has_image && own.addressing == Addressing::time)
+      config.users[node] = {geteuid(), getegid()};  // as when such failures were saved
   }
   return config;
 }

@@ -2,7 +2,6 @@
 #include "tools/intercept/nodes/placeholders.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <utility>
@@ -11,19 +10,18 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
-#include "tools/base/input/shipped.hpp"
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/containers/volumes.hpp"
+#include "tools/intercept/linux/fs/command_links.hpp"
 #include "tools/intercept/linux/net/addresses.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 namespace {
 
-/// Programs inherit PATH, but nothing else of Orrery's environment. Those in an image inherit nothing.
+/// Programs inherit nothing of Orrery's environment.
 std::vector<std::string> environment_of(const Config& config, NodeId self, const Container* container) {
-  static const char* const path = std::getenv("PATH");
-  std::vector<std::string> variables{fmt::format("PATH={}", path == nullptr ? "/usr/bin:/bin" : path), "LANG=C.UTF-8",
-                                     "TZ=UTC"};
+  std::vector<std::string> variables{"PATH=" + node_search_path(), "LANG=C.UTF-8", "TZ=UTC"};
   if (container != nullptr) variables.clear();
   variables.insert(variables.end(), {"PYTHONHASHSEED=0", "PYTHONDONTWRITEBYTECODE=1", "PYTHONUNBUFFERED=1",
                                      "OPENSSL_ia32cap=~0x4000000000000000:~0x40000",  // no RDRAND, RDSEED
@@ -38,15 +36,22 @@ std::vector<std::string> environment_of(const Config& config, NodeId self, const
   return variables;
 }
 
+/// A node with an image names the host's directories only to mount them, which takes their real paths.
+std::string with_directories(std::string text, bool has_image) {
+  if (text.find("{cwd}") == std::string::npos && text.find("{drivers}") == std::string::npos) return text;
+  const FixedPaths paths;
+  const auto seen = [&](const std::string& real) { return has_image ? real : paths.fixed(real); };
+  text = sim::replaced(std::move(text), "{cwd}/..", tools::project_directory() + "/..");
+  text = sim::replaced(std::move(text), "{cwd}", seen(tools::project_directory()));
+  return sim::replaced(std::move(text), "{drivers}", seen(tools::drivers_directory()));
+}
+
 }  // namespace
 
 std::string filled_in(std::string text, const Config& config, NodeId self) {
   text = sim::replaced(std::move(text), "{node}", config.names[self.value]);
   text = sim::replaced(std::move(text), "{ip}", config.addresses->of(self).text());
-  text = sim::replaced(std::move(text), "{cwd}", std::filesystem::current_path().string());
-  if (text.find("{drivers}") != std::string::npos)
-    text = sim::replaced(std::move(text), "{drivers}",
-                         std::filesystem::absolute(tools::located("scenarios/programs/drivers")).string());
+  text = with_directories(std::move(text), !config.plans.at(self).image.empty());
   for (std::uint32_t i = 0; i < config.names.size(); ++i)
     text = sim::replaced(std::move(text), fmt::format("{{ip:{}}}", config.names[i]), config.addresses->of({i}).text());
   return text;
@@ -68,8 +73,11 @@ void set_variable(std::vector<std::string>& environment, const std::string& vari
 
 Places places_of(const Config& config, NodeId self, Folders& folders, const std::string& name,
                  const std::string& home) {
-  return config.containers.contains(self) ? container_places(config, self, folders, name, home)
-                                          : folders.of(name, home);
+  if (config.containers.contains(self)) return container_places(config, self, folders, name, home);
+  Places places = folders.of(name, home);
+  if (const auto user = config.users.find(self); user != config.users.end())
+    places.home_owner = {user->second.user, user->second.group};
+  return places;
 }
 
 Hosts hosts_of(const Config& config) {
@@ -82,7 +90,8 @@ Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t se
           .self = self,
           .hosts = hosts_of(config),
           .seed = seed,
-          .host_name = host_name_of(config, self)};
+          .host_name = host_name_of(config, self),
+          .logging_takes_time = config.talks || config.options.addressing == Addressing::time};
 }
 
 Command command_of(const Config& config, NodeId self, std::string line, const Places& places) {

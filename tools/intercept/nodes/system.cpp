@@ -2,6 +2,7 @@
 #include "tools/intercept/nodes/system.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "tools/intercept/checks/printed_history.hpp"
 #include "tools/intercept/clients/client.hpp"
 #include "tools/intercept/clients/operations.hpp"
+#include "tools/intercept/linux/net/flows.hpp"
 #include "tools/intercept/nodes/claims.hpp"
 #include "tools/intercept/nodes/park.hpp"
 
@@ -95,13 +97,17 @@ std::vector<OptionSpec> option_specs() {
       option("needs", &Options::needs,
              "required files and programs: maps each path or program name to the Debian package that provides it"),
       option("file_system", &Options::file_system, "the file system whose rules decide what a power failure loses"),
+      option("addressing", &Options::addressing,
+             "what identifies a random choice: its ordinal, such as the third packet of a connection, or its time, as "
+             "in failures that earlier versions saved"),
       option("threads", &Options::threads, "how the next thread of a program is chosen when several are runnable"),
       option(
           "pause", &Options::pause,
           "what the fault pause stops: the node's processes, while its kernel still accepts connections and data, or "
           "the whole machine"),
-      option("user", &Options::user,
-             "the user as whom the command runs: a name, a UID or UID:GID; by default the user who runs orrery"),
+      option(
+          "user", &Options::user,
+          "the user as whom the command runs: a name, a UID or UID:GID; by default nobody, who may then switch users"),
       option("files", &Options::files,
              "files to create in each node's directory before its first start: maps each name to a string or a list of "
              "lines"),
@@ -146,6 +152,8 @@ Parts bind(const SystemSetup& setup) {
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
   };
+  if (config->options.addressing == Addressing::ordinal)
+    parts.flow_of = std::bind_front(&Flows::flow_of, std::make_shared<Flows>());
   parts.machine = [park](NodeId node) { return park->machine(node); };
   parts.client = [config, clients = setup.clients](NodeId node) {
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();

@@ -31,7 +31,8 @@ Json about_file(const ShrinkRequest& request, const Failure& failure) {
           {"name", fmt::format("{}, shrunk from {} seed {}", what_broke(failure), from, seed)},
           {"about", "to be told"},
           {"origin",
-           {{"scenario", request.target},
+           {{"format", scenario::origin_format},
+            {"scenario", request.target},
             {"seed", seed},
             {"strategy", request.picks ? "guided" : word_of(request.strategy.kind)},
             {"build", request.build}}}};

@@ -1,4 +1,4 @@
-// System calls that read and change the IDs of a thread in a container image. See credentials.hpp.
+// System calls that read and change the IDs of a thread. See credentials.hpp.
 #include <array>
 #include <cerrno>
 #include <climits>
@@ -134,7 +134,7 @@ Answer sys_setgroups(Kernel&, Thread& thread) {
 Answer sys_capget(Kernel&, Thread& thread) {
   const Credentials& own = thread.credentials;
   const auto header = thread.memory().get<__user_cap_header_struct>(thread.argument(0));
-  if (own.is_privileged() || !header || thread.argument(1) == 0) return by_kernel();
+  if (own.has_capabilities() || !header || thread.argument(1) == 0) return by_kernel();
   const std::int64_t result = thread.execute();
   const std::size_t words = header->version == _LINUX_CAPABILITY_VERSION_1 ? 1 : 2;
   for (std::size_t i = 0; result == 0 && i < words; ++i) {

@@ -1,6 +1,5 @@
-// The user and group IDs of a thread in a container image. They exist only in the simulator: on the host every process
-// keeps the IDs of the user who runs Orrery, so a run is the same with and without root. The rules are those of
-// credentials(7).
+// The user and group IDs of a thread. They exist only in the simulator, so a run is the same whoever runs Orrery. The
+// rules are those of credentials(7).
 #pragma once
 
 #include <algorithm>
@@ -26,16 +25,35 @@ struct IdSet {
   }
 };
 
+/// `nobody`, who has an account on every machine.
+inline constexpr std::uint32_t default_user_id = 65'534;
+
 struct Credentials {
   IdSet user{};
   IdSet group{};
   std::vector<std::uint32_t> groups{};  ///< the supplementary ones, sorted
   bool keeps_capabilities = false;      ///< it has left root with PR_SET_KEEPCAPS, and not called execve() since
+  bool is_default = false;              ///< see default_credentials()
 
-  [[nodiscard]] bool is_privileged() const { return user.effective == 0 || keeps_capabilities; }
+  [[nodiscard]] bool has_capabilities() const { return user.effective == 0 || keeps_capabilities; }
+  [[nodiscard]] bool is_privileged() const {
+    return has_capabilities() || (is_default && user.effective == default_user_id);
+  }
   [[nodiscard]] bool is_in_group(std::uint32_t id) const {
     return id == group.file_system || std::ranges::binary_search(groups, id);
   }
 };
+
+[[nodiscard]] inline Credentials credentials_of(std::uint32_t user, std::uint32_t group) {
+  return {IdSet::all(user), IdSet::all(group), {group}};
+}
+
+/// For a node that has neither an image nor a `user`. It is not root, since many servers refuse to run as root. But it
+/// may change owners and switch users, as the scenarios of people who work as root do.
+[[nodiscard]] inline Credentials default_credentials() {
+  Credentials credentials = credentials_of(default_user_id, default_user_id);
+  credentials.is_default = true;
+  return credentials;
+}
 
 }  // namespace orrery::programs

@@ -15,6 +15,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "tools/base/input/run_inputs.hpp"
+#include "tools/intercept/linux/fs/host_owners.hpp"
+#include "tools/intercept/linux/fs/input_logging.hpp"
 #include "tools/intercept/linux/fs/seen_paths.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/syscalls/handlers.hpp"
@@ -56,6 +59,19 @@ void hide_host_entries(int directory, const std::string& kept, std::vector<std::
     std::erase_if(names, [&](const std::string& name) { return number_of(kept + "/" + name) == 0; });
 }
 
+/// Removes the entries that must not influence a run.
+void keep_inputs_only(const Places& places, int directory, const std::string& path, std::vector<std::string>& names) {
+  if (!places.image && path == "/tmp") return hide_host_entries(directory, places.kept(path), names);
+  if (!places.image && is_above_project(path)) {
+    std::erase_if(names, [&](const std::string& name) {
+      return !is_dot_entry(name) && !is_within(fixed_project_path, path + "/" + name);
+    });
+    return;
+  }
+  if (is_checked_out(places, path)) tools::hide_own_outputs(places.original(path), names);
+  log_listing(places, path);
+}
+
 /// A struct linux_dirent64, or the older linux_dirent, which has the type in its last byte.
 std::string directory_record(bool is_64, ino_t inode, off_t next, mode_t mode, const std::string& name) {
   const std::size_t length = (offsetof(dirent64, d_name) + name.size() + 1 + 7) / 8 * 8;
@@ -87,8 +103,7 @@ Answer sys_getdents(Kernel& kernel, Thread& thread) {
   std::vector<std::string>& names = kernel.file_calls.listing_of(file);
   if (position == 0 || names.empty()) {
     if (const int error = read_listing(directory, names)) return fails(error);
-    if (path == "/tmp" && !kernel.sandbox.places().image)
-      hide_host_entries(directory, kernel.disk.files.places().kept(path), names);
+    keep_inputs_only(kernel.disk.files.places(), directory, path, names);
   }
   std::string records;
   for (; position < std::ssize(names); ++position) {

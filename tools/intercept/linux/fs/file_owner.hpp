@@ -1,11 +1,12 @@
-// The simulated owner of a file in a node with a container image. See containers/credentials.hpp.
+// The simulated owner of a file. See containers/credentials.hpp.
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string_view>
 
-#include <sys/types.h>
+#include <sys/stat.h>
 
 #include "tools/intercept/linux/containers/image.hpp"
 #include "tools/intercept/linux/fs/inode_numbers.hpp"
@@ -28,6 +29,17 @@ using SharedOwners = std::map<FileId, FileOwner>;
   const auto found = image.owners.find(inside.empty() ? "/" : inside);
   if (found == image.owners.end()) return {};
   return {found->second.user, found->second.group, found->second.permissions};
+}
+
+/// The files of tools::packed_host(), with their owners. Null if there is none.
+[[nodiscard]] inline std::shared_ptr<const ContainerImage>& packed_files() {
+  static std::shared_ptr<const ContainerImage> files;
+  return files;
+}
+
+/// `path` comes from tools::host_path(), and `status` is what lstat() reports for it.
+[[nodiscard]] inline FileOwner owner_on_host(const std::string& path, const struct stat& status) {
+  return packed_files() ? owner_in_image(*packed_files(), path) : FileOwner{status.st_uid, status.st_gid};
 }
 
 }  // namespace orrery::programs

@@ -8,7 +8,9 @@
 
 #include <sys/sysmacros.h>
 
+#include "tools/base/input/files.hpp"
 #include "tools/intercept/linux/fs/dirty_names.hpp"
+#include "tools/intercept/linux/fs/host_owners.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -31,14 +33,25 @@ FileStatus::FileStatus(Places places, InodeNumbers& inodes) : places_(std::move(
   }
 }
 
-/// Caches such as Python's .pyc files are valid only for the modification time of their source.
-void FileStatus::keep_host_time(FileId id, const struct stat& status) {
+/// Caches such as Python's .pyc files are valid only for the modification time of their source, in whole seconds. A
+/// checkout has none, except in a virtual environment. Its binary files are older than its text files, so that a
+/// program which compares them never takes a stale build for a current one.
+void FileStatus::keep_host_time(FileId id, const std::string& path, const struct stat& status) {
   inodes_.keep_across_reboots(status.st_dev);
-  if (S_ISREG(status.st_mode)) times_.try_emplace(id, all_at(status.st_mtim));
+  const bool is_installed = !is_checked_out(places_, path) || path.find("/lib/python") != std::string::npos;
+  if (!S_ISREG(status.st_mode)) return;
+  constexpr std::size_t sniffed_bytes = 256;
+  if (is_installed)
+    times_.try_emplace(id, all_at({status.st_mtim.tv_sec, 0}));
+  else if (tools::read_beginning(places_.original(path), sniffed_bytes).find('\0') != std::string::npos)
+    times_.try_emplace(id, all_at(to_timespec(first_day - std::chrono::hours(1))));
 }
 
 FileId FileStatus::add_in_overlay(const std::string& path, bool is_new) {
-  const dev_t device = makedev(disk_major, static_cast<unsigned>(places_.place_of(path) - places_.over.data()) + 1);
+  constexpr unsigned project_minor = 3;  // also if it lies in the overlay of /tmp or /var
+  const unsigned place_minor = static_cast<unsigned>(places_.place_of(path) - places_.over.data()) + 1;
+  const dev_t device =
+      makedev(disk_major, !places_.image && is_checked_out(places_, path) ? project_minor : place_minor);
   const std::optional<struct stat> upper = status_on_host(places_.kept(path));
   const std::optional<struct stat> lower = status_on_host(places_.original(path));
   std::optional<FileId> known;
@@ -49,23 +62,30 @@ FileId FileStatus::add_in_overlay(const std::string& path, bool is_new) {
     inodes_.assign(host_id_of(*upper), id);
   } else if (lower) {
     inodes_.assign(host_id_of(*lower), id);
-    keep_host_time(id, *lower);
+    keep_host_time(id, path, *lower);
   }
   add_owner(id, path);
   return id;
 }
 
 void FileStatus::add_owner(FileId id, const std::string& path) {
-  if (!places_.image || path.empty() || owners_.contains(id)) return;
-  const Place* const place = is_within(path, places_.home.seen) ? &places_.home : places_.place_of(path);
+  if (path.empty() || owners_.contains(id)) return;
+  const Place* const place =
+      is_within(path, places_.home.seen) || is_within(path, places_.home.kept) ? &places_.home : places_.place_of(path);
   const std::optional<struct stat> upper = status_on_host(places_.kept(path));
   if (upper && (place->is_shared || place == &places_.home)) {
     const FileOwner by_default = place->is_shared ? FileOwner() : places_.home_owner;
     owners_[id] = &places_.shared_owners->try_emplace(host_id_of(*upper), by_default).first->second;
     return;
   }
+  if (!places_.image) {
+    if (const std::optional<FileOwner> found = host_owner(places_, path))
+      owners_[id] = &private_owners_.emplace_back(*found);
+    return;
+  }
   const bool is_from_first_image = places_.first_image && place != &places_.over.back();
   FileOwner found = owner_in_image(is_from_first_image ? *places_.first_image : *places_.image, places_.original(path));
+  if (is_checked_out(places_, path)) found.permissions = checkout_permissions(places_.original(path));
   // A file that a power failure has restored, or a socket, belongs to the owner of its directory.
   if (upper && path != place->seen && path != "/" && !status_on_host(places_.original(path))) {
     const std::string directory = folder_of(path);
@@ -85,7 +105,7 @@ FileId FileStatus::add(const HostStatus& file, bool is_new) {
   } else {
     id = inodes_.allocate(inodes_.device_of(file.status.st_dev));
     const std::optional<struct stat> same = is_at_home ? std::nullopt : status_on_host(places_.original(path));
-    if (same && host_id_of(*same) == host_id_of(file.status)) keep_host_time(id, *same);
+    if (same && host_id_of(*same) == host_id_of(file.status)) keep_host_time(id, path, *same);
     add_owner(id, path);
   }
   inodes_.assign(host_id_of(file.status), id);
@@ -104,12 +124,11 @@ FileTimes& FileStatus::times(const HostStatus& file, Duration now) {
   return times_.try_emplace(id, all_at(to_timespec(is_recent ? now : first_day))).first->second;
 }
 
-FileOwner* FileStatus::owner(const HostStatus& file, const Credentials& observer) {
-  if (!places_.image) return nullptr;
+FileOwner& FileStatus::owner(const HostStatus& file, const Credentials& observer) {
   FileOwner*& found = owners_[identify(file)];
   if (found == nullptr)
     found = &private_owners_.emplace_back(FileOwner{observer.user.file_system, observer.group.file_system});
-  return found;
+  return *found;
 }
 
 void FileStatus::note_created(const HostStatus& file, Duration now) {
@@ -125,11 +144,10 @@ struct stat FileStatus::seen_by_node(const HostStatus& file, Duration now, const
   struct stat status = file.status;
   const FileId id = identify(file);
   const FileTimes& stamps = times(file, now);
-  if (const FileOwner* const simulated = owner(file, observer)) {
-    status.st_uid = simulated->user;
-    status.st_gid = simulated->group;
-    if (simulated->permissions) status.st_mode = (status.st_mode & S_IFMT) | *simulated->permissions;
-  }
+  const FileOwner& simulated = owner(file, observer);
+  status.st_uid = simulated.user;
+  status.st_gid = simulated.group;
+  if (simulated.permissions) status.st_mode = (status.st_mode & S_IFMT) | *simulated.permissions;
   status.st_dev = id.device;
   status.st_ino = id.inode;
   status.st_atim = stamps.accessed;

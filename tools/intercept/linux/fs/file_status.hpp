@@ -1,5 +1,5 @@
-// What stat() reports to a node. The host kernel supplies the type, size, owner and permissions of a file. Its numbers
-// and timestamps are the simulator's, and in a container image so is its owner.
+// What stat() reports to a node. The host kernel supplies the type, size and permissions of a file. Its numbers,
+// timestamps and owner are the simulator's.
 #pragma once
 
 #include <cstdint>
@@ -47,8 +47,8 @@ class FileStatus {
   [[nodiscard]] FileTimes& times(const HostStatus& file, Duration now);
   [[nodiscard]] struct stat seen_by_node(const HostStatus& file, Duration now, const Credentials& observer);
 
-  /// Null unless the node has an image. A file that is seen for the first time and has no name belongs to `observer`.
-  [[nodiscard]] FileOwner* owner(const HostStatus& file, const Credentials& observer);
+  /// A file that is seen for the first time and has no name belongs to `observer`.
+  [[nodiscard]] FileOwner& owner(const HostStatus& file, const Credentials& observer);
 
   void note_created(const HostStatus& file, Duration now);
   /// Its content changes.
@@ -62,7 +62,7 @@ class FileStatus {
   /// Finds the owner of a file that is seen for the first time.
   void add_owner(FileId id, const std::string& path);
   /// The file belongs to the host, and the node has not changed it.
-  void keep_host_time(FileId id, const struct stat& status);
+  void keep_host_time(FileId id, const std::string& path, const struct stat& status);
 
   Places places_;
   InodeNumbers& inodes_;

@@ -13,6 +13,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/linux/sandbox/sandbox.hpp"
 
 namespace orrery::programs {
@@ -52,18 +53,21 @@ bool is_within(std::string_view path, std::string_view folder) {
 }
 
 const Place* Places::place_of(std::string_view seen) const {
-  const auto found = std::ranges::find_if(over, [&](const Place& place) { return is_within(seen, place.seen); });
+  if (!image && is_above_project(seen)) return nullptr;
+  const std::string path = image ? std::string(seen) : fixed_paths.real(seen);
+  const auto found = std::ranges::find_if(over, [&](const Place& place) { return is_within(path, place.seen); });
   return seen.empty() || found == over.end() ? nullptr : &*found;
 }
 
 std::string Places::kept(std::string_view seen) const {
   if (!image && is_within(seen, home.kept)) return std::string(seen);  // the node has no mounts of its own
   const Place* const place = is_within(seen, home.seen) ? &home : place_of(seen);
-  return place == nullptr || place->kept.empty() ? "" : place->kept + std::string(seen.substr(place->seen.size()));
+  if (place == nullptr || place->kept.empty()) return {};
+  return place->kept + (image ? std::string(seen) : fixed_paths.real(seen)).substr(place->seen.size());
 }
 
 std::string Places::original(const std::string& seen) const {
-  if (!image) return seen;
+  if (!image) return tools::host_path(fixed_paths.real(seen));
   const Place* const place = place_of(seen);
   return place == nullptr || place->lower.empty() ? "" : place->lower + seen.substr(place->seen.size());
 }
@@ -72,8 +76,10 @@ std::string Places::name_of(std::string_view kept) const {
   if (kept == home.kept) return ".";
   if (is_within(kept, home.kept)) return std::string(kept.substr(home.kept.size() + 1));
   for (const Place& place : over)
-    if (!place.kept.empty() && is_within(kept, place.kept))
-      return place.seen + std::string(kept.substr(place.kept.size()));
+    if (!place.kept.empty() && is_within(kept, place.kept)) {
+      const std::string path = place.seen + std::string(kept.substr(place.kept.size()));
+      return image ? path : fixed_paths.fixed(path);
+    }
   return {};
 }
 
@@ -123,9 +129,10 @@ Places Folders::without_overlays(const std::string& node, const std::string& hom
 Places Folders::of(const std::string& node, const std::string& home) {
   std::error_code failed;
   Places places = without_overlays(node, home);
-  for (const std::string& seen : std::vector<std::string>{"/tmp", "/var", fs::current_path(failed).string()})
+  places.home_owner = {default_user_id, default_user_id};
+  for (const std::string& seen : std::vector<std::string>{"/tmp", "/var", tools::project_directory()})
     if (seen.size() > 1 && places.kept(seen).empty())
-      places.over.push_back({seen, fmt::format("{}.over{}", places.own, places.over.size()), seen});
+      places.over.push_back({seen, fmt::format("{}.over{}", places.own, places.over.size()), tools::host_path(seen)});
   for (const Place& place : places.over) fs::create_directories(place.kept, failed);
   return places;
 }

@@ -11,6 +11,7 @@
 #include <sys/types.h>
 
 #include "tools/intercept/linux/fs/file_owner.hpp"
+#include "tools/intercept/linux/fs/fixed_paths.hpp"
 #include "tools/intercept/linux/io/descriptor.hpp"
 
 namespace orrery::programs {
@@ -33,8 +34,9 @@ struct Places {
   std::string own{};  ///< what the host paths of its private directories begin with, if `home` is shared
   std::shared_ptr<const ContainerImage> image{};  ///< null: the node sees the host's files
   std::shared_ptr<SharedOwners> shared_owners{};
-  FileOwner home_owner{};  ///< with an image: of `home`, and of the files that the node has not created in it
+  FileOwner home_owner{};  ///< of `home`, and of the files that the node has not created in it
   std::shared_ptr<const ContainerImage> first_image{};  ///< if `image` has replaced it: the one that filled the volumes
+  FixedPaths fixed_paths{};                             ///< without an image
 
   /// The member of `over` that applies to a path; null if there is none.
   [[nodiscard]] const Place* place_of(std::string_view seen) const;

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <sys/syscall.h>
 
+#include "tools/intercept/linux/fs/input_logging.hpp"
 #include "tools/intercept/linux/fs/seen_paths.hpp"
 #include "tools/intercept/linux/proc/contents.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
@@ -31,23 +32,23 @@ FileTimes* times_of_entry(Kernel& kernel, const ResolvedPath& entry) {
   return entry.file.is_open() ? &kernel.disk.status.times(host_status(entry.file.get()), kernel.clock.wall()) : nullptr;
 }
 
-/// In a container image, sets the simulated owner of a new file. A setgid directory passes on its group.
+/// Sets the simulated owner of a new file. A setgid directory passes on its group.
 void give_to_creator(Kernel& kernel, const Thread& thread, const ResolvedPath& entry, const HostStatus& file) {
   const Credentials& creator = thread.credentials;
-  FileOwner* const owner = kernel.disk.status.owner(file, creator);
-  if (owner == nullptr) return;
-  *owner = {creator.user.file_system, creator.group.file_system};
+  FileOwner& owner = kernel.disk.status.owner(file, creator);
+  owner = {creator.user.file_system, creator.group.file_system};
   const Descriptor directory = open_directory_of(kernel, entry);
   const struct stat parent =
       kernel.disk.status.seen_by_node(host_status(directory.get()), kernel.clock.wall(), creator);
   if ((parent.st_mode & S_ISGID) == 0) return;
-  owner->group = parent.st_gid;
-  if (S_ISDIR(file.status.st_mode)) owner->permissions = (file.status.st_mode & ALLPERMS) | S_ISGID;
+  owner.group = parent.st_gid;
+  if (S_ISDIR(file.status.st_mode)) owner.permissions = (file.status.st_mode & ALLPERMS) | S_ISGID;
 }
 
 /// Executes a call that fills a vacant entry. `is_link`: with a file that exists already.
 Answer create_entry(Kernel& kernel, Thread& thread, const PathArgument& argument, const ResolvedPath& entry,
                     bool is_link) {
+  log_lookup(kernel.sandbox.places(), thread, entry.path);
   if (!entry.is_vacant()) return by_kernel();
   const std::string kept = kernel.disk.files.places().kept(entry.path);
   if (!kept.empty()) {
@@ -153,6 +154,7 @@ Answer sys_rename(Kernel& kernel, Thread& thread) {
   if ((flags & RENAME_WHITEOUT) != 0) return fails(EINVAL);
   const ResolvedPath from = resolve(thread, path_argument(thread, 0, is_at, false));
   const ResolvedPath to = resolve(thread, path_argument(thread, is_at ? 2 : 1, is_at, false));
+  log_lookup(kernel.sandbox.places(), thread, to.path);
   kernel.file_calls.forget_paths();
   FileTimes* const times = times_of_entry(kernel, from);
   if (times == nullptr) return by_kernel();

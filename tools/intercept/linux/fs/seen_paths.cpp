@@ -19,16 +19,6 @@ std::string descriptor_link(const Thread& thread, int descriptor) {
                                 : fmt::format("/proc/{}/fd/{}", thread.id(), descriptor);
 }
 
-/// From the thread's root directory, which chroot() may have moved below the node's.
-std::string absolute_path(const Thread& thread, int directory, const std::string& path) {
-  if (path.starts_with('/')) return path;
-  std::string base = link_target(descriptor_link(thread, directory));
-  if (thread.process->has_changed_root)
-    if (const std::string root = link_target(fmt::format("/proc/{}/root", thread.id())); is_within(base, root))
-      base.erase(0, root.size());
-  return base + "/" + path;
-}
-
 Descriptor open_root(pid_t process) {
   return Descriptor(open(fmt::format("/proc/{}/root", process).c_str(), O_PATH | O_CLOEXEC));
 }
@@ -45,6 +35,15 @@ Descriptor open_from(const Descriptor& root, const std::string& path, int flags)
 ResolvedPath resolved(Descriptor file) { return {path_in_node(file.get()), std::move(file)}; }
 
 }  // namespace
+
+std::string absolute_path(const Thread& thread, int directory, const std::string& path) {
+  if (path.starts_with('/')) return path;
+  std::string base = link_target(descriptor_link(thread, directory));
+  if (thread.process->has_changed_root)
+    if (const std::string root = link_target(fmt::format("/proc/{}/root", thread.id())); is_within(base, root))
+      base.erase(0, root.size());
+  return base + "/" + path;
+}
 
 PathArgument path_argument(const Thread& thread, std::size_t index, bool is_at, bool follows) {
   return {is_at ? thread.int_argument(index) : AT_FDCWD, thread.argument(is_at ? index + 1 : index), follows};

@@ -25,6 +25,9 @@ struct PathArgument {
 /// The path in argument `index`. `is_at`: that argument is a directory, and the path follows it, as in openat().
 [[nodiscard]] PathArgument path_argument(const Thread& thread, std::size_t index, bool is_at, bool follows);
 
+/// From the thread's root directory, which chroot() may have moved below the node's.
+[[nodiscard]] std::string absolute_path(const Thread& thread, int directory, const std::string& path);
+
 /// A directory entry, which need not exist. Its descriptors are the simulator's, opened with O_PATH.
 struct ResolvedPath {
   std::string path{};  ///< absolute, in the node; empty if the lookup failed

@@ -1,14 +1,14 @@
-// System calls that report or set the metadata of a file. The kernel executes most of them, so that errors and user IDs
+// System calls that report or set the metadata of a file. The kernel executes most of them, so that errors
 // are right, and the simulator then replaces whatever would reveal the host.
+#include <algorithm>
 #include <array>
-#include <charconv>
+#include <chrono>
 #include <climits>
 #include <string>
 
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <linux/magic.h>
-#include <sched.h>
 #include <sys/stat.h>
 #include <sys/statfs.h>
 #include <sys/statvfs.h>
@@ -17,6 +17,7 @@
 #include <unistd.h>
 #include <utime.h>
 
+#include "tools/intercept/linux/fs/host_owners.hpp"
 #include "tools/intercept/linux/fs/seen_paths.hpp"
 #include "tools/intercept/linux/io/runtime_buffers.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
@@ -63,7 +64,7 @@ struct statx to_statx(const struct statx& host, const struct stat& status, const
   extended.stx_atime = timestamp(times.accessed);
   extended.stx_btime = timestamp(times.born);
   extended.stx_ctime = timestamp(times.changed);
-  extended.stx_mtime = timestamp(times.modified);
+  extended.stx_mtime = timestamp(status.st_mtim);
   extended.stx_rdev_major = host.stx_rdev_major;
   extended.stx_rdev_minor = host.stx_rdev_minor;
   extended.stx_dev_major = major(status.st_dev);
@@ -124,7 +125,7 @@ Answer set_attribute(Kernel& kernel, Thread& thread, const PathArgument& target)
   return returns(result);
 }
 
-/// chown() in a container image. The host's file stays as it is, which also spares overlayfs from copying it up.
+/// The host's file stays as it is, which also spares overlayfs from copying it up.
 Answer change_simulated_owner(Kernel& kernel, Thread& thread, const PathArgument& target, std::size_t user_index) {
   const std::optional<HostStatus> file = stat_in_thread(thread, target);
   const Place* const place = file ? kernel.sandbox.places().place_of(file->path()) : nullptr;
@@ -135,7 +136,7 @@ Answer change_simulated_owner(Kernel& kernel, Thread& thread, const PathArgument
   }
   if (place != nullptr && place->is_read_only) return fails(EROFS);
   const Credentials& own = thread.credentials;
-  FileOwner& owner = *kernel.disk.status.owner(*file, own);
+  FileOwner& owner = kernel.disk.status.owner(*file, own);
   const auto or_else = [&](std::size_t index, std::uint32_t old) {
     const auto id = static_cast<std::uint32_t>(thread.argument(index));
     return id == IdSet::unchanged ? old : id;
@@ -151,15 +152,18 @@ Answer change_simulated_owner(Kernel& kernel, Thread& thread, const PathArgument
   return returns(0);
 }
 
-/// The IDs that a user namespace shows for the owners that it does not map.
-UserIds overflow_ids() {
-  const auto setting = [](const char* name) {
-    const std::string text = content_of(fmt::format("/proc/sys/kernel/{}", name));
-    std::uint32_t id = 65'534;
-    std::from_chars(text.data(), text.data() + text.size(), id);
-    return id;
-  };
-  return {setting("overflowuid"), setting("overflowgid")};
+struct stat status_for(Kernel& kernel, const Thread& thread, const HostStatus& file) {
+  struct stat status = kernel.disk.status.seen_by_node(file, kernel.clock.wall(), thread.credentials);
+  if (!thread.process->is_build_tool || !S_ISREG(status.st_mode)) return status;
+  const Places& places = kernel.sandbox.places();
+  const std::string path = file.path();
+  struct stat real {};
+  const bool is_unchanged = status.st_mtim.tv_sec <= to_timespec(first_day).tv_sec && status.st_mtim.tv_nsec == 0;
+  if (!is_unchanged || !is_checked_out(places, path) || lstat(places.original(path).c_str(), &real) != 0) return status;
+  // The order stays, and all of them are older than what the node builds.
+  constexpr std::chrono::seconds age = std::chrono::years(30);
+  status.st_mtim = {std::max<time_t>(real.st_mtim.tv_sec - age.count(), 1), real.st_mtim.tv_nsec};
+  return status;
 }
 
 /// fstat() on the simulator's duplicate of the descriptor, which saves a second stop. Nothing for any other call.
@@ -173,13 +177,6 @@ std::optional<HostStatus> stat_of_duplicate(Kernel& kernel, const Thread& thread
   if (host == nullptr) return std::nullopt;
   HostStatus found = host_status(host->descriptor());
   if (found.status.st_dev == 0) return std::nullopt;  // it has failed
-  if (kernel.sandbox.has(CLONE_NEWUSER)) {
-    static const UserIds overflow = overflow_ids();
-    const UserIds own{geteuid(), getegid()};
-    const UserIds inside = kernel.sandbox.command().user.value_or(own);
-    found.status.st_uid = found.status.st_uid == own.user ? inside.user : overflow.user;
-    found.status.st_gid = found.status.st_gid == own.group ? inside.group : overflow.group;
-  }
   return found;
 }
 
@@ -194,13 +191,12 @@ Answer sys_stat(Kernel& kernel, Thread& thread) {
   const std::uint64_t buffer = thread.argument(is_at ? 2 : 1);
   if (const std::optional<HostStatus> file = stat_of_duplicate(kernel, thread)) {
     request_line_buffering(kernel, thread);
-    const struct stat status = kernel.disk.status.seen_by_node(*file, kernel.clock.wall(), thread.credentials);
+    const struct stat status = status_for(kernel, thread, *file);
     return thread.memory().put(buffer, status) ? returns(0) : fails(EFAULT);
   }
   const std::int64_t result = thread.execute();
   if (const auto host = result == 0 ? thread.memory().get<struct stat>(buffer) : std::nullopt)
-    thread.memory().put(buffer, kernel.disk.status.seen_by_node(host_status(thread, target, *host), kernel.clock.wall(),
-                                                                thread.credentials));
+    thread.memory().put(buffer, status_for(kernel, thread, host_status(thread, target, *host)));
   return returns(result);
 }
 
@@ -212,12 +208,12 @@ Answer sys_statx(Kernel& kernel, Thread& thread) {
   if (!host) return returns(result);
   const PathArgument target = path_argument(thread, 0, true, follows_links(thread.argument(2)));
   const HostStatus file = host_status(thread, target, from_statx(*host));
-  const struct stat status = kernel.disk.status.seen_by_node(file, kernel.clock.wall(), thread.credentials);
+  const struct stat status = status_for(kernel, thread, file);
   thread.memory().put(thread.argument(4), to_statx(*host, status, kernel.disk.status.times(file, kernel.clock.wall())));
   return returns(0);
 }
 
-/// access, faccessat and faccessat2. They are intercepted only for sdk_library_path.hpp.
+/// access, faccessat, faccessat2 and chdir. They are intercepted only for lookups.hpp.
 Answer sys_access(Kernel&, Thread&) { return by_kernel(); }
 
 /// statfs and fstatfs.
@@ -266,14 +262,19 @@ Answer sys_utime(Kernel& kernel, Thread& thread) {
   return returns(result);
 }
 
-/// chmod, fchmod and fchmodat.
+/// chmod, fchmod, fchmodat and fchmodat2.
 Answer sys_chmod(Kernel& kernel, Thread& thread) {
-  const bool is_at = thread.number() == SYS_fchmodat;
+  const bool is_at = thread.number() != SYS_chmod && thread.number() != SYS_fchmod;
   const PathArgument target =
       thread.number() == SYS_fchmod ? PathArgument{thread.int_argument(0)} : path_argument(thread, 0, is_at, true);
-  const std::optional<HostStatus> file = kernel.sandbox.places().image ? stat_in_thread(thread, target) : std::nullopt;
+  const std::optional<HostStatus> file = stat_in_thread(thread, target);
   if (!file) return set_attribute(kernel, thread, target);
-  FileOwner& owner = *kernel.disk.status.owner(*file, thread.credentials);
+  FileOwner& owner = kernel.disk.status.owner(*file, thread.credentials);
+  if (kernel.sandbox.command().user) {  // the kernel enforces that user's permissions
+    const Answer answer = set_attribute(kernel, thread, target);
+    if (answer.value == 0) owner.permissions.reset();
+    return answer;
+  }
   if (!thread.credentials.is_privileged() && owner.user != thread.credentials.user.file_system) return fails(EPERM);
   // The simulator must remain able to roll the host's file back, also when it is not root.
   std::uint64_t& mode = thread.call.request.arguments.at(is_at ? 2 : 1);
@@ -291,8 +292,7 @@ Answer sys_chown(Kernel& kernel, Thread& thread) {
   const bool follows = is_at ? follows_links(thread.argument(4)) : thread.number() == SYS_chown;
   const PathArgument target =
       thread.number() == SYS_fchown ? PathArgument{thread.int_argument(0)} : path_argument(thread, 0, is_at, follows);
-  return kernel.sandbox.places().image ? change_simulated_owner(kernel, thread, target, is_at ? 2 : 1)
-                                       : set_attribute(kernel, thread, target);
+  return change_simulated_owner(kernel, thread, target, is_at ? 2 : 1);
 }
 
 }  // namespace orrery::programs

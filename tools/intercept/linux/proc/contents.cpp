@@ -62,9 +62,7 @@ std::optional<std::string> substitute_content(const Kernel& kernel, const Thread
   if (path == "/etc/hosts") return hosts_file(node);
   if (path == "/etc/machine-id" || path == "/var/lib/dbus/machine-id") return machine_id(node.name) + "\n";
   if (!path.ends_with("/libstdc++.so.6")) return std::nullopt;
-  const Places& places = kernel.sandbox.places();
-  return libstdcxx_without_rdrand(places.image ? places.original(path_in_node(open_as_seen_by(thread, path).get()))
-                                               : path);
+  return libstdcxx_without_rdrand(kernel.sandbox.places().original(path_in_node(open_as_seen_by(thread, path).get())));
 }
 
 }  // namespace orrery::programs

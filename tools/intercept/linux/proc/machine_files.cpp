@@ -4,27 +4,16 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <sstream>
 
 #include <fmt/format.h>
 
 #include "tools/intercept/linux/proc/machine_model.hpp"
+#include "tools/intercept/linux/proc/processor_model.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {
-
-/// Instructions are executed by the host's processor, so its features are the node's, except for hardware randomness.
-std::string processor_flags() {
-  const std::string host = content_of("/proc/cpuinfo");
-  const std::size_t begin = host.find(':', host.find("\nflags")) + 1;
-  std::istringstream words(host.substr(begin, host.find('\n', begin) - begin));
-  std::string flags;
-  for (std::string flag; words >> flag;)
-    if (flag != "rdrand" && flag != "rdseed") flags += " " + flag;
-  return flags;
-}
 
 std::string proc_cpuinfo() {
   static const std::string flags = processor_flags();

@@ -15,6 +15,7 @@ inline constexpr std::uint64_t free_memory_bytes = std::uint64_t{2} << 30U;
 inline constexpr std::uint64_t virtual_bytes = std::uint64_t{64} << 20U;
 inline constexpr std::uint64_t resident_bytes = std::uint64_t{16} << 20U;
 inline constexpr std::int64_t clock_ticks_per_second = 100;
+inline constexpr std::chrono::nanoseconds timer_tick = std::chrono::milliseconds(4);
 inline constexpr std::uint64_t page_bytes = 4096;
 
 [[nodiscard]] constexpr std::int64_t clock_ticks(std::chrono::nanoseconds time) {

@@ -71,7 +71,7 @@ TaskSummary summarize_task(const Kernel& kernel, const Thread& reader, const Pro
           thread->nice,
           machine_model::virtual_bytes,
           machine_model::resident_bytes,
-          kernel.sandbox.places().image ? &thread->credentials : nullptr};
+          &thread->credentials};
 }
 
 std::string task_stat(const std::string& real, const TaskSummary& task) {
@@ -124,8 +124,11 @@ std::string task_status(const std::string& real, const TaskSummary& task) {
     add_sizes(0, {"VmStk", "VmExe", "VmLib", "VmPTE", "VmSwap", "HugetlbPages"});
   }
   text += copy_fields(real, {"Threads"}) + "SigQ:\t0/16384\n";
-  text += copy_fields(real, {"SigPnd", "ShdPnd", "SigBlk", "SigIgn", "SigCgt", "CapInh", "CapPrm", "CapEff", "CapBnd",
-                             "CapAmb", "NoNewPrivs"});
+  text += copy_fields(real, {"SigPnd", "ShdPnd", "SigBlk", "SigIgn", "SigCgt"});
+  const bool has_capabilities = task.credentials == nullptr || task.credentials->has_capabilities();
+  for (const std::string_view set : {"CapInh", "CapPrm", "CapEff", "CapBnd", "CapAmb"})
+    text += has_capabilities ? copy_fields(real, {set}) : fmt::format("{}:\t{:016x}\n", set, 0);
+  text += copy_fields(real, {"NoNewPrivs"});
   return text +
          "Seccomp:\t0\nCpus_allowed:\t1\nCpus_allowed_list:\t0\nMems_allowed:\t1\nMems_allowed_list:\t0\n"
          "voluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n";
@@ -188,8 +191,8 @@ std::optional<std::string> init_content(std::string_view name) {
 
 /// The files that hold only what the node's own programs have put there.
 constexpr auto deterministic_process_files =
-    std::to_array<std::string_view>({"auxv", "children", "cmdline", "comm", "coredump_filter", "environ", "limits",
-                                     "mem", "oom_adj", "oom_score_adj", "personality"});
+    std::to_array<std::string_view>({"auxv", "children", "cmdline", "comm", "coredump_filter", "environ", "mem",
+                                     "oom_adj", "oom_score_adj", "personality"});
 
 constexpr auto filtered_process_files =
     std::to_array<std::string_view>({"fdinfo", "maps", "smaps", "smaps_rollup", "stat", "status"});
@@ -213,6 +216,8 @@ std::optional<std::string> process_file_content(const Kernel& kernel, const Thre
   if (name == "io")
     return "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0\n";
   if (name == "mounts" || name == "mountinfo") return mount_table(kernel.sandbox.places(), name == "mountinfo");
+  if (const Thread* const thread = name == "limits" ? kernel.processes.find(file.id) : nullptr)
+    return limits_file(thread->process->limits);
   if (name == "cgroup") return "0::/\n";
   if (name == "cpuset") return "/\n";
   if (file.name == "attr/current") return "unconfined\n";  // as with AppArmor; an empty label crashes `ss -p`

@@ -11,7 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include <elf.h>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/syscall.h>
@@ -107,15 +106,6 @@ Bytes reading(std::int32_t clocks) {
   return code;
 }
 
-void set_at_random(pid_t process, const Memory& memory, const std::array<std::uint64_t, 2>& bytes) {
-  const std::string text = content_of(fmt::format("/proc/{}/auxv", process));
-  Elf64_auxv_t entry{};
-  for (std::size_t offset = 0; offset + sizeof entry <= text.size(); offset += sizeof entry) {
-    std::memcpy(&entry, text.data() + offset, sizeof entry);
-    if (entry.a_type == AT_RANDOM) memory.put(entry.a_un.a_val, bytes);
-  }
-}
-
 /// Writes the two functions that read the values at `clocks`. They end at `end`.
 void write_clock_readers(const Memory& memory, std::uint64_t end, std::uint64_t counter, std::uint64_t clocks) {
   const std::uint64_t reader = end - reader_size;
@@ -146,8 +136,7 @@ void VdsoPatch::move_clocks(const Memory& memory, std::uint64_t to) {
   has_moved_clocks = true;
 }
 
-VdsoPatch prepare_image(pid_t process, const Memory& memory, const std::array<std::uint64_t, 2>& at_random) {
-  set_at_random(process, memory, at_random);
+VdsoPatch prepare_image(pid_t process, const Memory& memory) {
   Mapping vdso;
   Mapping stack;
   for (const Mapping& mapping : mappings_of(process)) {
@@ -169,6 +158,7 @@ VdsoPatch prepare_image(pid_t process, const Memory& memory, const std::array<st
     if (symbol.name == "__vdso_clock_gettime") patch(function, jump(reader - function));
     if (symbol.name == "__vdso_gettimeofday") patch(function, jump(reader_of_day - function));
     if (symbol.name == "__vdso_time") patch(function, syscall_stub(SYS_time));
+    if (symbol.name == "__vdso_clock_getres") patch(function, syscall_stub(SYS_clock_getres));
     if (symbol.name == "__vdso_getcpu") patch(function, syscall_stub(SYS_getcpu));
     if (symbol.name == "__vdso_getrandom")
       patch(function, {0x48, 0xc7, 0xc0, 0xda, 0xff, 0xff, 0xff, 0xc3});  // returns -ENOSYS

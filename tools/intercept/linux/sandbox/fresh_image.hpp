@@ -1,5 +1,5 @@
 // Removes the sources of nondeterminism that a newly loaded program can use without a system call: the clocks of the
-// vDSO, and the 16 random bytes that the kernel passes in the auxiliary vector.
+// vDSO, and the C++ library's RDRAND.
 #pragma once
 
 #include <array>
@@ -34,8 +34,7 @@ struct VdsoPatch {
 };
 
 /// For a process that is stopped at the end of execve().
-[[nodiscard]] VdsoPatch prepare_image(pid_t process, const Memory& memory,
-                                      const std::array<std::uint64_t, 2>& at_random);
+[[nodiscard]] VdsoPatch prepare_image(pid_t process, const Memory& memory);
 
 [[nodiscard]] bool is_go_program(pid_t process);
 

@@ -6,7 +6,6 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <filesystem>
 #include <utility>
 
 #include <fcntl.h>
@@ -18,7 +17,6 @@
 #include <sys/ioctl.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -29,6 +27,7 @@
 #include "tools/intercept/linux/sandbox/node_mounts.hpp"
 #include "tools/intercept/linux/sandbox/sdk_files.hpp"
 #include "tools/intercept/linux/syscalls/filter.hpp"
+#include "tools/intercept/linux/syscalls/resource_limits.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -51,25 +50,6 @@ std::string receive_line(int socket, const Command& command) {
   return line;
 }
 
-/// The same on every machine that allows as much.
-void set_limit(__rlimit_resource resource, rlim_t wanted, bool also_hard = false) {
-  rlimit limit{};
-  getrlimit(resource, &limit);
-  limit.rlim_cur = std::min(limit.rlim_max, wanted);
-  if (also_hard) limit.rlim_max = limit.rlim_cur;
-  setrlimit(resource, &limit);
-}
-
-void set_limits() {
-  set_limit(RLIMIT_AS, RLIM_INFINITY);  // the limit for a seed applies to the simulator
-  set_limit(RLIMIT_STACK, rlim_t{8} << 20U);
-  set_limit(RLIMIT_CORE, 0);
-  set_limit(RLIMIT_NOFILE, 16'384, true);
-  set_limit(RLIMIT_NPROC, 16'384, true);
-  set_limit(RLIMIT_SIGPENDING, 16'384, true);
-  set_limit(RLIMIT_MEMLOCK, rlim_t{8} << 20U, true);
-}
-
 /// Leaves a program in an image the capabilities that Docker grants by default, without CAP_MKNOD.
 void limit_container_capabilities() {
   constexpr std::array kept{CAP_AUDIT_WRITE,      CAP_CHOWN,   CAP_DAC_OVERRIDE, CAP_FOWNER, CAP_FSETID,  CAP_KILL,
@@ -88,14 +68,14 @@ void limit_container_capabilities() {
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   umask(022);
-  const SeccompFilter filter(command.container != nullptr);
+  const SeccompFilter filter;
   if (command.container) limit_container_capabilities();
   send_byte(channel, spawn_request);
   const std::string line = receive_line(channel, command);  // from here on it is traced
   const Invocation program = command.container
                                  ? Invocation(arguments_in_container(command, line), std::move(environment))
                                  : Invocation::of_shell(line, std::move(environment));
-  set_limits();
+  apply_initial_limits();
   syscall(SYS_close_range, STDERR_FILENO + 1, ~0U, 0);
   const bool is_user =
       !command.user || command.user->user == geteuid() ||
@@ -135,15 +115,6 @@ std::string enter_root(const Command& command, int namespaces, int channel) {
     report_failure_and_exit(channel, error.what());
   }
   return command.places.home.seen;
-}
-
-/// PATH ends with the directory of this program, whose length would move the addresses on a node's stack. Replaces it
-/// with a link that has the same name everywhere.
-void hide_own_directory(std::vector<std::string>& environment, const std::string& directory) {
-  constexpr const char* link = "/run/.orrery";
-  for (std::string& each : environment)
-    if (each.starts_with("PATH=") && each.ends_with(":" + directory) && symlink(directory.c_str(), link) == 0)
-      each.replace(each.size() - directory.size(), directory.size(), link);
 }
 
 void serve_requests(const Command& command, const std::string& directory, const std::vector<std::string>& environment,
@@ -186,11 +157,8 @@ std::vector<std::string> arguments_in_container(const Command& command, const st
 }
 
 void run_init(const Command& command, int namespaces, const Sandbox::Pipes& pipes, int requests, int channel) {
-  std::error_code failed;
-  const std::string own_directory = std::filesystem::read_symlink("/proc/self/exe", failed).parent_path();
   const std::string home = enter_root(command, namespaces, channel);
   std::vector<std::string> environment = command.environment;
-  if (!command.container && home == command.places.home.seen) hide_own_directory(environment, own_directory);
   if (std::ranges::none_of(environment, [](const std::string& each) { return each.starts_with("HOME="); }))
     environment.push_back("HOME=" + home);
   umask(022);

@@ -20,6 +20,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tools/base/input/host.hpp"
+
 namespace orrery::programs {
 namespace {
 
@@ -61,8 +63,8 @@ Place place_below(const Place& parent, const std::filesystem::path& name) {
 /// Creates the upper directory with the permissions of the lower. Returns false if that is not a readable directory.
 bool mirror_directory(const Place& place) {
   struct stat status {};
-  if (lstat(place.seen.c_str(), &status) != 0 || !S_ISDIR(status.st_mode) ||
-      access(place.seen.c_str(), R_OK | X_OK) != 0)
+  if (lstat(place.lower.c_str(), &status) != 0 || !S_ISDIR(status.st_mode) ||
+      access(place.lower.c_str(), R_OK | X_OK) != 0)
     return false;
   mkdir(place.kept.c_str(), 0700);
   static_cast<void>(!lchown(place.kept.c_str(), status.st_uid, status.st_gid));  // fails for an unmapped owner
@@ -70,7 +72,7 @@ bool mirror_directory(const Place& place) {
 }
 
 void mirror_subdirectories(const Place& place, int depth) {
-  for (const auto& entry : sorted_host_entries(place.seen)) {
+  for (const auto& entry : sorted_host_entries(place.lower)) {
     std::error_code failed;
     const Place below = place_below(place, entry.path().filename());
     if (entry.is_directory(failed) && mirror_directory(below) && depth > 1) mirror_subdirectories(below, depth - 1);
@@ -84,9 +86,8 @@ class LayerBuilder {
         work_(places.scratch() + "/work"),
         is_first_boot_(mkdir(work_.c_str(), 0700) == 0),
         in_user_namespace_(in_user_namespace),
-        mount_points_(host_mount_points()) {
-    std::error_code failed;
-    working_directory_ = std::filesystem::current_path(failed);
+        mount_points_(host_mount_points()),
+        working_directory_(tools::project_directory()) {
     // Where the kernel allows it, the host's other mounts simply stay hidden.
     if (!in_user_namespace)
       std::erase_if(mount_points_, [&](const std::string& point) {
@@ -113,12 +114,12 @@ class LayerBuilder {
 
   void mount_layer(const Place& place) {
     const bool has_mounts = std::ranges::any_of(
-        mount_points_, [&](const std::string& point) { return point != place.seen && is_within(point, place.seen); });
+        mount_points_, [&](const std::string& point) { return point != place.lower && is_within(point, place.lower); });
     if (has_mounts ? split(place) : mount_overlay(place)) return;
     if (is_first_boot_)
       fmt::print(stderr, "orrery: {} is read-only for the nodes: cannot mount an overlay on it: {}\n", place.seen,
                  std::strerror(errno));
-    tree_.bind(place.seen, place.seen);
+    tree_.bind(place.lower, place.seen);
   }
 
   bool mount_overlay(const Place& place) {
@@ -130,7 +131,7 @@ class LayerBuilder {
 
   bool split(const Place& place) {
     if (!tree_.bind(place.kept, place.seen, MountTree::Access::writable)) return false;
-    for (const auto& entry : sorted_host_entries(place.seen)) {
+    for (const auto& entry : sorted_host_entries(place.lower)) {
       const Place below = place_below(place, entry.path().filename());
       std::error_code failed;
       const std::filesystem::file_status status = entry.symlink_status(failed);
@@ -139,9 +140,9 @@ class LayerBuilder {
                            : is_directory(std::filesystem::symlink_status(below.kept, failed)))
           mount_layer(below);
       } else if (is_regular_file(status) && entry.file_size(failed) > copied_bytes_max) {
-        if (!is_symlink(std::filesystem::symlink_status(below.kept, failed))) tree_.bind(below.seen, below.seen);
+        if (!is_symlink(std::filesystem::symlink_status(below.kept, failed))) tree_.bind(below.lower, below.seen);
       } else if (is_first_boot_ && (is_regular_file(status) || is_symlink(status))) {
-        std::filesystem::copy(below.seen, below.kept, std::filesystem::copy_options::copy_symlinks, failed);
+        std::filesystem::copy(below.lower, below.kept, std::filesystem::copy_options::copy_symlinks, failed);
       }
     }
     return true;

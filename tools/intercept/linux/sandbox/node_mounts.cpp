@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tools/base/input/host.hpp"
 #include "tools/intercept/linux/proc/identifiers.hpp"
 #include "tools/intercept/linux/sandbox/isolation.hpp"
 #include "tools/intercept/linux/sandbox/kernel_mounts.hpp"
@@ -26,14 +27,15 @@ namespace {
 void add_host_directories(MountTree& tree, const Places& places) {
   const std::array<std::string_view, 5> own{"/dev", "/proc", "/run", "/sys", places.home.seen};
   std::error_code failed;
-  std::vector<std::filesystem::path> entries{std::filesystem::directory_iterator("/", failed), {}};
+  std::vector<std::filesystem::path> entries{std::filesystem::directory_iterator(tools::host_path("/"), failed), {}};
   std::ranges::sort(entries);
   for (const std::filesystem::path& entry : entries) {
-    if (std::ranges::find(own, entry.native()) != own.end()) continue;
+    const std::string seen = "/" / entry.filename();
+    if (std::ranges::find(own, seen) != own.end()) continue;
     if (is_symlink(entry, failed))
-      copy_symlink(entry, tree.at(entry), failed);
+      copy_symlink(entry, tree.at(seen), failed);
     else
-      tree.bind(entry, entry);
+      tree.bind(entry, seen);
   }
 }
 
@@ -52,11 +54,14 @@ void add_run(MountTree& tree) {
   add_tmpfs(tree, "/run", 0755);
   tree.add_directory("/run/lock", 01777);
   std::error_code failed;
-  for (const auto& entry : std::filesystem::directory_iterator("/run", failed)) {
+  for (const auto& entry : std::filesystem::directory_iterator(tools::host_path("/run"), failed)) {
     struct stat status {};
-    if (lstat(entry.path().c_str(), &status) != 0 || !S_ISDIR(status.st_mode) || status.st_uid == 0) continue;
-    tree.add_directory(entry.path(), status.st_mode & ALLPERMS);
-    static_cast<void>(!chown(tree.at(entry.path()).c_str(), status.st_uid, status.st_gid));
+    if (lstat(entry.path().c_str(), &status) != 0 || !S_ISDIR(status.st_mode)) continue;
+    const std::string seen = "/run" / entry.path().filename();
+    const FileOwner owner = owner_on_host(entry.path(), status);
+    if (owner.user == 0) continue;
+    tree.add_directory(seen, status.st_mode & ALLPERMS);
+    static_cast<void>(!chown(tree.at(seen).c_str(), owner.user, owner.group));
   }
 }
 
@@ -80,6 +85,7 @@ std::string mount_node_root(const Command& command, bool in_user_namespace) {
   add_run(tree);
   add_writable_layers(tree, places, in_user_namespace);
   const bool is_entered = tree.bind(places.home.kept, places.home.seen, MountTree::Access::writable) && tree.enter();
+  if (is_entered) places.fixed_paths.mount();
   return is_entered ? places.home.seen : places.home.kept;
 }
 

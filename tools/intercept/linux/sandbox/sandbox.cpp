@@ -23,6 +23,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/intercept/linux/containers/image_paths.hpp"
 #include "tools/intercept/linux/sandbox/init_process.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/linux/scheduler/tracee.hpp"
 
 namespace orrery::programs {
@@ -111,7 +112,8 @@ Sandbox::Sandbox(Command command) : command_(std::move(command)) {
   auto [to_child, channel] = open_channel();
   const int on = 1;
   setsockopt(to_child.get(), SOL_SOCKET, SO_PASSCRED, &on, sizeof on);
-  init_ = fork_sandboxed(namespaces_, command_.container ? UserIds{} : command_.user);
+  init_ = fork_sandboxed(
+      namespaces_, command_.container ? UserIds{} : command_.user.value_or(UserIds{default_user_id, default_user_id}));
   if (init_ < 0) fail_to_start();
   if (init_ == 0) run_init(command_, namespaces_, pipes_, requests.get(), channel.get());
   to_init_ = std::move(to_init);
@@ -129,6 +131,7 @@ pid_t Sandbox::fork_traced() {
     throw NotAllowed("cannot run a node as another \"user\": that needs root or unprivileged user namespaces");
   send_byte(to_init_.get(), spawn_request);
   const pid_t child = receive_child(to_child_.get());
+  note_node_root(init_);
   if (!Tracee::attach(child)) {
     const int error = errno;
     kill(child, SIGKILL);

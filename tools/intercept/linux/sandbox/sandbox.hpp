@@ -38,7 +38,7 @@ struct Command {
   std::vector<std::string> environment;  ///< the variables of sdk_files.hpp and a default HOME are added
   bool talks = false;                    ///< standard input and output carry a protocol
   Limits limits{};
-  std::optional<UserIds> user{};  ///< nothing: the user who runs Orrery
+  std::optional<UserIds> user{};  ///< nothing: see default_credentials()
   std::string host_name{};
   std::string address{};                         ///< of eth0
   std::shared_ptr<const Container> container{};  ///< null: it runs the host's programs

@@ -10,9 +10,9 @@
 #include <utility>
 
 #include <asm/prctl.h>
-#include <cpuid.h>
 #include <sys/syscall.h>
 
+#include "tools/intercept/linux/proc/processor_model.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
@@ -40,37 +40,16 @@ void restore_segv_action(Thread& thread) {
   if (handler != ignore_action) thread.tracee.block_signals(mask | signal_bit(SIGSEGV));
 }
 
-struct CpuidResult {
-  std::uint32_t eax = 0, ebx = 0, ecx = 0, edx = 0;
-};
-
-/// The host's answer, without the number of the processor and the instructions that return it or real randomness.
-CpuidResult sanitized_cpuid(std::uint32_t leaf, std::uint32_t subleaf) {
-  CpuidResult result;
-  __cpuid_count(leaf, subleaf, result.eax, result.ebx, result.ecx, result.edx);
-  if (leaf == 1) {
-    result.ebx &= 0x00ff'ffffU;  // the APIC ID
-    result.ecx &= ~std::uint32_t{bit_RDRND};
-  }
-  if (leaf == 7 && subleaf == 0) {
-    result.ebx &= ~std::uint32_t{bit_RDSEED};
-    result.ecx &= ~std::uint32_t{bit_RDPID};
-  }
-  if (leaf == 0xb || leaf == 0x1f) result.edx = 0;  // the x2APIC ID
-  if (leaf == 0x8000'001e) result = {};             // AMD's extended APIC ID
-  return result;
-}
-
 void emulate_cpuid(user_regs_struct& registers) {
   static std::map<std::pair<std::uint32_t, std::uint32_t>, CpuidResult> known;  // CPUID is slow in a virtual machine
   const std::pair asked{static_cast<std::uint32_t>(registers.rax), static_cast<std::uint32_t>(registers.rcx)};
   const auto [found, is_new] = known.try_emplace(asked);
   CpuidResult& result = found->second;
-  if (is_new) result = sanitized_cpuid(asked.first, asked.second);
-  registers.rax = result.eax;
-  registers.rbx = result.ebx;
-  registers.rcx = result.ecx;
-  registers.rdx = result.edx;
+  if (is_new) result = modeled_cpuid(asked.first, asked.second, host_cpuid(asked.first, asked.second));
+  registers.rax = result[0];
+  registers.rbx = result[1];
+  registers.rcx = result[2];
+  registers.rdx = result[3];
 }
 
 void emulate_rdtsc(const Clock& clock, TracedProcess& process, user_regs_struct& registers) {

@@ -39,6 +39,7 @@ struct Surroundings {
   std::string host_name = name;
   std::shared_ptr<DnsFaults> dns_faults = std::make_shared<DnsFaults>();
   SyscallTraps* traps = nullptr;  ///< its machine's, if it has one
+  bool logging_takes_time = true;  ///< otherwise an added log line shifts nothing
 };
 
 /// A process that has ended with a status other than 0.

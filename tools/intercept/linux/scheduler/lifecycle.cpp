@@ -16,8 +16,10 @@
 #include <sys/wait.h>
 
 #include "algorithms/process/ensure.hpp"
+#include "tools/intercept/linux/fs/input_logging.hpp"
 #include "tools/intercept/linux/fs/seen_paths.hpp"
 #include "tools/intercept/linux/io/host_limits.hpp"
+#include "tools/intercept/linux/sandbox/initial_stack.hpp"
 #include "tools/intercept/linux/scheduler/instructions.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
@@ -64,8 +66,25 @@ bool may_have_daemonized(const Kernel& kernel, const TracedProcess& main) {
          });
 }
 
+Credentials initial_credentials(const Command& command) {
+  if (command.container) return command.container->credentials;
+  return command.user ? credentials_of(command.user->user, command.user->group) : default_credentials();
+}
+
+bool is_build_tool(std::string_view program) {
+  static constexpr std::array<std::string_view, 6> names{"cargo", "cmake", "gmake", "make", "ninja", "rake"};
+  return std::ranges::find(names, program) != names.end();
+}
+
+/// These programs refuse, or ask for a password, unless root starts them.
+bool switches_users(std::string_view program) {
+  static constexpr std::array<std::string_view, 5> names{"gosu", "runuser", "setpriv", "su", "sudo"};
+  return std::ranges::find(names, program) != names.end();
+}
+
 void change_credentials_at_exec(Kernel& kernel, Thread& thread) {
   Credentials& own = thread.credentials;
+  if (own.is_default && own.is_privileged() && switches_users(name_of_thread(thread.id()))) own = credentials_of(0, 0);
   const Descriptor file(open(fmt::format("/proc/{}/exe", thread.id()).c_str(), O_PATH | O_CLOEXEC));
   const struct stat program = kernel.disk.status.seen_by_node(host_status(file.get()), kernel.clock.wall(), own);
   if ((program.st_mode & S_ISUID) != 0) own.user.effective = program.st_uid;
@@ -97,13 +116,14 @@ void start_main_process(Kernel& kernel) { kernel.main_process = adopt_process(ke
 TracedProcess& adopt_process(Kernel& kernel, pid_t id) {
   Thread& main = kernel.processes.add(id);
   main.started = kernel.clock.now;
-  if (const auto& container = kernel.sandbox.command().container) main.credentials = container->credentials;
+  main.credentials = initial_credentials(kernel.sandbox.command());
   do {  // through execve() of the shell; until then the process is a copy of the simulator
     if (main.tracee.stop() != Tracee::Stop::running) main.tracee.resume();
     main.tracee.wait_forever();
     if (main.tracee.stop() == Tracee::Stop::exiting)
       kernel.sandbox.report_failed_start(exit_code_of(kernel.processes.reap(*main.process)));
   } while (main.tracee.stop() != Tracee::Stop::executed);
+  log_interpreters(kernel.sandbox.places(), main, "/bin/sh");
   after_exec(kernel, main);
   return *main.process;
 }
@@ -139,6 +159,7 @@ Thread& add_child(Kernel& kernel, Thread& parent) {
     const TracedProcess& original = *parent.process;
     process.command = original.command;
     process.vdso = original.vdso;
+    process.limits = original.limits;
     inherit_syscall_buffer(process, parent);
     process.descriptors.inherit(original.descriptors);
     process.last_timestamp = original.last_timestamp;
@@ -204,10 +225,12 @@ void after_exec(Kernel& kernel, Thread& thread) {
   process.random_draws = 0;
   process.last_timestamp = 0;
   const std::array<std::uint64_t, 2> at_random{kernel.random_bits(process), kernel.random_bits(process)};
-  process.vdso = prepare_image(process.id, process.memory, at_random);
+  change_credentials_at_exec(kernel, thread);
+  rewrite_initial_stack(thread, at_random);
+  process.vdso = prepare_image(process.id, process.memory);
   intercept_cpuid(thread);
   process.is_go = is_go_program(process.id);
-  if (kernel.sandbox.places().image) change_credentials_at_exec(kernel, thread);
+  process.is_build_tool = is_build_tool(name_of_thread(process.id));
   kernel.timers.forget_posix_timers(process);
   after_closing_descriptors(kernel);
   release_vfork_parent(kernel, thread);

@@ -41,10 +41,28 @@ std::string content_of(const std::string& path) {
   return content;
 }
 
+namespace {
+
+std::string& chroot_directory() {
+  static std::string directory;
+  return directory;
+}
+
+}  // namespace
+
+void note_node_root(pid_t init) {
+  if (const std::string root = link_target(fmt::format("/proc/{}/root", init)); root.size() > 1)
+    chroot_directory() = root;
+}
+
 std::string link_target(const std::string& path) {
   std::array<char, PATH_MAX> text;  // NOLINT(cppcoreguidelines-init-variables): read only as far as it is filled
   const ssize_t size = readlink(path.c_str(), text.data(), text.size());
-  return size > 0 ? std::string(text.data(), static_cast<std::size_t>(size)) : std::string();
+  if (size <= 0) return {};
+  std::string target(text.data(), static_cast<std::size_t>(size));
+  const std::string& outside = chroot_directory();
+  if (outside.empty() || !path.starts_with("/proc/") || !(target + "/").starts_with(outside + "/")) return target;
+  return target == outside ? "/" : target.substr(outside.size());
 }
 
 char state_of(pid_t id) {

@@ -15,6 +15,9 @@ namespace orrery::programs {
 [[nodiscard]] std::string content_of(const std::string& path);
 /// The target of a symbolic link; empty if there is none.
 [[nodiscard]] std::string link_target(const std::string& path);
+/// If Orrery runs in a chroot, /proc reports a node's paths from the root outside it. After this call for the init
+/// process of any node, link_target() reports them as the node sees them.
+void note_node_root(pid_t init);
 
 /// As in ps(1): R running, S in interruptible sleep, t stopped by the tracer, Z zombie; X if the thread is gone.
 [[nodiscard]] char state_of(pid_t id);

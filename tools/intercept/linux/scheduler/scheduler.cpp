@@ -6,6 +6,7 @@
 #include <csignal>
 
 #include <poll.h>
+#include <sys/syscall.h>
 
 #include "algorithms/process/ensure.hpp"
 #include "tools/intercept/linux/scheduler/instructions.hpp"
@@ -32,6 +33,13 @@ bool has_ready_file(Kernel& kernel, Thread& thread) {
   return std::ranges::any_of(thread.wait.files, [&](const Wait::Watch& watch) {
     return (watch.file->events(kernel, thread) & (watch.events | POLLERR | POLLHUP)) != 0;
   });
+}
+
+bool call_takes_time(Kernel& kernel, Thread& thread) {
+  const bool is_write = thread.number() == SYS_write || thread.number() == SYS_writev;
+  if (!is_write || kernel.surroundings.logging_takes_time) return syscall_numbered(thread.number()).takes_time;
+  const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
+  return !file || !StandardStreams::is_log(*file);
 }
 
 bool is_trap_of_debugger(const Kernel& kernel, Thread& thread) {
@@ -172,7 +180,7 @@ void Scheduler::begin_call(Thread& thread, const SyscallRequest& request) {
   limit_cpuid_interception(thread);
   if (++busy_calls_ > busy_calls_max)
     charge(thread, busy_call_time);
-  else if (syscall_numbered(request.number).takes_time && ++timed_calls_ % timed_calls_per_tick == 0)
+  else if (call_takes_time(kernel_, thread) && ++timed_calls_ % timed_calls_per_tick == 0)
     charge(thread, timed_calls_time);
 }
 

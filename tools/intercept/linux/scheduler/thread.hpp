@@ -19,6 +19,7 @@
 #include "tools/intercept/linux/scheduler/go_monitor.hpp"
 #include "tools/intercept/linux/scheduler/memory.hpp"
 #include "tools/intercept/linux/scheduler/tracee.hpp"
+#include "tools/intercept/linux/syscalls/resource_limits.hpp"
 
 namespace orrery::programs {
 
@@ -90,6 +91,7 @@ struct TracedProcess {
   std::shared_ptr<SyscallBuffer> buffer{};  ///< null until its first execve()
   GoMonitor go_monitor{};
   DescriptorTable descriptors{};
+  ResourceLimits limits = initial_limits();
   Duration cpu_time{};
   std::uint64_t random_draws = 0;
   std::uint64_t last_timestamp = 0;                           ///< of RDTSC
@@ -97,6 +99,7 @@ struct TracedProcess {
   std::uint32_t files_before_libc = 0;                        ///< see sandbox/lock_counting.hpp
   std::map<std::uint64_t, Duration> call_times{};             ///< by context; see syscall_traps.hpp
   bool is_go = false;
+  bool is_build_tool = false;  ///< it sees the real times of the project's files, to know what is out of date
   bool is_dumpable = true;  ///< as prctl() reports it
   bool has_parent_death_signal = false;
   bool has_changed_root = false;
@@ -173,7 +176,7 @@ struct Thread {
   Duration started{};  ///< the node's uptime when the thread was created
   Duration cpu_time{};
   int nice = 0;
-  Credentials credentials{};        ///< only in a container image
+  Credentials credentials{};
   std::uint64_t clear_on_exit = 0;  ///< from set_tid_address()
   pid_t vfork_parent = 0;
 };

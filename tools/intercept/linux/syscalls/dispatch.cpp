@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/intercept/linux/fs/sdk_library_path.hpp"
+#include "tools/intercept/linux/fs/lookups.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/syscalls/table.hpp"
 
@@ -30,10 +30,7 @@ Answer handle_syscall(Kernel& kernel, Thread& thread) {
   const Syscall& call = syscall_numbered(thread.number());
   switch (call.treatment) {
     case Treatment::modeled:
-      if (const std::optional<Answer> answer = redirect_to_sdk_library(kernel, thread, *call.handler)) return *answer;
-      return call.handler(kernel, thread);
-    case Treatment::modeled_in_images:
-      return call.handler(kernel, thread);
+      return handle_after_lookup(kernel, thread, *call.handler);
     case Treatment::passed:
       return by_kernel();
     case Treatment::refused:

@@ -10,7 +10,7 @@ namespace orrery::programs {
 class SeccompFilter {
  public:
   /// Compiles the table of system calls.
-  explicit SeccompFilter(bool is_in_image);
+  SeccompFilter();
 
   /// Applies to this process and its descendants. Allocates nothing. Returns false and sets errno on failure.
   [[nodiscard]] bool install() const;

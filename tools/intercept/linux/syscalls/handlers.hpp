@@ -13,8 +13,8 @@ SyscallHandler sys_futex;
 // ipc_calls.cpp
 SyscallHandler sys_semop, sys_message_queue, sys_ipc_control;
 // machine_calls.cpp
-SyscallHandler sys_getrandom, sys_getcpu, sys_sched_getaffinity, sys_sysinfo, sys_uname, sys_getpriority,
-    sys_setpriority, sys_sched_rr_get_interval, sys_succeed, sys_absent;
+SyscallHandler sys_clock_getres, sys_rlimit, sys_getrandom, sys_getcpu, sys_sched_getaffinity, sys_sysinfo, sys_uname,
+    sys_getpriority, sys_setpriority, sys_sched_rr_get_interval, sys_succeed, sys_absent;
 // poll_calls.cpp
 SyscallHandler sys_poll, sys_select, sys_epoll_ctl, sys_epoll_wait;
 // process_calls.cpp

@@ -94,8 +94,18 @@ Answer sys_setpriority(Kernel& kernel, Thread& thread) {
   return returns(0);
 }
 
+/// The resolution of the coarse clocks depends on how the host's kernel was configured.
+Answer sys_clock_getres(Kernel&, Thread& thread) {
+  const bool is_coarse =
+      thread.int_argument(0) == CLOCK_REALTIME_COARSE || thread.int_argument(0) == CLOCK_MONOTONIC_COARSE;
+  const std::int64_t result = thread.execute();
+  if (result == 0)
+    thread.memory().put(thread.argument(1), to_timespec(is_coarse ? machine_model::timer_tick : Duration(1)));
+  return returns(result);
+}
+
 Answer sys_sched_rr_get_interval(Kernel&, Thread& thread) {
-  return store_result(thread, thread.argument(1), to_timespec(std::chrono::milliseconds(4)));
+  return store_result(thread, thread.argument(1), to_timespec(machine_model::timer_tick));
 }
 
 /// For requests about scheduling, which is the simulator's business.

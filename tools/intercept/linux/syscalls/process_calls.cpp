@@ -1,5 +1,6 @@
 // System calls that create, replace, end and wait for threads and processes. Most of the work follows at the ptrace
 // stops that they cause: see scheduler/lifecycle.hpp.
+#include <algorithm>
 #include <cerrno>
 
 #include <linux/sched.h>
@@ -23,6 +24,10 @@ Answer sys_clone(Kernel& kernel, Thread& thread) {
   if ((flags & CLONE_UNTRACED) != 0) return kernel.refuse(thread, "clone(CLONE_UNTRACED)", EPERM);
   if (((flags & CLONE_FILES) != 0) != ((flags & CLONE_THREAD) != 0))  // descriptors are cached by process
     return kernel.unsupported(thread, "clone(CLONE_FILES without CLONE_THREAD, or the reverse)", EINVAL);
+  const auto is_of_user = [&](const auto& each) { return each->credentials.user.real == thread.credentials.user.real; };
+  const auto threads_of_user = static_cast<rlim_t>(std::ranges::count_if(kernel.processes.threads(), is_of_user));
+  if (threads_of_user >= thread.process->limits[RLIMIT_NPROC].rlim_cur && !thread.credentials.has_capabilities())
+    return fails(EAGAIN);
   return kernel.processes.threads().size() >= kernel.sandbox.limits().threads ? fails(EAGAIN) : by_kernel();
 }
 

@@ -186,8 +186,7 @@ Answer sys_setsockopt(Kernel& kernel, Thread& thread) {
 
 Answer sys_getsockopt(Kernel& kernel, Thread& thread) {
   const SocketArgument socket(kernel, thread);
-  if (socket.host != nullptr && kernel.sandbox.places().image && thread.int_argument(1) == SOL_SOCKET &&
-      thread.int_argument(2) == SO_PEERCRED)
+  if (socket.host != nullptr && thread.int_argument(1) == SOL_SOCKET && thread.int_argument(2) == SO_PEERCRED)
     return simulated_peer_credentials(kernel, thread);
   if (socket.simulated == nullptr) return socket.otherwise();
   const std::optional<int> capacity = thread.memory().get<int>(thread.argument(4));

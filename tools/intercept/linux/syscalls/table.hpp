@@ -17,11 +17,10 @@ struct Kernel;
 using SyscallHandler = Answer(Kernel& kernel, Thread& thread);
 
 enum class Treatment : std::uint8_t {
-  unsupported,        ///< fails with ENOSYS and violates `programs.calls_known`
-  passed,             ///< the host kernel executes it, and the simulator never sees it
-  modeled,            ///< by `handler`
-  modeled_in_images,  ///< by `handler` in a node with a container image, and otherwise passed
-  refused,            ///< fails with `error`, as on a kernel without the feature or for a process without the privilege
+  unsupported,  ///< fails with ENOSYS and violates `programs.calls_known`
+  passed,       ///< the host kernel executes it, and the simulator never sees it
+  modeled,      ///< by `handler`
+  refused,      ///< fails with `error`, as on a kernel without the feature or for a process without the privilege
 };
 
 /// Restricts interception to some values of one argument. With other values the call is passed to the kernel.
