@@ -15,6 +15,7 @@ subdir('search/campaign')
 subdir('search/shrink')
 subdir('search/reports')
 subdir('search/runs')
+subdir('search/replay')
 subdir('search/why')
 subdir('search/explore')
 subdir('real/host')
@@ -58,7 +59,7 @@ libraries = {
     'sources': [scenario_sources, console_sources, input_sources, scaffold_sources]},
   'render': {'level': cool, 'args': traffic_args + diagrams_args,
     'sources': [traffic_sources, diagrams_sources, views_sources, exports_sources, html_sources]},
-  'search': {'level': cool, 'sources': [executor_sources, campaign_sources, shrink_sources]},
+  'search': {'level': cool, 'sources': [executor_sources, campaign_sources, shrink_sources, replay_sources]},
   'cli': {'level': cool, 'uses': own_systems,
     'sources': [reports_sources, runs_sources, why_sources, guest_words_sources, catalog_sources, templates_sources,
       embedded_source, commands_sources]},

@@ -26,6 +26,8 @@ EXAMPLES = {
     "fuzz": ("leader-crash --seeds 1..2 --out out", "2 seeds"),
     "merge": ("out/report.json", "2 seeds"),
     "shrink": (f"{FAILING} -o small.json; cat small.json", '"steps"'),
+    "recheck": ("small.json; echo status $?", "status 1"),
+    "pack": (f"{BINARIES} -o run.pack", "wrote run.pack"),
     "why": (f"{FAILING} -o why.html; cat why.html", "decisive event"),
     "list": ("systems", "raft-lab"),
     "describe": ("raft", "election_timeout"),

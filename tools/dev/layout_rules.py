@@ -73,7 +73,7 @@ COMPONENTS = {
                         ("traffic", "diagrams", "diagrams/sequence", "diagrams/requests", "diagrams/storyboard",
                          "diagrams/views", "exports", "html")),
     "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render"),
-                        ("executor", "campaign", "shrink", "reports", "runs", "why", "explore")),
+                        ("executor", "campaign", "shrink", "reports", "runs", "replay", "why", "explore")),
     "sdk": Component("the installed library", ()),
     "cli": Component("the command line", ("base", "render", "search", "sdk"), ("templates", "commands")),
     "check": Component("recorded histories", ("base", "render"), ("checkers", "", "commands")),

@@ -75,6 +75,7 @@ program_tools_sources = files(
   'images/image.cpp',
   'images/limits.cpp',
   'images/manifests.cpp',
+  'images/pack.cpp',
   'images/references.cpp',
   'images/sha256.cpp',
   'images/sources.cpp',

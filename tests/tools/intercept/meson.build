@@ -7,6 +7,7 @@ if has_programs
     'maelstrom_test.cpp',
     'programs_test.cpp',
     'protocols_test.cpp',
+    'replay_models_test.cpp',
     'sdk_channels_test.cpp',
     'servers_test.cpp',
     'tcp_test.cpp',

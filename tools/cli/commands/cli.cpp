@@ -53,6 +53,7 @@ std::map<std::string, Action> declare_commands(Program& program, const std::vect
       {"Everyday commands", "run", add_run},
       {"Everyday commands", "fuzz", add_fuzz},
       {"Everyday commands", "shrink", add_shrink},
+      {"Everyday commands", "recheck", add_recheck},
       {"Everyday commands", "why", add_why},
       {"Everyday commands", "draw", add_draw},
       {"Everyday commands", "new", add_new},
@@ -62,6 +63,7 @@ std::map<std::string, Action> declare_commands(Program& program, const std::vect
       {"Debugging commands", "show", add_show},
       {"Debugging commands", "shell", add_shell, runs_programs},
       {"Debugging commands", "debug", add_debug, runs_programs},
+      {"Debugging commands", "pack", add_pack, runs_programs},
       {"Debugging commands", "diff", add_diff},
       {"Further testing commands", "explore", add_explore},
       {"Further testing commands", "check", add_check},
@@ -99,7 +101,8 @@ int run_parsed(std::vector<std::string> words, Console& console) {
                   program_name() == "orrery" ? "Orrery" : program_name() + ", a testbed built with Orrery"),
       fmt::format(
           "Exit status: 0 everything was as expected, 1 a failure was found, 2 invalid input or nothing selected,\n3 "
-          "an internal error in {} or nondeterminism, 4 undecided (check, explore, maelstrom), 130 interrupted.",
+          "an internal error in {} or nondeterminism, 4 undecided (check, explore, maelstrom, recheck), 130 "
+          "interrupted.",
           program_name()),
       "  orrery run scenarios/raft/leader-crash.json\n"
       "  orrery describe raft");

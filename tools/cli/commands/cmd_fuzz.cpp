@@ -74,11 +74,7 @@ struct Prepared {
 
 campaign::CampaignLimits campaign_limits(const FuzzOptions& options) {
   campaign::CampaignLimits limits;
-  limits.workers.workers = jobs_of(options.jobs);
-  limits.workers.time = seed_time_of(options);
-  limits.workers.allows_slow_runs = options.seed_time.empty();
-  limits.workers.memory = options.seed_memory.value_or(4'096) << 20U;
-  limits.workers.interrupted = InterruptWatch::interrupted;
+  limits.workers = worker_limits(options);
   limits.strategy = strategy_of(options.strategy);
   limits.seed.events = options.seed_events.value_or(limits.seed.events);
   if (!options.time.empty()) limits.time = positive_time("--time", options.time);
@@ -209,6 +205,15 @@ void check_summary(const FuzzOptions& given, FuzzOptions& options, Console& cons
   }
 }
 
+void note_unvaried_scenarios(const Prepared& prepared, Console& console) {
+  if (prepared.limits.strategy.kind != sim::StrategyKind::random || prepared.seeds.size() == 1U) return;
+  for (const scenario::Scenario& each : prepared.scenarios)
+    if (each.plan.quiet)
+      console.err << fmt::format(
+          "note: {} has \"luck\": \"quiet\", so every seed gives the same run; `{} recheck` varies a saved failure\n",
+          label_of(each.plan), program_name());
+}
+
 Prepared prepare(const FuzzOptions& given, Console& console) {
   Prepared prepared;
   prepared.options = given;
@@ -225,6 +230,7 @@ Prepared prepare(const FuzzOptions& given, Console& console) {
     prepared.limits.is_known = [&known = *prepared.known](const campaign::Failure& each) { return known.has(each); };
   prepared.scenarios = load_all(options.selection, console);
   check_strategy(prepared.limits.strategy, prepared.scenarios);
+  note_unvaried_scenarios(prepared, console);
   if (options.explore) look_from_rare_moments(*options.explore, prepared.scenarios, prepared.limits);
   prepared.head = {build_name(),
                    options.selection.targets,
@@ -336,7 +342,7 @@ void write_failures(const Prepared& prepared, campaign::Report& report, Console&
     so_far.interrupted = true;
     write_whole(fs::path(options.out) / campaign::report_name, campaign::text_of(so_far));
   };
-  FailureFiles files{prepared.scenarios, prepared.limits, options.out, std::nullopt};
+  FailureFiles files{prepared.scenarios, prepared.limits, options.out, std::nullopt, options.selection.overrides};
   if (!options.no_shrink.value_or(false)) files.shrink_time = shrink_time_of(options);
   if (!report.groups.empty()) write_report();
   files.write(report, reusable_report(prepared), write_report, console);

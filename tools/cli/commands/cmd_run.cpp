@@ -21,6 +21,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/input/host.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/cli/commands/command.hpp"
@@ -28,6 +29,8 @@
 #include "tools/search/campaign/campaign.hpp"
 #include "tools/search/campaign/junit.hpp"
 #include "tools/search/executor/executor.hpp"
+#include "tools/search/replay/replay_note.hpp"
+#include "tools/search/replay/run_record.hpp"
 #include "tools/search/reports/report_text.hpp"
 #include "tools/search/reports/story_output.hpp"
 #include "tools/search/runs/drawing.hpp"
@@ -128,14 +131,13 @@ struct RunSinks {
   const std::vector<std::unique_ptr<Output>>& aids;
 };
 
-/// Makes all runs of a scenario, or as many as finish before an interrupt. Returns nothing if none did. `story` may be
-/// null.
+/// Makes all runs of a scenario, or as many as finish before an interrupt. Returns nothing if none did.
 std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, const scenario::Scenario& scenario,
-                                   Progress& progress, const RunSinks& sinks, StoryOutput* story) {
+                                   Progress& progress, const RunSinks& sinks, const Outputs& more) {
   const sim::Plan& plan = scenario.plan;
   const RunSpec spec = spec_from(options, plan);
   BatchOptions batch{sinks.files.outputs_for(scenario), options.verify, options.stop_at_first};
-  if (story != nullptr) batch.outputs.push_back(story);
+  batch.outputs.insert(batch.outputs.end(), more.begin(), more.end());
   for (const std::unique_ptr<Output>& aid : sinks.aids) batch.outputs.push_back(aid.get());
   std::optional<StopAt> stop;
   if (options.stop_at) batch.outputs.push_back(&stop.emplace(*options.stop_at));
@@ -209,6 +211,12 @@ void add_run_summary(const Console& console, const RunOptions& options, const si
   reported.draw = fmt::format("{}{} --diagram run.svg", shell_word(console.program), command);
 }
 
+void report_replay(Console& console, const RunOptions& options, const ReplayNote& note, Reported& reported) {
+  reported.replay = note.json();
+  if (!options.json && (console.verbosity >= 0 || note.kind == ReplayNote::Kind::passes))
+    console.out << note.text(reported.result.plan->file);
+}
+
 std::vector<Reported> run_all(Console& console, const RunOptions& options,
                               const std::vector<scenario::Scenario>& scenarios, const RunSinks& sinks) {
   std::vector<Reported> results;
@@ -216,9 +224,13 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
   for (const scenario::Scenario& each : scenarios) {
     const bool has_story = !options.json && scenarios.size() == 1 && each.plan.runs == 1 && console.verbosity >= 0;
     const bool story_at_once = has_story && !sim::backend_of(*each.system).reruns_are_cheap();
+    const SavedOrigin origin = each.plan.runs == 1 && options.until.empty() ? read_origin(each) : SavedOrigin();
     StoryOutput story;
-    std::optional<PlanResult> result =
-        run_plan(console, options, each, progress, sinks, story_at_once ? &story : nullptr);
+    RunRecord record(RunRecord::Inputs::skipped);
+    Outputs outputs;
+    if (story_at_once) outputs.push_back(&story);
+    if (!origin.digest.empty()) outputs.push_back(&record);
+    std::optional<PlanResult> result = run_plan(console, options, each, progress, sinks, outputs);
     if (!result) break;
     RunSpec telling = spec_from(options, each.plan);
     telling.seed = result->telling_seed;
@@ -226,6 +238,11 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
     progress.clear();
     if (has_story) add_run_summary(console, options, each.plan, story, results.back());
     if (!options.json) write_result(console, results.back());
+    const bool has_stopped_failing =
+        results.back().result.outcome == sim::RunOutcome::pass && !origin.build.empty() && !is_pack(each.file);
+    if (!origin.digest.empty() || has_stopped_failing)
+      report_replay(console, options, compare_replay(origin, results.back().result, record.checkpoints()),
+                    results.back());
     if (InterruptWatch::interrupted() || (options.stop_at_first && !results.back().result.as_expected)) break;
   }
   return results;

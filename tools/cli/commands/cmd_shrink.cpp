@@ -16,6 +16,7 @@
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/search/campaign/report.hpp"
+#include "tools/search/replay/run_record.hpp"
 #include "tools/search/reports/report_json.hpp"
 #include "tools/search/shrink/failing_seed.hpp"
 #include "tools/search/shrink/progress_line.hpp"
@@ -142,7 +143,8 @@ int shrink_command(Console& console, const ShrinkOptions& options) {
   std::string path;
   if (shrunk.outcome == Shrunk::Outcome::shrunk) {
     path = options.output.empty() ? default_output(scenario.plan, shrunk, seed) : options.output;
-    write_whole(path, shrunk.text);
+    request.source.overrides = options.selection.overrides;
+    save_failure(path, shrunk.text, scenario, original_of(scenario, request, {}));
   }
   if (options.json)
     console.out << report_of(shrunk, path, seed, wall_ns).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';

@@ -27,6 +27,8 @@ class Output;
 [[nodiscard]] std::unique_ptr<Output> terminal_output(NodeId node, bool is_json);
 /// `run --keep-files`. Throws BadInput unless the directory is new or empty.
 [[nodiscard]] std::unique_ptr<Output> kept_files_output(const std::string& directory);
+/// See Console::open_pack. Throws BadInput.
+[[nodiscard]] std::string open_pack(const std::string& file);
 /// `new --programs`: creates `folder` with a project that tests the servers. Returns the exit status.
 [[nodiscard]] int new_servers(Console& console, const std::string& name, const std::string& folder,
                               const ProgramArguments& servers);

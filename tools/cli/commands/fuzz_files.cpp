@@ -22,6 +22,7 @@
 #include "tools/render/html/web_page.hpp"
 #include "tools/search/campaign/earlier.hpp"
 #include "tools/search/executor/run_here.hpp"
+#include "tools/search/replay/run_record.hpp"
 #include "tools/search/reports/fuzz_summary.hpp"
 #include "tools/search/reports/program_log.hpp"
 #include "tools/search/runs/reproduction.hpp"
@@ -56,6 +57,16 @@ const campaign::Group* reusable_earlier_group(const campaign::Report* before, co
   return &was;
 }
 
+FailureRate rate_in_own_scenario(const campaign::Report& report, const campaign::Group& group) {
+  const auto failed = std::ranges::count_if(report.failures, [&](const campaign::FailedSeed& each) {
+    return each.group == group.id && each.scenario == group.scenario;
+  });
+  const campaign::ScenarioTally& tally = report.scenarios[group.scenario];
+  const auto claim = tally.claims.find(group.failure.claim);
+  return {static_cast<std::uint64_t>(failed), tally.seeds,
+          claim != tally.claims.end() && claim->second.judged > claim->second.violated};
+}
+
 }  // namespace
 
 std::optional<JobResult> outside(const WorkerLimits& limits, milliseconds patience,
@@ -88,12 +99,16 @@ void FailureFiles::write(campaign::Report& report, const campaign::Report* befor
   for (const auto& [id, group] : report.groups)
     if (reusable_earlier_group(before, group, folder) == nullptr) report_at_once(report, group, console);
   for (auto& [id, group] : report.groups) {
+    const OriginalScenario original =
+        original_of(scenarios[group.scenario],
+                    {.source = {.overrides = overrides}, .seed = group.seed, .strategy = limits.strategy},
+                    group.found.empty() ? rate_in_own_scenario(report, group) : FailureRate());
     if (const campaign::Group* was = reusable_earlier_group(before, group, folder))
       group.reproduction = was->reproduction;
     else if (group.found.empty())
-      write_group(group, web.has_value(), console);
+      write_group(group, original, web.has_value(), console);
     else
-      write_found(group, web.has_value(), console);
+      write_found(group, original, web.has_value(), console);
     written();
   }
   if (InterruptWatch::interrupted()) campaign::remove_unfinished_files(folder);  // left by killed processes
@@ -118,7 +133,8 @@ void FailureFiles::report_at_once(const campaign::Report& report, campaign::Grou
   if (console.verbosity >= 0) console.err << group_summary(report, group, folder.string()) << std::flush;
 }
 
-void FailureFiles::write_group(campaign::Group& group, bool has_web_page, Console& console) const {
+void FailureFiles::write_group(campaign::Group& group, const OriginalScenario& original, bool has_web_page,
+                               Console& console) const {
   group.reproduction = {};
   group.reproduction.file = group.id + ".json";
   if (group.failure.claim == campaign::nondeterminism) {
@@ -131,7 +147,7 @@ void FailureFiles::write_group(campaign::Group& group, bool has_web_page, Consol
     shrunk = minimized_text(group, console);
   }
   const std::string text = shrunk ? *shrunk : pinned_scenario(scenarios[group.scenario], group);
-  write_whole(folder / group.reproduction.file, text);
+  save_failure(folder / group.reproduction.file, text, scenarios[group.scenario], original);
   if (const auto picks = shrunk ? std::nullopt : picks_of_group(scenarios[group.scenario], group)) {
     group.reproduction.picks = group.id + ".picks.json";
     write_whole(folder / group.reproduction.picks, *picks);
@@ -145,12 +161,13 @@ void FailureFiles::write_group(campaign::Group& group, bool has_web_page, Consol
 }
 
 /// Treats a counterexample from model checking as an ordinary failure of the scenario that the search wrote.
-void FailureFiles::write_found(campaign::Group& group, bool has_web_page, Console& console) const {
+void FailureFiles::write_found(campaign::Group& group, const OriginalScenario& original, bool has_web_page,
+                               Console& console) const {
   const std::vector<scenario::Scenario> found{campaign::failing_scenario(scenarios[group.scenario], group.found)};
   campaign::Group ordinary = group;
   ordinary.scenario = 0;
   ordinary.found.clear();
-  FailureFiles{found, limits, folder, shrink_time}.write_group(ordinary, has_web_page, console);
+  FailureFiles{found, limits, folder, shrink_time}.write_group(ordinary, original, has_web_page, console);
   group.reproduction = ordinary.reproduction;
 }
 

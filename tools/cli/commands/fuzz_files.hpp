@@ -14,6 +14,7 @@
 #include "tools/search/campaign/campaign.hpp"
 #include "tools/search/campaign/report.hpp"
 #include "tools/search/executor/worker_pool.hpp"
+#include "tools/search/replay/origin.hpp"
 
 namespace orrery::tools {
 
@@ -30,6 +31,7 @@ struct FailureFiles {
   const campaign::CampaignLimits& limits;
   std::filesystem::path folder;
   std::optional<std::chrono::milliseconds> shrink_time;  ///< per failure; nothing: do not minimize
+  Overrides overrides{};
 
   /// Writes each group's files, records them in the report, and then calls `written`. `before` is the earlier report of
   /// a resumed campaign, or null; its files are reused.
@@ -38,8 +40,8 @@ struct FailureFiles {
 
  private:
   void report_at_once(const campaign::Report& report, campaign::Group group, Console& console) const;
-  void write_group(campaign::Group& group, bool has_web_page, Console& console) const;
-  void write_found(campaign::Group& group, bool has_web_page, Console& console) const;
+  void write_group(campaign::Group& group, const OriginalScenario& original, bool has_web_page, Console& console) const;
+  void write_found(campaign::Group& group, const OriginalScenario& original, bool has_web_page, Console& console) const;
   [[nodiscard]] std::optional<std::string> minimized_text(campaign::Group& group, Console& console) const;
   void draw(const std::string& text, campaign::Group& group, Console& console) const;
   void keep_log(const std::string& text, campaign::Group& group, Console& console) const;

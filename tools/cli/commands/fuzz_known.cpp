@@ -1,4 +1,4 @@
-// A saved failure is rerun at most once, when a new failure first matches its signature.
+// A saved failure is rechecked at most once, when a new failure first matches its signature.
 #include "tools/cli/commands/fuzz_known.hpp"
 
 #include <algorithm>
@@ -16,9 +16,24 @@
 #include "tools/base/input/plain_text.hpp"
 #include "tools/cli/commands/fuzz_files.hpp"
 #include "tools/search/campaign/trail.hpp"
-#include "tools/search/runs/reproduction.hpp"
+#include "tools/search/replay/recheck.hpp"
 
 namespace orrery::tools {
+namespace {
+
+/// A file that cannot be loaded, such as one of another system, stays known by its name.
+bool is_fixed(const std::string& file, const WorkerLimits& workers, Console& console) try {
+  return std::ranges::all_of(load_target({file, {}}, {}, console), [&](const scenario::Scenario& saved) {
+    return recheck(saved, {.workers = workers, .time = std::chrono::minutes(1)}, console).verdict ==
+           Recheck::Verdict::gone;
+  });
+} catch (const scenario::BadScenario&) {
+  return false;
+} catch (const BadInput&) {
+  return false;
+}
+
+}  // namespace
 
 /// The scenarios under the directory, sorted by name, skipping hidden directories. A file that is not valid JSON is
 /// matched only by its name.
@@ -61,15 +76,16 @@ bool KnownFailures::has(const campaign::Failure& failure) {
 
 bool KnownFailures::saved_failure_reproduces(const std::string& file) {
   if (const auto known = tried_.find(file); known != tried_.end()) return known->second;
-  const auto answer = outside(limits_, std::chrono::milliseconds(0), [&]() -> std::string {
-    return is_mended(file, known_systems(console_)) ? "mended" : "";
-  });
-  const bool mended = answer && answer->text == "mended";
-  if (mended)
+  WorkerLimits supervisor = limits_;
+  supervisor.set_total_time(std::chrono::nanoseconds(0));
+  const auto answer = outside(supervisor, std::chrono::milliseconds(0),
+                              [&] { return is_fixed(file, limits_, console_) ? "fixed" : ""; });
+  const bool is_gone = answer && answer->text == "fixed";
+  if (is_gone)
     console_.err << fmt::format(
         "{}: {} no longer fails and can be removed; failures with the same signature count as new\n", program_name(),
         file);
-  return tried_[file] = !mended;
+  return tried_[file] = !is_gone;
 }
 
 void KnownFailures::mark(campaign::Report& report) {

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/base/console/interrupt.hpp"
 #include "tools/search/executor/run_spec.hpp"
 
 namespace orrery::tools {
@@ -145,6 +146,16 @@ void take_over(FuzzOptions& options, const campaign::JournalHead& head, std::chr
     options.time = fmt::format("{}ms", (spent + positive_time("--time", options.time)).count());
   for_limits(options, taking_from(head.limits));
   for_settings(options, taking_from(head.settings));
+}
+
+WorkerLimits worker_limits(const FuzzOptions& options) {
+  WorkerLimits limits;
+  limits.workers = jobs_of(options.jobs);
+  limits.time = seed_time_of(options);
+  limits.allows_slow_runs = options.seed_time.empty();
+  limits.memory = options.seed_memory.value_or(4'096) << 20U;
+  limits.interrupted = InterruptWatch::interrupted;
+  return limits;
 }
 
 }  // namespace orrery::tools

@@ -12,6 +12,7 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/search/campaign/journal.hpp"
+#include "tools/search/executor/worker_pool.hpp"
 
 namespace orrery::tools {
 
@@ -52,5 +53,8 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into);
 
 /// Fills unset `options` from the resumed campaign, which has run for `spent` so far. A new --time counts from now.
 void take_over(FuzzOptions& options, const campaign::JournalHead& head, std::chrono::milliseconds spent);
+
+/// For the processes that run the seeds. Throws BadInput.
+[[nodiscard]] WorkerLimits worker_limits(const FuzzOptions& options);
 
 }  // namespace orrery::tools

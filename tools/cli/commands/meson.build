@@ -11,6 +11,7 @@ commands_sources = files(
   'cmd_mutants.cpp',
   'cmd_new.cpp',
   'cmd_play.cpp',
+  'cmd_recheck.cpp',
   'cmd_run.cpp',
   'cmd_schema.cpp',
   'cmd_show.cpp',

@@ -102,6 +102,11 @@ Action stand_in_command(Program& program, const char* component, const char* nam
   return stand_in_command(program, "programs", "maelstrom",
                           "run a Maelstrom test in virtual time, with Maelstrom's protocol and flags");
 }
+[[gnu::weak]] Action add_pack(Program& program) {
+  return stand_in_command(
+      program, "programs", "pack",
+      "write a saved failure and the programs that it runs to one archive, which replays on another machine");
+}
 [[gnu::weak]] Action add_serve(Program& program) {
   return stand_in_command(program, "store", "serve",
                           "run one node outside the simulator, with real sockets and files; connect with redis-cli");
@@ -126,6 +131,7 @@ Action stand_in_command(Program& program, const char* component, const char* nam
 [[gnu::weak]] std::unique_ptr<Output> history_output(const LineSink&) { throw NotBuilt({"histories"}); }
 [[gnu::weak]] std::unique_ptr<Output> terminal_output(NodeId, bool) { throw NotBuilt({"programs"}); }
 [[gnu::weak]] std::unique_ptr<Output> kept_files_output(const std::string&) { throw NotBuilt({"programs"}); }
+[[gnu::weak]] std::string open_pack(const std::string&) { throw NotBuilt({"programs"}); }
 [[gnu::weak]] int new_servers(Console&, const std::string&, const std::string&, const ProgramArguments&) {
   throw NotBuilt({"programs"});
 }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
+#include "tools/base/input/run_inputs.hpp"
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/search/executor/executor.hpp"
 
@@ -36,6 +37,7 @@ class KeptFilesOutput final : public Output {
         !(std::filesystem::is_directory(directory) && std::filesystem::is_empty(directory)))
       throw BadInput(fmt::format("--keep-files {}: expected a new or empty directory", directory));
     std::filesystem::create_directories(directory);
+    note_own_output(directory);
   }
   [[nodiscard]] sim::Observer& start(const sim::Plan&, Sender) override { return session_; }
   void receive(std::string_view) override {}

@@ -106,6 +106,30 @@ FileEntry entry_in_header(archive_entry* header) {
   return entry;
 }
 
+using TarHeader = std::unique_ptr<archive_entry, void (*)(archive_entry*)>;
+
+TarHeader header_for(const FileEntry& entry) {
+  TarHeader header(archive_entry_new(), archive_entry_free);
+  if (!header) throw std::bad_alloc();
+  mode_t type = entry.kind == FileEntry::Kind::directory ? S_IFDIR : S_IFREG;
+  if (entry.kind == FileEntry::Kind::symbolic_link) {
+    type = S_IFLNK;
+    archive_entry_copy_symlink(header.get(), entry.target.c_str());
+  }
+  archive_entry_copy_pathname(header.get(), entry.path.c_str());
+  archive_entry_set_mode(header.get(), type | entry.owner.permissions);
+  archive_entry_set_uid(header.get(), entry.owner.user);
+  archive_entry_set_gid(header.get(), entry.owner.group);
+  archive_entry_set_mtime(header.get(), entry.modified, 0);
+  archive_entry_set_size(header.get(), static_cast<la_int64_t>(entry.size));
+  return header;
+}
+
+la_ssize_t append_to_string(archive* /*handle*/, void* text, const void* bytes, std::size_t size) {
+  static_cast<std::string*>(text)->append(static_cast<const char*>(bytes), size);
+  return static_cast<la_ssize_t>(size);
+}
+
 }  // namespace
 
 bool has_libarchive() { return true; }
@@ -145,6 +169,31 @@ void list_tar(int descriptor, const std::function<void(const FileEntry&, std::ui
                                         tools::visible(entry.path)));
     visit(entry, static_cast<std::uint64_t>(archive_filter_bytes(reader.get(), 0)));
   }
+}
+
+void write_tar(const std::function<void(std::string_view)>& output,
+               const std::function<void(const AddTarMember&)>& fill) {
+  std::string compressed;
+  const std::unique_ptr<archive, int (*)(archive*)> writer(archive_write_new(), archive_write_free);
+  if (!writer) throw std::bad_alloc();
+  const auto finish_step = [&](la_ssize_t status) {
+    const char* const reason = archive_error_string(writer.get());
+    if (status < ARCHIVE_WARN)
+      throw tools::BadInput(fmt::format("cannot write an archive: {}", reason == nullptr ? "unknown error" : reason));
+    output(std::exchange(compressed, {}));
+  };
+  finish_step(archive_write_set_format_gnutar(writer.get()));
+  finish_step(archive_write_add_filter_gzip(writer.get()));
+  finish_step(archive_write_set_options(writer.get(), "gzip:!timestamp,gzip:compression-level=3"));
+  finish_step(archive_write_set_bytes_in_last_block(writer.get(), 1));
+  finish_step(archive_write_open(writer.get(), &compressed, nullptr, append_to_string, nullptr));
+  fill([&](const FileEntry& entry, const ByteStream& contents) {
+    finish_step(archive_write_header(writer.get(), header_for(entry).get()));
+    if (entry.size == 0) return;
+    for (std::string_view chunk = contents(); !chunk.empty(); chunk = contents())
+      finish_step(archive_write_data(writer.get(), chunk.data(), chunk.size()));
+  });
+  finish_step(archive_write_close(writer.get()));
 }
 
 }  // namespace orrery::programs::image_store

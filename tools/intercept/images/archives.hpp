@@ -1,5 +1,5 @@
-// Decompresses streams and parses tar archives. Nothing here writes a file. All functions throw BadInput for damaged
-// input, and in a build without libarchive.
+// Decompresses streams and parses and builds tar archives. Nothing here writes a file. All functions throw BadInput for
+// damaged input, and in a build without libarchive.
 #pragma once
 
 #include <cstdint>
@@ -37,5 +37,11 @@ void read_tar(const ByteStream& archive,
 
 /// Visits the members of an uncompressed archive with the offsets of their contents, which it does not read.
 void list_tar(int descriptor, const std::function<void(const FileEntry&, std::uint64_t offset)>& visit);
+
+/// Adds a member. `contents` is read only for a regular file, and must have its size.
+using AddTarMember = std::function<void(const FileEntry&, const ByteStream& contents)>;
+/// Passes `output` the bytes of a gzip-compressed archive with the members that `fill` adds.
+void write_tar(const std::function<void(std::string_view)>& output,
+               const std::function<void(const AddTarMember&)>& fill);
 
 }  // namespace orrery::programs::image_store

@@ -17,6 +17,7 @@
 #include "tools/base/input/fetched_servers.hpp"
 #include "tools/intercept/images/directories.hpp"
 #include "tools/intercept/images/fetch.hpp"
+#include "tools/intercept/images/pack.hpp"
 #include "tools/intercept/images/sources.hpp"
 #include "tools/intercept/images/unpack.hpp"
 
@@ -88,6 +89,7 @@ ContainerImage load_source(const std::string& source) {
 }  // namespace image_store
 
 std::shared_ptr<const ContainerImage> load_image(const std::string& source) {
+  if (image_store::packed_images().contains(source)) return image_store::packed_images().at(source);
   static std::mutex mutex;
   static std::map<std::pair<std::string, std::string>, std::shared_ptr<const ContainerImage>> loaded;
   const std::lock_guard lock(mutex);

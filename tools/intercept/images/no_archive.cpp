@@ -17,4 +17,9 @@ void list_tar(int /*descriptor*/, const std::function<void(const FileEntry&, std
   throw tools::BadInput(without_libarchive);
 }
 
+void write_tar(const std::function<void(std::string_view)>& /*output*/,
+               const std::function<void(const AddTarMember&)>& /*fill*/) {
+  throw tools::BadInput(without_libarchive);
+}
+
 }  // namespace orrery::programs::image_store

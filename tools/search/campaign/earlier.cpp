@@ -9,6 +9,7 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/input/run_inputs.hpp"
 #include "tools/base/input/shipped.hpp"
 #include "tools/search/campaign/report_json.hpp"
 
@@ -89,8 +90,10 @@ std::optional<std::uint64_t> seeds_asked(const JournalHead& head) {
 std::set<std::string> files_of(const Report& report) {
   std::set<std::string> names;
   for (const auto& [id, group] : report.groups)
-    for (const std::string& name : {group.reproduction.file, group.reproduction.diagram, group.reproduction.picks,
-                                    group.reproduction.page, group.reproduction.log})
+    for (const std::string& name :
+         {group.reproduction.file, group.reproduction.diagram, group.reproduction.picks, group.reproduction.page,
+          group.reproduction.log,
+          group.reproduction.file.empty() ? "" : tools::manifest_path(group.reproduction.file).string()})
       if (!name.empty() && fs::path(name).filename() == name) names.insert(name);
   return names;
 }

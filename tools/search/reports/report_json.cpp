@@ -135,6 +135,7 @@ Json result_json(const Reported& reported) {
                    {"steps", result.pct->steps},
                    {"depth", result.pct->depth},
                    {"bound", result.pct->bound}};
+  if (!reported.replay.is_null()) json["replay"] = reported.replay;
   json["reproduce"] = reported.reproduce;
   json["timing"] = {{"wall_ns", result.wall_ns}, {"events_per_s", static_cast<std::uint64_t>(rate)}};
   return json;

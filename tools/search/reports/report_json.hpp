@@ -20,6 +20,7 @@ struct Reported {
   std::string draw{};                   ///< the command that draws it; empty: it is no single run
   std::vector<RunStory::Line> story{};  ///< likewise, for people
   bool idle_mutants = false;            ///< mutants are on, and the run is the one without them
+  Json replay{};                        ///< how the run compares with that of a saved failure; null: it is no replay
 };
 
 /// `interrupted`: the results are of what was done until then.

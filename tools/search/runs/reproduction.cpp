@@ -9,7 +9,6 @@
 
 #include "sim/plan/backend.hpp"
 #include "sim/run/run.hpp"
-#include "sim/scenario/error.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
@@ -18,7 +17,6 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/picks_file.hpp"
-#include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/program_versions.hpp"
 #include "tools/render/diagrams/view.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
@@ -43,7 +41,8 @@ void set_member(JsonValue& object, const std::string& key, const trace::Json& js
 }
 
 trace::Json origin_of(const scenario::Scenario& scenario, const campaign::Group& group) {
-  return {{"campaign", label_of(scenario.plan)},
+  return {{"format", scenario::origin_format},
+          {"campaign", label_of(scenario.plan)},
           {"seed", group.seed},
           {"group", group.id},
           {"claim", group.failure.claim},
@@ -121,24 +120,6 @@ std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, c
     group.reproduction.shrinking +=
         "; it also fails with its seeded bugs (mutants) turned off: " + shrunk.without_mutants;
   return shrunk.text;
-}
-
-bool is_mended(const std::string& file, std::span<const System* const> systems) {
-  sim::RunLimits limits;
-  limits.events = 1'000'000;
-  limits.interrupted = InterruptWatch::interrupted;
-  try {
-    const std::vector<scenario::Scenario> kept =
-        scenario::load_scenarios(file, read_plain(file).text, systems, extended_file);
-    return std::all_of(kept.begin(), kept.end(), [&](const scenario::Scenario& each) {
-      return each.plan.steps_only && each.plan.expect.kind == sim::Expectation::Kind::violates &&
-             run_here(each.plan, spec_of(each.plan, each.plan.seed, limits)).result.outcome == sim::RunOutcome::pass;
-    });
-  } catch (const scenario::BadScenario&) {  // from another system or an older build: match by name only
-    return false;
-  } catch (const OptionError&) {
-    return false;
-  }
 }
 
 bool draw_reproduction(const std::string& text, std::span<const System* const> systems, const sim::Strategy& strategy,

@@ -31,10 +31,6 @@ namespace orrery::tools {
                                                          std::chrono::nanoseconds time_limit,
                                                          const std::function<void(std::string_view)>& progress);
 
-/// Whether the bug behind a saved scenario is fixed: its steps should cause the violation with any seed, but no longer
-/// do. False for scenarios that depend on their seed, since another build may make different random choices.
-[[nodiscard]] bool is_mended(const std::string& file, std::span<const System* const> systems);
-
 /// Draws the scenario's run or, unless that is tiny, the causal past of its violation. A run that crashes its process
 /// or hangs is not repeated here; then this writes nothing and returns false.
 bool draw_reproduction(const std::string& text, std::span<const System* const> systems, const sim::Strategy& strategy,

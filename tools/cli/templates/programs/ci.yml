@@ -31,6 +31,10 @@ jobs:
         env:
           PACKAGE: ${{ vars.ORRERY_PACKAGE }}
         working-directory: @WHERE@
+      - name: Check that the saved failures in regressions/ stay fixed
+        run: |
+          [ ! -d @FOLDER@/regressions ] || orrery recheck @FOLDER@/regressions --out orrery-out
+        working-directory: @WHERE@
       - name: Fuzz
         run: |
           orrery fuzz @FOLDER@/scenario.json --seeds "$SEEDS" --out orrery-out

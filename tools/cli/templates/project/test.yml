@@ -30,3 +30,6 @@ jobs:
       - uses: actions/checkout@v7
       - run: meson setup build
       - run: meson test -C build --print-errorlogs
+      - name: Check that the saved failures in regressions/ stay fixed
+        run: |
+          [ ! -d regressions ] || build/echo recheck regressions

@@ -1,0 +1,13 @@
+// Guesses whether a file holds a secret, for the warnings of `orrery pack`. It can miss one.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+namespace orrery::tools {
+
+/// Why it looks like one, such as "it contains a private key"; empty if it does not. `text`: its beginning.
+[[nodiscard]] std::string sign_of_secret(const std::filesystem::path& path, std::string_view text);
+
+}  // namespace orrery::tools

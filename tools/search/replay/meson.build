@@ -1,0 +1,10 @@
+# Saved failures: what they record about their run, and whether their bug is gone.
+replay_sources = files(
+  'input_states.cpp',
+  'origin.cpp',
+  'recheck.cpp',
+  'recheck_report.cpp',
+  'replay_note.cpp',
+  'run_record.cpp',
+  'variations.cpp',
+)

@@ -1,0 +1,207 @@
+// Each stage is a small campaign. A run that fails in another way may hide the bug, so it does not count as a pass.
+#include "tools/search/replay/recheck.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "algorithms/process/assertion_names.hpp"
+#include "sim/language/words.hpp"
+#include "sim/plan/backend.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/search/replay/replay_note.hpp"
+#include "tools/search/replay/variations.hpp"
+#include "tools/search/reports/fuzz_progress.hpp"
+
+namespace orrery::tools {
+namespace {
+
+constexpr double assumed_failure_rate = 0.01;
+constexpr std::uint64_t original_seeds_min = 30;  // an edit can make a frequent failure much rarer
+constexpr std::uint64_t original_seeds_max = 100'000'000;
+constexpr std::uint64_t varied_runs_of_binaries = 24;
+constexpr std::uint64_t varied_runs = 120;
+
+class Rechecker {
+ public:
+  Rechecker(const scenario::Scenario& saved, const RecheckSettings& settings, Console& console)
+      : saved_(saved), settings_(settings), console_(console), result_{label_of(saved.plan), read_origin(saved)} {}
+
+  Recheck run() && {
+    if (result_.origin.claim == campaign::nondeterminism) {
+      result_.reason = "its runs differed from each other, which `run --verify-determinism` checks";
+      return std::move(result_);
+    }
+    result_.changed = changes_since(result_.origin);
+    const OriginalScenario& original = result_.origin.original;
+    const std::optional<scenario::Scenario> whole =
+        original.label.empty() ? expecting_pass(saved_) : load_original(saved_, original, settings_.set, console_);
+    if (original.label.empty())
+      result_.warnings.insert("this file has no original scenario, so only its own seeds are tried");
+    if (whole && original.copy.contains("system") && settings_.set.empty() &&
+        scenario_json(*whole).at("system") != original.copy.at("system"))
+      result_.warnings.insert(fmt::format(
+          R"("system" has changed in {}; if that is the fix, the saved file needs it too)", original.label));
+    if (!replay() || !vary()) return std::move(result_);
+    if (whole)
+      fuzz(*whole);
+    else
+      result_.reason = fmt::format("its original scenario, {}, was not found, and neither was {}", original.label,
+                                   manifest_path(saved_.file).string());
+    return std::move(result_);
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  /// These return whether the search goes on.
+  bool replay() {
+    result_.stages.push_back({RecheckStage::Kind::replay, 1});
+    return search({expecting_pass(saved_)}, saved_.plan.seed, 1, {});
+  }
+
+  bool vary() {
+    if (saved_.plan.steps_only) return true;  // it has no timing
+    const std::vector<scenario::Scenario> variations = timing_variations(saved_);
+    const std::uint64_t seeds =
+        (sim::backend_of(*saved_.system).runs_binaries ? varied_runs_of_binaries : varied_runs) / variations.size();
+    result_.stages.push_back({RecheckStage::Kind::variations, seeds * variations.size()});
+    return search(variations, saved_.plan.seed, seeds, {});
+  }
+
+  void fuzz(const scenario::Scenario& whole) {
+    const OriginalScenario& original = result_.origin.original;
+    const bool has_one_run = whole.plan.quiet && original.strategy.kind == sim::StrategyKind::random;
+    const std::uint64_t needed =
+        has_one_run ? 1
+                    : settings_.seeds.value_or(std::max(
+                          original_seeds_min, seeds_to_confirm_fix(original.rate, settings_.confidence_percent)));
+    const RecheckStage& stage = result_.stages.emplace_back(RecheckStage{RecheckStage::Kind::original, needed});
+    while (stage.passed < needed) {
+      if (!search({whole}, original.seed + stage.runs, needed - stage.passed, original.strategy)) return;
+      if (stage.runs - stage.passed < needed) continue;
+      result_.reason = "most seeds of the original scenario fail in another way, which may hide this failure";
+      return;
+    }
+    if (!has_checked_property_ && (is_check_expected_ || original.rate.checked_in_passes)) {
+      result_.reason = "no seed of the original scenario evaluated the property that was violated";
+      return;
+    }
+    result_.verdict = Recheck::Verdict::gone;
+    result_.reason = has_one_run ? "the original scenario passes, and has only one run" : evidence_of_fix(needed);
+  }
+
+  [[nodiscard]] std::string evidence_of_fix(std::uint64_t passed) const {
+    const FailureRate rate = result_.origin.original.rate;
+    const std::string now = fmt::format("it showed in none of {}", counted(passed, "seed"));
+    if (settings_.seeds) return now + ", as many as --seeds asks for";
+    if (rate.failed == 0)
+      return fmt::format("{}, which gives {}% confidence that under 1% of all seeds fail", now,
+                         settings_.confidence_percent);
+    return fmt::format("{}, against {} of {} before, which gives {}% confidence", now, grouped(rate.failed),
+                       grouped(rate.seeds), settings_.confidence_percent);
+  }
+
+  [[nodiscard]] bool is_the_failure(const campaign::Failure& failure) const {
+    const std::vector<std::string>& expected = saved_.plan.expect.violates;
+    if (!result_.origin.claim.empty()) return failure.claim == result_.origin.claim;
+    return expected.empty() || std::ranges::any_of(expected, [&](const std::string& each) {
+             return failure.claim == each ||
+                    (failure.claim == "crash" && failure.evidence.find(each) != std::string::npos);
+           });
+  }
+
+  /// After a fix, a saved step may be impossible and a saved fault may never fire. Neither is a failure.
+  [[nodiscard]] bool is_harmless(const campaign::Failure& failure) const {
+    return failure.claim != result_.origin.claim && (failure.claim == "stuck" || failure.claim == "expectation");
+  }
+
+  [[nodiscard]] bool ends_search(const campaign::Failure& failure) const {
+    return !is_harmless(failure) &&
+           (is_the_failure(failure) || result_.stages.back().kind == RecheckStage::Kind::replay);
+  }
+
+  void count(const campaign::SeedRecord& record) {
+    RecheckStage& stage = result_.stages.back();
+    ++stage.runs;
+    if (!record.failure || is_harmless(*record.failure))
+      ++stage.passed;
+    else if (!is_the_failure(*record.failure))
+      ++stage.other_failures[record.failure->claim];
+  }
+
+  /// A pass says nothing if the run did not get as far as the property.
+  void note_coverage(const campaign::Report& report) {
+    const campaign::ScenarioTally& tally = report.scenarios.front();
+    const auto is_the_property = [&](const std::string& name) {
+      return name == result_.origin.claim || sim::contains(saved_.plan.expect.violates, name);
+    };
+    for (const auto& [name, claim] : tally.claims) has_checked_property_ |= is_the_property(name) && claim.judged > 0;
+    for (const auto& [warning, seeds] : tally.warnings) {
+      result_.warnings.insert(warning);
+      is_check_expected_ |= seeds == tally.seeds && is_assertion(result_.origin.claim);
+    }
+    for (const campaign::Shortfall& each : campaign::shortfalls(report))
+      is_check_expected_ |= is_the_property(each.name);
+  }
+
+  bool search(const std::vector<scenario::Scenario>& scenarios, std::uint64_t first_seed, std::uint64_t seeds,
+              const sim::Strategy& strategy) {
+    campaign::CampaignLimits limits{
+        .workers = settings_.workers,
+        .seed = {},
+        .strategy = strategy,
+        .time = std::chrono::duration_cast<std::chrono::milliseconds>(deadline_ - Clock::now()),
+        .failures = 1,
+        .is_known = [this](const campaign::Failure& failure) { return !ends_search(failure); }};
+    campaign::Report report = campaign::begin_report(scenarios);
+    campaign::Campaign campaign(scenarios, campaign::Seeds::parse(std::to_string(seeds), first_seed), {},
+                                std::move(limits), report);
+    FuzzProgress progress(console_, std::nullopt);
+    campaign.run([this](const campaign::SeedRecord& record) { count(record); },
+                 [&] { progress.show(campaign.standing()); });
+    if (result_.stages.back().kind == RecheckStage::Kind::original) note_coverage(report);
+    for (const auto& [id, group] : report.groups) {
+      if (!ends_search(group.failure)) continue;
+      result_.verdict = is_the_failure(group.failure) ? Recheck::Verdict::present : Recheck::Verdict::other_failure;
+      result_.reason = fmt::format("{}: {}", group.failure.claim, group.failure.evidence);
+      if (!group.failure.trail.empty() && !group.failure.trail.back().ends_with(result_.origin.signature))
+        result_.warnings.insert("this may be another bug: the saved failure printed " + result_.origin.signature);
+      result_.failing = {scenarios[group.scenario], strategy, group};
+      return false;
+    }
+    if (report.seeds_run() == seeds * scenarios.size()) return true;
+    result_.reason = "time ran out; allow more with --time";
+    return false;
+  }
+
+  const scenario::Scenario& saved_;
+  const RecheckSettings& settings_;
+  Console& console_;
+  Recheck result_;
+  bool has_checked_property_ = false;
+  bool is_check_expected_ = false;
+  Clock::time_point deadline_ = Clock::now() + settings_.time;
+};
+
+}  // namespace
+
+std::uint64_t seeds_to_confirm_fix(FailureRate rate, std::uint64_t confidence_percent) {
+  constexpr double rounding = 1e-12;
+  const double accepted = static_cast<double>(100 - confidence_percent) / 100 + rounding;
+  std::uint64_t seeds = 0;
+  double by_chance = 1;
+  while (by_chance > accepted && seeds < original_seeds_max) {
+    ++seeds;
+    by_chance *= 1 - (rate.failed == 0 ? assumed_failure_rate
+                                       : static_cast<double>(rate.failed) / static_cast<double>(rate.seeds + seeds));
+  }
+  return seeds;
+}
+
+Recheck recheck(const scenario::Scenario& saved, const RecheckSettings& settings, Console& console) {
+  return Rechecker(saved, settings, console).run();
+}
+
+}  // namespace orrery::tools

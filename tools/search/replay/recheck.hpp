@@ -1,0 +1,64 @@
+// Decides whether the bug behind a saved failure is gone. One replay cannot: any edit may shift the run, so that it
+// misses a bug which is still there. There are three stages, from the cheapest, and the first that shows the failure
+// ends the search: the file itself, its faults with other timing, and the scenario in which it was found.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/search/campaign/campaign.hpp"
+#include "tools/search/replay/origin.hpp"
+
+namespace orrery::tools {
+
+struct RecheckSettings {
+  WorkerLimits workers{};
+  std::chrono::milliseconds time = std::chrono::minutes(10);  ///< no run starts later
+  std::uint64_t confidence_percent = 95;
+  std::optional<std::uint64_t> seeds{};  ///< of the original scenario, instead of what the confidence needs
+  std::vector<std::string> set{};        ///< `--set`, which the saved scenario has already
+};
+
+struct RecheckStage {
+  enum class Kind : std::uint8_t { replay, variations, original };
+  Kind kind{};
+  std::uint64_t planned = 0;
+  std::uint64_t runs = 0;
+  std::uint64_t passed = 0;
+  std::map<std::string, std::uint64_t> other_failures{};  ///< runs, by property
+};
+
+struct Recheck {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
+  enum class Verdict : std::uint8_t { gone, present, other_failure, undecided };
+  /// The run of the last stage that decided the verdict.
+  struct Failing {
+    scenario::Scenario scenario;
+    sim::Strategy strategy;
+    campaign::Group group;
+  };
+
+  std::string file;
+  SavedOrigin origin;
+  Verdict verdict = Verdict::undecided;
+  std::string reason{};  ///< a sentence that supports the verdict
+  std::vector<std::string> changed{};
+  std::set<std::string> warnings{};
+  std::vector<RecheckStage> stages{};
+  std::optional<Failing> failing{};
+  std::string fresh_file{};  ///< set by whoever saves that run
+  std::string reproduce{};   ///< likewise
+};
+
+/// How many seeds must pass. If the bug failed as often as before, then the failures that were seen could have been
+/// anywhere among the old and the new seeds. This is the number at which it becomes too unlikely that all of them were
+/// among the old ones (Fisher's exact test). Without a rate, it rules out a failure in 1% of the seeds.
+[[nodiscard]] std::uint64_t seeds_to_confirm_fix(FailureRate rate, std::uint64_t confidence_percent);
+
+/// Throws BadInput and scenario::BadScenario. REQUIRES: this process has one thread.
+[[nodiscard]] Recheck recheck(const scenario::Scenario& saved, const RecheckSettings& settings, Console& console);
+
+}  // namespace orrery::tools

@@ -1,0 +1,98 @@
+// Every form lists what was tried, so that a pass can be judged.
+#include "tools/search/replay/recheck_report.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "tools/base/console/encodings.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/base/console/version.hpp"
+#include "tools/search/replay/replay_note.hpp"
+
+namespace orrery::tools {
+namespace {
+
+std::string_view recheck_headline(Recheck::Verdict verdict) {
+  constexpr std::array<std::string_view, 4> headlines{"the failure is gone", "the failure is still there",
+                                                      "it now fails in another way", "undecided"};
+  return headlines.at(static_cast<std::size_t>(verdict));
+}
+
+std::string recheck_stage_line(const Recheck& result, const RecheckStage& stage) {
+  const std::string& original = result.origin.original.label;
+  const std::array<std::string, 3> names{"the saved run", "its faults with other timing",
+                                         original.empty() ? "other seeds" : "the original scenario, " + original};
+  std::string line = fmt::format("{}: {} of {} passed", names.at(static_cast<std::size_t>(stage.kind)),
+                                 grouped(stage.passed), counted(stage.runs, "run"));
+  if (stage.runs < stage.planned && !result.failing)
+    line += fmt::format(", of {} that are needed", grouped(stage.planned));
+  for (const auto& [claim, runs] : stage.other_failures)
+    line += fmt::format("; {} failed with {} instead", grouped(runs), claim);
+  return line;
+}
+
+std::string recheck_details(const Recheck& result) {
+  std::string text = fmt::format("  {}\n", visible_lines(result.reason));
+  if (!result.changed.empty()) text += fmt::format("  since it was saved: {}\n", changes_text(result.changed));
+  for (const RecheckStage& stage : result.stages)
+    text += fmt::format("  {}\n", visible(recheck_stage_line(result, stage)));
+  for (const std::string& warning : result.warnings) text += fmt::format("  warning: {}\n", visible(warning));
+  return result.reproduce.empty() ? text : fmt::format("{}  {}\n", text, result.reproduce);
+}
+
+trace::Json recheck_result_json(const Recheck& result) {
+  trace::Json stages = trace::Json::array();
+  for (const RecheckStage& stage : result.stages)
+    stages.push_back({{"stage", name_of(stage.kind)},
+                      {"planned", stage.planned},
+                      {"runs", stage.runs},
+                      {"passed", stage.passed},
+                      {"other_failures", stage.other_failures}});
+  return {{"file", result.file},
+          {"verdict", name_of(result.verdict)},
+          {"reason", result.reason},
+          {"changed", result.changed},
+          {"warnings", result.warnings},
+          {"stages", stages},
+          {"fresh_file", result.fresh_file},
+          {"reproduce", result.reproduce}};
+}
+
+std::string recheck_test_case(const Recheck& result) {
+  const std::string details = escape_xml(recheck_details(result));
+  const std::string body =
+      result.verdict == Recheck::Verdict::gone
+          ? fmt::format("<system-out>{}</system-out>", details)
+          : fmt::format(R"(<{0} type="{1}" message="{2}">{3}</{0}>)", result.failing ? "failure" : "error",
+                        name_of(result.verdict), recheck_headline(result.verdict), details);
+  return fmt::format("    <testcase name=\"{}\" classname=\"recheck\">\n      {}\n    </testcase>\n",
+                     escape_xml(result.file), body);
+}
+
+}  // namespace
+
+std::string recheck_text(const Recheck& result, const Console& console) {
+  const Paint paint = result.verdict == Recheck::Verdict::gone ? Paint::good : Paint::bad;
+  return fmt::format("{}: {}\n{}", visible(result.file), console.painted(paint, recheck_headline(result.verdict)),
+                     recheck_details(result));
+}
+
+trace::Json recheck_json(std::span<const Recheck> results) {
+  trace::Json json{{"schema", "orrery.recheck/1"}, {"build", build_name()}, {"results", trace::Json::array()}};
+  for (const Recheck& result : results) json["results"].push_back(recheck_result_json(result));
+  return json;
+}
+
+std::string recheck_junit(std::span<const Recheck> results) {
+  std::string text = fmt::format(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"recheck\" tests=\"{}\" "
+      "failures=\"{}\" errors=\"{}\">\n",
+      results.size(), std::ranges::count_if(results, [](const Recheck& each) { return each.failing.has_value(); }),
+      std::ranges::count(results, Recheck::Verdict::undecided, &Recheck::verdict));
+  for (const Recheck& result : results) text += recheck_test_case(result);
+  return text + "  </testsuite>\n</testsuites>\n";
+}
+
+}  // namespace orrery::tools
