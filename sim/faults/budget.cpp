@@ -42,7 +42,12 @@ Duration ahead_after(Duration time, std::int64_t ppm) {
 bool within_budget(const World& world, const Plan& plan, const Harm& harm) {
   if (plan.budget.kind == Budget::Kind::none) return true;
   if (!clocks_agree(world, plan, harm)) return false;
-  if (harm.nodes.empty() && harm.cuts.empty()) return true;  // it only moves clocks
+  const bool only_moves_clocks = harm.nodes.empty() && harm.cuts.empty();
+  return only_moves_clocks || servers_within_budget(world, plan, harm);
+}
+
+bool servers_within_budget(const World& world, const Plan& plan, const Harm& harm) {
+  if (plan.budget.kind == Budget::Kind::none) return true;
   const std::vector<NodeId>& servers = plan.system_setup.servers;
   const auto count = static_cast<std::uint32_t>(servers.size());
   const std::uint32_t allowed =

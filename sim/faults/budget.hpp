@@ -30,5 +30,7 @@ struct Harm {
 
 /// Whether the harm stays within the plan's budget. Complexity: servers squared.
 [[nodiscard]] bool within_budget(const World& world, const Plan& plan, const Harm& harm);
+/// The same without the limit on clocks. With no further harm, whether the world is within the budget as it is.
+[[nodiscard]] bool servers_within_budget(const World& world, const Plan& plan, const Harm& harm = {});
 
 }  // namespace orrery::sim

@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "sim/faults/faults.hpp"
+#include "sim/faults/message_faults.hpp"
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -19,54 +21,33 @@ bool luck_may_empty(const Action& action) {
 
 /// Whether a node counts as broken once the verb has happened to it.
 bool harms_nodes(const Plan& plan, Verb verb) {
-  switch (verb) {
-    case Verb::disk_stall:
-      return std::ranges::any_of(plan.nodes, [](const NodeSetup& node) { return node.disk_blocks; });
-    case Verb::crash:
-    case Verb::pause:
-    case Verb::terminate:
-    case Verb::pause_thread:
-    case Verb::replace:
-    case Verb::isolate:
-    case Verb::disk_rot:
-    case Verb::disk_lose:
-    case Verb::disk_misdirect:
-    case Verb::disk_full:
-    case Verb::disk_lie:
-    case Verb::disk_wipe:
-    case Verb::disk_error:
-      return true;
-    default:
-      return false;
-  }
+  const BudgetUse use = fault_kind(verb).budget;
+  return use == BudgetUse::nodes ||
+         (use == BudgetUse::blocking_nodes && std::ranges::any_of(plan.nodes, &NodeSetup::disk_blocks));
 }
 
 }  // namespace
 
 bool Faults::bind(const World& world, const Action& action, const Draw& choose, Instance& instance) const {
   const Evaluator evaluator(world, *plan_, state_);
-  switch (action.verb) {
-    case Verb::partition:
+  switch (fault_kind(action.verb).target) {
+    case FaultTarget::partition:
       bind_partition(world, action, choose, instance);
       return !instance.links.empty();
-    case Verb::cut:
-    case Verb::degrade:
+    case FaultTarget::link:
       instance.links = evaluator.links(action.link, choose);
       return !instance.links.empty();
-    case Verb::drop:
-    case Verb::delay:
-    case Verb::duplicate:
-    case Verb::hold:
+    case FaultTarget::messages:
       if (!action.messages.link) return true;
       instance.links = evaluator.links(*action.messages.link, choose);
       return !instance.links.empty();
-    case Verb::load:
+    case FaultTarget::workload:
       return true;
-    case Verb::op:
+    case FaultTarget::operation:
       return !scripts_.is_open(action.script);
-    case Verb::pin:
+    case FaultTarget::pin:
       return evaluator.node_number(action.pin.node) >= 0;
-    default:
+    case FaultTarget::nodes:
       break;
   }
   instance.nodes = evaluator.nodes(action.nodes, choose);
@@ -75,10 +56,29 @@ bool Faults::bind(const World& world, const Action& action, const Draw& choose, 
   return !instance.nodes.empty() && (!action.of || !instance.names.empty());
 }
 
+Injection Faults::injection(World& world, Instance& instance, std::uint32_t unit) {
+  const Action& action = plan_->faults[instance.action];
+  const NodeId node = instance.nodes.empty() ? no_node : instance.nodes[unit];
+  return {world, plan_, action, instance, unit, node, state_, scripts_, down_, acted_[instance.action]};
+}
+
+std::vector<PendingEvent> Faults::in_flight(const World& world, const Messages& messages) const {
+  return messages_in_flight(world, Evaluator(world, *plan_, state_), messages);
+}
+
+std::uint64_t Faults::fired(const World& world, std::size_t action) const {
+  if (fault_kind(plan_->faults[action].verb).target != FaultTarget::messages) return actions_[action].fired;
+  std::uint64_t acted = acted_[action];
+  for (const auto& [number, instance] : instances_)
+    if (instance.action == action && !instance.over && !instance.handles.empty())
+      if (const MessageRule* rule = world.network().rule(instance.handles.front())) acted += rule->acted;
+  return acted;
+}
+
 bool Faults::counts_against_budget(const Action& action) const {
-  const bool of_clocks = action.verb == Verb::clock_jump || action.verb == Verb::clock_drift;
-  return harms_nodes(*plan_, action.verb) || action.verb == Verb::partition || action.verb == Verb::cut ||
-         (of_clocks && plan_->budget.clock);
+  const BudgetUse use = fault_kind(action.verb).budget;
+  return harms_nodes(*plan_, action.verb) || use == BudgetUse::links ||
+         (use == BudgetUse::clocks && plan_->budget.clock);
 }
 
 bool Faults::is_bound_by_roles(const Action& action) {
@@ -160,13 +160,14 @@ Harm Faults::shifts_of(const World& world, const Action& action, const Instance&
 }
 
 Harm Faults::harm_of(const World& world, const Action& action, const Instance& instance) const {
-  if (action.verb == Verb::clock_jump || action.verb == Verb::clock_drift) return shifts_of(world, action, instance);
+  const BudgetUse use = fault_kind(action.verb).budget;
+  if (use == BudgetUse::clocks) return shifts_of(world, action, instance);
   Harm harm;
   if (action.is_rolling())
     harm.nodes = {instance.nodes[instance.released]};
   else if (harms_nodes(*plan_, action.verb))
     harm.nodes = instance.nodes;
-  if (action.verb == Verb::partition || action.verb == Verb::cut) harm.cuts = instance.links;
+  if (use == BudgetUse::links) harm.cuts = instance.links;
   for (const auto& [number, other] : instances_)
     if (harms_nodes(*plan_, plan_->faults[other.action].verb))
       for (std::uint32_t unit = 0; unit < other.released; ++unit)

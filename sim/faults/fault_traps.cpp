@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/faults/faults.hpp"
+#include "sim/plan/syscall_trigger.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -18,10 +19,8 @@ std::uint64_t key_of_trap(std::uint32_t trap) { return std::uint64_t{1} << 32U |
 void Faults::set_trap(World& world, Instance instance) {
   const Action& action = plan_->faults[instance.action];
   instance.trap = ++traps_set_;
-  MachineFault trap{.kind = MachineFault::Kind::pause_thread,
-                    .id = action.id,
-                    .key = key_of_trap(instance.trap),
-                    .syscall = action.machine->syscall};
+  MachineFault trap{
+      .kind = trap_kind, .id = action.id, .key = key_of_trap(instance.trap), .syscall = action.machine->syscall};
   if (action.every || trap.syscall.empty()) trap.seed = world.pick(site_syscall, action.key, full_range);
   for (const NodeId node : instance.nodes)
     if (NodeMachine* const machine = world.machine_of(node)) machine->begin_fault(trap);
@@ -29,7 +28,7 @@ void Faults::set_trap(World& world, Instance instance) {
   trapping_.emplace(index, std::move(instance));
 }
 
-void Faults::remove_trap(World& world, std::uint32_t trap, NodeId node) {
+void remove_trap(World& world, std::uint32_t trap, NodeId node) {
   if (NodeMachine* const machine = world.machine_of(node)) machine->end_fault(key_of_trap(trap));
   world.wake_machine(node);
 }
@@ -45,7 +44,7 @@ void Faults::on_syscall_reached(World& world, std::uint32_t trap, NodeId node) {
   Instance instance = std::move(trapping_.extract(found).mapped());
   for (const NodeId other : instance.nodes)
     if (other != node) remove_trap(world, trap, other);
-  const bool pauses_thread = plan_->faults[instance.action].verb == Verb::pause_thread;
+  const bool pauses_thread = fault_kind(plan_->faults[instance.action].verb).is(FaultKind::holds_thread);
   if (pauses_thread) {
     instance.nodes = {node};
     instance.units = 1;

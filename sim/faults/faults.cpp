@@ -6,7 +6,9 @@
 
 #include "algorithms/process/visit.hpp"
 #include "sim/faults/director_event.hpp"
+#include "sim/faults/fault_notes.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/plan/syscall_trigger.hpp"
 
 namespace orrery::sim {
@@ -20,11 +22,6 @@ constexpr Site site_lasting("fault.for");
 constexpr Site site_stagger("fault.stagger");
 constexpr Site site_choose("fault.choose");
 constexpr Site site_heal("fault.heal_order");
-
-/// Verbs whose target does not exist until the first node has booted.
-bool needs_boot(Verb verb) {
-  return verb <= Verb::replace || verb == Verb::load || verb == Verb::op || verb == Verb::exec;
-}
 
 /// Whether the seed decides if, when or where the action happens. The fault budget may skip such an action.
 bool is_random(const Action& action) {
@@ -72,7 +69,7 @@ void Faults::begin(World& world) {
     } else if (action.every) {
       world.schedule_fault(action.from + draw_duration(world, *action.every, action.key, site_every) + delay,
                            code_of(DirectorEvent::fire, i));
-    } else if (action.from > Duration(0) || needs_boot(action.verb)) {
+    } else if (action.from > Duration(0) || fault_kind(action.verb).is(FaultKind::after_boot)) {
       world.schedule_fault(action.from, code_of(DirectorEvent::fire, i));
     } else {
       trigger(world, i);  // in force before the first node boots
@@ -264,7 +261,7 @@ void Faults::start(World& world, Instance instance) {
     for (std::uint32_t unit = 0; unit < begins.size() && begins[unit] == now; ++unit)
       instance.handles.push_back(static_cast<std::uint64_t>(draw_jump(world, action, instance.nodes[unit]).count()));
   Instance& started = instances_.emplace(number, std::move(instance)).first->second;
-  note(world, started, true);
+  report_fault(world, *plan_, started, true);
   for (std::uint32_t unit = 0; unit < begins.size(); ++unit) {
     if (begins[unit] == now)
       begin_unit(world, started, unit);
@@ -303,7 +300,7 @@ void Faults::note_counts(const World& world, const std::string& id, RunState::Fa
 /// An instantaneous action is over once it has reached its last node.
 void Faults::begin_unit(World& world, Instance& instance, std::uint32_t unit) {
   if (instance.states[unit] == Instance::Unit::ended) return;  // the recovery period began first
-  apply(world, instance, unit);
+  start_effect(injection(world, instance, unit));
   instance.states[unit] = Instance::Unit::active;
   stays_since_now_ = stays_since_now_ || !ends(plan_->faults[instance.action]);
   if (!plan_->faults[instance.action].lasts()) finish_unit(world, instance, unit);
@@ -315,10 +312,23 @@ void Faults::end_unit(World& world, Instance& instance, std::uint32_t unit) {
   if (state == Instance::Unit::ended) return;
   instance.states[unit] = Instance::Unit::ended;
   if (state == Instance::Unit::active) {
-    undo(world, instance, unit);
+    end_effect(injection(world, instance, unit));
     reapply(world, instance, unit);
   }
   finish_unit(world, instance, unit);
+}
+
+void Faults::reapply(World& world, const Instance& ended, std::uint32_t unit) {
+  const Action& action = plan_->faults[ended.action];
+  const Verb verb = action.verb;
+  if (!fault_kind(verb).is(FaultKind::overrides)) return;
+  for (auto at = instances_.rbegin(); at != instances_.rend(); ++at) {
+    Instance& other = at->second;
+    if (plan_->faults[other.action].verb != verb || plan_->faults[other.action].workload != action.workload) continue;
+    for (std::uint32_t i = 0; i < other.units; ++i)
+      if ((other.nodes.empty() || other.nodes[i] == ended.nodes[unit]) && other.states[i] == Instance::Unit::active)
+        return start_effect(injection(world, other, i));
+  }
 }
 
 void Faults::finish_unit(World& world, Instance& instance, std::uint32_t unit) {
@@ -331,7 +341,7 @@ void Faults::finish_unit(World& world, Instance& instance, std::uint32_t unit) {
   auto& fault = state_.faults[plan_->faults[instance.action].id];
   --fault.active;
   fault.ended = true;
-  if (plan_->faults[instance.action].lasts()) note(world, instance, false);
+  if (plan_->faults[instance.action].lasts()) report_fault(world, *plan_, instance, false);
 }
 
 /// Begins the recovery period: no more faults start, and all active ones end, except those with "stays".
@@ -361,7 +371,7 @@ bool Faults::ends(const Action& action) const {
 bool Faults::holds_on(const World& world, const Instance& instance) const {
   const Action& action = plan_->faults[instance.action];
   if (instance.over) return false;
-  if (action.has_end() || (action.verb != Verb::crash && action.verb != Verb::pause)) return true;
+  if (action.has_end() || !fault_kind(action.verb).is(FaultKind::until_reboot)) return true;
   for (std::uint32_t unit = 0; unit < instance.units; ++unit)
     if (instance.states[unit] == Instance::Unit::to_come ||
         (instance.states[unit] == Instance::Unit::active &&

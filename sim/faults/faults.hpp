@@ -16,6 +16,7 @@
 #include "sim/faults/budget.hpp"
 #include "sim/faults/director_event.hpp"
 #include "sim/faults/evaluate.hpp"
+#include "sim/faults/fault_effects.hpp"
 #include "sim/faults/scripts.hpp"
 #include "sim/faults/watchlist.hpp"
 #include "sim/measure/measure_recorder.hpp"
@@ -93,24 +94,8 @@ class Faults {
   [[nodiscard]] std::vector<PendingEvent> in_flight(const World& world, const Messages& messages) const;
 
  private:
-  /// An action in force.
-  struct Instance {
-    std::uint32_t number = 0;  ///< in the order in which they started
-    std::uint32_t action = 0;
-    std::vector<NodeId> nodes;                ///< per-node verbs: in the order in which they are hit
-    std::vector<std::vector<NodeId>> groups;  ///< partition
-    std::vector<Link> links;                  ///< network and message verbs
-    std::vector<std::uint64_t>
-        handles;              ///< by unit: overlays and rules laid, the boot paused or crashed, drift or jump
-    std::uint32_t units = 1;  ///< how many begin one after the other
-    enum class Unit : std::uint8_t { to_come, active, ended };
-    std::vector<Unit> states;  ///< by unit
-    std::uint32_t ended = 0;
-    std::uint32_t released = 0;  ///< rolling: how many units have been scheduled
-    std::vector<NodeId> names;   ///< DNS verbs: whose names are affected
-    std::uint32_t trap = 0;      ///< if it waited for a system call: the number of its trap
-    bool over = false;
-  };
+  using Instance = FaultInstance;
+
   [[nodiscard]] Draw draw_for(World& world, const Action& action) const;
   /// What its `after` adds.
   [[nodiscard]] static Duration delay_of(World& world, const Action& action);
@@ -147,25 +132,8 @@ class Faults {
   void exhaust(std::uint32_t action);
   void wait_for_target(std::uint32_t action, bool waits);
   /// Where another action of the same verb is in force on the node, it holds again.
-  void reapply(World& world, const Instance& ended, std::uint32_t unit);  // fault_verbs.cpp
-  void apply(World& world, Instance& instance, std::uint32_t unit);       // fault_verbs.cpp
-  void undo(World& world, Instance& instance, std::uint32_t unit);        // fault_verbs.cpp
-  void begin_machine_fault(World& world, const Instance& instance, NodeId node) const;
-  void isolate(World& world, Instance& instance, std::uint32_t unit) const;
-  static void harm_disk(World& world, NodeId node, const Action& action);
-  /// How far the action sets a node's clock.
-  [[nodiscard]] static Duration draw_jump(World& world, const Action& action, NodeId node);
-  void jump_clock(World& world, const Instance& instance, std::uint32_t unit) const;
-  void drift_clock(World& world, Instance& instance, std::uint32_t unit) const;
-  /// Streams of a workload have slots of this length, or their own again.
-  void set_load(World& world, std::string_view workload, std::optional<Duration> interval) const;
-  void lay(World& world, Instance& instance, std::vector<Link> links, const LinkChange& change);
-  void add_rule(World& world, Instance& instance, const Action& action);
-  // fault_verbs.cpp
-  [[nodiscard]] std::vector<std::vector<NodeId>> sides(const World& world, const Instance& instance) const;
-  [[nodiscard]] std::string label_of(const World& world, const Instance& instance,
-                                     const std::vector<std::vector<NodeId>>& groups) const;
-  void note(World& world, const Instance& instance, bool start) const;
+  void reapply(World& world, const Instance& ended, std::uint32_t unit);
+  [[nodiscard]] Injection injection(World& world, Instance& instance, std::uint32_t unit);
   [[nodiscard]] bool ends(const Action& action) const;
   [[nodiscard]] bool holds_on(const World& world, const Instance& instance) const;
   [[nodiscard]] bool has_healed_fully(const World& world) const;
@@ -177,12 +145,8 @@ class Faults {
   // fault_traps.cpp
   /// Makes the instance wait for a system call. REQUIRES: no other instance of its action does.
   void set_trap(World& world, Instance instance);
-  /// Also resumes the thread that the trap has stopped.
-  static void remove_trap(World& world, std::uint32_t trap, NodeId node);
   void cancel_trap(World& world, std::uint32_t index);
   void on_syscall_reached(World& world, std::uint32_t trap, NodeId node);
-  // fault_steps.cpp
-  void act_in_flight(World& world, Instance& instance, const Action& action);
 
   std::shared_ptr<const Plan> plan_;
   RunState state_;

@@ -22,6 +22,7 @@
 
 namespace orrery::sim {
 
+/// Each has a row in fault_kinds.cpp. Those that apply only to unmodified binaries come last.
 enum class Verb : std::uint8_t {
   crash,
   restart,
@@ -136,27 +137,7 @@ struct Action {
   std::string note;      ///< for the diagram
 
   /// Whether what it does goes on until it is undone; else it is over once it has happened.
-  [[nodiscard]] bool lasts() const {
-    switch (verb) {
-      case Verb::drop:
-      case Verb::delay:
-      case Verb::duplicate:
-        return !is_step;
-      case Verb::restart:
-      case Verb::replace:
-      case Verb::pin:
-      case Verb::clock_jump:
-      case Verb::disk_rot:
-      case Verb::disk_lose:
-      case Verb::disk_misdirect:
-      case Verb::disk_wipe:
-      case Verb::op:
-      case Verb::exec:
-        return false;
-      default:
-        return true;
-    }
-  }
+  [[nodiscard]] bool lasts() const;
   /// Whether each node waits until the one before it is ready again.
   [[nodiscard]] bool is_rolling() const { return machine && machine->rolling; }
   /// Whether it says itself how long it lasts.

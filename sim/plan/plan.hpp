@@ -60,6 +60,9 @@ struct Plan : WorldSetup {
   /// Questions are written for the scenario's own seed, where each must have exactly one true option. Set this when
   /// `seed` is replaced: the questions are then still evaluated and reported, but they cannot fail the run.
   bool questions_optional = false;
+  /// The shrinker wrote it. A fix may remove the message, timer or system call that a fault or a step is about. So its
+  /// faults need not fire, and such a step is skipped unless the violation is still expected.
+  bool is_minimized = false;
   Duration duration{};
   Duration calm{};      ///< faults end this long before the end
   Duration overtime{};  ///< the part of `duration` and of `calm` that was added for final checks

@@ -12,8 +12,11 @@
 #include "algorithms/process/message.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/action.hpp"
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
+
+inline constexpr MachineFault::Kind trap_kind = MachineFault::Kind::pause_thread;
 
 /// System calls, grouped by their effect.
 enum class SyscallKind : std::uint8_t {
@@ -46,7 +49,7 @@ enum class SyscallKind : std::uint8_t {
 
 /// Whether the action, once triggered, starts only when one of its nodes makes a system call.
 [[nodiscard]] inline bool waits_for_syscall(const Action& action) {
-  return action.machine && (action.verb == Verb::pause_thread || !action.machine->syscall.empty());
+  return action.machine && (fault_kind(action.verb).is(FaultKind::holds_thread) || !action.machine->syscall.empty());
 }
 
 struct SyscallReached {

@@ -114,7 +114,7 @@ RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
   for (std::size_t i = 0; i < plan.faults.size(); ++i) {
     const Action& action = plan.faults[i];
     // A step says itself when it can't be taken; that no message was in flight for it is no reason.
-    const bool must_fire = !action.chance && !action.is_step;
+    const bool must_fire = !action.chance && !action.is_step && !plan.is_minimized;
     result.faults.push_back({action.id, faults.fired(world, i), faults.actions()[i].skipped, must_fire,
                              action.every.has_value(), action.every.has_value() && plan.runs > 1,
                              faults.state().faults.at(action.id).started,

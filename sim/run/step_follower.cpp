@@ -30,6 +30,10 @@ std::vector<NodeId> nodes_meant(const World& world, const Plan& plan, const Node
   return Evaluator(world, plan, faults_of(world).state()).nodes(nodes, [](std::uint32_t) { return 0U; });
 }
 
+bool skips_impossible_steps(const Plan& plan) {
+  return plan.is_minimized && plan.expect.kind != Expectation::Kind::violates;
+}
+
 }  // namespace
 
 bool StepFollower::advance(World& world, Duration end) {
@@ -143,6 +147,10 @@ StepFollower::Progress StepFollower::perform(World& world, Duration end) {
     if (step.kind == Step::Kind::run) deadline_ = world.now() + step.span;
     if (step.kind == Step::Kind::deliver || step.kind == Step::Kind::fire || step.kind == Step::Kind::persist)
       choose(world);
+    if (!stuck_.empty() && skips_impossible_steps(*plan_)) {
+      stuck_.clear();
+      return Progress::done;
+    }
     if (!step.picks.empty()) world.set_choices(std::make_shared<Foretold>(step.picks));
     if (!stuck_.empty()) return Progress::over;
     const bool begins = step.kind == Step::Kind::action || step.kind == Step::Kind::operation || !step.note.empty() ||
@@ -190,6 +198,7 @@ StepFollower::Progress StepFollower::perform(World& world, Duration end) {
 }
 
 StepFollower::Progress StepFollower::check_action(const World& world) {
+  if (skips_impossible_steps(*plan_)) return Progress::done;
   const Faults& faults = faults_of(world);
   if (present().kind == Step::Kind::action) {
     if (faults.actions()[present().index].fired == 0) return fail(world, "its selector matches no node");

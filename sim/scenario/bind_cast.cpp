@@ -451,7 +451,7 @@ std::vector<FoundVerb> verbs_of(const JsonValue& action) {
   std::vector<FoundVerb> verbs;
   for (const JsonMember& member : action.members) {
     if (member.value.is(Kind::null)) continue;
-    for (const VerbSpec& spec : verb_specs())
+    for (const sim::FaultKind& spec : sim::fault_kinds())
       if (orrery::name_of(spec.verb) == member.key) verbs.push_back({&spec, &member});
   }
   // `duplicate` is a verb, and a parameter of `degrade`.

@@ -48,7 +48,7 @@ class ActionBinder {
 
   std::optional<sim::Action> run(const std::string& id) {
     if (!read_.object(element_) || has_foreign_words()) return std::nullopt;
-    const VerbSpec* spec = the_verb();
+    const sim::FaultKind* spec = the_verb();
     if (spec == nullptr) return std::nullopt;
     check_keys(*spec);
     action_.id = id;
@@ -81,7 +81,7 @@ class ActionBinder {
 
   const JsonValue* at(const char* key) const { return given(element_, key); }
 
-  const VerbSpec* the_verb() {
+  const sim::FaultKind* the_verb() {
     const std::vector<FoundVerb> verbs = verbs_of(element_);
     if (verbs.size() == 1) return verbs[0].spec;
     if (verbs.size() > 1) {
@@ -107,7 +107,7 @@ class ActionBinder {
     return nullptr;
   }
 
-  void check_keys(const VerbSpec& spec) {
+  void check_keys(const sim::FaultKind& spec) {
     const std::string_view verb = name_of_verb(spec.verb);
     std::vector<std::string> known{std::string(verb)};
     const bool step = place_ == ActionPlace::step;
@@ -130,29 +130,29 @@ class ActionBinder {
     }
   }
 
-  void whom(const VerbSpec& spec, const JsonValue& value) {
-    if (const auto meant = meant_whom(spec.whom, name_of_verb(spec.verb), value))
+  void whom(const sim::FaultKind& spec, const JsonValue& value) {
+    if (const auto meant = meant_whom(spec.target, name_of_verb(spec.verb), value))
       return read_.fail(value, "write this as " + *meant);
-    switch (spec.whom) {
-      case Whom::nodes:
+    switch (spec.target) {
+      case sim::FaultTarget::nodes:
         if (auto nodes = read_nodes(binding_, value)) action_.nodes = std::move(*nodes);
         break;
-      case Whom::link:
+      case sim::FaultTarget::link:
         if (auto link = read_link(binding_, value)) action_.link = std::move(*link);
         break;
-      case Whom::messages:
+      case sim::FaultTarget::messages:
         if (auto messages = read_messages(binding_, value)) action_.messages = std::move(*messages);
         break;
-      case Whom::partition:
+      case sim::FaultTarget::partition:
         partition(value);
         break;
-      case Whom::pin:
+      case sim::FaultTarget::pin:
         pin(value);
         break;
-      case Whom::workload:
+      case sim::FaultTarget::workload:
         load(value);
         break;
-      case Whom::operation:
+      case sim::FaultTarget::operation:
         operation();
         break;
     }
@@ -256,7 +256,7 @@ class ActionBinder {
                  sim::nearest(action_.pin.node, nodes).value_or(""));
   }
 
-  void parameters(const VerbSpec& spec) {
+  void parameters(const sim::FaultKind& spec) {
     const std::string_view verb = name_of_verb(spec.verb);
     if (!spec.required.empty() && given(element_, spec.required) == nullptr)
       read_.fail(element_, fmt::format("{} needs \"{}\"", verb, spec.required));
@@ -298,7 +298,7 @@ class ActionBinder {
     }
   }
 
-  void refuse_files(const VerbSpec& spec, const JsonValue* path) {
+  void refuse_files(const sim::FaultKind& spec, const JsonValue* path) {
     const std::string why = fmt::format("a node of \"{}\" has a write-ahead log and no files", binding_.system.name);
     if (spec.verb == Verb::disk_error)
       read_.fail(element_,
@@ -312,7 +312,7 @@ class ActionBinder {
       read_.fail(*path, fmt::format("\"path\" applies only to unmodified binaries: {}", why));
   }
 
-  void machine_fault(const VerbSpec& spec) {
+  void machine_fault(const sim::FaultKind& spec) {
     action_.machine = read_machine_fault(binding_, element_, spec, action_);
     if (!action_.machine) return;
     if (const JsonValue* of = at("of"); of != nullptr && has_word(spec.parameters, "of"))
@@ -375,11 +375,11 @@ class ActionBinder {
                                   sim::text_of(end), plan.calm > Duration(0) ? " (\"duration\" minus \"calm\")" : ""));
   }
 
-  void how_long(const VerbSpec& spec) {
+  void how_long(const sim::FaultKind& spec) {
     const JsonValue* lasting = at("for");
     const JsonValue* until = at("until");
     if (lasting != nullptr && until != nullptr) read_.fail(*until, "use either \"for\" or \"until\", not both");
-    const bool at_once = !spec.lasts || (action_.is_step && spec.whom == Whom::messages && spec.verb != Verb::hold);
+    const bool at_once = !action_.lasts();
     if (at_once)
       for (const JsonValue* value : {lasting, until})
         if (value != nullptr)
@@ -432,8 +432,8 @@ class ActionBinder {
                                     until.text, key, sim::text_of(begin)));
   }
 
-  void naming(const VerbSpec& spec) {
-    const bool one_by_one = spec.whom == Whom::nodes;
+  void naming(const sim::FaultKind& spec) {
+    const bool one_by_one = spec.target == sim::FaultTarget::nodes;
     for (const char* key : {"stagger", "heal_order", "as"})
       if (const JsonValue* value = at(key); value != nullptr && !one_by_one)
         read_.fail(*value, fmt::format("\"{}\" needs a verb that acts on nodes, and {} does not", key,

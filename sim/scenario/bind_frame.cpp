@@ -67,6 +67,7 @@ void check_bystanders(const Binding& binding) {
   if (const JsonValue* value = given(root, "teach")) check_remarks(binding.read, *value, teach_keys());
   if (const JsonValue* value = given(root, "draw")) check_remarks(binding.read, *value, draw_keys());
   if (const JsonValue* value = given(root, "explore")) check_remarks(binding.read, *value, explore_keys());
+  if (const JsonValue* value = given(root, "shrink")) check_remarks(binding.read, *value, shrink_keys());
   check_version(binding);
 }
 
@@ -110,6 +111,7 @@ void bind_frame(Binding& binding) {
   const JsonValue& root = binding.root;
   sim::Plan& plan = binding.plan;
   check_bystanders(binding);
+  if (const JsonValue* origin = given(root, "origin")) plan.is_minimized = origin->find("actions") != nullptr;
   if (const JsonValue* value = given(root, "name"))
     plan.name = binding.read.text(*value, "a human-readable name").value_or("");
   else

@@ -47,7 +47,7 @@ void bind_network(Binding& binding) {
       read.fail(element, "\"link\" is missing; it selects the links that these settings apply to");
       continue;
     }
-    if (const auto meant = meant_whom(Whom::link, "link", *value)) {
+    if (const auto meant = meant_whom(sim::FaultTarget::link, "link", *value)) {
       read.fail(*value, "write this as " + *meant);
       continue;
     }

@@ -119,7 +119,7 @@ enum class ActionPlace : std::uint8_t { fault, step };
 
 /// The verbs that an action has, as members; a parameter of the same name is none.
 struct FoundVerb {
-  const VerbSpec* spec;
+  const sim::FaultKind* spec;
   const JsonMember* member;
 };
 [[nodiscard]] std::vector<FoundVerb> verbs_of(const JsonValue& action);

@@ -18,28 +18,6 @@ namespace {
 
 constexpr std::array kMachineKeys{"syscall", "new_command", "new_image", "new_address", "rolling"};
 
-std::optional<MachineFault::Kind> machine_fault_kind(sim::Verb verb) {
-  switch (verb) {
-    case sim::Verb::crash:
-    case sim::Verb::terminate:
-      return MachineFault::Kind::restart;
-    case sim::Verb::exec:
-      return MachineFault::Kind::exec;
-    case sim::Verb::dns_slow:
-      return MachineFault::Kind::dns_slow;
-    case sim::Verb::dns_fail:
-      return MachineFault::Kind::dns_fail;
-    case sim::Verb::dns_stale:
-      return MachineFault::Kind::dns_stale;
-    case sim::Verb::pause_thread:
-    case sim::Verb::pause:  // these two only for the trap of "syscall"
-    case sim::Verb::isolate:
-      return MachineFault::Kind::pause_thread;
-    default:
-      return std::nullopt;
-  }
-}
-
 void check_syscall_trigger(const Reader& read, const JsonValue& element, const JsonValue* syscall) {
   for (const char* const key : {"stagger", "rolling"})
     if (const JsonValue* value = given(element, key))
@@ -52,10 +30,10 @@ void check_syscall_trigger(const Reader& read, const JsonValue& element, const J
 
 }  // namespace
 
-std::optional<MachineFault> read_machine_fault(const Binding& binding, const JsonValue& element, const VerbSpec& spec,
-                                               const sim::Action& action) {
-  const std::optional<MachineFault::Kind> kind = machine_fault_kind(spec.verb);
-  if (!kind) return std::nullopt;
+std::optional<MachineFault> read_machine_fault(const Binding& binding, const JsonValue& element,
+                                               const sim::FaultKind& spec, const sim::Action& action) {
+  if (!spec.machine && !has_word(spec.parameters, "syscall")) return std::nullopt;
+  const MachineFault::Kind kind = spec.machine.value_or(sim::trap_kind);
   const Reader& read = binding.read;
   const auto parameter = [&](const char* key) {
     return has_word(spec.parameters, key) ? given(element, key) : nullptr;
@@ -76,8 +54,8 @@ std::optional<MachineFault> read_machine_fault(const Binding& binding, const Jso
     const JsonValue* value = parameter(key);
     return value != nullptr && read.flag(*value).value_or(false);
   };
-  const bool is_restart = *kind == MachineFault::Kind::restart;
-  MachineFault fault{.kind = *kind,
+  const bool is_restart = kind == MachineFault::Kind::restart;
+  MachineFault fault{.kind = kind,
                      .id = action.id,
                      .command = text(is_restart ? "new_command" : "command", "a command line"),
                      .image = text("new_image", "a container image"),
@@ -91,11 +69,11 @@ std::optional<MachineFault> read_machine_fault(const Binding& binding, const Jso
     read.fail(*parameter("rolling"), "a rolling restart needs \"for\", the time that each node is stopped");
   if (fault.rolling && action.heal_shuffled)
     read.fail(*parameter("rolling"), "a rolling restart stops one node at a time, so it cannot have \"heal_order\"");
-  if (spec.verb == sim::Verb::pause_thread || !fault.syscall.empty()) {
+  if (spec.is(sim::FaultKind::holds_thread) || !fault.syscall.empty()) {
     check_syscall_trigger(read, element, fault.syscall.empty() ? nullptr : parameter("syscall"));
     return fault;
   }
-  if (*kind == MachineFault::Kind::pause_thread) return std::nullopt;
+  if (!spec.machine) return std::nullopt;
   if (is_restart && fault.command.empty() && fault.image.empty() && !fault.new_address && !fault.rolling)
     return std::nullopt;
   return fault;

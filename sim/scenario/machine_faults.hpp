@@ -9,6 +9,6 @@ namespace orrery::scenario {
 
 /// `action` is what has been read of `element` so far. Returns nothing if the action has no such part.
 [[nodiscard]] std::optional<MachineFault> read_machine_fault(const Binding& binding, const JsonValue& element,
-                                                             const VerbSpec& spec, const sim::Action& action);
+                                                             const sim::FaultKind& spec, const sim::Action& action);
 
 }  // namespace orrery::scenario

@@ -115,10 +115,10 @@ std::string time_line(const JsonValue& value) {
 
 /// A probability applies to each message if the verb allows that, and otherwise to the action as a whole.
 std::string_view probability_key(std::string_view verb) {
-  const auto takes_share = [&](const VerbSpec& spec) {
+  const auto takes_share = [&](const sim::FaultKind& spec) {
     return orrery::name_of(spec.verb) == verb && has_word(spec.parameters, "share");
   };
-  return std::ranges::any_of(verb_specs(), takes_share) ? "share" : "chance";
+  return std::ranges::any_of(sim::fault_kinds(), takes_share) ? "share" : "chance";
 }
 
 /// Collects the parts of an action, whatever they are called.

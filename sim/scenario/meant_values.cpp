@@ -181,21 +181,21 @@ std::optional<std::string> meant_messages(std::string_view verb, const JsonValue
 
 }  // namespace
 
-std::optional<std::string> meant_whom(Whom whom, std::string_view verb, const JsonValue& value) {
+std::optional<std::string> meant_whom(sim::FaultTarget whom, std::string_view verb, const JsonValue& value) {
   const std::string& text = value.text;
   const bool is_text = value.is(Kind::string) && !text.empty();
   switch (whom) {
-    case Whom::nodes:
+    case sim::FaultTarget::nodes:
       return is_text && !can_be_read(text, sim::parse_nodes) ? meant_nodes(verb, text) : std::nullopt;
-    case Whom::link: {
+    case sim::FaultTarget::link: {
       if (is_text && can_be_read(text, sim::parse_link)) return std::nullopt;
       if (!is_text && !value.is(Kind::array)) return std::nullopt;
       const std::optional<Sides> found = is_text ? sides_of(text) : sides_of(value);
       return found && !found->sides.empty() ? link_of(verb, *found) : std::nullopt;
     }
-    case Whom::messages:
+    case sim::FaultTarget::messages:
       return is_text && can_be_read(text, sim::parse_messages) ? std::nullopt : meant_messages(verb, value);
-    case Whom::partition: {
+    case sim::FaultTarget::partition: {
       std::optional<Sides> found = is_text ? sides_of(text) : std::nullopt;
       if (!found || text == "overlapping-majorities") return std::nullopt;
       if (found->sides.size() == 1 && found->sides.front().size() == 1) return std::nullopt;

@@ -13,7 +13,8 @@ namespace orrery::scenario {
 
 /// An action's target, rewritten as members in this format: `"cut": "[n1,n2]<->[n3]"`. Returns nullopt if the value is
 /// already valid or cannot be guessed.
-[[nodiscard]] std::optional<std::string> meant_whom(Whom whom, std::string_view verb, const JsonValue& value);
+[[nodiscard]] std::optional<std::string> meant_whom(sim::FaultTarget whom, std::string_view verb,
+                                                    const JsonValue& value);
 
 /// A hint on how to write a value where a number is expected, such as 3 without quotes, or 10% as 0.1; empty if there
 /// is no good guess. `share`: the number is a fraction from 0 to 1.

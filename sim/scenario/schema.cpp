@@ -182,6 +182,8 @@ class Schema {
         return map_of(one_of({text(), Json{{"type", "null"}}}));
       case Value::explore:
         return whole_keys(explore_keys());
+      case Value::shrink:
+        return whole_keys(shrink_keys());
       case Value::picks:
         return map_of(list_of(reference("whole")));
       case Value::initial: {
@@ -343,21 +345,21 @@ class Schema {
     return Json::object();
   }
 
-  static Value value_of(Whom whom) {
+  static Value value_of(sim::FaultTarget whom) {
     switch (whom) {
-      case Whom::nodes:
+      case sim::FaultTarget::nodes:
         return Value::nodes;
-      case Whom::link:
+      case sim::FaultTarget::link:
         return Value::link;
-      case Whom::messages:
+      case sim::FaultTarget::messages:
         return Value::messages;
-      case Whom::partition:
+      case sim::FaultTarget::partition:
         return Value::partition;
-      case Whom::workload:
+      case sim::FaultTarget::workload:
         return Value::name;
-      case Whom::operation:
+      case sim::FaultTarget::operation:
         return Value::operation;
-      case Whom::pin:
+      case sim::FaultTarget::pin:
         break;
     }
     return Value::pin;
@@ -367,11 +369,11 @@ class Schema {
   template <class Holds>
   static Json any_verb(Holds&& holds) {
     std::vector<std::string_view> names;
-    for (const VerbSpec& verb : verb_specs())
+    for (const sim::FaultKind& verb : sim::fault_kinds())
       if (holds(verb)) names.push_back(name_of(verb));
     return any_required(names);
   }
-  static std::string_view name_of(const VerbSpec& verb) { return orrery::name_of(verb.verb); }
+  static std::string_view name_of(const sim::FaultKind& verb) { return orrery::name_of(verb.verb); }
 
   static Json action() {
     Object object;
@@ -379,13 +381,13 @@ class Schema {
     Json dependencies = Json::object();
     for (const Keyword& parameter : action_parameters())
       dependencies[std::string(parameter.name)] =
-          any_verb([&](const VerbSpec& verb) { return has_word(verb.parameters, parameter.name); });
+          any_verb([&](const sim::FaultKind& verb) { return has_word(verb.parameters, parameter.name); });
     for (const char* lasting : {"for", "until"})
-      dependencies[lasting] = any_verb([](const VerbSpec& verb) { return verb.lasts; });
+      dependencies[lasting] = any_verb([](const sim::FaultKind& verb) { return !verb.is(sim::FaultKind::instant); });
     Json one_verb = Json::array();
-    for (const VerbSpec& verb : verb_specs()) {
+    for (const sim::FaultKind& verb : sim::fault_kinds()) {
       const std::string_view name = name_of(verb);
-      Json here = slot(value_of(verb.whom));
+      Json here = slot(value_of(verb.target));
       Json alone = required(name);
       if (const Keyword* also = find_keyword(action_parameters(), name)) {  // a verb, and a parameter of others
         alone["not"] = dependencies[std::string(name)];
@@ -393,7 +395,7 @@ class Schema {
         here["anyOf"].push_back(slot(also->value));
         dependencies.erase(std::string(name));
       }
-      for (const VerbSpec& other : verb_specs())
+      for (const sim::FaultKind& other : sim::fault_kinds())
         if (has_word(verb.parameters, name_of(other)))
           alone["properties"][std::string(name_of(other))] =
               slot(find_keyword(action_parameters(), name_of(other))->value);
@@ -410,8 +412,8 @@ class Schema {
   /// A fault's action, or what only a step does; a note may stand alone.
   static Json step() {
     Object object;
-    for (const VerbSpec& verb : verb_specs())
-      object.add(name_of(verb), described(verb.help, slot(value_of(verb.whom))));
+    for (const sim::FaultKind& verb : sim::fault_kinds())
+      object.add(name_of(verb), described(verb.help, slot(value_of(verb.target))));
     object.add(action_keys()).add(action_parameters());
     return object.add(step_keys()).add(step_verbs()).add(step_parameters()).closed();
   }

@@ -182,12 +182,14 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "[{\"at\": \"1s\", \"question\": \"Who?\", \"options\": [\"n1\", \"n2\"], \"answer\": \"n1\"}]", ""},
     {Value::answers, "answers", "answers to choose from; with `if` instead of `answer`, exactly one must be true",
      "[VALUE | {text, if}, ...]", "[{\"text\": \"yes\", \"if\": \"op w1 ok\"}, \"no\"]", ""},
+    {Value::shrink, "shrink", "what the shrinker may lower", "{nodes, counts, lists, seconds, duration}",
+     "{\"counts\": \"REQUESTS\"}", ""},
 });
 
 consteval bool in_order() {
   for (std::size_t i = 0; i < kValues.size(); ++i)
     if (static_cast<std::size_t>(kValues[i].value) != i) return false;
-  return kValues.size() == static_cast<std::size_t>(Value::answers) + 1;
+  return kValues.size() == static_cast<std::size_t>(Value::shrink) + 1;
 }
 static_assert(in_order(), "value_specs() has each Value once, in their order");
 

@@ -93,6 +93,7 @@ enum class Value : std::uint8_t {
   sweep,
   ask,
   answers,
+  shrink,
 };
 
 struct ValueSpec {

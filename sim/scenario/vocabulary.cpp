@@ -71,6 +71,18 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"ask", Value::ask, "questions of an exercise"},
     {"draw", Value::draw, "diagram options"},
     {"explore", Value::explore, "the bounds for model checking with `orrery explore`"},
+    {"shrink", Value::shrink, "what the shrinker may lower when it minimizes a failure"},
+});
+constexpr std::array kShrink = with_note({
+    {"nodes", Value::count,
+     "the fewest servers with which the system is correct (default: 1, but for the system `programs` no server is "
+     "removed)"},
+    {"counts", Value::words, "variables of `system.environment` that hold a count, such as of requests or clients"},
+    {"lists", Value::words,
+     "variables of `system.environment` that hold a list of words, of which any one may be used alone"},
+    {"seconds", Value::text, "the variable of `system.environment` that holds how many seconds the load lasts"},
+    {"duration", Value::flag,
+     "whether `duration` may be lowered although that kills the drivers earlier (default: false)"},
 });
 constexpr std::array kExplore = with_note({
     {"at", Value::text,
@@ -242,52 +254,6 @@ constexpr std::array kPublished = with_note({
     {"source", Value::text, "where it was published; required"},
 });
 
-using sim::Verb;
-constexpr std::array kVerbs = std::to_array<VerbSpec>({
-    {Verb::crash, Whom::nodes, true, "lose syscall new_command new_image new_address rolling", "",
-     "crashes nodes; the seed decides how much unsynced data is lost"},
-    {Verb::restart, Whom::nodes, false, "", "", "restarts nodes"},
-    {Verb::pause, Whom::nodes, true, "syscall", "",
-     "pauses nodes without losing their memory, like a long garbage collection"},
-    {Verb::slow, Whom::nodes, true, "factor", "factor", "makes nodes slower"},
-    {Verb::erring, Whom::nodes, true, "share", "", "makes nodes flaky: they drop a fraction of incoming messages"},
-    {Verb::replace, Whom::nodes, false, "", "", "replaces nodes with new ones that have empty disks"},
-    {Verb::partition, Whom::partition, true, "of", "", "splits the nodes into groups that cannot reach each other"},
-    {Verb::isolate, Whom::nodes, true, "direction syscall", "", "partitions nodes from all others"},
-    {Verb::cut, Whom::link, true, "", "", "blocks all messages on links"},
-    {Verb::degrade, Whom::link, true, "latency loss duplicate reorder corrupt bandwidth queue", "",
-     "degrades links with latency, loss and other impairments"},
-    {Verb::drop, Whom::messages, true, "share", "", "drops messages"},
-    {Verb::delay, Whom::messages, true, "by share", "by", "delays messages"},
-    {Verb::duplicate, Whom::messages, true, "by share", "", "delivers messages twice"},
-    {Verb::hold, Whom::messages, true, "share", "", "holds messages back until the fault ends"},
-    {Verb::disk_lie, Whom::nodes, true, "path", "",
-     "makes disks acknowledge syncs (fsync) at once without making anything durable"},
-    {Verb::disk_stall, Whom::nodes, true, "path", "", "stalls disks: no sync completes"},
-    {Verb::disk_slow, Whom::nodes, true, "sync path", "sync", "makes syncs take longer"},
-    {Verb::disk_rot, Whom::nodes, false, "records path", "", "corrupts durable records or the checkpoint (bit rot)"},
-    {Verb::disk_lose, Whom::nodes, false, "records path", "", "loses writes that the disk has acknowledged"},
-    {Verb::disk_misdirect, Whom::nodes, false, "path", "", "sends a write to the wrong place on the disk"},
-    {Verb::disk_full, Whom::nodes, true, "path", "", "fills the disk: the next append halts the node"},
-    {Verb::disk_wipe, Whom::nodes, false, "path", "", "erases the disk"},
-    {Verb::clock_jump, Whom::nodes, false, "by clock", "by", "makes clocks jump"},
-    {Verb::clock_drift, Whom::nodes, true, "ppm", "ppm", "makes clocks run faster or slower"},
-    {Verb::pin, Whom::pin, false, "to", "to",
-     "fixes the outcome of one random choice of a process: n1.election_timeout#2"},
-    {Verb::load, Whom::workload, true, "rate", "rate", "changes the rate of a workload"},
-    {Verb::op, Whom::operation, false, "client to timeout expect", "", "makes a client invoke an operation"},
-    {Verb::disk_error, Whom::nodes, true, "calls records path", "",
-     "makes the disk return I/O errors to an unmodified binary"},
-    {Verb::terminate, Whom::nodes, true, "new_command new_image new_address rolling", "",
-     "stops an unmodified binary gracefully with its stop signal, and starts it again when the fault ends"},
-    {Verb::exec, Whom::nodes, false, "command", "command", "runs a command beside an unmodified binary, on its node"},
-    {Verb::dns_slow, Whom::nodes, true, "by of", "by", "delays the DNS responses that unmodified binaries receive"},
-    {Verb::dns_fail, Whom::nodes, true, "error of", "", "makes the DNS lookups of unmodified binaries fail"},
-    {Verb::dns_stale, Whom::nodes, true, "of", "",
-     "answers the DNS lookups of unmodified binaries with the addresses from when the fault began"},
-    {Verb::pause_thread, Whom::nodes, true, "syscall", "",
-     "pauses one thread of an unmodified binary at a system call, while its other threads go on"},
-});
 constexpr std::array kAction = std::to_array<Keyword>({
     {"id", Value::name, "a name for the action; its random choices are derived from this name"},
     {"note", Value::text, kNoteHelp},
@@ -419,6 +385,7 @@ std::span<const Keyword> part_keys() { return kPart; }
 std::span<const Keyword> teach_keys() { return kTeach; }
 std::span<const Keyword> draw_keys() { return kDraw; }
 std::span<const Keyword> explore_keys() { return kExplore; }
+std::span<const Keyword> shrink_keys() { return kShrink; }
 std::span<const Keyword> network_keys() { return kNetwork; }
 std::span<const Keyword> link_keys() { return kLink; }
 std::span<const Keyword> disk_keys() { return kDisk; }
@@ -432,7 +399,6 @@ std::span<const Keyword> budget_keys() { return kBudget; }
 std::span<const Keyword> claim_keys() { return kClaim; }
 std::span<const Keyword> expect_keys() { return kExpect; }
 std::span<const Keyword> published_keys() { return kPublished; }
-std::span<const VerbSpec> verb_specs() { return kVerbs; }
 std::span<const Keyword> question_keys() { return kQuestion; }
 std::span<const Keyword> option_keys() { return kOption; }
 std::span<const Keyword> step_verbs() { return kStepVerbs; }
@@ -450,7 +416,7 @@ std::vector<KeyTable> key_tables() {
           {"check", kClaim},        {"expect", kExpect},        {"steps", kStepVerbs},
           {"steps", kStepKeys},     {"steps", kStepParameters}, {"ask", kQuestion},
           {"ask.options", kOption}, {"workload.retry", kRetry}, {"expect.stats", kPublished},
-          {"explore", kExplore}};
+          {"explore", kExplore},    {"shrink", kShrink}};
 }
 
 bool has_word(std::string_view list, std::string_view word) { return sim::has_word(list, word); }

@@ -1,5 +1,5 @@
 // Vocabulary: every word of the scenario format that belongs to the format itself, each with a line of help: the keys
-// of each object and the verbs of actions. The loader checks against these tables, and descriptions and schemas are
+// of each object. The loader checks against these tables, and descriptions and schemas are
 // printed from them. The words of algorithms (options, roles, claims ...) come from their System instead.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/plan/action.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/scenario/values.hpp"
 
 namespace orrery::scenario {
@@ -28,6 +28,7 @@ struct Keyword {
 [[nodiscard]] std::span<const Keyword> teach_keys();
 [[nodiscard]] std::span<const Keyword> draw_keys();
 [[nodiscard]] std::span<const Keyword> explore_keys();
+[[nodiscard]] std::span<const Keyword> shrink_keys();
 [[nodiscard]] std::span<const Keyword> network_keys();
 [[nodiscard]] std::span<const Keyword> link_keys();  ///< of one element of `network.links`
 [[nodiscard]] std::span<const Keyword> disk_keys();
@@ -43,20 +44,6 @@ struct Keyword {
 [[nodiscard]] std::span<const Keyword> expect_keys();
 [[nodiscard]] std::span<const Keyword> published_keys();  ///< of a test in `expect.stats`
 
-/// Whom an action is about: what the value of its verb is.
-enum class Whom : std::uint8_t { nodes, link, messages, partition, pin, workload, operation };
-
-/// A verb of the fault grammar.
-struct VerbSpec {
-  sim::Verb verb;
-  Whom whom;
-  bool lasts;                   ///< may have `for` or `until`
-  std::string_view parameters;  ///< names of action_parameters(), blanks between
-  std::string_view required;    ///< the parameter that it can't do without; empty: none
-  std::string_view help;
-};
-/// In the order of sim::Verb.
-[[nodiscard]] std::span<const VerbSpec> verb_specs();
 [[nodiscard]] std::span<const Keyword> question_keys();  ///< of an element of `ask`
 [[nodiscard]] std::span<const Keyword> option_keys();
 /// What a step may be besides an action.

@@ -13,6 +13,7 @@
 #include "algorithms/process/ensure.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/search/pct.hpp"
@@ -271,8 +272,7 @@ class FailingRun {
   /// Whether a rerun keeps this step. Operations and node faults are kept; what happens to messages is random.
   [[nodiscard]] bool comes_anyway(const Step& step) const {
     if (step.kind != Step::Kind::action) return step.kind == Step::Kind::operation || step.kind == Step::Kind::run;
-    const Verb verb = plan_->faults[step.index].verb;
-    return verb != Verb::drop && verb != Verb::delay && verb != Verb::duplicate && verb != Verb::hold;
+    return fault_kind(plan_->faults[step.index].verb).target != FaultTarget::messages;
   }
 
   std::shared_ptr<const Plan> plan_;
@@ -331,7 +331,10 @@ std::optional<Decision> decided(const Plan& plan, std::uint64_t seed, const Futu
   const auto before = steepest(false).first;
   decision.before = static_cast<std::size_t>(std::distance(known.begin(), before));
   decision.turning = decision.before + 1;
-  for (auto& [turn, moment] : known) decision.moments.push_back(std::move(moment));
+  for (auto& [turn, moment] : known) {
+    moment.follows_gap = turn > 0 && !known.contains(turn - 1);
+    decision.moments.push_back(std::move(moment));
+  }
   return decision;
 }
 

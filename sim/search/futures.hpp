@@ -24,6 +24,7 @@ struct DecidedMoment {
   std::string what;                 ///< a description of the event; empty: the start
   std::optional<std::size_t> step;  ///< the index of the plan's step that contains the event
   std::uint32_t failed = 0;         ///< reruns that violated the same property
+  bool follows_gap = false;         ///< other events lie between the previous point and this one
 };
 
 struct Decision {

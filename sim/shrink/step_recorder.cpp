@@ -1,25 +1,10 @@
 // StepRecorder turns each observer callback of the World into one step.
 #include "sim/shrink/step_recorder.hpp"
 
-#include <algorithm>
-#include <array>
-
 #include "algorithms/process/enum_names.hpp"
-#include "sim/plan/action.hpp"
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
-namespace {
-
-/// The faults that still have an effect in a world driven only by steps, and that have no step kind of their own.
-constexpr std::array<Verb, 9> lasting_verbs{Verb::replace,        Verb::disk_lie,   Verb::disk_rot,
-                                            Verb::disk_lose,      Verb::disk_full,  Verb::disk_wipe,
-                                            Verb::disk_misdirect, Verb::clock_jump, Verb::clock_drift};
-
-bool is_act(std::string_view verb) {
-  return std::any_of(lasting_verbs.begin(), lasting_verbs.end(), [&](Verb each) { return verb == name_of(each); });
-}
-
-}  // namespace
 
 ReplayStep& StepRecorder::add(const World& world, ReplayStep::Kind kind, NodeId node) {
   ReplayStep& step = steps_.emplace_back();
@@ -87,7 +72,8 @@ void StepRecorder::on_invoke(const World& world, NodeId client, const Operation&
 }
 
 void StepRecorder::on_fault(const World& world, const FaultNote& note) {
-  if (!note.start || !is_act(note.verb)) return;
+  const FaultKind* const kind = find_fault_kind(note.verb);
+  if (!note.start || kind == nullptr || !kind->is(FaultKind::kept_as_step)) return;
   NodeSet nodes = 0;
   for (const NodeId node : note.nodes) nodes |= only(node);
   if (note.verb == name_of(Verb::replace)) replaced_ |= nodes;

@@ -24,6 +24,13 @@ std::string order(std::string_view verb, std::string_view label) {
   return words.append(label.substr(verb.size()));
 }
 
+/// The part of a label that is in parentheses, such as ` (power failure)`; empty if it has none.
+std::string remark_in(const std::string& label) {
+  const std::size_t begin = label.find(" (");
+  const std::size_t end = label.find(')', begin);
+  return end == std::string::npos ? "" : label.substr(begin, end + 1 - begin);
+}
+
 }  // namespace
 
 bool goes_down(const Turn& turn) {
@@ -43,7 +50,7 @@ std::string Turns::sentence_of(const FaultPhase& fault) const {
   const bool own_words = !fault.label.starts_with(fault.verb);
   if (own_words) return fault.label;
   const bool one = fault.nodes.size() == 1;
-  if (fault.verb == "crash") return names(fault.nodes) + (one ? " crashes" : " crash");
+  if (fault.verb == "crash") return names(fault.nodes) + (one ? " crashes" : " crash") + remark_in(fault.label);
   if (fault.verb == "pause") return names(fault.nodes) + (one ? " is paused" : " are paused");
   if (fault.verb == isolate) return names(fault.nodes) + (one ? " is isolated" : " are isolated");
   if (fault.verb == "replace") return names(fault.nodes) + (one ? " loses its disk" : " lose their disks");

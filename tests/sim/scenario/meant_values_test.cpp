@@ -12,7 +12,7 @@
 namespace orrery::scenario::meant_values_test {
 namespace {
 
-std::string whom(Whom kind, std::string_view verb, std::string_view json) {
+std::string whom(sim::FaultTarget kind, std::string_view verb, std::string_view json) {
   return meant_whom(kind, verb, read_json("x.json", json)).value_or("nothing");
 }
 std::string number(std::string_view json, bool share = false) { return meant_number(read_json("x.json", json), share); }
@@ -25,48 +25,50 @@ TEST_CASE("the two sides of a network cut") {
                            R"("(n1, n2) <=> {n3, n4, n5}")", R"("n1,n2 ; n3,n4,n5")", R"("n1 and n2 from n3,n4,n5")",
                            R"("[n1,n2],[n3,n4,n5]")", R"([["n1", "n2"], ["n3", "n4", "n5"]])"}) {
     CAPTURE(std::string(text));
-    CHECK(whom(Whom::link, "cut", text) == two);
+    CHECK(whom(sim::FaultTarget::link, "cut", text) == two);
   }
   for (const char* text :
        {R"("n1,n2")", R"("n1 n2")", R"("n1-n2")", R"("n1:n2")", R"("n1 -- n2")", R"("n1↔n2")", R"(["n1", "n2"])"}) {
     CAPTURE(std::string(text));
-    CHECK(whom(Whom::link, "cut", text) == "\"cut\": \"n1<->n2\"");
+    CHECK(whom(sim::FaultTarget::link, "cut", text) == "\"cut\": \"n1<->n2\"");
   }
-  CHECK(whom(Whom::link, "cut", R"("n1 => n2,n3")") == "\"cut\": \"n1->[n2,n3]\"");
-  CHECK(whom(Whom::link, "cut", R"("n1")") == "\"isolate\": \"n1\"");
-  CHECK(whom(Whom::link, "cut", R"("n1 | n2 | n3,n4")") == R"("partition": [["n1"], ["n2"], ["n3", "n4"]])");
-  CHECK(whom(Whom::link, "degrade", R"("n1|n2")") == "\"degrade\": \"n1<->n2\"");
+  CHECK(whom(sim::FaultTarget::link, "cut", R"("n1 => n2,n3")") == "\"cut\": \"n1->[n2,n3]\"");
+  CHECK(whom(sim::FaultTarget::link, "cut", R"("n1")") == "\"isolate\": \"n1\"");
+  CHECK(whom(sim::FaultTarget::link, "cut", R"("n1 | n2 | n3,n4")") ==
+        R"("partition": [["n1"], ["n2"], ["n3", "n4"]])");
+  CHECK(whom(sim::FaultTarget::link, "degrade", R"("n1|n2")") == "\"degrade\": \"n1<->n2\"");
   for (const char* text : {R"("n1<->n2")", R"("1 of servers->n2")", R"("n1,n2 > 3")", R"("")", "7", "[7]"})
-    CHECK(whom(Whom::link, "cut", text) == "nothing");
+    CHECK(whom(sim::FaultTarget::link, "cut", text) == "nothing");
 }
 
 TEST_CASE("the groups of a partition") {
   for (const char* text : {R"("n1,n2 | n3")", R"("[n1,n2] [n3]")", R"("n1,n2 <-> n3")"})
-    CHECK(whom(Whom::partition, "partition", text).starts_with(R"("partition": [["n1", "n2")"));
-  CHECK(whom(Whom::partition, "partition", R"("n1,n2")") == R"("partition": [["n1", "n2"], ["rest"]])");
+    CHECK(whom(sim::FaultTarget::partition, "partition", text).starts_with(R"("partition": [["n1", "n2")"));
+  CHECK(whom(sim::FaultTarget::partition, "partition", R"("n1,n2")") == R"("partition": [["n1", "n2"], ["rest"]])");
   for (const char* text : {R"("halves")", R"("overlapping-majorities")", R"("half")", R"([["n1"], ["rest"]])"})
-    CHECK(whom(Whom::partition, "partition", text) == "nothing");
+    CHECK(whom(sim::FaultTarget::partition, "partition", text) == "nothing");
 }
 
 TEST_CASE("several nodes, and a fraction of them") {
   for (const char* text : {R"("n1,n2")", R"("n1, n2")", R"("n1 n2")", R"("n1|n2")", R"("n1 and n2")"})
-    CHECK(whom(Whom::nodes, "crash", text) == R"("crash": ["n1", "n2"])");
-  CHECK(whom(Whom::nodes, "crash", R"("50%")") == "\"crash\": \"0.5 of servers\"");
-  CHECK(whom(Whom::nodes, "crash", R"("20 % of follower")") == "\"crash\": \"0.2 of follower\"");
+    CHECK(whom(sim::FaultTarget::nodes, "crash", text) == R"("crash": ["n1", "n2"])");
+  CHECK(whom(sim::FaultTarget::nodes, "crash", R"("50%")") == "\"crash\": \"0.5 of servers\"");
+  CHECK(whom(sim::FaultTarget::nodes, "crash", R"("20 % of follower")") == "\"crash\": \"0.2 of follower\"");
   for (const char* text : {R"("[n1,n2]")", R"("n1 & !leader")", R"("1 off servers")", R"(["n1"])"})
-    CHECK(whom(Whom::nodes, "crash", text) == "nothing");
+    CHECK(whom(sim::FaultTarget::nodes, "crash", text) == "nothing");
 }
 
 TEST_CASE("a fraction of messages") {
-  CHECK(whom(Whom::messages, "drop", R"("10%")") == R"("drop": "*->*", "share": 0.1)");
-  CHECK(whom(Whom::messages, "drop", R"("12.5 % of AppendEntries")") == R"("drop": "AppendEntries", "share": 0.125)");
-  CHECK(whom(Whom::messages, "drop", R"("n1->n2 5%")") == R"("drop": "n1->n2", "share": 0.05)");
-  CHECK(whom(Whom::messages, "drop", R"("n1|n2 100%")") == R"("drop": "n1<->n2", "share": 1)");
-  CHECK(whom(Whom::messages, "drop", "0.1") == R"("drop": "*->*", "share": 0.1)");
-  CHECK(whom(Whom::messages, "drop", "true") == R"("drop": "*->*")");
-  CHECK(whom(Whom::messages, "drop", R"("*")") == R"("drop": "*->*")");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("10%")") == R"("drop": "*->*", "share": 0.1)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("12.5 % of AppendEntries")") ==
+        R"("drop": "AppendEntries", "share": 0.125)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("n1->n2 5%")") == R"("drop": "n1->n2", "share": 0.05)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("n1|n2 100%")") == R"("drop": "n1<->n2", "share": 1)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", "0.1") == R"("drop": "*->*", "share": 0.1)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", "true") == R"("drop": "*->*")");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("*")") == R"("drop": "*->*")");
   for (const char* text : {R"("Ping n1->n2")", R"("Ping[round>0")", "false", "[1]"})
-    CHECK(whom(Whom::messages, "drop", text) == "nothing");
+    CHECK(whom(sim::FaultTarget::messages, "drop", text) == "nothing");
 }
 
 TEST_CASE("numbers in quotes and in percent") {

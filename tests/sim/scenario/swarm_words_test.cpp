@@ -117,7 +117,7 @@ class Drawn {
   }
   void read_action(const JsonValue& action) {
     std::string verb;
-    for (const VerbSpec& spec : verb_specs()) {
+    for (const sim::FaultKind& spec : sim::fault_kinds()) {
       const std::string name(orrery::name_of(spec.verb));
       // A verb may also be the parameter of another: `degrade` has `duplicate`.
       if (action.find(name) != nullptr && (verb.empty() || !has_word(spec_named(verb).parameters, name))) verb = name;
@@ -131,9 +131,9 @@ class Drawn {
         add(verb + "." + member.key, member.value);
     }
   }
-  static const VerbSpec& spec_named(const std::string& name) {
-    return *std::find_if(verb_specs().begin(), verb_specs().end(),
-                         [&](const VerbSpec& spec) { return orrery::name_of(spec.verb) == name; });
+  static const sim::FaultKind& spec_named(const std::string& name) {
+    return *std::find_if(sim::fault_kinds().begin(), sim::fault_kinds().end(),
+                         [&](const sim::FaultKind& spec) { return orrery::name_of(spec.verb) == name; });
   }
 
   std::string kind_;
@@ -152,7 +152,7 @@ void offer_keys(Words& words, const std::string& where, std::span<const Keyword>
 
 Words language() {
   Words words;
-  for (const VerbSpec& spec : verb_specs()) {
+  for (const sim::FaultKind& spec : sim::fault_kinds()) {
     if (sim::needs_machine(spec.verb)) continue;
     const std::string verb(orrery::name_of(spec.verb));
     words.insert(verb);

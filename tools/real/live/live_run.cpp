@@ -13,6 +13,7 @@
 #include "sim/faults/plan_director.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/run/result_of.hpp"
 #include "sim/world/twins.hpp"
 #include "tools/real/host/failure.hpp"
@@ -351,9 +352,6 @@ void Stage::check_unexpected_exits() {
 }  // namespace
 
 std::string why_not_live(const sim::Plan& plan) {
-  using sim::Verb;
-  constexpr std::array only_simulated{Verb::disk_lie,       Verb::disk_rot,  Verb::disk_lose,
-                                      Verb::disk_misdirect, Verb::disk_wipe, Verb::pin};
   if (sim::backend_of(*plan.system).runs_binaries)
     return "its nodes are unmodified binaries, which already run outside the simulator";
   if (!plan.steps.empty())
@@ -361,7 +359,7 @@ std::string why_not_live(const sim::Plan& plan) {
            "instead";
   if (real_count(plan) > host::nodes_max) return fmt::format("it has more than {} nodes", host::nodes_max);
   for (const sim::Action& action : plan.faults)
-    if (sim::contains(only_simulated, action.verb))
+    if (sim::fault_kind(action.verb).is(sim::FaultKind::simulator_only))
       return fmt::format(
           R"(its fault "{}" is a {}, which can only be injected in the simulator; disable it with --set faults.{}=null)",
           action.id, name_of(action.verb), action.id);

@@ -8,6 +8,7 @@
 
 #include "algorithms/process/enum_names.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::campaign {
 namespace {
@@ -21,7 +22,7 @@ std::string fault_deed(sim::Verb verb) { return fmt::format("fault {}", name_of(
 /// The other verbs control a run, end a fault, or need files, which only unmodified binaries have.
 bool breaks_something(sim::Verb verb, const System& system) {
   if (sim::needs_machine(verb)) return sim::backend_of(system).runs_binaries;
-  return verb != sim::Verb::restart && verb != sim::Verb::pin && verb != sim::Verb::load && verb != sim::Verb::op;
+  return !sim::fault_kind(verb).is(sim::FaultKind::benign);
 }
 
 }  // namespace

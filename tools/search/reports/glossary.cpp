@@ -218,12 +218,13 @@ void add_workloads(Terms& terms, const System& system) {
 }
 
 void add_verbs(Terms& terms) {
-  for (const scenario::VerbSpec& verb : scenario::verb_specs()) {
+  for (const sim::FaultKind& verb : sim::fault_kinds()) {
     Term term{"verb", word_of(verb.verb), "", std::string(verb.help), {}};
     if (!verb.parameters.empty()) term.details.emplace_back("parameters", verb.parameters);
     if (!verb.required.empty()) term.details.emplace_back("required", verb.required);
-    term.details.emplace_back("lasts", verb.lasts ? "for a while: the fault may have `for` or `until`"
-                                                  : "no time: the fault is instantaneous");
+    term.details.emplace_back("lasts", !verb.is(sim::FaultKind::instant)
+                                           ? "for a while: the fault may have `for` or `until`"
+                                           : "no time: the fault is instantaneous");
     terms.push_back(std::move(term));
   }
 }
@@ -247,7 +248,7 @@ void add_grammar(Term& term, const scenario::ValueSpec& value) {
 /// The verbs that take this parameter.
 std::string verbs_with(std::string_view parameter) {
   std::vector<std::string> verbs;
-  for (const scenario::VerbSpec& verb : scenario::verb_specs())
+  for (const sim::FaultKind& verb : sim::fault_kinds())
     if (scenario::has_word(verb.parameters, parameter)) verbs.push_back(word_of(verb.verb));
   return fmt::format("{}", fmt::join(verbs, ", "));
 }

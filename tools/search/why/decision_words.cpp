@@ -17,6 +17,16 @@ unsigned percent_of(const sim::Decision& decision, std::size_t moment) {
   return (decision.moments[moment].failed * 100 + decision.futures / 2) / decision.futures;
 }
 
+/// Whether the steepest rise is more than sampling noise: a chi-squared test of the two counts, at the 1% level.
+bool is_rise_significant(const sim::Decision& decision) {
+  constexpr double critical_value = 6.635;
+  const double before = decision.moments[decision.before].failed;
+  const double after = decision.moments[decision.turning].failed;
+  const double reruns = 2.0 * decision.futures;
+  const double failed = before + after;
+  return after > before && reruns * (after - before) * (after - before) >= critical_value * failed * (reruns - failed);
+}
+
 /// Keeps only the first and last row of each range with a similar percentage.
 std::vector<DecisionRow> without_repetitions(const std::vector<DecisionRow>& rows) {
   constexpr std::size_t few_rows = 12;
@@ -42,6 +52,11 @@ std::string event_text_of(const sim::Plan& plan, const sim::DecidedMoment& momen
 
 }  // namespace
 
+bool has_decisive_event(const sim::Decision& decision) {
+  return percent_of(decision, 0) < nearly_all && is_rise_significant(decision) &&
+         !decision.moments[decision.turning].follows_gap;
+}
+
 std::vector<DecisionRow> rows_of(const sim::Plan& plan, const sim::Decision& decision) {
   std::vector<DecisionRow> rows{{"", "the start", percent_of(decision, 0), false}};
   for (std::size_t i = 1; i < decision.moments.size(); ++i) {
@@ -53,7 +68,7 @@ std::vector<DecisionRow> rows_of(const sim::Plan& plan, const sim::Decision& dec
     row.when = moment.step ? fmt::format("{}", *moment.step + 1) : diagrams::time_text(moment.at.count());
     row.what = moment.step ? plan.steps[*moment.step].text : moment.what;
     row.percent = percent_of(decision, i);
-    row.decisive = row.decisive || i == decision.turning;
+    row.decisive = row.decisive || (i == decision.turning && has_decisive_event(decision));
   }
   return without_repetitions(rows);
 }
@@ -65,6 +80,14 @@ std::string sentence_of(const sim::Plan& plan, const sim::Decision& decision) {
                        at_first, event_text_of(plan, decision.moments.back()));
   const std::string event = event_text_of(plan, decision.moments[decision.turning]);
   const unsigned before = percent_of(decision, decision.before);
+  if (!is_rise_significant(decision))
+    return fmt::format("No decisive event was found: with {} reruns from each point, every rise may be noise.",
+                       decision.futures);
+  if (!has_decisive_event(decision))
+    return fmt::format(
+        "No single decisive event was found: the failure rate rises from {} % to {} % between {} and {}.", before,
+        percent_of(decision, decision.turning), diagrams::time_text(decision.moments[decision.before].at.count()),
+        diagrams::time_text(decision.moments[decision.turning].at.count()));
   if (decision.turning + 1 == decision.moments.size())
     return fmt::format("The failure was avoidable until the end: before the last event, {}, {} % of reruns fail.",
                        event, before);
@@ -79,8 +102,13 @@ Json decision_json(const sim::Plan& plan, const sim::Decision& decision) {
     if (moment.step) json["step"] = {{"number", *moment.step + 1}, {"text", plan.steps[*moment.step].text}};
     moments.push_back(std::move(json));
   }
-  return {{"claim", decision.claim},       {"evidence", decision.evidence}, {"futures", decision.futures},
-          {"moments", std::move(moments)}, {"decisive", decision.turning},  {"said", sentence_of(plan, decision)}};
+  return {{"claim", decision.claim},
+          {"evidence", decision.evidence},
+          {"futures", decision.futures},
+          {"moments", std::move(moments)},
+          {"decisive", decision.turning},
+          {"decisive_supported", has_decisive_event(decision)},
+          {"said", sentence_of(plan, decision)}};
 }
 
 }  // namespace orrery::tools

@@ -14,6 +14,9 @@ namespace orrery::tools {
 
 using trace::Json;
 
+/// Whether the reruns support naming Decision::turning: the failure rate rises significantly, and at that very event.
+[[nodiscard]] bool has_decisive_event(const sim::Decision& decision);
+
 /// One row of the table: a step of the scenario, or an event if it has no steps. In a long run, similar rows are
 /// omitted.
 struct DecisionRow {

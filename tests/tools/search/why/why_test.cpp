@@ -6,6 +6,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/search/why/decision_words.hpp"
 
 namespace orrery::tools::why_test {
 namespace {
@@ -29,6 +30,25 @@ TEST_CASE("figure 8 is decided when n5 gets the votes of those that lack the ent
   CHECK(decisive.at("what").get<std::string>().find("n5") != std::string::npos);
   CHECK(decisive.at("step").at("number") == 36);
   CHECK(orrery({"why", figure_8, "--json"}).out == ran.out);
+}
+
+TEST_CASE("an event is decisive only if the failure rate rises significantly, and at that very event") {
+  const auto sentence = [](std::uint32_t reruns, std::uint32_t before, std::uint32_t after, bool follows_gap) {
+    const sim::Decision decision{
+        "a",    "",
+        reruns, {{0, {}, "", {}, before}, {9, {}, "the ninth", {}, after, follows_gap}, {10, {}, "", {}, reruns}},
+        1,      0};
+    std::string text = sentence_of({}, decision);
+    const bool is_named = text.find("the ninth") != std::string::npos;
+    CHECK(rows_of({}, decision).at(1).decisive == is_named);
+    CHECK(decision_json({}, decision).at("decisive_supported") == is_named);
+    return text;
+  };
+  CHECK(sentence(100, 40, 80, false).starts_with("The decisive event is the ninth"));
+  CHECK(sentence(5, 0, 5, false).starts_with("The decisive event is the ninth"));
+  CHECK(sentence(5, 2, 4, false).starts_with("No decisive event was found"));
+  CHECK(sentence(100, 40, 80, true).starts_with("No single decisive event was found"));
+  CHECK(sentence(100, 90, 100, false).starts_with("The failure was almost certain"));
 }
 
 TEST_CASE("scheduled faults occur in every rerun") {

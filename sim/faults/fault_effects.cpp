@@ -1,0 +1,271 @@
+// effect_of() pairs the start of each kind of fault with its end. What the machine or the file system of an unmodified
+// binary receives in addition follows from the kind's row in sim/plan/fault_kinds.cpp.
+#include "sim/faults/fault_effects.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "sim/faults/message_faults.hpp"
+#include "sim/plan/fault_kinds.hpp"
+#include "sim/plan/syscall_trigger.hpp"
+
+namespace orrery::sim {
+namespace {
+
+constexpr Site site_ppm("fault.ppm");
+constexpr Site site_by("fault.by");
+constexpr Site site_record("fault.record");
+constexpr Site site_machine("fault.machine");
+constexpr std::uint32_t normal_speed = 1000;  // as Action::factor
+
+std::uint64_t& handle_of(const Injection& fault) {
+  fault.instance.handles.resize(fault.instance.units);
+  return fault.instance.handles[fault.unit];
+}
+
+bool is_reapplied(const Injection& fault) { return fault.instance.states[fault.unit] == FaultInstance::Unit::active; }
+
+/// If the node has restarted since the fault began, its state is no longer this fault's to undo.
+bool is_same_boot(const Injection& fault) { return fault.world.node(fault.node).boot == handle_of(fault); }
+
+void crash_node(const Injection& fault) {
+  std::uint32_t& crashes = fault.crashes[fault.node.value];
+  crashes = fault.world.node(fault.node).status == Status::crashed ? crashes + 1 : 1;
+  fault.world.crash(fault.node, fault.action.lose);
+  handle_of(fault) = fault.world.node(fault.node).boot;
+}
+
+void end_crash(const Injection& fault) {
+  if (is_same_boot(fault) && --fault.crashes[fault.node.value] == 0) fault.world.restart(fault.node);
+}
+
+void pause_node(const Injection& fault) {
+  fault.world.pause(fault.node);
+  handle_of(fault) = fault.world.node(fault.node).boot;
+}
+
+void end_pause(const Injection& fault) {
+  if (is_same_boot(fault)) fault.world.resume(fault.node);
+}
+
+/// The trap that started the fault holds the thread until now.
+void resume_thread(const Injection& fault) { remove_trap(fault.world, fault.instance.trap, fault.node); }
+
+void block_links(const Injection& fault, std::vector<Link> links) {
+  LinkChange change;
+  change.cut = true;
+  handle_of(fault) = fault.world.change_network().lay(std::move(links), change);
+}
+
+void cut_links(const Injection& fault) { block_links(fault, fault.instance.links); }
+
+void isolate_node(const Injection& fault) {
+  std::vector<Link> links;
+  for (std::uint32_t i = 0; i < fault.world.node_count(); ++i) {
+    if (NodeId{i} == fault.node) continue;
+    if (fault.action.direction != Direction::out) links.push_back({{i}, fault.node});
+    if (fault.action.direction != Direction::in) links.push_back({fault.node, {i}});
+  }
+  block_links(fault, std::move(links));
+}
+
+void degrade_links(const Injection& fault) {
+  handle_of(fault) = fault.world.change_network().lay(fault.instance.links, fault.action.change);
+}
+
+void restore_links(const Injection& fault) { fault.world.change_network().lift(handle_of(fault)); }
+
+/// Distinct durable records, chosen at random; fewer if there are no more.
+std::vector<Lsn> some_records(const Injection& fault, std::uint32_t wanted, bool checkpoint = false) {
+  const Disk& disk = fault.world.node(fault.node).disk;
+  const Lsn first = disk.base() + (checkpoint && disk.has_checkpoint() ? 0 : 1);
+  const std::uint64_t count = std::min(disk.durable(), disk.appended()) + 1 - first;
+  std::vector<std::uint64_t> chosen;  // in order, counted from the first
+  std::vector<Lsn> records;
+  for (std::uint32_t i = 0; i < std::min<std::uint64_t>(wanted, count); ++i) {
+    std::uint64_t place =
+        fault.world.pick(site_record, mix(fault.action.key, i), static_cast<std::uint32_t>(count - i));
+    auto before = chosen.begin();
+    for (; before != chosen.end() && *before <= place; ++before) ++place;  // of those that are left
+    chosen.insert(before, place);
+    records.push_back(first + place);
+  }
+  return records;
+}
+
+void rot_records(const Injection& fault) {
+  for (const Lsn record : some_records(fault, fault.action.records, true)) fault.world.disk(fault.node).rot(record);
+}
+
+void lose_records(const Injection& fault) {
+  for (const Lsn record : some_records(fault, fault.action.records)) fault.world.disk(fault.node).lose_write(record);
+}
+
+void misdirect_record(const Injection& fault) {
+  const std::vector<Lsn> records = some_records(fault, 2);
+  if (records.size() == 2) fault.world.disk(fault.node).misdirect(records[0], records[1]);
+}
+
+void wipe_disk(const Injection& fault) {
+  fault.world.disk(fault.node).wipe();
+  fault.world.disk(fault.node).mark_damaged();
+}
+
+/// The size has been chosen already if the fault's label reports it. A monotonic clock never goes back.
+void jump_clock(const Injection& fault) {
+  const std::vector<std::uint64_t>& chosen = fault.instance.handles;
+  const Duration by = fault.unit < chosen.size() ? Duration(static_cast<std::int64_t>(chosen[fault.unit]))
+                                                 : draw_jump(fault.world, fault.action, fault.node);
+  if (fault.action.clock != ClockKind::wall) fault.world.jump_monotonic(fault.node, std::max(by, Duration(0)));
+  if (fault.action.clock != ClockKind::monotonic) fault.world.jump_wall(fault.node, by);
+}
+
+void drift_clock(const Injection& fault) {
+  const IntegerRange& ppm = fault.action.ppm;
+  const std::uint64_t key = mix(fault.action.key, fault.node.value);
+  if (!is_reapplied(fault))
+    handle_of(fault) =
+        static_cast<std::uint64_t>(ppm.at(ppm.is_fixed() ? 0 : fault.world.pick(site_ppm, key, full_range)));
+  fault.world.set_drift(fault.node, static_cast<std::int64_t>(handle_of(fault)));
+}
+
+void pin_choice(const Injection& fault) {
+  const Pin& pin = fault.action.pin;
+  const auto node = static_cast<std::uint32_t>(Evaluator(fault.world, *fault.plan, fault.state).node_number(pin.node));
+  fault.world.pin({node}, Site(pin.site), pin.ordinal, pin.to);
+}
+
+void set_load(const Injection& fault, std::optional<Duration> interval) {
+  for (std::uint32_t i = 0; i < fault.plan->streams.size(); ++i)
+    if (fault.plan->streams[i].workload == fault.action.workload) fault.world.set_pace(i, interval);
+}
+
+void change_load(const Injection& fault) { set_load(fault, fault.action.interval); }
+
+void restore_load(const Injection& fault) { set_load(fault, std::nullopt); }
+
+void begin_machine_fault(const Injection& fault, MachineFault planned) {
+  NodeMachine* const machine = fault.world.machine_of(fault.node);
+  if (machine == nullptr || planned.kind == trap_kind) return;  // a trap is set before its fault starts
+  planned.key = fault.instance.number;
+  planned.seed = fault.world.pick(site_machine, mix(fault.action.key, fault.node.value), full_range);
+  planned.names = fault.instance.names;
+  machine->begin_fault(planned);
+}
+
+void end_machine_fault(const Injection& fault) {
+  if (NodeMachine* const machine = fault.world.machine_of(fault.node)) machine->end_fault(fault.instance.number);
+  fault.world.wake_machine(fault.node);
+}
+
+/// Null stands for nothing to do.
+struct FaultEffect {
+  void (*start)(const Injection&) = nullptr;
+  void (*end)(const Injection&) = nullptr;
+};
+
+template <RuleVerb verb>
+constexpr FaultEffect message_effect{[](const Injection& fault) { start_message_fault(fault, verb); },
+                                     [](const Injection& fault) { end_message_fault(fault, verb); }};
+
+FaultEffect effect_of(Verb verb) {
+  switch (verb) {
+    case Verb::crash:
+      return {crash_node, end_crash};
+    case Verb::restart:
+      return {[](const Injection& fault) { fault.world.restart(fault.node); }};
+    case Verb::pause:
+      return {pause_node, end_pause};
+    case Verb::slow:
+      return {[](const Injection& fault) { fault.world.set_slowness(fault.node, fault.action.factor); },
+              [](const Injection& fault) { fault.world.set_slowness(fault.node, normal_speed); }};
+    case Verb::erring:
+      return {[](const Injection& fault) { fault.world.set_erring(fault.node, fault.action.share); },
+              [](const Injection& fault) { fault.world.set_erring(fault.node, 0); }};
+    case Verb::replace:
+      return {[](const Injection& fault) { fault.world.replace(fault.node); }};
+    case Verb::partition:
+    case Verb::cut:
+      return {cut_links, restore_links};
+    case Verb::isolate:
+      return {isolate_node, restore_links};
+    case Verb::degrade:
+      return {degrade_links, restore_links};
+    case Verb::drop:
+      return message_effect<RuleVerb::drop>;
+    case Verb::delay:
+      return message_effect<RuleVerb::delay>;
+    case Verb::duplicate:
+      return message_effect<RuleVerb::duplicate>;
+    case Verb::hold:
+      return message_effect<RuleVerb::hold>;
+    case Verb::disk_lie:
+      return {[](const Injection& fault) { fault.world.disk(fault.node).lying = true; },
+              [](const Injection& fault) { fault.world.disk(fault.node).lying = false; }};
+    case Verb::disk_stall:
+      return {[](const Injection& fault) { fault.world.stall_disk(fault.node); },
+              [](const Injection& fault) { fault.world.unstall_disk(fault.node); }};
+    case Verb::disk_slow:
+      return {
+          [](const Injection& fault) { fault.world.set_sync(fault.node, fault.action.sync); },
+          [](const Injection& fault) { fault.world.set_sync(fault.node, fault.plan->nodes[fault.node.value].sync); }};
+    case Verb::disk_rot:
+      return {rot_records};
+    case Verb::disk_lose:
+      return {lose_records};
+    case Verb::disk_misdirect:
+      return {misdirect_record};
+    case Verb::disk_full:
+    case Verb::disk_error:
+      return {[](const Injection& fault) { fault.world.disk(fault.node).full = true; },
+              [](const Injection& fault) { fault.world.disk(fault.node).full = false; }};
+    case Verb::disk_wipe:
+      return {wipe_disk};
+    case Verb::clock_jump:
+      return {jump_clock};
+    case Verb::clock_drift:
+      return {drift_clock, [](const Injection& fault) {
+                fault.world.set_drift(fault.node, fault.plan->nodes[fault.node.value].drift_ppm);
+              }};
+    case Verb::pin:
+      return {pin_choice};
+    case Verb::load:
+      return {change_load, restore_load};
+    case Verb::op:
+      return {[](const Injection& fault) { fault.scripts.open(fault.world, fault.action.script); }};
+    case Verb::terminate:
+      return {[](const Injection& fault) { fault.world.set_terminated(fault.node, true); },
+              [](const Injection& fault) { fault.world.set_terminated(fault.node, false); }};
+    case Verb::exec:
+    case Verb::dns_slow:
+    case Verb::dns_fail:
+    case Verb::dns_stale:
+      return {[](const Injection& fault) { fault.world.wake_machine(fault.node); }, end_machine_fault};
+    case Verb::pause_thread:
+      return {nullptr, resume_thread};
+  }
+  return {};
+}
+
+}  // namespace
+
+Duration draw_jump(World& world, const Action& action, NodeId node) {
+  return action.by.at(action.by.is_fixed() ? 0 : world.pick(site_by, mix(action.key, node.value), full_range));
+}
+
+void start_effect(const Injection& fault) {
+  const Action& action = fault.action;
+  if (action.machine) begin_machine_fault(fault, *action.machine);
+  if (const auto start = effect_of(action.verb).start) start(fault);
+  if (const std::optional<DiskFault::Kind> disk = fault_kind(action.verb).disk; disk && !is_reapplied(fault))
+    fault.world.begin_disk_fault(fault.node,
+                                 {*disk, action.key, action.path, action.sync, action.records, action.calls});
+}
+
+void end_effect(const Injection& fault) {
+  if (const auto end = effect_of(fault.action.verb).end) end(fault);
+  if (fault_kind(fault.action.verb).disk) fault.world.end_disk_fault(fault.node, fault.action.key);
+}
+
+}  // namespace orrery::sim
