@@ -185,8 +185,11 @@ test('store commands', python, args: [files('tools/real/serve/commands_test.py')
 test('findings', python, args: [files('system/findings_test.py'), orrery], suite: 'unit', timeout: test_time)
 # The bugs of the example applications, from the generated faults.
 test('applications', python, args: [files('system/applications_test.py'), orrery], suite: 'unit', timeout: test_time)
+test('minimized_applications', python, args: [files('system/minimized_applications_test.py'), orrery], suite: 'unit',
+  timeout: test_time)
 # Applications as nodes.
-foreach name : ['assertions', 'compose_projects', 'containers', 'empty_passes', 'jobs', 'minimizing', 'services']
+foreach name : ['assertions', 'compose_projects', 'containers', 'empty_passes', 'fixed_programs', 'jobs',
+  'minimizing', 'services']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The image cache, and `orrery doctor`.

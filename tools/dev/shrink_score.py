@@ -5,6 +5,7 @@
 
 A result is good if it has at most 12 steps and 300 events and fails under 100 of 100 seeds. Each fault and each
 operation of a workload counts as a step. The saved file is measured by running it, not by asking the shrinker.
+Every result must also pass with its mutant switched off, or the exit status is 1.
 """
 
 import argparse
@@ -59,6 +60,11 @@ def size_of(orrery: str, path: Path) -> tuple[int, int, int]:
     return steps, events, seeds["results"][0].get("shown", {}).get("seeds", 0)
 
 
+def passes_when_fixed(orrery: str, path: Path) -> bool:
+    command = [orrery, "run", str(path), "--set", "mutants=[]", "--expect", "pass"]
+    return subprocess.run(command, capture_output=True, check=False).returncode == 0
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("orrery")
@@ -69,7 +75,7 @@ def main() -> int:
     parser.add_argument("--out", type=Path, required=True, help="where to keep the failing seeds and the results")
     options = parser.parse_args()
     options.out.mkdir(parents=True, exist_ok=True)
-    good = found = 0
+    good = found = wrong = 0
     for system, mutant in sample(options.orrery, options.every, options.first):
         if options.only and mutant not in options.only:
             continue
@@ -93,12 +99,15 @@ def main() -> int:
             print(f"{mutant:48} MISS {seconds:5.1f} s  {report['why']}", flush=True)
             continue
         steps, events, seeds = size_of(options.orrery, small)
-        is_good = steps <= STEPS_MAX and events <= EVENTS_MAX and seeds == SEEDS
+        is_right = passes_when_fixed(options.orrery, small)
+        wrong += not is_right
+        is_good = is_right and steps <= STEPS_MAX and events <= EVENTS_MAX and seeds == SEEDS
         good += is_good
         print(f"{mutant:48} {'good' if is_good else 'MISS'} {seconds:5.1f} s {steps:4} steps {events:6} events "
-              f"{seeds:3} seeds{'  time limit' if report.get('timed_out') else ''}", flush=True)
-    print(f"{good} of {found} are good")
-    return 0
+              f"{seeds:3} seeds{'  time limit' if report.get('timed_out') else ''}"
+              f"{'' if is_right else '  FAILS WITHOUT THE MUTANT'}", flush=True)
+    print(f"{good} of {found} are good; {wrong} fail without their mutant")
+    return 1 if wrong else 0
 
 
 if __name__ == "__main__":

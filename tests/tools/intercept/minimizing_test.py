@@ -96,23 +96,26 @@ class Minimizing(ScenarioRuns):
         (self.directory / "server.py").write_text(SERVER)
         (self.directory / "driver.py").write_text(COUNTED_DRIVER)
         self.write({"nodes": {"n1": "exec /usr/bin/python3 -S {cwd}/server.py"},
-                    "drivers": {"load": "/usr/bin/python3 -S {cwd}/driver.py 160"}},
+                    "drivers": {"load": "/usr/bin/python3 -S {cwd}/driver.py $REQUESTS"},
+                    "environment": {"REQUESTS": "160"}}, shrink={"counts": "REQUESTS"},
                    network={"latency": "0.5ms"}, faults=[{"at": "450ms", "pause": "n1", "for": "1s"}], budget="none")
         _, small = self.shrink("--jobs", "1")
-        self.assertLessEqual(int(small["system"]["drivers"]["load"].split()[-1]), 10)
+        self.assertLessEqual(int(small["system"]["environment"]["REQUESTS"]), 10)
 
     def test_a_drivers_count_is_lowered_unless_it_causes_the_failure(self) -> None:
         # The first argument counts rounds. With another second argument, the driver fails even without a fault.
         (self.directory / "driver.sh").write_text(
             'i=0; while [ $i -lt "$1" ]; do sleep 0.1; i=$((i + 1)); done\n'
             '[ "$2" -eq 64 ] && getent hosts n1\n')
-        self.write({"nodes": {"n1": "exec sleep 99"}, "drivers": {"load": "sh {cwd}/driver.sh 32 64"}},
+        self.write({"nodes": {"n1": "exec sleep 99"}, "drivers": {"load": "sh {cwd}/driver.sh $A $B 99"},
+                    "environment": {"A": "32", "B": "64", "C": "99"}}, shrink={"counts": ["A", "B"]},
                    faults=[{"at": "0s", "dns_fail": "load", "for": "8s"}], budget="none")
         _, small = self.shrink("--jobs", "1")
-        self.assertRegex(small["system"]["drivers"]["load"], r"driver.sh 2 64$")
+        self.assertRegex(small["system"]["drivers"]["load"], r" 99$")
+        self.assertEqual(small["system"]["environment"], {"A": "2", "B": "64", "C": "99"})
         self.assertEqual(len(small["faults"]), 1)
 
-    def write_counting(self, driver: str, audit: str, **system: object) -> None:
+    def write_counting(self, driver: str, audit: str, shrink: dict, calm: int = 20, **system: object) -> None:
         """A pause of the server makes the driver note a timeout, for the audit to find."""
         needs.file("/usr/bin/python3")
         (self.directory / "server.py").write_text(SERVER)
@@ -120,27 +123,31 @@ class Minimizing(ScenarioRuns):
         self.write(
             {"nodes": {"n1": "exec /usr/bin/python3 -S {cwd}/server.py"}, "drivers": {"load": driver},
              "final": {"audit": audit}, **system},
-            duration="40s", calm="20s", budget="none",
+            duration=f"{20 + calm}s", calm=f"{calm}s", budget="none", shrink=shrink,
             check=["programs", {"claim": "programs.answers", "within": "35s"}],
             faults=[{"id": "noise", "every": "2s..3s", "clock_jump": "n1", "by": "-1s..1s"},
                     {"id": "cause", "at": "9s..10s", "pause": "n1", "for": "1s"}])
 
     def test_a_driver_is_ended_soon_after_the_fault_that_matters(self) -> None:
-        self.write_counting("KIT_SECONDS=20 /usr/bin/python3 -S {cwd}/orrery_kit.py", NO_TIMEOUT)
+        self.write_counting("KIT_SECONDS=20 /usr/bin/python3 -S {cwd}/orrery_kit.py", NO_TIMEOUT,
+                            {"duration": True}, calm=1)
         report, small = self.shrink("--jobs", "1")
         self.assertEqual([fault.get("pause") for fault in small["faults"]], ["n1"])
         self.assertLess(float(small["duration"].removesuffix("s")), 4)
+        self.assertEqual(small["calm"], "1s")
         self.assertLess(4 * report["events"]["after"], report["events"]["before"])
 
     def test_the_kit_gets_less_time_and_is_not_killed(self) -> None:
-        self.write_counting("/usr/bin/python3 -S {cwd}/orrery_kit.py", NO_TIMEOUT, environment={"KIT_SECONDS": "20"})
+        self.write_counting("/usr/bin/python3 -S {cwd}/orrery_kit.py", NO_TIMEOUT, {"seconds": "KIT_SECONDS"},
+                            environment={"KIT_SECONDS": "20"})
         _, small = self.shrink("--jobs", "1")
         self.assertEqual([fault.get("pause") for fault in small["faults"]], ["n1"])
         self.assertLess(int(small["system"]["environment"]["KIT_SECONDS"]), 4)
         self.assertEqual(small["duration"], "40s")
 
     def test_a_driver_is_not_killed_if_that_fails_the_final_check(self) -> None:
-        self.write_counting("KIT_SECONDS=20 /usr/bin/python3 -S {cwd}/orrery_kit.py", f"test -e done && {NO_TIMEOUT}")
+        self.write_counting("KIT_SECONDS=20 /usr/bin/python3 -S {cwd}/orrery_kit.py", f"test -e done && {NO_TIMEOUT}",
+                            {"duration": True}, calm=2)
         report, small = self.shrink("--jobs", "1")
         self.assertGreater(float(small["duration"].removesuffix("s")), 20)
         self.assertIn("n1", [fault.get("pause") for fault in small["faults"]])

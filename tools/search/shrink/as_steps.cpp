@@ -137,11 +137,11 @@ std::optional<Candidate> shortest_steps(const Task& task, Method method) {
       if (is_better_result(result, best)) best = std::move(result);
       return false;
     };
-    task.wanted.budget().run_in_order({.count = ways.size(),
-                                       .are_long = true,
-                                       .work = [&](std::size_t way) { return method(ways.at(way), task, start); },
-                                       .take = take,
-                                       .is_over = [&] { return task.wanted.budget().is_out_of_time(); }});
+    task.acceptance.budget().run_in_order({.count = ways.size(),
+                                           .are_long = true,
+                                           .work = [&](std::size_t way) { return method(ways.at(way), task, start); },
+                                           .take = take,
+                                           .is_over = [&] { return task.acceptance.budget().is_out_of_time(); }});
     if (!best.is_null()) return read_candidate(std::move(best[1]));
   }
   return std::nullopt;
@@ -149,11 +149,11 @@ std::optional<Candidate> shortest_steps(const Task& task, Method method) {
 
 void offer_steps(Reduction& reduction, const Recorded& recorded, const ShrinkRequest& request, Method method) {
   const Task& outer = reduction.task();
-  std::optional<Candidate> steps = shortest_steps({recorded, request, outer.wanted, outer.out_of_time}, method);
+  std::optional<Candidate> steps = shortest_steps({recorded, request, outer.acceptance, outer.out_of_time}, method);
   if (!steps && !reduction.is_over() && !recorded.failure.claim.empty()) {
     Recorded alone = recorded;
-    check_only(alone.document, recorded.failure.claim);
-    steps = shortest_steps({alone, request, outer.wanted, outer.out_of_time}, method);
+    alone.document = with_one_check(recorded.document, recorded.failure.claim);
+    steps = shortest_steps({alone, request, outer.acceptance, outer.out_of_time}, method);
   }
   if (steps) reduction.offer(*std::move(steps));
 }
@@ -177,7 +177,7 @@ void offer_steps_of(Reduction& reduction, const Candidate& candidate, Method met
 }  // namespace
 
 void pass::original_as_steps(Reduction& reduction) {
-  offer_steps(reduction, reduction.task().recorded, reduction.task().request, shortened_by);
+  offer_steps(reduction, reduction.recorded(), reduction.task().request, shortened_by);
 }
 
 void pass::current_as_steps(Reduction& reduction) {

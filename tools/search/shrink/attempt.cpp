@@ -46,8 +46,10 @@ Attempt::Attempt(const Task& task, const Start& start, Draft draft, Care care)
       replayer_(*task.recorded.plan.system),
       draft_(std::move(draft)),
       shrinker_(
-          replayer_, task.wanted.budget(),
-          {[this](const sim::ReplayCast& cast, sim::Shrinker::Luck luck) { return draft_.world(cast, luck); },
+          replayer_, task.acceptance.budget(),
+          {[this](const sim::ReplayCast& cast, sim::Shrinker::Luck luck) {
+             return cast.servers < task_.acceptance.servers_min() ? std::nullopt : draft_.world(cast, luck);
+           },
            [this, care](const sim::ReplayCast& cast, sim::Shrinker::Luck luck, std::span<const ReplayStep> steps) {
              return draft_.can_write(cast, steps) && (care == Care::at_the_end || is_meant(cast, luck, steps));
            }},
@@ -67,35 +69,26 @@ Rank Attempt::rank() const {
 }
 
 std::optional<Candidate> Attempt::candidate() const {
-  const std::optional<Fell> fell = fails(written_);
-  if (!fell) return std::nullopt;
-  return Candidate{written_, 1, *fell, shrinker_.minimal() && minimal_};
+  std::optional<Candidate> result = accepted(written_);
+  if (result) result->minimal = shrinker_.minimal() && minimal_;
+  return result;
 }
 
 /// Whether the steps fail for the original reason, and pass without the mutants if the failure needs them.
 bool Attempt::is_meant(const sim::ReplayCast& cast, sim::Shrinker::Luck luck, std::span<const ReplayStep> steps) {
-  const Wanted& wanted = task_.wanted;
+  const Acceptance& acceptance = task_.acceptance;
   if (!stage_ || stage_->cast != cast || stage_->luck != luck) {
-    wanted.budget().charge(2 * sim::events_per_load);
+    acceptance.budget().charge(2 * sim::events_per_load);
     stage_.emplace(Stage{cast, luck, draft_.plan(cast, luck), {}});
-    if (wanted.is_by_mutants()) stage_->right = draft_.without_mutants().plan(cast, luck);
+    if (acceptance.needs_mutants()) stage_->right = draft_.without_mutants().plan(cast, luck);
   }
-  if (!stage_->plan || !wanted.is_alike(*stage_->plan, draft_.seed(), replayer_, steps)) return false;
-  return !stage_->right || !wanted.fails(*stage_->right, draft_.seed(), replayer_, steps);
+  return stage_->plan && acceptance.accepts(*stage_->plan, stage_->right, draft_.seed(), replayer_, steps);
 }
 
 Json Attempt::written() const {
   Json file = draft_.file(shrinker_.cast(), steps_, replayer_, about_file(task_.request, task_.recorded.failure));
   expect_failure(file, task_.recorded.failure);
   return file;
-}
-
-/// How a normal run of the file shows the wanted failure, if it does.
-std::optional<Fell> Attempt::fails(const Json& file) const {
-  const Wanted& wanted = task_.wanted;
-  std::optional<Fell> fell = wanted.in(file, 1, {});
-  if (!fell || !wanted.is_by_mutants()) return fell;
-  return file.contains("mutants") && !wanted.in(without_mutants(file), 1, {}) ? fell : std::nullopt;
 }
 
 /// Replaces keys with x and other arguments with 1, where the failure still occurs.
@@ -133,12 +126,12 @@ void Attempt::shorten_operations() {
 void Attempt::leave_out_members() {
   steps_ = shrinker_.steps();
   written_ = written();
-  if (!fails(written_)) return;
+  if (!accepted(written_)) return;
   for (const std::string& path : draft_.removable()) {
     if (task_.out_of_time()) return;
     const Draft before = draft_;
     draft_.remove(path);
-    if (fails(written()))
+    if (accepted(written()))
       written_ = written();
     else
       draft_ = before;
@@ -147,13 +140,13 @@ void Attempt::leave_out_members() {
 
 /// Removes steps until no single step can be removed.
 void Attempt::leave_out_steps() {
-  if (!fails(written_)) return;
+  if (!accepted(written_)) return;
   sim::Halving halving(steps_.size(), {.longest = 1, .enough = 1, .repeats = true});
   while (const std::optional<sim::Halving::Chunk> chunk = halving.chunk()) {
     if (task_.out_of_time()) return;
     Json fewer = written_;
     fewer["steps"].erase(chunk->begin);
-    if (fewer["steps"].empty() || !fails(fewer)) {
+    if (fewer["steps"].empty() || !accepted(fewer)) {
       halving.kept();
       continue;
     }

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "sim/shrink/shrinker.hpp"
+#include "tools/search/shrink/acceptance.hpp"
 #include "tools/search/shrink/draft.hpp"
 #include "tools/search/shrink/recorded.hpp"
 #include "tools/search/shrink/shrink.hpp"
-#include "tools/search/shrink/wanted.hpp"
 
 namespace orrery::tools {
 
@@ -22,7 +22,7 @@ namespace orrery::tools {
 struct Task {
   const Recorded& recorded;
   const ShrinkRequest& request;
-  const Wanted& wanted;
+  const Acceptance& acceptance;
   const std::function<bool()>& out_of_time;  ///< true once their part of the budget is used up
 };
 
@@ -81,7 +81,9 @@ class Attempt {
                               std::span<const sim::ReplayStep> steps);
   [[nodiscard]] bool is_meant() { return is_meant(shrinker_.cast(), shrinker_.luck(), shrinker_.steps()); }
   [[nodiscard]] Json written() const;
-  [[nodiscard]] std::optional<Fell> fails(const Json& file) const;
+  [[nodiscard]] std::optional<Candidate> accepted(const Json& file) const {
+    return task_.acceptance.accept(file, 1, {});
+  }
   void shorten_operations();
   void leave_out_members();
   void leave_out_steps();

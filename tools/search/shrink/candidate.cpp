@@ -11,11 +11,6 @@
 namespace orrery::tools {
 namespace {
 
-bool has_timed_steps(const Json& file) {
-  const Json steps = file.value("steps", Json::array());
-  return std::any_of(steps.begin(), steps.end(), [](const Json& step) { return step.contains("at"); });
-}
-
 auto rank_of(const Candidate& candidate) {
   int tier = 3;
   // A somewhat longer file that needs no seed is better than a shorter one that does.
@@ -66,6 +61,11 @@ std::optional<Candidate> read_candidate(Json json) {
 bool is_quiet(const Json& file) { return file.value("luck", "") == "quiet"; }
 
 bool is_list_of_steps(const Json& file) { return file.value("pace", "") == "steps"; }
+
+bool has_timed_steps(const Json& file) {
+  const Json steps = file.value("steps", Json::array());
+  return std::any_of(steps.begin(), steps.end(), [](const Json& step) { return step.contains("at"); });
+}
 
 std::size_t length_of(const Json& file, const char* list) {
   const auto found = file.find(list);

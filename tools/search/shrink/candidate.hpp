@@ -62,6 +62,7 @@ struct Candidate {  // NOLINT(bugprone-exception-escape): JSON moves without thr
 [[nodiscard]] bool is_quiet(const Json& file);
 /// Whether only steps advance the file's run.
 [[nodiscard]] bool is_list_of_steps(const Json& file);
+[[nodiscard]] bool has_timed_steps(const Json& file);
 /// The length of one of the file's lists; 0 if it has none.
 [[nodiscard]] std::size_t length_of(const Json& file, const char* list);
 /// Returns nullopt if the member is missing or is not a single duration.

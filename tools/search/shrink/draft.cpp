@@ -7,10 +7,12 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/claim.hpp"
+#include "sim/language/words.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/error.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/search/executor/start_world.hpp"
+#include "tools/search/shrink/fault_list.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -54,8 +56,8 @@ Draft::Draft(const Json& original, const sim::Plan& plan, std::uint64_t seed,
     Json line;
     line[act.verb] = nullptr;
     if (const Json* element = element_of(original, plan, act.id))
-      for (const char* parameter : {"records", "by", "clock", "ppm"})
-        if (element->contains(parameter)) line[parameter] = (*element)[parameter];
+      for (const auto& [key, value] : element->items())
+        if (sim::has_word(kind_of_entry(line).parameters, key)) line[key] = value;
     acts_.push_back(std::move(line));
   }
   for (std::uint32_t i = 0; i < plan.nodes.size(); ++i) {
@@ -64,6 +66,7 @@ Draft::Draft(const Json& original, const sim::Plan& plan, std::uint64_t seed,
     added_timers_.push_back(sim::timers_of(plan, {i}));
   }
   if (original.contains("mutants")) kept_["mutants"] = original["mutants"];
+  if (!acts.empty() && plan.mutants.size() != 1 && original.contains("budget")) kept_["budget"] = original["budget"];
   kept_["system"] = original.at("system");
   if (keep == Keep::everything || order_.contains("links"))  // which are told by the names of nodes
     keep_surroundings(original, plan);

@@ -60,8 +60,6 @@ class Draft {
   /// Leaves one of them out.
   void remove(const std::string& path);
 
-  [[nodiscard]] const std::string& claim() const { return claim_; }
-
  private:
   void keep_surroundings(const Json& original, const sim::Plan& plan);
   void keep_claims(const Json& original, const sim::Plan& plan);

@@ -48,15 +48,15 @@ std::uint64_t failing_seed(const scenario::Scenario& scenario, const sim::Strate
   return found.death.empty() ? std::stoull(found.text) : plan.seed;
 }
 
-std::vector<std::uint64_t> seeds_to_try(const ShrinkRequest& request, const Wanted& wanted, std::uint64_t events,
-                                        const std::function<bool()>& out_of_time) {
+std::vector<std::uint64_t> seeds_to_try(const ShrinkRequest& request, const Acceptance& acceptance,
+                                        std::uint64_t events, const std::function<bool()>& out_of_time) {
   std::vector<std::uint64_t> seeds{request.seed};
   if (!request.mutations.empty()) return seeds;
   sim::RunLimits limits;
   limits.until_event = events;
   for (std::uint64_t i = 1; i <= other_seeds && *limits.until_event > long_run; ++i) {
     if (out_of_time()) break;
-    const std::optional<Fell> other = wanted.in(request, request.seed + i, limits);
+    const std::optional<Fell> other = acceptance.failure_in(request, request.seed + i, limits);
     if (!other || other->size.events >= *limits.until_event) continue;
     seeds.insert(seeds.begin(), request.seed + i);
     limits.until_event = other->size.events;
@@ -64,10 +64,10 @@ std::vector<std::uint64_t> seeds_to_try(const ShrinkRequest& request, const Want
   return seeds;
 }
 
-std::optional<std::uint64_t> next_failing_seed(const ShrinkRequest& request, const Wanted& wanted,
+std::optional<std::uint64_t> next_failing_seed(const ShrinkRequest& request, const Acceptance& acceptance,
                                                const std::function<bool()>& out_of_time) {
   for (std::uint64_t seed = request.seed + 1; seed <= request.seed + other_seeds && !out_of_time(); ++seed)
-    if (wanted.in(request, seed, {})) return seed;
+    if (acceptance.failure_in(request, seed, {})) return seed;
   return std::nullopt;
 }
 

@@ -10,8 +10,8 @@
 
 #include "sim/scenario/load.hpp"
 #include "sim/search/strategy.hpp"
+#include "tools/search/shrink/acceptance.hpp"
 #include "tools/search/shrink/shrink.hpp"
-#include "tools/search/shrink/wanted.hpp"
 
 namespace orrery::tools {
 
@@ -26,11 +26,11 @@ namespace orrery::tools {
 
 /// The seeds to minimize, best first, with the requested seed last. A short run is easier to minimize, so if the run is
 /// long (`events`), this adds other seeds that fail in the same way, each sooner than any found before it.
-[[nodiscard]] std::vector<std::uint64_t> seeds_to_try(const ShrinkRequest& request, const Wanted& wanted,
+[[nodiscard]] std::vector<std::uint64_t> seeds_to_try(const ShrinkRequest& request, const Acceptance& acceptance,
                                                       std::uint64_t events, const std::function<bool()>& out_of_time);
 
 /// The first of a few hundred seeds after the request's that fails in the same way, or nullopt if none does.
-[[nodiscard]] std::optional<std::uint64_t> next_failing_seed(const ShrinkRequest& request, const Wanted& wanted,
+[[nodiscard]] std::optional<std::uint64_t> next_failing_seed(const ShrinkRequest& request, const Acceptance& acceptance,
                                                              const std::function<bool()>& out_of_time);
 
 }  // namespace orrery::tools

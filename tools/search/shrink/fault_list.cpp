@@ -3,7 +3,6 @@
 #include "tools/search/shrink/fault_list.hpp"
 
 #include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 
@@ -12,24 +11,30 @@
 namespace orrery::tools {
 namespace {
 
-Duration start_of_fault(const Json& fault) { return duration_in(fault, "at").value_or(Duration(0)); }
-
 /// Whether the written-out fault may have another effect than it had in the run.
 bool loses_random_choices(const Json& fault) {
-  static constexpr std::array keys{"syscall",   "pause_thread",   "disk_error", "disk_rot",
-                                   "disk_lose", "disk_misdirect", "dns_slow",   "clock_drift"};
   if (fault.contains("clock_jump") && (fault["clock_jump"].is_array() || fault.value("clock", "wall") != "wall"))
     return true;
-  return std::ranges::any_of(keys, [&](const char* key) { return fault.contains(key); });
+  return fault.contains("syscall") || kind_of_entry(fault).is(sim::FaultKind::random_effect);
 }
 
 bool has_same_id(const Json& a, const Json& b) { return a.contains("id") && a["id"] == b.value("id", Json()); }
 
 }  // namespace
 
+Json faults_in(const Json& file) { return file.value("faults", Json::array()); }
+
+const sim::FaultKind& kind_of_entry(const Json& entry) {
+  // `duplicate` is also a parameter of `degrade`, which comes first in the table.
+  for (const sim::FaultKind& kind : sim::fault_kinds())
+    if (entry.contains(name_of(kind.verb))) return kind;
+  return sim::fault_kind(sim::Verb::op);
+}
+
+Duration start_of_fault(const Json& fault) { return duration_in(fault, "at").value_or(Duration(0)); }
+
 std::size_t faults_before_failure(const Recorded& recorded) {
-  const Duration at = recorded.result.violation ? recorded.result.violation->at : recorded.result.simulated;
-  const auto is_before = [&](const Json& fault) { return start_of_fault(fault) <= at; };
+  const auto is_before = [&](const Json& fault) { return start_of_fault(fault) <= recorded.fell.at; };
   return static_cast<std::size_t>(std::count_if(recorded.fired.begin(), recorded.fired.end(), is_before));
 }
 
@@ -66,17 +71,8 @@ Json written_out_faults(const Recorded& recorded, const Json& faults) {
       --left;
     }
   }
-  std::stable_sort(lines.begin(), lines.end(),
-                   [](const Json& a, const Json& b) { return start_of_fault(a) < start_of_fault(b); });
+  sort_by_start(lines);
   return lines;
-}
-
-Json entries_that_fired(const Recorded& recorded) {
-  Json entries = Json::array();
-  for (const Json& entry : recorded.document.value("faults", Json::array()))
-    if (std::find(recorded.fired_by.begin(), recorded.fired_by.end(), entry) != recorded.fired_by.end())
-      entries.push_back(entry);
-  return entries;
 }
 
 std::optional<Duration> end_of_faults(const Json& faults) {
@@ -89,21 +85,16 @@ std::optional<Duration> end_of_faults(const Json& faults) {
   return end;
 }
 
-Json moved_earlier(Json faults, Duration start, Duration gap) {
-  Duration shift{};
-  Duration latest = start;  // at which the next fault may start
-  for (Json& fault : faults) {
-    shift = std::max(shift, start_of_fault(fault) - latest);
-    const Duration at = start_of_fault(fault) - shift;
-    fault["at"] = print_duration(at);
-    latest = std::max(latest, at + duration_in(fault, "for").value_or(Duration(0)) + gap);
-  }
+Json moved_earlier(Json faults, Duration by, std::size_t first) {
+  for (std::size_t i = first; i < faults.size() && by != Duration(0); ++i)
+    if (const std::optional<Duration> at = duration_in(faults[i], "at"))
+      faults[i]["at"] = print_duration(std::max(*at - by, Duration(0)));
   return faults;
 }
 
 void sort_by_start(Json& lines) {
-  const auto at = [](const Json& line) { return duration_in(line, "at").value_or(Duration(0)); };
-  std::stable_sort(lines.begin(), lines.end(), [&](const Json& a, const Json& b) { return at(a) < at(b); });
+  std::stable_sort(lines.begin(), lines.end(),
+                   [&](const Json& a, const Json& b) { return start_of_fault(a) < start_of_fault(b); });
 }
 
 Json with_faults(Json file, Json faults) {

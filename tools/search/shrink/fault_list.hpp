@@ -4,9 +4,16 @@
 #include <cstddef>
 #include <optional>
 
+#include "sim/plan/fault_kinds.hpp"
 #include "tools/search/shrink/recorded.hpp"
 
 namespace orrery::tools {
+
+[[nodiscard]] Json faults_in(const Json& file);
+/// An entry that has lost its verb counts as an operation, and is left for the loader to reject.
+[[nodiscard]] const sim::FaultKind& kind_of_entry(const Json& entry);
+/// Returns 0 if the entry has no fixed time.
+[[nodiscard]] Duration start_of_fault(const Json& fault);
 
 /// The number of faults that started before the failure. A violation in a history may be found long after its time.
 [[nodiscard]] std::size_t faults_before_failure(const Recorded& recorded);
@@ -19,15 +26,11 @@ namespace orrery::tools {
 /// The list with every entry of the original scenario replaced by the faults that it started, in the order of time.
 [[nodiscard]] Json written_out_faults(const Recorded& recorded, const Json& faults);
 
-/// The original scenario's entries that started a fault.
-[[nodiscard]] Json entries_that_fired(const Recorded& recorded);
-
 /// When the last fault ends, or starts if it has no end. Returns nullopt if there is none or a start is not fixed.
 [[nodiscard]] std::optional<Duration> end_of_faults(const Json& faults);
 
-/// The faults, moved so that the first starts no later than `start`, and with at most `gap` between the end of all
-/// earlier faults and the start of the next. REQUIRES: end_of_faults() has a value.
-[[nodiscard]] Json moved_earlier(Json faults, Duration start, Duration gap);
+/// Moves the entries from `first` on together, which keeps the time for recovery between them.
+[[nodiscard]] Json moved_earlier(Json faults, Duration by, std::size_t first = 0);
 
 /// Entries without a fixed time come first.
 void sort_by_start(Json& lines);

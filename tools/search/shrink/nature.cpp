@@ -3,9 +3,12 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "sim/faults/budget.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "tools/search/campaign/likeness.hpp"
 
 namespace orrery::tools {
@@ -51,24 +54,39 @@ bool is_alike(std::string_view claim, const Nature& found, const Nature& other) 
   } else if (!campaign::look_alike(claim, found.trail, other.trail)) {
     return false;
   }
-  if (other.under_fault && !found.under_fault) return false;
+  if ((other.under_fault && !found.under_fault) || (other.over_budget && !found.over_budget) ||
+      (other.left_down && !found.left_down))
+    return false;
   return have_similar_wording(found.reasons, other.reasons);
+}
+
+void NatureObserver::on_event(const sim::World& world, const sim::Event& event) {
+  trail_.on_event(world, event);
+  if (std::exchange(has_new_fault_, false) && !sim::servers_within_budget(world, plan_)) nature_.over_budget = true;
 }
 
 void NatureObserver::on_fault(const sim::World&, const FaultNote& note) {
   if (!note.once) in_force_ += note.start ? 1 : -1;
+  // Among steps, a crashed node is no worse off than one that gets no messages. Only lasting damage counts there.
+  const sim::FaultKind* const kind = sim::find_fault_kind(note.verb);
+  if (note.start && kind != nullptr && kind->budget != sim::BudgetUse::none && kind->budget != sim::BudgetUse::clocks)
+    has_new_fault_ = has_new_fault_ || !plan_.steps_only || kind->is(sim::FaultKind::kept_as_step);
 }
 
 void NatureObserver::on_violation(const sim::World& world, const sim::Violation& violation) {
   trail_.on_violation(world, violation);
+  const auto is_down = [&](NodeId node) { return world.node(node).status == sim::Status::crashed; };
+  nature_.left_down = plan_.system->runs_programs && std::ranges::any_of(plan_.system_setup.servers, is_down);
   if (violation.node != no_node) return;
-  under_fault_ = in_force_ > 0;
+  nature_.under_fault = in_force_ > 0;
   const std::size_t reason = violation.evidence.find(": ");  // the reason follows the time waited
-  if (reason != std::string::npos) reasons_ = words_of(std::string_view(violation.evidence).substr(reason), plan_);
+  if (reason != std::string::npos)
+    nature_.reasons = words_of(std::string_view(violation.evidence).substr(reason), plan_);
 }
 
 Nature NatureObserver::nature(std::string_view signature) const {
-  Nature nature{trail_.trail(), reasons_, under_fault_};
+  Nature nature = nature_;
+  nature.trail = trail_.trail();
   if (!signature.empty()) nature.output = words_of(signature, plan_);
   return nature;
 }

@@ -19,6 +19,8 @@ struct Nature {
   bool under_fault = false;          ///< a fault was active
   /// The words with which an unmodified binary failed, without names and numbers.
   std::optional<std::vector<std::string>> output{};
+  bool over_budget = false;  ///< more servers were faulty at once than the fault budget allows
+  bool left_down = false;    ///< a crashed binary had not been restarted
 };
 
 /// Whether both are probably caused by the same bug. `found` is the original failure.
@@ -29,7 +31,7 @@ class NatureObserver final : public sim::Observer {
  public:
   explicit NatureObserver(const sim::Plan& plan) : plan_(plan), trail_(plan) {}
 
-  void on_event(const sim::World& world, const sim::Event& event) override { trail_.on_event(world, event); }
+  void on_event(const sim::World& world, const sim::Event& event) override;
   void on_send(const sim::World& world, sim::SendId send, sim::Link link, const Message& message,
                sim::SendId copy_of) override {
     trail_.on_send(world, send, link, message, copy_of);
@@ -45,8 +47,8 @@ class NatureObserver final : public sim::Observer {
   const sim::Plan& plan_;
   campaign::TrailObserver trail_;
   int in_force_ = 0;
-  bool under_fault_ = false;
-  std::vector<std::string> reasons_;
+  bool has_new_fault_ = false;  // its effect shows only after its event
+  Nature nature_;
 };
 
 }  // namespace orrery::tools

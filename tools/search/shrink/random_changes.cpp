@@ -10,11 +10,14 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "algorithms/process/digest.hpp"
+#include "sim/language/words.hpp"
 #include "tools/search/shrink/fault_list.hpp"
-#include "tools/search/shrink/option_changes.hpp"
 #include "tools/search/shrink/passes.hpp"
 
 namespace orrery::tools {
@@ -28,6 +31,46 @@ constexpr std::uint64_t uphill_percent = 110;    // the walk may be this far abo
 std::uint64_t weight_of(const Candidate& candidate) {
   return events_per_action * std::max<std::uint64_t>(candidate.actions(), few_steps) +
          std::max(candidate.events(), events_to_read);
+}
+
+/// Values that may shorten a run, the boldest first. A duration may be a timeout or an interval, so it moves both ways.
+std::vector<Json> other_values(const OptionSpec& option, const orrery::OptionValues& current) {
+  const auto written = current.find(option.name);
+  const OptionValue& value = written == current.end() ? option.standard : written->second;
+  const auto scaled = [](Duration time, std::int64_t percent) { return rounded(time / 100 * percent, 2); };
+  std::vector<Json> values;
+  for (const std::int64_t percent : {10, 1'000, 400, 50, 200}) {
+    if (const auto* const time = std::get_if<Duration>(&value);
+        time != nullptr && *time >= std::chrono::milliseconds(1))
+      if (*time <= std::chrono::hours(1)) values.emplace_back(scaled(*time, percent));
+    if (const auto* const range = std::get_if<DurationRange>(&value); range != nullptr && range->min > Duration(0))
+      if (range->max <= std::chrono::hours(1))
+        values.emplace_back(fmt::format("{}..{}", scaled(range->min, percent), scaled(range->max, percent)));
+  }
+  if (const auto* const count = std::get_if<std::int64_t>(&value); count != nullptr && option.name != "nodes")
+    for (std::int64_t lower = std::max<std::int64_t>(option.min, 1); lower < *count && lower <= 3; ++lower)
+      values.emplace_back(lower);
+  return values;
+}
+
+Json with_option(Json file, const OptionSpec& option, Json value) {
+  const Json::json_pointer place("/system/" + sim::replaced(option.name, ".", "/"));
+  if (file.contains(place.parent_pointer()) && !file[place.parent_pointer()].is_object()) return nullptr;
+  file[place] = std::move(value);
+  return file;
+}
+
+bool may_change_timing(const Reduction& reduction) {
+  const Recorded& recorded = reduction.recorded();
+  // With slower timers a correct system would miss its deadline too. Only a run without the mutants would show that.
+  return (!recorded.eventual || reduction.task().acceptance.needs_mutants()) && recorded.failure.death.empty();
+}
+
+/// Takes the first other value of the option that shortens the run notably.
+void change_option(Reduction& reduction, const OptionSpec& option, const orrery::OptionValues& current) {
+  const std::vector<Json> values = other_values(option, current);
+  const auto file_at = [&](std::size_t i) { return with_option(reduction.file(), option, values[i]); };
+  reduction.take_first(values.size(), file_at, {.seeds = 2, .events_percent = 85});
 }
 
 /// One step of the walk. The same number gives the same changes.
@@ -143,16 +186,13 @@ Candidate start_of_step(const Reduction& reduction) {
   Candidate start = reduction.current();
   start.file["luck"] = "quiet";
   for (const char* key : {"seed", "rare_paths"}) start.file.erase(key);
-  if (!reduction.task().recorded.eventual && start.file.contains("duration") && !start.file.contains("calm"))
+  if (!reduction.recorded().eventual && start.file.contains("duration") && !start.file.contains("calm"))
     start.file["duration"] = rounded(2 * start.fell.at + std::chrono::milliseconds(200), 2);
   return start;
 }
 
-}  // namespace
-
-void pass::change_at_random(Reduction& reduction) {
-  const Recorded& recorded = reduction.task().recorded;
-  if (!may_change_timing(reduction)) return;
+void walk_at_random(Reduction& reduction) {
+  const Recorded& recorded = reduction.recorded();
   const auto plan_now = [&] {
     return plan_with_seed(*recorded.plan.system, reduction.file(), reduction.current().seed);
   };
@@ -177,6 +217,41 @@ void pass::change_at_random(Reduction& reduction) {
     plan = plan_now();
   }
   reduction.set_current(std::move(best));
+}
+
+}  // namespace
+
+void pass::shorten_run(Reduction& reduction) {
+  const Recorded& recorded = reduction.recorded();
+  if (!may_change_timing(reduction)) return;
+  const auto is_done = [&] { return reduction.is_over() || reduction.current().is_short(); };
+  const bool was_minimal = reduction.current().minimal;
+  for (std::uint64_t before = ~std::uint64_t{0}; reduction.current().events() < before && !is_done();) {
+    before = reduction.current().events();
+    remove_nodes(reduction);
+    const orrery::OptionValues current =
+        plan_with_seed(*recorded.plan.system, reduction.file(), reduction.current().seed).system_setup.options;
+    for (const OptionSpec& option : recorded.plan.system->options)
+      if (!is_done()) change_option(reduction, option, current);
+    if (is_list_of_steps(reduction.file())) continue;
+    if (reduction.current().events() == before && !is_quiet(reduction.file())) continue;
+    lower_load(reduction);
+    reduction.take(with_early_end(reduction, reduction.file()));
+  }
+  reduction.set_minimal(was_minimal);
+}
+
+/// The walk adds options that the failure does not need, so what it finds is simplified.
+void pass::change_at_random(Reduction& reduction) {
+  if (!may_change_timing(reduction)) return;
+  if (const std::optional<Candidate>& best = reduction.best()) reduction.set_current(*best);
+  const Json before = reduction.file();
+  walk_at_random(reduction);
+  if (reduction.file() == before || is_list_of_steps(reduction.file())) return;
+  reduction.stop_when(reduction.budget().part(60));
+  reduction.limit_events(std::max(reduction.current().events(), events_to_read));
+  simplify(reduction);
+  reduction.limit_events(~std::uint64_t{0});
 }
 
 }  // namespace orrery::tools

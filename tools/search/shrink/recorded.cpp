@@ -28,19 +28,9 @@ constexpr std::uint64_t most_recorded = 2'000'000;  // events; nobody shortens a
 /// The document as it is run with this seed.
 Json document_of(const scenario::Scenario& scenario, std::uint64_t seed) {
   scenario::Scenario own = scenario;
-  const std::string written = fmt::format("{}", seed);
-  bool found = false;
-  for (scenario::JsonMember& member : own.document.root.members) {
-    if (member.key != "seed") continue;
-    member.value.text = written;
-    found = true;
-  }
-  if (!found) {
-    scenario::JsonMember member{"seed", {}, {}};
-    member.value.kind = scenario::JsonValue::Kind::number;
-    member.value.text = written;
-    own.document.root.members.push_back(std::move(member));
-  }
+  scenario::JsonValue number = scenario::read_json("seed", fmt::format("{}", seed));
+  own.document.root.members.erase("seed");
+  own.document.root.members.push_back({"seed", {}, std::move(number)});
   return Json::parse(formatted(scenario::resolved(own)));
 }
 
@@ -114,10 +104,13 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials,
   }
   trials.charge(2 * (events_per_start(recorded.plan) + result.events));
   recorded.nature = nature.nature(result.remarks.signature);
+  if (recorded.backend().runs_binaries) schedule.end_active_faults(result.simulated);
   recorded.fired = schedule.faults();
   recorded.fired_by = schedule.sources();
   recorded.phases = phases.times();
-  recorded.size = {schedule.actions() + recorded.plan.steps.size(), result.events};
+  recorded.fell = {{schedule.actions() + recorded.plan.steps.size(), result.events},
+                   result.violation ? result.violation->at : result.simulated,
+                   result.simulated};
   for (const sim::ClaimReport& claim : result.claims) {
     if (claim.info.name != recorded.failure.claim || claim.info.kind != ClaimKind::eventually) continue;
     recorded.eventual = true;
@@ -140,14 +133,15 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials,
   return recorded;
 }
 
-void check_only(Json& document, const std::string& claim) {
+Json with_one_check(Json document, const std::string& claim) {
   // As a regression test, the file must also fail if the program never gets as far as the assertion.
-  if (claim.empty() || is_assertion(claim)) return;
+  if (claim.empty() || is_assertion(claim)) return document;
   Json only = claim;
   if (const auto check = document.find("check"); check != document.end())
     for (const Json& item : *check)
       if (item.is_object() && (item.value("id", "") == claim || item.value("claim", "") == claim)) only = item;
   document["check"] = Json::array({only});
+  return document;
 }
 
 }  // namespace orrery::tools

@@ -11,9 +11,9 @@
 #include "sim/run/run.hpp"
 #include "sim/shrink/step_recorder.hpp"
 #include "sim/shrink/trials.hpp"
-#include "tools/search/shrink/load_time.hpp"
+#include "tools/search/shrink/candidate.hpp"
+#include "tools/search/shrink/load.hpp"
 #include "tools/search/shrink/nature.hpp"
-#include "tools/search/shrink/shrink.hpp"
 #include "tools/search/shrink/step_words.hpp"
 
 namespace orrery::tools {
@@ -30,7 +30,7 @@ struct Recorded {  // NOLINT(bugprone-exception-escape): JSON moves without thro
   std::size_t until_quiet = 0;
   std::vector<sim::StepRecorder::Act> acts;
   std::string operation;  ///< one that the system has, as a scenario writes it
-  Shrunk::Size size;
+  Fell fell;
   Nature nature;
   Json fired;         ///< the faults that fired, as entries of `faults`
   Json fired_by;      ///< for each of those, the entry of `document` that started it
@@ -54,6 +54,6 @@ struct Recorded {  // NOLINT(bugprone-exception-escape): JSON moves without thro
 
 /// Makes the document check only this property. In a scenario of steps, another property may be violated first that
 /// the delays of the recorded run had kept.
-void check_only(Json& document, const std::string& claim);
+[[nodiscard]] Json with_one_check(Json document, const std::string& claim);
 
 }  // namespace orrery::tools

@@ -11,18 +11,22 @@
 
 namespace orrery::tools {
 
-Reduction::Reduction(const Recorded& recorded, const ShrinkRequest& request, const Wanted& wanted,
+Reduction::Reduction(const Recorded& recorded, const ShrinkRequest& request, const Acceptance& acceptance,
                      const Shrunk::Size& input)
-    : is_over_([&wanted] { return wanted.budget().is_used_up(); }),
-      task_{recorded, request, wanted, is_over_},
+    : is_over_([&acceptance] { return acceptance.budget().is_used_up(); }),
+      task_{recorded, request, acceptance, is_over_},
       input_(input),
-      needs_mutants_(wanted.is_by_mutants()),
-      current_{recorded.document,
-               recorded.result.seed,
-               {recorded.size, recorded.result.violation ? recorded.result.violation->at : recorded.result.simulated,
-                recorded.result.simulated}} {
+      current_{recorded.document, recorded.result.seed, recorded.fell} {
   // The path of the schema is relative to the original file.
   for (const char* key : {"$schema", "teach", "ask", "draw", "stop", "runs"}) current_.file.erase(key);
+}
+
+bool Reduction::begin() {
+  if (budget().is_used_up()) return false;
+  std::optional<Candidate> first = attempt(with_faults(file(), recorded().fired), {.seeds = 40});
+  if (!first) first = attempt(file(), {.seeds = 1});
+  if (first) set_current(*std::move(first));
+  return has_begun_;
 }
 
 void Reduction::set_current(Candidate candidate) {
@@ -44,23 +48,6 @@ bool Reduction::return_within_input() {
   return true;
 }
 
-void Reduction::accept_other_causes() {
-  needs_mutants_ = false;
-  rejected_.clear();
-}
-
-sim::RunLimits Reduction::limits() const {
-  constexpr std::uint64_t short_run = 20'000;
-  sim::RunLimits limits;
-  if (task_.recorded.failure.death == hang) return limits;
-  const std::uint64_t events = current_.events();
-  limits.until_event = runs_are_slow() ? 2 * events + 100 : std::max(4 * events, short_run);
-  // An idle server costs time too. With fewer faults a failure rarely comes much later.
-  const Duration ended = current_.fell.ended;
-  if (runs_are_slow()) limits.until_time = ended + ended / 4 + std::chrono::seconds(2);
-  return limits;
-}
-
 std::optional<Candidate> Reduction::attempt(const Json& file, const Demands& demands) const {
   if (order_in(file) != order_in(task_.recorded.document)) return std::nullopt;
   const bool stays_within = !may_grow_ && current_.is_within(input_);
@@ -69,27 +56,20 @@ std::optional<Candidate> Reduction::attempt(const Json& file, const Demands& dem
   if (demands.events_percent > 0) events = std::min(events, current_.events() * demands.events_percent / 100);
   sim::RunLimits own = limits();
   if (own.until_event && events < *own.until_event) own.until_event = events + 1;
-  if (own.until_time) *own.until_time -= std::min(demands.sooner, current_.fell.ended);
   const std::uint64_t seeds = is_quiet(file) ? 1 : runs_are_slow() ? (demands.seeds + 5) / 6 : demands.seeds;
   for (std::uint64_t i = 0; i < seeds; ++i) {
     if (i > 0 && i == current_.seed) continue;
-    if (i > 0 && budget().is_out_of_time()) break;
-    const std::uint64_t seed = i == 0 ? current_.seed : i;
-    std::optional<Fell> fell = task_.wanted.in(file, seed, own);
-    if (!fell || fell->size.events > events || (demands.fewer_actions && fell->size.actions >= current_.actions()))
-      continue;
-    Candidate candidate{file, seed, *std::move(fell)};
-    if (stays_within && !candidate.is_within(input_)) continue;
-    if (needs_mutants_ && task_.wanted.in(without_mutants(file), seed, limits())) break;
-    if (demands.needs_faults && task_.wanted.in(with_faults(file, Json::array()), seed, limits())) break;
-    return candidate;
+    if (i > 0 && (has_begun_ ? budget().is_out_of_time() : is_over())) break;
+    std::optional<Candidate> candidate = task_.acceptance.accept(file, i == 0 ? current_.seed : i, own,
+                                                                 has_begun_ || runs_are_slow() ? &current_ : nullptr);
+    if (!candidate || candidate->events() > events || (stays_within && !candidate->is_within(input_))) continue;
+    if (!demands.fewer_actions || candidate->actions() < current_.actions()) return candidate;
   }
   return std::nullopt;
 }
 
 std::uint64_t Reduction::key_of(const Json& file, const Demands& demands) const {
-  const std::uint64_t kind = 8 * demands.seeds + (demands.needs_faults ? 4 : 0) + (demands.fewer_events ? 2 : 0) +
-                             (demands.fewer_actions ? 1 : 0);
+  const std::uint64_t kind = 4 * demands.seeds + (demands.fewer_events ? 2 : 0) + (demands.fewer_actions ? 1 : 0);
   return mix(mix(name_hash(trace::line_of(file)), current_.seed), mix(kind, demands.events_percent));
 }
 
@@ -131,10 +111,8 @@ bool Reduction::take_first(std::span<const Json> files, const Demands& demands) 
   return take_first(files.size(), file_at, demands).has_value();
 }
 
-void Reduction::remove_chunks(const std::function<std::size_t()>& size,
-                              const std::function<Json(sim::Halving::Chunk)>& without,
-                              const sim::Halving::Order& order) {
-  for (sim::Halving halving(size(), order);;) {
+void Reduction::remove_from(const char* list, const sim::Halving::Order& order) {
+  for (sim::Halving halving(length_of(file(), list), order);;) {
     // Everything that is left to try if no chunk can be removed, with the state of the search at each chunk.
     std::vector<sim::Halving> states;
     std::vector<sim::Halving::Chunk> chunks;
@@ -144,16 +122,11 @@ void Reduction::remove_chunks(const std::function<std::size_t()>& size,
       chunks.push_back(*chunk);
     }
     const std::optional<std::size_t> taken =
-        take_first(chunks.size(), [&](std::size_t i) { return without(chunks[i]); });
+        take_first(chunks.size(), [&](std::size_t i) { return without(list, chunks[i]); });
     if (!taken) return;
     halving = states[*taken];
-    halving.removed(size());
+    halving.removed(length_of(file(), list));
   }
-}
-
-void Reduction::remove_from(const char* list, const sim::Halving::Order& order) {
-  remove_chunks([&] { return length_of(file(), list); },
-                [&](sim::Halving::Chunk chunk) { return without(list, chunk); }, order);
 }
 
 Json Reduction::without(const char* list, sim::Halving::Chunk chunk) const {
@@ -168,12 +141,37 @@ Json Reduction::without(const char* list, sim::Halving::Chunk chunk) const {
   return fewer;
 }
 
+/// Every result needs this test, so cheap runs continue when the budget is used up, until the time limit.
+void Reduction::try_other_seeds() {
+  const bool affords_few = runs_are_slow() || recorded().failure.death == hang;
+  const std::uint64_t count =
+      affords_few ? 3 : std::clamp<std::uint64_t>(budget().events() / 8 / (current_.events() + 1), 10, 100);
+  Candidate::Seeds& others = current_.others;
+  for (std::uint64_t seed = 1; others.tried < count && !budget().is_out_of_time(); ++seed) {
+    if (runs_are_slow() && (others.failing < others.tried || budget().is_used_up())) return;
+    if (seed == current_.seed) continue;
+    ++others.tried;
+    if (task_.acceptance.failure_in(file(), seed, limits())) ++others.failing;
+    if (task_.acceptance.needs_mutants() && task_.acceptance.failure_in(without_mutants(file()), seed, limits()))
+      ++others.failing_without_mutants;
+  }
+}
+
+void Reduction::offer_current() {
+  // A result that needs no test already wins over one with more actions.
+  if (has_good_result() && current_.actions() > few_steps) return;
+  if (current_.others.tried == 0 && !is_quiet(file())) try_other_seeds();
+  offer(current_);
+}
+
 void Reduction::offer(Candidate candidate) {
   if (is_list_of_steps(candidate.file) && candidate.actions() < fewest_steps_) {
     fewest_steps_ = candidate.actions();
     new_steps_ = candidate;
   }
-  if (candidate.is_within(input_) && (!best_ || is_better(candidate, *best_))) best_ = std::move(candidate);
+  if (candidate.is_within(input_) && (!best_ || is_better(candidate, *best_)) &&
+      task_.acceptance.is_regression_test(candidate))
+    best_ = std::move(candidate);
 }
 
 }  // namespace orrery::tools

@@ -94,6 +94,18 @@ void Schedule::on_fault(const sim::World& world, const FaultNote& note) {
   }
 }
 
+void Schedule::end_active_faults(Duration now) {
+  for (const auto& [whose, index] : open_) {
+    const sim::Action& action = *std::ranges::find(plan_.faults, whose.substr(0, whose.find(' ')), &sim::Action::id);
+    Json& fault = faults_[index];
+    if (action.until) fault["until"] = sources_[index]["until"];
+    if (action.until_time) fault["for"] = print_duration(*action.until_time - began_[index]);
+    if (action.lasting)
+      fault["for"] = print_duration(std::min(
+          action.lasting->upper(), now - began_[index] + action.lasting->usual() + std::chrono::milliseconds(1)));
+  }
+}
+
 void Schedule::on_invoke(const sim::World& world, NodeId client, const Operation& operation) {
   ++actions_;
   const auto& streams = world.setup().streams;

@@ -27,6 +27,9 @@ class Schedule final : public sim::Observer {
   void on_lost(const sim::World& world, sim::SendId send, sim::Link link, const Message& message, sim::Loss why,
                bool at_receiver) override;
 
+  /// Gives the faults that were active when the run failed an end, since a fixed program runs on.
+  void end_active_faults(Duration now);
+
   [[nodiscard]] const Json& faults() const { return faults_; }
   /// For each of faults(), the entry of the document that started it.
   [[nodiscard]] const Json& sources() const { return sources_; }

@@ -17,11 +17,17 @@
 #include "tools/base/input/program_versions.hpp"
 #include "tools/search/executor/process_pair.hpp"
 #include "tools/search/shrink/failing_seed.hpp"
+#include "tools/search/shrink/fault_list.hpp"
 #include "tools/search/shrink/passes.hpp"
-#include "tools/search/shrink/shrunk_json.hpp"
 #include "tools/search/shrink/story.hpp"
 
 namespace orrery::tools {
+
+// For passing the result between processes. Both run the same program, so this format need not be stable.
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Shrunk::Size, actions, events)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Shrunk, outcome, why, claim, crash, text, seed, before, after, has_steps, nodes,
+                                   depends, rare, without_mutants, fewer_faults, minimal, timed_out, tries)
+
 namespace {
 
 using std::chrono::nanoseconds;
@@ -60,18 +66,19 @@ std::string describe_fewer_faults(const Reduction& reduction, const Candidate& r
   const std::size_t count = length_of(other->file, "faults");
   if (other->actions() >= result.actions() || count >= length_of(result.file, "faults")) return {};
   return fmt::format("a longer run, of {}, fails with only these faults: {}", counted(other->events(), "event"),
-                     trace::line_of(other->file.value("faults", Json::array())));
+                     trace::line_of(faults_in(other->file)));
 }
 
-std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Recorded& found, const Wanted& wanted) {
-  Budget& budget = wanted.budget();
+std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Recorded& found,
+                                         const Acceptance& acceptance) {
+  Budget& budget = acceptance.budget();
   std::optional<BestOfSeeds> best;
   const auto minimize = [&](const ShrinkRequest& own, const Recorded& recorded) {
-    Reduction reduction(recorded, own, wanted, found.size);
+    Reduction reduction(recorded, own, acceptance, found.fell.size);
     run_passes(reduction);
     const std::optional<Candidate>& result = reduction.best();
     if (!result || (best && !is_better(*result, best->candidate))) return;
-    best = BestOfSeeds{*result, own, result->is_within(recorded.size) ? recorded.size : found.size,
+    best = BestOfSeeds{*result, own, result->is_within(recorded.fell.size) ? recorded.fell.size : found.fell.size,
                        describe_fewer_faults(reduction, *result)};
   };
   const auto is_good = [&] { return best && best->candidate.is_good(); };
@@ -83,7 +90,7 @@ std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Rec
   budget.report("looking for a seed that fails sooner");
   const std::function<bool()> enough_of_these = budget.part(40);
   ShrinkRequest own = request;
-  for (const std::uint64_t seed : seeds_to_try(request, wanted, found.size.events, budget.part(16))) {
+  for (const std::uint64_t seed : seeds_to_try(request, acceptance, found.fell.size.events, budget.part(16))) {
     if (is_good() || (best && enough_of_these())) break;
     own.seed = seed;
     if (seed == request.seed)
@@ -98,7 +105,7 @@ std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Rec
   for (unsigned more = 0; !is_good() && !(best && best->candidate.actions() <= few_steps && more >= more_for_short);
        ++more) {
     budget.report("looking for another seed that fails");
-    const std::optional<std::uint64_t> next = next_failing_seed(own, wanted, [&] { return budget.is_used_up(); });
+    const std::optional<std::uint64_t> next = next_failing_seed(own, acceptance, [&] { return budget.is_used_up(); });
     if (!next) break;
     own.seed = *next;
     minimize(own, record(own, budget));
@@ -107,17 +114,17 @@ std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Rec
 }
 
 /// Gives a result that is still long, or depends on its seed, to the last passes.
-void improve(BestOfSeeds& best, const ShrinkRequest& request, const Recorded& found, const Wanted& wanted) {
+void improve(BestOfSeeds& best, const ShrinkRequest& request, const Recorded& found, const Acceptance& acceptance) {
   const sim::Backend& backend = found.backend();
   if (best.candidate.is_ideal() || !backend.can_fork || !backend.reruns_are_cheap() || found.failure.death == hang)
     return;
-  wanted.budget().add_reserve();
-  Reduction reduction(found, request, wanted, found.size);
+  acceptance.budget().add_reserve();
+  Reduction reduction(found, request, acceptance, found.fell.size);
   reduction.offer(best.candidate);
   reduction.set_current(best.candidate);
   run_last_passes(reduction);
   best.candidate = reduction.best().value_or(best.candidate);
-  if (!best.candidate.is_within(best.before)) best.before = found.size;
+  if (!best.candidate.is_within(best.before)) best.before = found.fell.size;
 }
 
 void describe_seeds(const Candidate& candidate, Shrunk& report) {
@@ -134,7 +141,7 @@ void describe_seeds(const Candidate& candidate, Shrunk& report) {
 }
 
 /// Writes the candidate as a scenario file, with its origin and a summary of its run.
-void write_minimized(const BestOfSeeds& best, const Recorded& found, const Wanted& wanted, Shrunk& report) {
+void write_minimized(const BestOfSeeds& best, const Recorded& found, const Acceptance& acceptance, Shrunk& report) {
   const Candidate& candidate = best.candidate;
   report.outcome = Shrunk::Outcome::shrunk;
   report.seed = best.request.seed;
@@ -144,7 +151,7 @@ void write_minimized(const BestOfSeeds& best, const Recorded& found, const Wante
   report.fewer_faults = best.fewer_faults;
   report.minimal = candidate.minimal;
   describe_seeds(candidate, report);
-  if (report.without_mutants.empty() && !found.plan.mutants.empty() && !wanted.is_by_mutants())
+  if (report.without_mutants.empty() && !found.plan.mutants.empty() && !acceptance.needs_mutants())
     report.without_mutants = "the original run also fails with the mutants turned off";
   Json file = about_file(best.request, found.failure);
   for (const auto& [key, value] : candidate.file.items())
@@ -154,8 +161,8 @@ void write_minimized(const BestOfSeeds& best, const Recorded& found, const Wante
   expect_failure(file, found.failure);
   const sim::Plan plan = plan_with_seed(*found.plan.system, file, candidate.seed);
   report.nodes = static_cast<std::uint32_t>(plan.nodes.size());
-  wanted.budget().report("writing the summary");
-  file["about"] = candidate.fell.summary.empty() ? story_of(plan, wanted.budget()).text : candidate.fell.summary;
+  acceptance.budget().report("writing the summary");
+  file["about"] = candidate.fell.summary.empty() ? story_of(plan, acceptance.budget()).text : candidate.fell.summary;
   Json& origin = file["origin"];
   if (found.backend().runs_binaries) origin["programs"] = program_versions(found.plan);
   origin["actions"] = {{"before", report.before.actions}, {"after", report.after.actions}};
@@ -180,15 +187,15 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
   }
   report.claim = found.failure.claim;
   report.crash = found.failure.death.empty() ? found.failure.crash : found.failure.death;
-  report.before = found.size;
+  report.before = found.fell.size;
   if (found.failure.death == hang && found.backend().reruns_are_cheap())
     budget.set_hang_time(long_enough(found.result.events));
   else
     budget.reserve_time();
-  const Wanted wanted(request, found, budget);
-  if (std::optional<BestOfSeeds> best = best_of_seeds(request, found, wanted)) {
-    improve(*best, request, found, wanted);
-    write_minimized(*best, found, wanted, report);
+  const Acceptance acceptance(request, found, budget);
+  if (std::optional<BestOfSeeds> best = best_of_seeds(request, found, acceptance)) {
+    improve(*best, request, found, acceptance);
+    write_minimized(*best, found, acceptance, report);
   } else {
     report.outcome = Shrunk::Outcome::not_shrunk;
     report.why = budget.is_used_up() ? too_short : "no smaller scenario fails in the same way";
@@ -231,8 +238,9 @@ Shrunk shrink(const ShrinkRequest& request) {
     if (!what.starts_with(found_mark) && request.progress) request.progress(what);
   };
   ProcessPair pair(limits);
-  const ProcessPair::Answer answer = pair.play([&] { return trace::line_of(json_of(shrink_within(request, pair))); });
-  if (answer.death.empty()) return read_shrunk(Json::parse(answer.text));
+  const ProcessPair::Answer answer =
+      pair.play([&] { return trace::line_of(Json(nlohmann::json(shrink_within(request, pair)))); });
+  if (answer.death.empty()) return nlohmann::json::parse(answer.text).get<Shrunk>();
   Shrunk report;
   report.seed = request.seed;
   report.outcome = Shrunk::Outcome::not_shrunk;

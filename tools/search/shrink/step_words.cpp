@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/visit.hpp"
+#include "sim/language/words.hpp"
 #include "sim/plan/step.hpp"
 #include "sim/run/timer_words.hpp"
 #include "sim/trace/operation_text.hpp"
@@ -14,16 +15,6 @@ namespace {
 
 using sim::NodeSet;
 using sim::ReplayStep;
-
-std::vector<std::string> words_in(const std::string& text) {
-  std::vector<std::string> words;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find(' ', begin), text.size());
-    if (end > begin) words.push_back(text.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return words;
-}
 
 std::vector<std::string> names_of_set(NodeSet set, const StepNames& names) {
   std::vector<std::string> found;
@@ -74,7 +65,9 @@ std::optional<std::string> timer_word(const ReplayStep& step, const StepNames& n
 }
 
 std::optional<std::vector<std::string>> operation_words(const System& system, const Message& command) {
-  std::vector<std::string> words = words_in(trace::operation_text(system.operations, command));
+  const std::string text = trace::operation_text(system.operations, command);
+  std::vector<std::string> words;
+  for (const std::string_view word : sim::words_in(text, " ")) words.emplace_back(word);
   for (const OperationSpec& operation : system.operations) {
     if (words.empty() || operation.name != words.front()) continue;
     const std::vector<std::string_view> arguments(words.begin() + 1, words.end());

@@ -72,9 +72,11 @@ class ShrunkRunSummarizer final : public trace::Recorder {
       case Turn::Kind::role:
         return turn.style && !(turn.first && turn.style == trace::RoleStyle::idle);
       case Turn::Kind::status:
-        return turn.text != name_of(sim::Status::paused);
+        return turn.text != name_of(sim::Status::paused) &&
+               !(runs_binaries_ && turn.text == name_of(sim::Status::crashed));
       case Turn::Kind::fault:
-        return !turn.ends && (!shows_by_itself(turn.text) || (runs_binaries_ && turn.text == "drop"));
+        return !turn.ends &&
+               (!shows_by_itself(turn.text) || (runs_binaries_ && (turn.text == "drop" || turn.text == "crash")));
       case Turn::Kind::note:
       case Turn::Kind::violation:
         return false;

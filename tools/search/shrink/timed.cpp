@@ -34,7 +34,7 @@ bool is_kept(const Reduction& reduction, const Pointer& path, std::string_view k
   if (path == Pointer("/system") && reduction.current().actions() > 2 * few_steps &&
       reduction.file()["system"][std::string(key)].is_number_integer())
     return true;
-  return reduction.task().recorded.eventual && sim::contains(kept_for_eventually, key);
+  return reduction.recorded().eventual && sim::contains(kept_for_eventually, key);
 }
 
 /// Removes every member that the failure does not need, down to the given depth.
@@ -92,7 +92,7 @@ void simplify_values(Reduction& reduction, const Pointer& path) {
 /// The file without the faults and operations that would start after its run has failed.
 Json without_late_entries(const Reduction& reduction) {
   Json kept = Json::array();
-  for (const Json& entry : reduction.file().value("faults", Json::array()))
+  for (const Json& entry : faults_in(reduction.file()))
     if (duration_in(entry, "at").value_or(Duration(0)) <= reduction.current().fell.ended) kept.push_back(entry);
   return kept.size() < length_of(reduction.file(), "faults") ? with_faults(reduction.file(), kept) : Json();
 }
@@ -119,45 +119,47 @@ std::uint64_t rate_per_second(const Json& workload) {
   return std::string_view(end) == "/s" ? number : 0;
 }
 
+/// Shortens the idle time before each entry, and moves the later entries with it.
+void start_faults_earlier(Reduction& reduction) {
+  // A program that generates its own load does all its work wherever the faults are; see shorten_load().
+  if (reduction.runs_are_slow() && !reduction.file().contains("workload")) return;
+  const auto take_earlier = [&](std::size_t first) {
+    const Json faults = reduction.file()["faults"];
+    const std::optional<Duration> start = duration_in(faults[first], "at");
+    const std::optional<Duration> previous = first == 0 ? Duration(0) : duration_in(faults[first - 1], "at");
+    if (!start || !previous) return false;
+    const std::vector<Duration> shifts = shifts_within(*start - *previous, reduction);
+    const auto shifted = [&](std::size_t shift) {
+      return with_faults(reduction.file(), moved_earlier(faults, shifts[shift], first));
+    };
+    return reduction.take_first(shifts.size(), shifted, {.fewer_events = true}).has_value();
+  };
+  for (std::size_t i = 0; i < length_of(reduction.file(), "faults");)
+    if (!take_earlier(i)) ++i;
+}
+
 }  // namespace
 
-Json with_one_check(const Reduction& reduction, Json file) {
-  check_only(file, reduction.task().recorded.failure.claim);
-  return file;
-}
-
 Json with_early_end(const Reduction& reduction, Json file) {
-  const Recorded& recorded = reduction.task().recorded;
-  if (recorded.eventual || (reduction.runs_are_slow() && file["system"].contains("final"))) return file;
-  const auto unit = std::chrono::milliseconds(100);
-  // With other seeds the failure may come a little later. Unmodified binaries are not run with enough seeds to tell.
-  const Duration at = reduction.current().fell.at;
-  const Duration end = ((reduction.runs_are_slow() ? at + at / 2 + std::chrono::seconds(1) : at) / unit + 1) * unit;
-  const std::optional<Duration> duration = duration_in(file, "duration");
-  if (reduction.runs_are_slow() && (!duration || end >= *duration)) return file;
-  // The start of the recovery period stays, because faults end there.
-  const std::optional<Duration> calm = duration_in(file, "calm");
-  if (reduction.runs_are_slow() && calm && *duration - *calm < at)
-    file["calm"] = print_duration(end - (*duration - *calm));
-  else
+  constexpr Duration unit = std::chrono::milliseconds(100);
+  if (reduction.recorded().eventual) return file;
+  Duration end = reduction.current().fell.at;
+  if (reduction.runs_are_slow()) {
+    // With other seeds the failure may come a little later. Unmodified binaries are not run with enough seeds to tell.
+    const Duration healed = end_of_faults(faults_in(file)).value_or(end);
+    end = std::max(end + end / 2 + std::chrono::seconds(1), healed + duration_in(file, "calm").value_or(Duration(0)));
+    if (end + unit >= duration_in(file, "duration")) return file;
+  } else {
     file.erase("calm");
-  file["duration"] = print_duration(end);
+  }
+  file["duration"] = print_duration((end / unit + 1) * unit);
   return file;
-}
-
-void pass::list_faults(Reduction& reduction) {
-  const Recorded& recorded = reduction.task().recorded;
-  const Json original = reduction.file();
-  const Json listed = with_faults(original, recorded.fired);
-  const auto take_any = [&] { return reduction.take(listed, {.seeds = 40}) || reduction.take(original, {.seeds = 1}); };
-  if (take_any() || !reduction.needs_mutants()) return;
-  reduction.accept_other_causes();  // the report says so
-  take_any();
 }
 
 void pass::simplify(Reduction& reduction) {
-  if (!reduction.needs_mutants()) reduction.take(without_mutants(reduction.file()));
-  reduction.take(with_one_check(reduction, reduction.file()));
+  if (!reduction.has_begun() && !reduction.begin()) return;
+  reduction.take(without_mutants(reduction.file()));
+  reduction.take(with_one_check(reduction.file(), reduction.recorded().failure.claim));
   for (bool again = true; again && !reduction.is_over();) {
     const std::size_t before = reduction.file().dump().size();
     reduction.take(without_late_entries(reduction), {.seeds = 1});
@@ -177,57 +179,31 @@ void pass::simplify(Reduction& reduction) {
     again = reduction.file().dump().size() < before;
   }
   lower_load(reduction);
-  const std::uint64_t events = reduction.current().events();
-  start_faults_earlier(reduction);
-  if (reduction.current().events() < events) reduction.take(with_early_end(reduction, reduction.file()));
+  reduction.take(with_early_end(reduction, reduction.file()));
   reduction.set_minimal(!reduction.is_over());
 }
 
 /// The faults that name a removed server go with it.
 void pass::remove_nodes(Reduction& reduction) {
-  const std::uint64_t by_default = reduction.runs_are_slow() ? 0 : reduction.task().recorded.plan.system->default_nodes;
+  const std::uint64_t by_default = reduction.runs_are_slow() ? 0 : reduction.recorded().plan.system->default_nodes;
   const Json nodes = reduction.file()["system"].value("nodes", Json(by_default));
-  if (!nodes.is_number_unsigned() || nodes == 0) return;
+  if (!nodes.is_number_unsigned() || nodes <= reduction.task().acceptance.servers_min()) return;
   reduction.take_first(nodes.get<std::size_t>() - 1, [&](std::size_t i) {
     Json file = reduction.file();
     file["system"]["nodes"] = i + 1;
     Json faults = Json::array();
-    for (const Json& fault : file.value("faults", Json::array())) {
+    for (const Json& fault : faults_in(file)) {
       bool named = false;
       for (std::size_t gone = i + 2; gone <= nodes.get<std::size_t>(); ++gone)
         named = named || fault.dump().find(fmt::format("n{}", gone)) != std::string::npos;
       if (!named) faults.push_back(fault);
     }
-    file["faults"] = std::move(faults);
-    if (file["faults"].empty()) file.erase("faults");
-    return file;
+    return with_faults(std::move(file), std::move(faults));
   });
 }
 
-/// Shortens the idle time before each entry, and moves the later entries with it.
-void pass::start_faults_earlier(Reduction& reduction) {
-  // A program that generates its own load does all its work wherever the faults are; see shorten_load().
-  if (reduction.runs_are_slow() && !reduction.file().contains("workload")) return;
-  const auto take_earlier = [&](std::size_t first) {
-    const Json faults = reduction.file()["faults"];
-    const std::optional<Duration> start = duration_in(faults[first], "at");
-    const std::optional<Duration> previous = first == 0 ? Duration(0) : duration_in(faults[first - 1], "at");
-    if (!start || !previous) return false;
-    const std::vector<Duration> shifts = shifts_within(*start - *previous, reduction);
-    const auto shifted = [&](std::size_t shift) {
-      Json file = reduction.file();
-      for (std::size_t i = first; i < faults.size(); ++i)
-        if (const std::optional<Duration> at = duration_in(faults[i], "at"))
-          file["faults"][i]["at"] = print_duration(std::max(*at - shifts[shift], Duration(0)));
-      return file;
-    };
-    return reduction.take_first(shifts.size(), shifted, {.fewer_events = true}).has_value();
-  };
-  for (std::size_t i = 0; i < length_of(reduction.file(), "faults");)
-    if (!take_earlier(i)) ++i;
-}
-
 void pass::lower_load(Reduction& reduction) {
+  reduction.remove_from("workload", {.longest = length_of(reduction.file(), "workload")});
   for (std::size_t i = 0; i < length_of(reduction.file(), "workload"); ++i) {
     const auto with = [&](const char* key, const Json& value) {
       Json file = reduction.file();
@@ -246,6 +222,7 @@ void pass::lower_load(Reduction& reduction) {
       fewer.push_back(with("clients", count));
     reduction.take_first(fewer);
   }
+  start_faults_earlier(reduction);
 }
 
 /// Nearby fault times are tried to make up for the lost randomness.
@@ -270,12 +247,12 @@ void pass::use_default_choices(Reduction& reduction) {
       for (const char* key : {"at", "for"}) {
         const std::optional<Duration> time = duration_in(fault, key);
         const int percent = static_cast<int>(mix(mix(i, k), static_cast<std::uint64_t>(*key)) % 41) - 20;
-        if (time) fault[key] = rounded(*time + *time / 100 * percent, reduction.runs_are_slow() ? 3 : 2);
+        if (time) fault[key] = rounded(*time + *time / 100 * percent, 2);
       }
     }
     return file;
   };
-  reduction.take_first(faults == 0 ? 1 : reduction.runs_are_slow() ? 2 : 60, shifted);
+  reduction.take_first(faults == 0 || reduction.runs_are_slow() ? 1 : 60, shifted);
 }
 
 }  // namespace orrery::tools

@@ -45,7 +45,7 @@ struct Drawn {  // NOLINT(bugprone-exception-escape): JSON moves without throwin
 /// Returns nullopt if the run kills its process.
 std::optional<Drawn> drawn_by(const Json& file, std::uint64_t seed, const Task& task, const sim::RunLimits& limits) {
   std::optional<Drawn> drawn;
-  sim::Trials& trials = task.wanted.budget();
+  sim::Trials& trials = task.acceptance.budget();
   static_cast<void>(trials.run([&] {
     try {
       const sim::Plan plan = plan_with_seed(*task.recorded.plan.system, file, seed);
@@ -88,7 +88,7 @@ class Guess {
     shake(lines);
     if (!drawn.mishaps.empty() && below(4) != 0) append(lines, some_of(drawn.mishaps));
     append(lines, operations(drawn));
-    for (const Json& line : file_.value("faults", Json::array()))
+    for (const Json& line : faults_in(file_))
       if (line.contains("op")) lines.push_back(line);
     rename(lines);
     sort_by_start(lines);
@@ -205,7 +205,7 @@ void pass::list_operations(Reduction& reduction) {
   const std::optional<Drawn> drawn = drawn_by(from.file, from.seed, task, reduction.limits());
   if (!drawn || drawn->operations.empty()) return;
   Json file = from.file;
-  Json lines = file.value("faults", Json::array());
+  Json lines = faults_in(file);
   for (const auto& [kind, operations] : drawn->operations)
     lines.insert(lines.end(), operations.begin(), operations.end());
   sort_by_start(lines);
@@ -264,7 +264,7 @@ void pass::guess_default_run(Reduction& reduction) {
                                      .take = take,
                                      .is_over = task.out_of_time});
     if (!hit) break;
-    Reduction of_hit(task.recorded, task.request, task.wanted, reduction.input());
+    Reduction of_hit(task.recorded, task.request, task.acceptance, reduction.input());
     of_hit.stop_when(task.out_of_time);
     of_hit.set_current(*std::move(hit));
     simplify(of_hit);

@@ -20,6 +20,8 @@ TEST_CASE_FIXTURE(BrokenFile, "a run that fails becomes a file that fails, and t
   CHECK(shrunk.out.ends_with("\norrery run " + small + "\n"));
   for (const char* seed : {"1", "9"}) CHECK(orrery({"run", small, "--seed", seed}).status == 0);
   CHECK(orrery({"fmt", small, "--check"}).status == 0);
+  // The fixed server has not sent the reply that a step delivers.
+  CHECK(orrery({"run", small, "--set", "mutants=[]", "--expect", "pass"}).status == 0);
 }
 
 TEST_CASE_FIXTURE(BrokenFile, "for machines") {

@@ -189,6 +189,10 @@ void check_shrunk(const std::string& mutant) {
   CHECK(file["steps"].size() == shrunk.after.actions);
   CHECK(shrunk.after.actions <= 2 * by_hand(mutant, shrunk.claim));
   check_minimal(file, shrunk.claim);
+  Json fixed = file;
+  fixed.erase("mutants");
+  fixed["expect"] = "pass";
+  CHECK(run_file(fixed, 1).as_expected);
 }
 
 /// Breaks an assumption of its own at the third word that comes to a server.

@@ -8,7 +8,7 @@
 #include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/search/shrink/wanted.hpp"
+#include "tools/search/shrink/acceptance.hpp"
 
 namespace orrery::tools::shrink_time_test {
 namespace {

@@ -1,0 +1,39 @@
+"""Minimizes a failure of each example application. The result must fail with the bug, and pass with its fix.
+
+Usage: minimized_applications_test.py ORRERY [APPLICATION...]
+"""
+
+import functools
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+from applications_test import ORRERY, ROOT, require_programs  # noqa: E402
+from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+
+
+def succeed(*arguments: str) -> None:
+    ran = subprocess.run([ORRERY, *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+
+
+def check_minimized(path: pathlib.Path) -> None:
+    scenario = json.loads(path.read_text(encoding="utf-8"))
+    require_programs(scenario["system"])
+    with tempfile.TemporaryDirectory() as directory:
+        small = pathlib.Path(directory) / "small.json"
+        succeed("shrink", f"{path}#buggy", "--set", "runs=50", "--jobs", "1", "-o", str(small))
+        succeed("run", str(small))
+        minimized = json.loads(small.read_text(encoding="utf-8"))
+        print(path.stem, minimized["origin"]["actions"], minimized["origin"]["events"])
+        small.write_text(json.dumps({**minimized, "variants": {"fixed": scenario["variants"]["fixed"]}}))
+        succeed("run", f"{small}#fixed", "--expect", "pass")
+
+
+if __name__ == "__main__":
+    paths = [path for path in sorted(ROOT.glob("scenarios/applications/[!_]*.json"))
+             if path.stem in sys.argv[2:] or not sys.argv[2:]]
+    sys.exit(run_and_summarise(suite_of({path.stem: functools.partial(check_minimized, path) for path in paths})))
