@@ -74,6 +74,8 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
                          group.failure.claim, group.failure.evidence));
   trace::Json origin = origin_of(scenario, group);
   if (sim::backend_of(*scenario.plan.system).runs_binaries) origin["programs"] = program_versions(scenario.plan);
+  if (scenario.plan.is_minimized)  // this key marks it as such
+    origin["actions"] = trace::Json::parse(scenario::canonical_text(*root.find("origin")))["actions"];
   set_member(root, "origin", origin);
   if (claim_broke) set_member(root, "expect", {{"violates", group.failure.claim}});
   return formatted(root);

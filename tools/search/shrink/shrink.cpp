@@ -69,12 +69,20 @@ std::string describe_fewer_faults(const Reduction& reduction, const Candidate& r
                      trace::line_of(faults_in(other->file)));
 }
 
+/// Drivers send more requests when fewer faults hinder them. If the scenario does not say how to lower their load, a
+/// longer run is the price of removing faults.
+Shrunk::Size largest_result(const Recorded& found) {
+  constexpr std::uint64_t growth_max = 4;
+  const bool has_fixed_load = found.document.at("system").contains("drivers") && !found.document.contains("shrink");
+  return {found.fell.size.actions, found.fell.size.events * (has_fixed_load ? growth_max : 1)};
+}
+
 std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Recorded& found,
                                          const Acceptance& acceptance) {
   Budget& budget = acceptance.budget();
   std::optional<BestOfSeeds> best;
   const auto minimize = [&](const ShrinkRequest& own, const Recorded& recorded) {
-    Reduction reduction(recorded, own, acceptance, found.fell.size);
+    Reduction reduction(recorded, own, acceptance, largest_result(found));
     run_passes(reduction);
     const std::optional<Candidate>& result = reduction.best();
     if (!result || (best && !is_better(*result, best->candidate))) return;

@@ -67,7 +67,7 @@ struct Shrunk {
   };
   std::uint64_t seed = 0;  ///< the seed that was minimized, which may differ from the requested one
   Size before;
-  Size after;               ///< no more events than before
+  Size after;               ///< no more events than before, unless drivers have a fixed load
   bool has_steps = false;   ///< the file is a list of steps
   std::uint32_t nodes = 0;  ///< in the file, including clients
   std::string depends;      ///< what the failure still depends on; empty: it fails under any seed
