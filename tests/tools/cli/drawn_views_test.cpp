@@ -1,5 +1,6 @@
 // Draws short lessons on a slide in the specialized views, with no other option, and checks that each shows its point
 // and that its numbers are the run's statistics.
+#include <map>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -102,7 +103,8 @@ TEST_CASE("views: names are whole and long notes wrap") {
 }
 
 TEST_CASE("views: the downtime of a partitioned primary begins with the partition") {
-  check_has(slide_text(lesson("downtime.json"), "failover"), {"1.357 s total", "detect 424 ms", "retried"});
+  check_has(slide_text(lesson("downtime.json"), "failover"),
+            {"1.357 s total", "1.04 s after step-down", "detect 424 ms", "retried"});
 }
 
 TEST_CASE("views: a fence that has not ended has no time") {
@@ -152,7 +154,45 @@ TEST_CASE("views: a slide of many observers keeps the nodes that failed") {
 }
 
 TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, and names the states") {
-  check_has(slide_text("scenarios/cluster/memory-leak.json#watched", "metrics"), {"|b2 memory|", "|b2 state|"});
+  check_has(slide_text("scenarios/cluster/memory-leak.json#watched", "metrics"), {"|memory|b2, max ", "|b2 state|"});
+}
+
+TEST_CASE("views: metrics have an axis, named thresholds and the monitor's actions") {
+  check_has(slide_text(lesson("memory-restart.json"), ""),
+            {"|0|1|", "|pressure > 0.7|degraded > 0.6|healthy < 0.5|", "restarted by monitor"});
+}
+
+TEST_CASE("views: performance shows failed health checks, what the balancer did, and a key") {
+  check_has(slide_text(lesson("health-checks.json"), ""),
+            {"|health check failed|", "|backend down (b2)|", "|mean|one operation|"});
+}
+
+TEST_CASE("views: two variants' performance has the same scales") {
+  const std::string text = slide_text(lesson("slow-backend.json"), "performance");
+  std::map<std::string, int> levels;
+  std::istringstream parts(text);
+  for (std::string part; std::getline(parts, part, '|');)
+    if (part.ends_with("/s") || (part.starts_with('1') && part.ends_with('s'))) ++levels[part];
+  REQUIRE(levels.size() > 1);
+  for (const auto& level : levels) CHECK_MESSAGE(level.second == 2, level.first);
+}
+
+TEST_CASE("views: a failback is labeled") { check_has(slide_text(lesson("failback.json"), ""), {"|failback (n1)|"}); }
+
+TEST_CASE("views: placement without a ring shows the loads, the moved keys and the violation") {
+  const std::string file = lesson("modulo-join.json");
+  check_has(slide_text(file, ""), {"793 of 1,000 keys moved; only 194 had to", "|194 joined|", "VIOLATED"});
+}
+
+TEST_CASE("views: each change of a ring gets a slide") {
+  CHECK(slides_of(lesson("join-then-leave.json"), "").size() == 2);
+}
+
+TEST_CASE("views: a lock has no arrows that its bars imply, and servers with equal bars share a lane") {
+  const std::string text = slide_text(lesson("lock-handover.json"), "");
+  check_has(text, {"token 2|", "token 3|", "|waits for L|"});
+  CHECK_FALSE(has(text, "open session"));
+  check_has(slide_text("scenarios/locking/redlock-pause.json#late", ""), {"|5 nodes|", "lease of L expired"});
 }
 
 TEST_CASE("views: a timeline names scripted operations") {

@@ -50,7 +50,7 @@ TEST_CASE("the header of a trace names the metrics with the thresholds of this r
   CHECK(lines.at(3) == Json{{"field", "queue"}, {"thresholds", {20, 50, 200}}});
 }
 
-TEST_CASE("the picture of metrics has a row for each node and metric, its thresholds and its states") {
+TEST_CASE("the picture of metrics has a line for each node and metric, its thresholds and its states") {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string file = folder.at("m.dot");

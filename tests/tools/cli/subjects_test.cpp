@@ -146,6 +146,40 @@ TEST_CASE("a crash shows what the disk lost") {
   check_in_order(slides_of("scenarios/raft/lost-fsync.json#lying", words), {"crashes: the disk lost", "restarts"});
 }
 
+TEST_CASE("a failure shows the fields, syncs and lost state that its labels omit") {
+  const std::map<std::string, std::vector<std::string>> causes{
+      {"store.any_serial_counts", {"get k38 (serial 2", "ok (serial 1)"}},
+      {"store.ack_before_durable", {"stored ×2 (without fsync)"}},
+      {"raft.no_uptodate_check", {"commit 2", "RequestVote T2 (last log index 1"}},
+      {"lock.no_delayed_restart", {"lease 10s", "restarts", "held 1 → 0"}},
+      {"lock.acts_in_jeopardy", {"ttl 400ms", "session expired (c2)"}},
+      {"lock.waiters_overtaken", {"lock queued (c3)", "grants M0, token 4 (c1)"}}};
+  for (const auto& [mutant, parts] : causes)
+    check_in_order(slides_of("tests/data/scenarios/minimized/" + mutant + ".json"), parts);
+}
+
+TEST_CASE("what follows from a fault is drawn even if no role changes") {
+  const std::string directory = "tests/data/scenarios/views/";
+  check_in_order(slides_of(directory + "follower-catches-up.json"), {"n3: restarts", "to n3: AppendEntries", "ack 3"});
+  check_in_order(slides_of(directory + "indirect-probe.json"), {"ping (lost)", "ping-req", "indirect ack"});
+  check_in_order(slides_of(directory + "no-quorum.json"), {"n1: crashes", "m3: dead (n1)", ": 0 of "});
+}
+
+TEST_CASE("the slides of crowded scenarios omit no label and no node") {
+  NEEDS(need::no_sanitizer());
+  DrawingWords words;
+  words.size = "slide";
+  for (const std::string name : {"cluster/failback-flap", "cluster/heartbeats-chaos", "cluster/request-path",
+                                 "hashing/chaos", "locking/good-leases", "locking/leader-election", "locking/recipes",
+                                 "locking/redlock-clock-jump", "locking/redlock-restart", "raft/corrupt-log"}) {
+    CAPTURE(name);
+    const PictureRuns runs = runs_of("scenarios/" + name + ".json", words);
+    for (const diagrams::Figure& slide : figures_of(runs.drawing, runs.subjects))
+      CHECK(slide.dot.find("lack of space") == std::string::npos);
+    check_pages(runs);
+  }
+}
+
 TEST_CASE("--only messages draws no facts") {
   DrawingWords words;
   words.only = {"messages"};

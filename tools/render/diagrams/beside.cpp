@@ -65,7 +65,7 @@ std::size_t first_to_draw(const std::array<const Recording*, 2>& runs) {
 
 class Pair {
  public:
-  Pair(const View& view, const Recording& a, const Recording& b) : view_(view), runs_{&a, &b} {}
+  Pair(const DrawRun& draw_run, const Recording& a, const Recording& b) : draw_run_(draw_run), runs_{&a, &b} {}
 
   std::vector<Figure> draw(const ViewOptions& options) {
     ViewOptions own = options_of_part(options);
@@ -73,11 +73,11 @@ class Pair {
     const std::size_t first = first_to_draw(runs_);
     for (const std::size_t i : {first, 1 - first}) {
       own.page = page_of_part(options);
-      parts[i] = view_.draw(*runs_[i], own).front();
+      parts[i] = draw_run_(*runs_[i], own).front();
       if (i == first && is_below(options, parts[i]) != below_) {
         below_ = !below_;
         own.page = page_of_part(options);
-        parts[i] = view_.draw(*runs_[i], own).front();
+        parts[i] = draw_run_(*runs_[i], own).front();
       }
       if (i == first && parts[i].window) std::tie(own.from, own.to) = *parts[i].window;
     }
@@ -122,7 +122,7 @@ class Pair {
     if (!to_the_right && !whole[0].window) {
       ViewOptions by_itself = own;
       by_itself.build = options.build;
-      const std::array<std::vector<Figure>, 2> all{view_.draw(*runs_[0], by_itself), view_.draw(*runs_[1], by_itself)};
+      const std::array<std::vector<Figure>, 2> all{draw_run_(*runs_[0], by_itself), draw_run_(*runs_[1], by_itself)};
       for (std::size_t step = 0; step < std::max(all[0].size(), all[1].size()); ++step)
         figures.push_back(
             together({all[0][std::min(step, all[0].size() - 1)], all[1][std::min(step, all[1].size() - 1)]}, options));
@@ -135,7 +135,7 @@ class Pair {
       ViewOptions so_far = own;
       if (step != kNever) so_far.reveal = step;
       for (std::size_t i = 0; i < parts.size(); ++i)
-        parts[i] = to_the_right ? shown_until(whole[i], runs_[i]->story, step) : view_.draw(*runs_[i], so_far).front();
+        parts[i] = to_the_right ? shown_until(whole[i], runs_[i]->story, step) : draw_run_(*runs_[i], so_far).front();
       figures.push_back(together(std::move(parts), options));
     }
     return figures;
@@ -175,35 +175,33 @@ class Pair {
     Figure whole;
     put_on_page(whole, std::move(canvas), "beside", width, height, look);
     whole.alt = std::move(alt);
+    whole.left_out = parts[0].left_out + parts[1].left_out;
     whole.window = parts[0].window;
     return whole;
   }
 
-  const View& view_;
+  const DrawRun& draw_run_;
   std::array<const Recording*, 2> runs_;
   bool below_ = true;
 };
 
 }  // namespace
 
-std::vector<Figure> draw_beside(const View& view, const Recording& a, const Recording& b, const ViewOptions& options) {
-  if (view.has_frames) {
-    std::vector<Figure> frames = view.draw(a, options);
-    for (Figure& frame : view.draw(b, options)) frames.push_back(std::move(frame));
-    return frames;
-  }
-  Pair pair(view, a, b);
+std::vector<Figure> draw_beside(const DrawRun& draw_run, const Recording& a, const Recording& b,
+                                const ViewOptions& options) {
+  Pair pair(draw_run, a, b);
   const DrawPages draw = [&](const ViewOptions& own) { return pair.draw(own); };
   std::vector<Figure> figures = fit_on_page(draw, {&a, &b}, options, false);
-  if (can_be_read(figures.front(), options)) return figures;
+  const bool needs_pages = options.pages > 1 && !figures.front().window && figures.front().left_out > 0;
+  if (can_be_read(figures.front(), options) && !needs_pages) return figures;
   // Each run gets its own pages, for one time window that the run with a violation determines.
   const std::array<const Recording*, 2> runs{&a, &b};
   const std::size_t first = first_to_draw(runs);
   std::array<std::vector<Figure>, 2> pages;
-  pages[first] = view.draw(*runs[first], options);
+  pages[first] = draw_run(*runs[first], options);
   ViewOptions own = options;
   if (pages[first].front().window) std::tie(own.from, own.to) = *pages[first].front().window;
-  pages[1 - first] = view.draw(*runs[1 - first], own);
+  pages[1 - first] = draw_run(*runs[1 - first], own);
   figures = std::move(pages[0]);
   for (Figure& figure : pages[1]) figures.push_back(std::move(figure));
   return figures;

@@ -4,6 +4,7 @@
 #include "tools/render/diagrams/page.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -122,6 +123,10 @@ void cut_off_title(Figure& figure) {
   figure.height -= kAboveCaption;
 }
 
+bool may_continue(const std::vector<Figure>& figures, const ViewOptions& options) {
+  return options.pages > 1 && figures.size() == 1 && figures.front().time_right;
+}
+
 // Fits one diagram to one kind of page.
 class Fitting {
  public:
@@ -130,6 +135,8 @@ class Fitting {
       : draw_(draw), recordings_(recordings), options_(options), has_nodes_(has_nodes) {
     if (is_slide() && options_.max_messages == ViewOptions().max_messages) options_.max_messages = kSlideMessages;
   }
+
+  [[nodiscard]] const std::vector<std::string>& omitted_nodes() const { return options_.without; }
 
   std::vector<Figure> fit() {
     draw();
@@ -234,7 +241,8 @@ class Fitting {
 
   [[nodiscard]] std::string left_out() const {
     if (options_.without.empty()) return {};
-    return "omitted for lack of space: " + (options_.without.size() > kNamesMost ? counted_nodes() : named_nodes());
+    return (may_continue(figures_, options_) ? "on the next pages: " : "omitted for lack of space: ") +
+           (options_.without.size() > kNamesMost ? counted_nodes() : named_nodes());
   }
   // In the order in which they would be drawn.
   [[nodiscard]] std::string named_nodes() const {
@@ -267,6 +275,33 @@ class Fitting {
   std::vector<Figure> figures_;
   bool legends_ = true;
 };
+
+std::size_t labels_left_out(const std::vector<Figure>& figures) {
+  std::size_t sum = 0;
+  for (const Figure& figure : figures) sum += figure.left_out;
+  return sum;
+}
+
+// The nodes that do not fit get further pages, with the same time window.
+std::vector<Figure> pages_by_nodes(const DrawPages& draw, const std::vector<const Recording*>& of, ViewOptions options,
+                                   bool has_nodes) {
+  std::vector<Figure> pages;
+  do {
+    Fitting fitting(draw, of, options, has_nodes);
+    std::vector<Figure> own = fitting.fit();
+    if (!may_continue(own, options)) {
+      std::ranges::move(own, std::back_inserter(pages));
+      break;
+    }
+    --options.pages;
+    const TimeToTheRight axis = own.front().time_right.value();
+    options.from = axis.from;
+    options.to = axis.to;
+    options.nodes = fitting.omitted_nodes();
+    pages.push_back(std::move(own.front()));
+  } while (!options.nodes.empty());
+  return pages;
+}
 
 }  // namespace
 
@@ -315,7 +350,21 @@ bool can_be_read(const Figure& page, const ViewOptions& options) {
 
 std::vector<Figure> fit_on_page(const DrawPages& draw, const std::vector<const Recording*>& of,
                                 const ViewOptions& options, bool has_nodes) {
-  return Fitting(draw, of, options, has_nodes).fit();
+  std::vector<Figure> best = pages_by_nodes(draw, of, options, has_nodes);
+  const std::optional<TimeToTheRight> whole = best.front().time_right;
+  if (!whole) return best;
+  const std::size_t slices_most = options.pages / best.size();
+  for (TraceTime slices = 2; std::cmp_less_equal(slices, slices_most) && labels_left_out(best) > 0; slices *= 2) {
+    std::vector<Figure> pages;
+    for (TraceTime slice = 0; slice < slices; ++slice) {
+      ViewOptions own = options;
+      own.from = whole->from + (whole->to - whole->from) * slice / slices;
+      own.to = whole->from + (whole->to - whole->from) * (slice + 1) / slices;
+      for (Figure& page : pages_by_nodes(draw, of, own, has_nodes)) pages.push_back(std::move(page));
+    }
+    if (labels_left_out(pages) < labels_left_out(best)) best = std::move(pages);
+  }
+  return best;
 }
 
 std::vector<Figure> draw_on_page(Draw draw, const Recording& recording, const ViewOptions& options, bool has_nodes) {

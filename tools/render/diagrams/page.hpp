@@ -20,7 +20,8 @@ inline constexpr double kAboveCaption = 33;
 
 // Redraws with less and less until everything fits on the page: lower rows, no legend on a slide, and finally fewer
 // nodes. Then adds the footer. A column may have any length. `of`: the runs that are drawn. `has_nodes`: the view can
-// omit nodes.
+// omit nodes. If time runs to the right and `options.pages` is above 1, omitted nodes get further pages, and the time
+// is divided into slices until all labels fit, as far as that many pages allow.
 using DrawPages = std::function<std::vector<Figure>(const ViewOptions& options)>;
 [[nodiscard]] std::vector<Figure> fit_on_page(const DrawPages& draw, const std::vector<const Recording*>& of,
                                               const ViewOptions& options, bool has_nodes = true);

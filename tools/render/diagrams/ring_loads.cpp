@@ -25,6 +25,7 @@ constexpr double kRowLeast = 10.5;    // without the bar of before
 constexpr double kMoreRow = 14;       // "and 3 nodes with less change"
 constexpr double kLoadsWords = 170;   // the longest bar leaves at most so much for words
 constexpr double kLoadsShare = 0.55;  // of the width, too
+constexpr double kLoadsKeyWidth = 210;  // the heading and the key side by side
 constexpr std::size_t kRoomyRows = 8;
 constexpr std::size_t kMostRows = 20;
 constexpr std::size_t kMostSources = 3;
@@ -128,7 +129,8 @@ std::string load_words(const RingSheet& sheet, const RingFacts& facts, const Loa
 // The bars within a width, measured before they are painted.
 class LoadBars {
  public:
-  LoadBars(const RingSheet& sheet, const RingFacts& facts, double width) : facts_(facts), rows_(shown_rows(facts)) {
+  LoadBars(const RingSheet& sheet, const RingFacts& facts, double width)
+      : facts_(facts), rows_(shown_rows(facts)), width_(width) {
     double words = 0;
     std::uint64_t most = 1;
     for (const LoadRow& row : rows_) {
@@ -170,6 +172,8 @@ class LoadBars {
         {left, top + 8},
         facts_.change.is_whole() ? "keys per node" : fmt::format("keys per node, all {}", tools::grouped(all)),
         {11, theme.ink, true, Align::left});
+    if (facts_.change.before && base_height() >= kRowTight && width_ >= kLoadsKeyWidth)
+      sheet.canvas.text({left + width_, top + 8}, "pale: before", {kLoadsText, theme.muted, false, Align::right});
     double y = top + kLoadsHead;
     for (const LoadRow& row : rows_) {
       paint_row(sheet, row, left, y + base_height() / 2 - 2);
@@ -235,6 +239,7 @@ class LoadBars {
 
   const RingFacts& facts_;
   std::vector<LoadRow> rows_;
+  double width_;
   double names_ = 0, start_ = 0, per_key_ = 0;
   std::optional<double> low_;  // the height of a row, where room is short
 };

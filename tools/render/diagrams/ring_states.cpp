@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/render/diagrams/circle.hpp"
+#include "tools/render/diagrams/ring_shares.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -167,6 +168,8 @@ std::vector<std::size_t> RingState::owners() const {
   std::set<std::size_t> found;
   for (const Arc& arc : arcs)
     if (arc.owner) found.insert(*arc.owner);
+  if (has_only_loads())
+    for (const auto& [node, count] : loads) found.insert(node);
   return {found.begin(), found.end()};
 }
 
@@ -255,6 +258,7 @@ std::vector<RingRange> owned_ranges(const RingState& state) {
 }
 
 std::vector<RingChange> ring_changes(const TraceFile& trace, const ViewOptions& options) {
+  if (const std::optional<TraceFile> shares = rings_from_shares(trace)) return ring_changes(*shares, options);
   const auto [told, last] = told_by_one(trace, options);
   const std::size_t pages = options.event ? 1 : std::clamp<std::size_t>(last, 1, options.pages);
   std::vector<RingChange> out;

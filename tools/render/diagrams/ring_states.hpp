@@ -38,6 +38,8 @@ struct RingState {
   std::map<std::size_t, std::uint64_t> loads;  // all keys, by node
   std::optional<std::uint64_t> keys_moved{};   // of all keys, by the change that led here, if the run counted them
 
+  // See ring_shares.hpp.
+  [[nodiscard]] bool has_only_loads() const { return arcs.empty() && keys.empty() && !loads.empty(); }
   [[nodiscard]] std::uint64_t keys_in_all() const;
   // Of the keys that are drawn, by node, without their first copies.
   [[nodiscard]] std::map<std::size_t, std::uint64_t> copies() const;

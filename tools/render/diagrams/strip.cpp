@@ -171,6 +171,24 @@ double place_notes(const Story& story, Strip& strip) {
   return strip.top + taken.height(kSaidLine);
 }
 
+// Each label goes to the right of its mark, or to the left if that saves a line or the plot ends.
+void place_reactions(const std::vector<NoteMark>& reactions, double top, LabelLines& taken, Strip& strip) {
+  for (const NoteMark& reaction : reactions) {
+    const double x = strip.x(reaction.time);
+    const double reach = kFaultWordsAt + text_width(reaction.text, kFaultSize);
+    const std::size_t right_line = taken.first_free(x - kDiamond / 2, 1);
+    const std::size_t left_line = taken.first_free(x - reach, 1);
+    const bool is_followed =
+        &reaction != &reactions.back() && strip.x(std::next(&reaction)->time) < x + reach + kDiamond;
+    const bool turned =
+        x - reach > kPageMargin && (x + reach > strip.plot.right || (is_followed && left_line == right_line));
+    const std::size_t line = turned ? left_line : right_line;
+    taken.take(line, 1, x + (turned ? 0 : reach) + kDiamond / 2);
+    const Point at{turned ? x - reach : x + kFaultWordsAt, top + kFaultLine * (static_cast<double>(line) + 0.5)};
+    strip.reactions.push_back({x, at, {fit_text(reaction.text, strip.plot.right + kPageMargin - at.x, kFaultSize)}});
+  }
+}
+
 // The stretches in which at least one of the faults that last is in force.
 std::vector<TimeSpan> bands_of(const std::vector<FaultSpan>& faults, TimeSpan window) {
   std::vector<TimeSpan> bands;
@@ -194,6 +212,15 @@ std::string unnamed_faults_note(const Strip& strip) {
     if (text_width(note, kFaultSize) <= strip.plot.width()) return note;
   }
   return counted(strip.unnamed, "fault") + " unlabeled for lack of space";
+}
+
+void paint_reactions(Canvas& canvas, const Strip& strip, const Theme& theme) {
+  for (const StripNote& reaction : strip.reactions) {
+    const Point mark{reaction.x, reaction.at.y};
+    canvas.line({mark, {mark.x, strip.plot.bottom}}, {theme.fact, 0.8});
+    canvas.shape("circle", mark, 6, {theme.fact, theme.background, 0.8}, "", {8, theme.ink});
+    canvas.text(reaction.at, reaction.lines.front(), {kFaultSize, theme.fact, false, Align::left}, mark.x);
+  }
 }
 
 void paint_strip_breaks(Canvas& canvas, const Strip& strip, const Theme& theme) {
@@ -224,7 +251,7 @@ Rect Strip::bar(std::size_t row, TraceTime from, TraceTime to, double inset) con
 }
 
 Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows, const PageShape& page, double top,
-                 const std::vector<TimeSpan>* active) {
+                 const std::vector<TimeSpan>* active, const std::vector<NoteMark>& reactions) {
   const double left = kPageMargin + names_width(rows);
   const double right = page.width - kPageMargin - 6;
   const double length = (right - left) * (active != nullptr ? 1 - kAir : 1);
@@ -253,10 +280,11 @@ Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows
     group.line.y = top + kFaultLine * (static_cast<double>(line) + 0.5);
     strip.fault_lines.push_back(std::move(group.line));
   }
+  place_reactions(reactions, top, taken, strip);
   strip.bands = bands_of(strip.faults, window);
   double y = top + taken.height(kFaultLine) + 8;
   const auto is_shown = [&](const ViolationMark& mark) { return window.from <= mark.time && mark.time <= window.to; };
-  const bool has_labels = !strip.fault_lines.empty() || !strip.notes.empty();
+  const bool has_labels = !strip.fault_lines.empty() || !strip.notes.empty() || !reactions.empty();
   if (has_labels && std::any_of(story.violations.begin(), story.violations.end(), is_shown)) y += kViolationRoom;
   strip.plot.top = y;
   for (std::size_t i = 0; i < strip.what.size(); ++i) {
@@ -314,6 +342,7 @@ void paint_strip(Canvas& canvas, const Strip& strip, const Theme& theme) {
   }
   canvas.text({unit_at, strip.plot.bottom + 11}, strip.axis.unit(), {kTickSize, theme.muted, false, Align::right});
   paint_strip_breaks(canvas, strip, theme);
+  paint_reactions(canvas, strip, theme);
   canvas.section("rows");
   for (std::size_t i = 0; i < strip.rows.size(); ++i) {
     const StripRow& row = strip.what[i];

@@ -65,6 +65,7 @@ struct Strip {
   TimeSpan window;
   double top = 0;  // of the words above the rows
   std::vector<StripNote> notes;
+  std::vector<StripNote> reactions;  // one line each
 
   [[nodiscard]] double x(TraceTime time) const { return axis.at(time); }
   // The part of a row between two moments, `inset` points lower and higher than the row.
@@ -75,9 +76,11 @@ struct Strip {
 };
 
 // `top`: where the words of notes and faults may begin; the rows follow below them. With `active`, the spans in which
-// something happens, idle stretches are cut out and a little air is left at the right.
+// something happens, idle stretches are cut out and a little air is left at the right. `reactions` are labeled beside
+// the faults.
 [[nodiscard]] Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows, const PageShape& page,
-                               double top, const std::vector<TimeSpan>* active = nullptr);
+                               double top, const std::vector<TimeSpan>* active = nullptr,
+                               const std::vector<NoteMark>& reactions = {});
 
 // Which of the bars of a row to draw where they stand too close to be told apart: in one place one of each look.
 class ShortBars {

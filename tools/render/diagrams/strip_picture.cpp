@@ -2,6 +2,7 @@
 #include "tools/render/diagrams/strip_picture.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -26,6 +27,11 @@ constexpr double kTightest = 2;
 constexpr TraceTime kMarginsInFocus = 4;  // the margin on each side is this many times shorter than the focus
 constexpr double kFocusShareMost = 0.75;  // of the window; narrowing it by less gains too little
 constexpr std::size_t kNamedNodesMost = 4;
+constexpr double kKeyLine = 15;
+constexpr double kKeySwatch = 7;
+constexpr double kKeyGap = 6;
+
+double key_width(const KeyEntry& entry) { return kKeyGap + kKeySwatch + 2 + text_width(entry.name, kStripTextSize); }
 
 }  // namespace
 
@@ -64,10 +70,17 @@ void StripPicture::lay_out(std::vector<std::string> sentences, const std::vector
   sentences.insert(sentences.begin(), window_text(window_, story_));
   const Heading heading = make_heading(trace_.header, "simulated time, to scale", sentences, page_.width);
   Canvas scratch;
-  const double bottom_most = page_.height - slide_reserve_ - kStripMarginOnSlide - describe_violations(scratch, 0);
-  for (PageShape page = page_;; page.tight += kTightStep) {
-    strip_ = make_strip(story_, window_, rows, page, heading.height() + 6, active);
-    if (!fills_slide_ || strip_.bottom() <= bottom_most || page.tight >= kTightest) break;
+  const double bottom_most = page_.height - slide_reserve_ - (fills_slide_ ? kStripMarginOnSlide : kStripMargin) -
+                             describe_violations(scratch, 0);
+  for (PageShape page = page_;;) {
+    strip_ = make_strip(story_, window_, rows, page, heading.height() + 6, active, reactions_);
+    if (!is_slide_high(page) || strip_.bottom() <= bottom_most) break;
+    if (page.tight >= kTightest && !reactions_.empty())
+      reactions_.pop_back();  // the rows matter more
+    else if (page.tight < kTightest && fills_slide_)
+      page.tight += kTightStep;
+    else
+      break;
   }
   paint_heading(canvas_, heading, theme_, page_.width);
 }
@@ -91,7 +104,8 @@ bool StripPicture::label_inside(const Rect& bar, const std::vector<std::string>&
 }
 
 std::size_t StripPicture::label_bars(const std::vector<LabeledBar>& bars) {
-  std::size_t unlabeled = 0;
+  std::vector<std::string> unlabeled;
+  std::set<std::string> labeled;
   double free = strip_.plot.left;
   for (std::size_t i = 0; i < bars.size(); ++i) {
     const Rect& box = bars[i].box;
@@ -107,10 +121,40 @@ std::size_t StripPicture::label_bars(const std::vector<LabeledBar>& bars) {
       free = left + width;
       return true;
     };
-    if (std::ranges::none_of(bars[i].wordings, place)) ++unlabeled;
+    if (std::ranges::any_of(bars[i].wordings, place))
+      labeled.insert(bars[i].wordings.back());
+    else
+      unlabeled.push_back(bars[i].wordings.back());
     free = std::max(free, box.right);
   }
-  return unlabeled;
+  std::erase_if(unlabeled, [&](const std::string& text) { return labeled.contains(text); });
+  return unlabeled.size();
+}
+
+bool StripPicture::key_fits(const std::string& title, const std::vector<KeyEntry>& key) const {
+  double width = text_width(title, kStripTextSize, true);
+  for (const KeyEntry& entry : key) width += key_width(entry);
+  return width <= page_.width - 2 * kPageMargin;
+}
+
+Rect StripPicture::paint_key(std::size_t row, const std::string& title, const std::vector<KeyEntry>& key) {
+  canvas_.section(title);
+  Rect plot = strip_.rows[row];
+  Point at{kPageMargin, plot.top + kStripTextSize / 2 + 1};
+  canvas_.text(at, title, {kStripTextSize, theme_.ink, true, Align::left});
+  at.x += text_width(title, kStripTextSize, true) + kKeyGap;
+  for (const KeyEntry& entry : key) {
+    canvas_.box(around({at.x + kKeySwatch / 2, at.y}, kKeySwatch, entry.is_line ? 2 : kKeySwatch), {entry.fill, "", 0});
+    canvas_.text({at.x + kKeySwatch + 2, at.y}, entry.name, {kStripTextSize, theme_.ink, false, Align::left});
+    at.x += key_width(entry);
+  }
+  plot.top += kKeyLine;
+  return plot;
+}
+
+void StripPicture::paint_level(double y, const std::string& label) {
+  canvas_.line({{strip_.plot.left, y}, {strip_.plot.right, y}}, {theme_.grid, 0.8});
+  canvas_.text({strip_.plot.left - 4, y}, label, {kStripTextSize, theme_.muted, false, Align::right});
 }
 
 std::vector<const ViolationMark*> StripPicture::violations() const {

@@ -23,6 +23,13 @@ struct LabeledBar {
   double reserved = 0;  // the width at its right end that a label must leave free
 };
 
+// A color and its meaning, in the line above a plot.
+struct KeyEntry {
+  std::string name;
+  Color fill;
+  bool is_line = false;
+};
+
 // "not shown: heartbeats, 2 clients", as the sentences of a caption; none if nothing is omitted.
 [[nodiscard]] std::vector<std::string> not_shown(const std::vector<std::string>& omitted);
 
@@ -45,9 +52,15 @@ class StripPicture {
 
   // Writes the first wording that fits into the bar. Returns false if none does.
   bool label_inside(const Rect& bar, const std::vector<std::string>& wordings, const Color& ink, bool bold = false);
-  // Labels each bar of a row inside, or else in the gap after or before it. Returns how many got no label.
-  // REQUIRES: the bars are ordered by their left ends.
+  // Labels each bar of a row inside, or else in the gap after or before it. Returns how many got no label,
+  // unless it would only repeat another. REQUIRES: the bars are ordered by their left ends, and each has a wording.
   std::size_t label_bars(const std::vector<LabeledBar>& bars);
+
+  [[nodiscard]] bool key_fits(const std::string& title, const std::vector<KeyEntry>& key) const;
+  // Paints the first line of a row that has no name. Returns the rest of the row, for a plot.
+  Rect paint_key(std::size_t row, const std::string& title, const std::vector<KeyEntry>& key);
+  // A horizontal grid line of a plot, with its value.
+  void paint_level(double y, const std::string& label);
 
   // Draws a marker across all rows at each violation in the window.
   void paint_violations();
@@ -85,6 +98,7 @@ class StripPicture {
   TimeSpan window_;
   Canvas canvas_;
   Strip strip_;
+  std::vector<NoteMark> reactions_;  // what the system did, for lay_out() to label above the rows
   bool has_faults_;            // for the legend
   std::size_t unlabeled_ = 0;  // labels that did not fit; paint_below() reports them
 

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/beside.hpp"
 #include "tools/render/diagrams/fonts.hpp"
 #include "tools/render/diagrams/render.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
@@ -39,6 +38,18 @@ std::vector<diagrams::Figure> presented_figures(Drawing drawing, const std::vect
   for (const Subject& subject : subjects)
     shown.push_back({subject.name, diagrams::presented(subject.recording, presentation)});
   return figures_of(drawing, shown);
+}
+
+/// Lets a view with time running to the right continue on more pages, and a ring that was not asked for by name show
+/// each of its last changes.
+ViewOptions options_for(const Drawing& drawing, const diagrams::View& view) {
+  constexpr std::size_t time_slices_max = 8;
+  constexpr std::size_t ring_changes_max = 4;
+  ViewOptions options = drawing.options;
+  if (options.pages > 1 || options.build > 1) return options;
+  if (view.time_right) options.pages = time_slices_max;
+  if (view.name == "ring" && !drawing.is_view_named) options.pages = ring_changes_max;
+  return options;
 }
 
 /// Only PNG and PDF files are drawn with this machine's fonts. An SVG file uses those of its viewer.
@@ -88,9 +99,9 @@ std::vector<diagrams::Figure> figures_of(const Drawing& drawing, const std::vect
   const diagrams::View& view = view_for(drawing, subjects.front().recording);
   const diagrams::Recording& first = subjects.front().recording;
   const diagrams::Recording& last = subjects.back().recording;
-  if (view.compare != nullptr) return view.compare(first, last, drawing.options);
-  return subjects.size() == 2 ? diagrams::draw_beside(view, first, last, drawing.options)
-                              : view.draw(first, drawing.options);
+  const ViewOptions options = options_for(drawing, view);
+  return view.compare != nullptr || subjects.size() == 2 ? diagrams::draw_both(view, first, last, options)
+                                                         : view.draw(first, options);
 }
 
 void draw_to(const std::string& path, const Drawing& drawing, const std::vector<Subject>& subjects, Console* console) {

@@ -14,6 +14,7 @@
 #include "algorithms/process/check_system.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/search/executor/nondeterminism.hpp"
 
 namespace orrery::tools {
@@ -94,7 +95,7 @@ DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& dr
                    RecordedRun first) {
   const std::optional<sim::Violation>& violation = first.result.violation;
   const bool has_end = spec.limits.until_event || spec.limits.until_time;
-  if (violation && !has_end && drawing.view->time_right && !first.full_at) {
+  if (violation && !has_end && diagrams::shows_consequences(*drawing.view) && !first.full_at) {
     RunSpec further = spec;
     further.limits.until_time = Duration(followed_to(plan, violation->at.count(), drawing.options));
     if (further.limits.until_time > violation->at) {

@@ -113,6 +113,10 @@ VariantRuns run_variant(const std::vector<scenario::Scenario>& points, SiteReade
     for (std::size_t i = 1; i < points.size(); ++i)
       runs.unexpected += Executor().run(points[i].plan, spec_of(points[i].plan)).result.as_expected ? 0U : 1U;
   runs.first = bounded_run(first.plan, runs.own);
+  if (const diagrams::View& suited = view_for(runs.own, runs.first.recording); &suited != runs.own.view) {
+    runs.own.view = &suited;
+    if (runs.first.result.violation) runs.first = bounded_run(first.plan, runs.own);  // the view may show what follows
+  }
   if (!runs.first.has_messages && runs.own.view->name != kWithoutMessages)
     runs.own = {diagrams::find_view(kWithoutMessages), {}};
   runs.unexpected += runs.first.result.as_expected ? 0U : 1U;
@@ -197,7 +201,7 @@ class LessonRun {
   void add_own(const diagrams::Recording& recording, const Drawing& own) {
     std::vector<diagrams::Figure> drawn;
     try {
-      drawn = own.view->draw(recording, own.options);
+      drawn = draw_presented(*own.view, recording, own.options, own.presentation);
     } catch (const std::invalid_argument&) {
       return;
     }
@@ -210,7 +214,7 @@ class LessonRun {
     own.options.size = diagrams::PageSize::column;
     std::vector<diagrams::Figure> narrow;
     try {
-      narrow = own.view->draw(recording, own.options);
+      narrow = draw_presented(*own.view, recording, own.options, own.presentation);
     } catch (const std::invalid_argument&) {
       return;
     }
@@ -228,7 +232,7 @@ class LessonRun {
       if (view.draw == nullptr || view.name == own.view->name || seldom) continue;
       if (view.name == kCauses && run.kept != KeptOfRun::all) continue;
       try {
-        const std::vector<diagrams::Figure> drawn = view.draw(run.recording, options);
+        const std::vector<diagrams::Figure> drawn = draw_presented(view, run.recording, options, own.presentation);
         const bool fits = std::all_of(drawn.begin(), drawn.end(), [](const diagrams::Figure& figure) {
           return figure.dot.size() <= kMostOfOtherViews;
         });

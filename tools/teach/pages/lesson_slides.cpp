@@ -16,6 +16,7 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/page.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/teach/pages/sheet_pictures.hpp"
 
 namespace orrery::tools {
@@ -181,7 +182,7 @@ std::vector<diagrams::Figure> story_figures(const diagrams::Recording& recording
       options.pages = kMostSlidesOfLogs;
     }
     options.size = diagrams::PageSize::slide;
-    return own.view->draw(recording, options);
+    return draw_presented(*own.view, recording, options, own.presentation);
   } catch (const std::invalid_argument&) {
     return {};
   }

@@ -47,7 +47,7 @@ class Readings {
 
 bool says(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
-TEST_CASE("each node that was measured has a row for each metric that was ever above 0") {
+TEST_CASE("each node that was measured has a line for each metric that was ever above 0") {
   Readings readings;
   readings.read("a", 0.2).read("b", 0.1).judge("a", "good").read("a", 0.95).read("b", 0.1).judge("a", "poor");
   const Figure figure = readings.drawn();
@@ -71,7 +71,7 @@ TEST_CASE("a peak between samples that are drawn is drawn, too") {
   CHECK(says(figure.alt, "heat at most 1.5"));
 }
 
-TEST_CASE("a state that is not the best lies behind the rows of its node, and the legend names it") {
+TEST_CASE("a state that is not the best gives its node a row, and the legend names it") {
   Readings readings;
   readings.read("a", 0.2).judge("a", "gone").read("a", 0.2).judge("a", "good").read("a", 0.2);
   CHECK(says(readings.drawn().dot, "gone"));

@@ -73,6 +73,25 @@ void check_legible(const Figure& figure) {
 
 }  // namespace
 
+TEST_CASE("a request says if its connection has an open transaction or an overdue reply") {
+  HandmadeRun run;
+  const auto send = [&](TraceTime at, std::uint64_t number, const std::string& command, TraceTime takes) {
+    const HandmadeRun::Connection connection{HandmadeRun::api, HandmadeRun::db, number};
+    run.data(at * ms, connection, true, traffic::tests::resp_command({command}));
+    if (takes > 0) run.data((at + takes) * ms, connection, false, "+OK\r\n");
+  };
+  send(10, 7, "MULTI", 2);
+  send(20, 8, "DBSIZE", 0);
+  send(30, 7, "EXEC", 2);
+  send(40, 7, "SAVE", 2);
+  send(500, 8, "TIME", 2);
+  const std::string text = requests_figure(run, {.from = 0}).alt;
+  for (const std::string part : {"EXEC  [connection 1, in the transaction begun at 10 ms]", "SAVE  [connection 1]",
+                                 "TIME  [connection 2, where a reply is still due]"})
+    CHECK_MESSAGE(text.find(part) != std::string::npos, part, " in ", text);
+  CHECK(texts_with(requests_figure(deposits("d-17 counts twice")), "[connection") == 0);
+}
+
 TEST_CASE("an identifier in the evidence selects its requests, their fault and their log lines, long before the end") {
   const Figure figure = requests_figure(deposits(R"({"deposit": "d-17", "count": 2} at audit.py:12)"));
   CHECK(texts_with(figure, "POST /deposits/") == 2);    // and the last call before the violation

@@ -165,6 +165,14 @@ TEST_CASE("a student site does not overwrite another site, and lecturers can pri
   CHECK(contents_of(site) == files);
 }
 
+TEST_CASE("a lesson's page has the view that suits its run, with the author's names") {
+  const Folder folder;
+  std::string lesson = read_file("tests/data/scenarios/views/lock-handover.json").value_or("{}");
+  folder.write("lessons/lock.json", lesson.insert(1, R"("draw": {"rename": {"ann": "Client 1"}},)"));
+  REQUIRE(orrery({"catalogue", folder.at("lessons"), "-o", folder.at("site")}).status == 0);
+  CHECK(has(read_file(folder.at("site/figures/lock-run-lock-narrow.svg")).value_or(""), "Client 1"));
+}
+
 TEST_CASE("a catalog is complete, works offline and is reproducible") {
   const Folder folder;
   folder.write("lessons/asks.json", asking_scenario);
@@ -180,7 +188,7 @@ TEST_CASE("a catalog is complete, works offline and is reproducible") {
   for (const char* name :
        {"index.html", "words.html", "asks.html", "deep/plain.html", "asks-right-student.html",
         "figures/asks-right-question-1.svg", "figures/asks-right-small.svg", "deep/figures/plain-run-space-time.svg",
-        "deep/figures/plain-run-space-time-narrow.svg", "deep/figures/plain-run-history.svg"})
+        "deep/figures/plain-run-sequence-narrow.svg", "deep/figures/plain-run-history.svg"})
     CHECK_MESSAGE(files.contains(name), name);
   CHECK_FALSE(files.contains("deep/figures/plain-run-log.svg"));  // echo keeps no log
   CHECK_FALSE(files.contains("deep/plain-run-student.html"));     // it asks nothing

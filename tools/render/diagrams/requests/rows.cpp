@@ -13,6 +13,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/requests/connections.hpp"
 #include "tools/render/diagrams/requests/suspicion.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/traffic/payload_text.hpp"
@@ -48,6 +49,7 @@ class RowBuilder {
     std::erase_if(rows_, [&](const Row& row) { return is_excluded(row); });
     std::ranges::stable_sort(rows_, {}, [](const Row& row) { return std::pair(row.at, row.kind != Row::Kind::note); });
     add_request_reminders();
+    add_connections();
     return with_gaps();
   }
 
@@ -84,6 +86,14 @@ class RowBuilder {
       if (message.kind == traffic::Message::Kind::reply && message.request != row.message)
         row.text += fmt::format("  (reply to {})",
                                 traffic::truncated(activity_.messages[message.request].text, reminder_size_max));
+    }
+  }
+
+  void add_connections() {
+    std::map<std::size_t, std::string> remarks = connection_remarks(activity_, focus_);
+    for (Row& row : rows_) {
+      if (row.kind != Row::Kind::request) continue;
+      if (const auto remark = remarks.extract(row.message)) row.text += fmt::format("  [{}]", remark.mapped());
     }
   }
 

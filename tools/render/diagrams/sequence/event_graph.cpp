@@ -32,6 +32,7 @@ class GraphBuilder {
     TraceTime step_time = -1;
     std::vector<Index> writers;  // the steps that changed its state since the last sync
     std::vector<Index> synced;   // during a sync: the steps that waited for it
+    bool is_syncing = false;
     Index face = none;           // a record
     std::uint64_t log_first = 1;
     std::uint64_t log_end = 1;
@@ -40,6 +41,7 @@ class GraphBuilder {
 
   Index add(const TraceRecord& record, Kind kind, Index detail = none) {
     graph_.events.push_back({.kind = kind,
+                             .origin = record_,
                              .record = record_,
                              .detail = detail,
                              .node = record.node ? static_cast<Index>(*record.node) : none});
@@ -51,6 +53,7 @@ class GraphBuilder {
     node.step = static_cast<Index>(graph_.steps.size());
     node.step_time = record.time;
     node.synced.clear();
+    node.is_syncing = false;
     graph_.steps.push_back({trigger});
     if (trigger != none) graph_.events[trigger].handler = node.step;
   }
@@ -61,6 +64,7 @@ class GraphBuilder {
     if (step == none) step = node.step;
     graph_.steps[step].effects.push_back(add(record, kind, detail));
     graph_.events.back().step = step;
+    graph_.events.back().follows_sync = node.is_syncing;
     return graph_.events.back();
   }
 
@@ -103,6 +107,7 @@ class GraphBuilder {
   void take(const TraceRecord& record, const Durable& /*sync*/) {
     NodeState& node = nodes_[record.node.value()];
     node.synced = std::exchange(node.writers, {});
+    node.is_syncing = true;
     if (!node.synced.empty()) node.step = node.synced.back();
     node.step_time = record.time;
   }
@@ -122,6 +127,7 @@ class GraphBuilder {
     // After a compaction, the whole log is recorded again.
     if (log.first == node.log_first && log.from < node.log_end)
       add_effect(record, Kind::truncation, static_cast<Index>(node.log_end - log.from));
+    if (!log.cells.empty() && node.step != none) graph_.steps[node.step].appends = true;
     node.log_first = log.first;
     node.log_end = log.from + log.cells.size();
   }
@@ -130,6 +136,8 @@ class GraphBuilder {
     if (!fact.label.empty())
       add_effect(record, Kind::fact).is_repeat =
           !seen_facts_.emplace(record.node.value(), fact.label, fact.body.text()).second;
+    else if (!story_.violations.empty())
+      add_effect(record, Kind::unlabeled_fact).is_repeat = true;
   }
 
   void take(const TraceRecord& record, const OperationStep& step) {
@@ -144,6 +152,7 @@ class GraphBuilder {
   void take(const TraceRecord& record, const StatusChanged& changed) {
     const bool is_down = changed.status != NodeStatus::up;
     const bool was_down = std::exchange(nodes_[record.node.value()].was_down, is_down);
+    if (changed.status == NodeStatus::crashed) nodes_[record.node.value()].writers.clear();
     if (changed.status == NodeStatus::halted)
       add_effect(record, Kind::status);
     else

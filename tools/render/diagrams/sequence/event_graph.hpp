@@ -28,6 +28,7 @@ struct Event {
     state,       ///< any other change of observable state; `detail` is the record of the state before it
     truncation,  ///< log entries are removed; `detail` is their number
     fact,
+    unlabeled_fact,  ///< only in a run with a violation, where it may be evidence
     status,
     fault,  ///< its start or its end
     note,
@@ -36,6 +37,8 @@ struct Event {
 
   Kind kind = Kind::note;
   bool is_repeat = false;  ///< no news: a repeated message or fact, a first role, or the lack of one
+  bool follows_sync = false;  ///< its node waited for the disk first
+  Index origin = none;        ///< the record with its content
   Index record = none;     ///< for a message, that of its arrival or loss, if there is one
   Index detail = none;
   Index node = none;     ///< for a message, the sender
@@ -47,6 +50,7 @@ struct Event {
 /// One run of a handler, together with what it sent once its writes were durable.
 struct Step {
   Index trigger = none;  ///< a message, a timer, an operation or a restart
+  bool appends = false;  ///< to the node's log
   std::vector<Index> effects{};
 };
 

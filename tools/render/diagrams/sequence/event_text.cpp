@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <variant>
 
 #include <fmt/format.h>
@@ -69,18 +70,6 @@ std::string truncation_text(std::uint64_t first, Index count, bool at_restart) {
   return (at_restart ? "has lost log " : "discards log ") + entries;
 }
 
-/// A label cannot hold the names of nodes, so "suspects" becomes "suspects (n3)".
-std::string fact_text(const TraceHeader& header, std::size_t reporter, const FactObserved& fact) {
-  std::vector<std::string> others;
-  for (const nlohmann::ordered_json& field : fact.body.parse())
-    for (const nlohmann::ordered_json& value : field) {  // a single value iterates over itself
-      const std::string name = value.is_string() ? value.get<std::string>() : "";
-      if (node_called(header.nodes, name).value_or(reporter) != reporter && !has_word(fact.label, name))
-        others.push_back(name);
-    }
-  return others.size() == 1 ? fmt::format("{} ({})", fact.label, others.front()) : fact.label;
-}
-
 std::string fault_text(const FaultPhase& fault) {
   std::string text = fault.label.empty() ? with_spaces(fault.verb) : fault.label;
   if (fault.start) return text;
@@ -88,6 +77,27 @@ std::string fault_text(const FaultPhase& fault) {
 }
 
 }  // namespace
+
+std::string name_in_words(const std::string& name) {
+  std::string words;
+  for (const char each : with_spaces(name)) {
+    const bool is_upper = each >= 'A' && each <= 'Z';
+    if (is_upper && !words.empty() && words.back() != ' ') words += ' ';
+    words += is_upper ? static_cast<char>(each - 'A' + 'a') : each;
+  }
+  return words;
+}
+
+std::string fact_text(const TraceHeader& header, std::size_t reporter, const FactObserved& fact) {
+  const std::string label = fact.label.empty() ? name_in_words(fact.type) : fact.label;
+  std::set<std::string> others;
+  for (const nlohmann::ordered_json& field : fact.body.parse())
+    for (const nlohmann::ordered_json& value : field) {  // a single value iterates over itself
+      const std::string name = value.is_string() ? value.get<std::string>() : "";
+      if (node_called(header.nodes, name).value_or(reporter) != reporter && !has_word(label, name)) others.insert(name);
+    }
+  return others.size() == 1 ? fmt::format("{} ({})", label, *others.begin()) : label;
+}
 
 std::string text_of(const EventGraph& graph, Index event) {
   const Event& own = graph.events[event];
@@ -111,6 +121,7 @@ std::string text_of(const EventGraph& graph, Index event) {
       return truncation_text(std::get<LogChanged>(what).from, own.detail,
                              graph.is(graph.cause(event), Event::Kind::status));
     case Event::Kind::fact:
+    case Event::Kind::unlabeled_fact:
       return fact_text(trace.header, own.node, std::get<FactObserved>(what));
     case Event::Kind::status:
       return status_text(std::get<StatusChanged>(what));

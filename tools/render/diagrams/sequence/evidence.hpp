@@ -16,6 +16,12 @@ struct Evidence {
   EventSet events;
   std::vector<Index> nodes;       ///< those that it names
   std::vector<std::string> keys;  ///< the arguments of operations that it names
+  /// Earlier facts, messages and changes of state of those nodes, the most useful first.
+  std::vector<Index> history;
+  std::string prose;  ///< the property's title and the sentence, in lower case and without printed values
+
+  /// How many of these words the prose has, in any inflection.
+  [[nodiscard]] int count_named(const std::string& words) const;
 };
 
 [[nodiscard]] Evidence evidence_of(const EventGraph& graph, Index violation);

@@ -9,9 +9,10 @@
 namespace orrery::diagrams::sequence {
 
 Scene fitted_scene(const EventGraph& graph, const Subject& subject, const Area& area, std::size_t frames_wanted) {
-  const SceneBuilder builder(graph, subject, lanes_max(area));
+  SceneBuilder builder(graph, subject, lanes_max(area));
   EventSet drawn = subject.events;
   std::size_t frames = lay_out(builder.build(drawn, drawn), area).frames.size();
+  if (!subject.evidence.events.empty() && frames > 1) frames_wanted = std::max(frames_wanted, frames + 1);
   const auto try_to_add = [&](EventSet group, std::size_t frames_max) {
     group.insert(drawn.begin(), drawn.end());
     if (group.size() == drawn.size()) return true;

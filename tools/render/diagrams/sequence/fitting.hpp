@@ -9,7 +9,7 @@
 namespace orrery::diagrams::sequence {
 
 /// The subject gets as many frames as it needs. Its essential explanations may fill up to `frames_wanted`, and the rest
-/// only takes the room that is left.
+/// only takes the room that is left. A failure whose subject takes several frames gets one more for its explanation.
 [[nodiscard]] Scene fitted_scene(const EventGraph& graph, const Subject& subject, const Area& area,
                                  std::size_t frames_wanted);
 

@@ -150,7 +150,8 @@ class FramePainter {
     for (const PlacedItem& placed : frame_.items) {
       const Item& item = scene_.items[placed.item];
       const std::string text = seconds_text(item.time);
-      const Rect rect = text_rect(at(across, placed.along), text + " ", style);
+      const Rect line = text_rect(at(across, placed.along), text + " ", style);
+      const Rect rect = around(line.center(), line.width(), small_size);  // digits do not fill their line
       const bool is_later = shown < 0 || (item.time > shown && text != seconds_text(shown));
       if (!placed.starts_row || item.kind == Item::Kind::gap || !is_later || overlap(rect, previous)) continue;
       canvas_.text(at(across, placed.along), text, style);

@@ -52,11 +52,12 @@ class ItemList {
   ItemList(const EventGraph& graph, const Lanes& lanes, const EventSet& drawn, TraceTime latency)
       : graph_(graph), lanes_(lanes), drawn_(drawn), late_(latency * latencies_until_late) {}
 
-  void add(Index event, Emphasis emphasis) {
+  void add(Index event, Emphasis emphasis, const std::string& details) {
     const Event& own = graph_.events[event];
     Item item{.kind = item_kind(own.kind),
               .time = graph_.time(event),
               .text = text_of(graph_, event),
+              .remark = details,
               .emphasis = emphasis,
               .is_refusal = is_refusal(graph_, event),
               .step = own.handler == none && own.kind != Event::Kind::message ? own.step : own.handler,
@@ -75,6 +76,7 @@ class ItemList {
 
  private:
   void add_mark(Index event, Item item) {
+    if (!item.remark.empty()) item.text += ": " + std::exchange(item.remark, {});
     if (const Index node = graph_.events[event].node; node != none) {
       item.lane = lanes_.of_node[node];
       if (!lanes_.has_own(node) && !item.text.empty()) item.text = graph_.story().nodes[node].name + ": " + item.text;
@@ -85,7 +87,9 @@ class ItemList {
     const bool ends_invoke = graph_.is(event, Event::Kind::result) &&
                              ends_with_invoke(item.lane, graph_.story().operations[graph_.events[event].detail].label);
     if (ends_invoke || is_said_by(last, item)) return absorb(last, std::exchange(last, std::move(item)));
-    if (is_said_by(item, last) || repeats_truncation(item, last)) return absorb(last, std::move(item));
+    for (auto earlier = items_.rbegin(); earlier != items_.rend() && earlier->time == item.time; ++earlier)
+      if (is_said_by(item, *earlier)) return absorb(*earlier, std::move(item));
+    if (repeats_truncation(item, last)) return absorb(last, std::move(item));
     if (!continues(item, last)) return items_.push_back(std::move(item));
     last.text += "; " + item.text;
     absorb(last, std::move(item));
@@ -122,18 +126,25 @@ class ItemList {
            std::ranges::any_of(phase.nodes, [&](std::size_t node) { return lanes_.of_node[node] == status.lane; });
   }
 
+  [[nodiscard]] std::string remark_on(Index message) const {
+    const Flight& flight = graph_.flight(message);
+    if (flight.copy) return "duplicate";
+    if (flight.fate == Fate::delivered && flight.ended - flight.sent > late_)
+      return "sent " + time_text(flight.ended - flight.sent) + " earlier";
+    const Index request = graph_.events[message].request;
+    const bool is_unclear = request != none && !drawn_.contains(request) && flight.label.find(' ') == std::string::npos;
+    return is_unclear ? "reply to " + graph_.flight(request).label : "";
+  }
+
   void add_arrow(Index event, Item item) {
     const Flight& flight = graph_.flight(event);
     item.kind = graph_.story().types[flight.type].reply ? Item::Kind::reply : Item::Kind::request;
-    // What the last handlers of the run sent had no time to arrive.
-    const bool is_cut_off = flight.fate == Fate::in_flight && flight.sent == graph_.story().end;
+    // What the last handler of the run sent had no time to arrive.
+    const bool is_cut_off =
+        flight.fate == Fate::in_flight && flight.event == graph_.recording->trace.records.back().event;
     item.hops = {{lanes_.of_node[flight.from], lanes_.of_node[flight.to], is_cut_off ? Fate::delivered : flight.fate}};
-    const Index request = graph_.events[event].request;
-    if (request != none && !drawn_.contains(request) && item.text.find(' ') == std::string::npos)
-      item.remark = "reply to " + graph_.flight(request).label;
-    if (flight.fate == Fate::delivered && flight.ended - flight.sent > late_)
-      item.remark = "sent " + time_text(flight.ended - flight.sent) + " earlier";
-    if (flight.copy) item.remark = "duplicate";
+    if (const std::string remark = remark_on(event); !remark.empty())
+      item.remark += (item.remark.empty() ? "" : ", ") + remark;
     if (ends_with_invoke(item.hops.front().from, item.text))
       return absorb(items_.back(), std::exchange(items_.back(), std::move(item)));
     for (auto earlier = items_.rbegin();
@@ -198,13 +209,17 @@ class ItemList {
 }  // namespace
 
 SceneBuilder::SceneBuilder(const EventGraph& graph, const Subject& subject, std::size_t lanes_max)
-    : graph_(graph), subject_(subject), lanes_max_(lanes_max), latency_(median_flight(graph.story())) {
+    : graph_(graph),
+      subject_(subject),
+      details_(graph, subject.evidence),
+      lanes_max_(lanes_max),
+      latency_(median_flight(graph.story())) {
   for (Index event = 0; event < graph.events.size(); ++event)
     if (graph.is(event, Event::Kind::role) || item_kind(graph.events[event].kind) == Item::Kind::fault)
       state_changes_.push_back(event);
 }
 
-Scene SceneBuilder::build(const EventSet& events, const EventSet& foreground) const {
+Scene SceneBuilder::build(const EventSet& events, const EventSet& foreground) {
   const Lanes lanes = lanes_for(graph_, subject_, events, lanes_max_);
   std::vector<Index> in_order(events.begin(), events.end());
   std::ranges::stable_sort(in_order, {}, [&](Index event) {  // a violation comes after all that its handler did
@@ -214,9 +229,11 @@ Scene SceneBuilder::build(const EventSet& events, const EventSet& foreground) co
   ItemList items(graph_, lanes, events, latency_);
   for (const Index event : in_order) {
     const Emphasis plain = foreground.contains(event) ? Emphasis::normal : Emphasis::faded;
-    items.add(event, subject_.evidence.events.contains(event) ? Emphasis::highlighted : plain);
+    items.add(event, subject_.evidence.events.contains(event) ? Emphasis::highlighted : plain, details_.of(event));
   }
   Scene scene{.lanes = lanes.names, .items = std::move(items).finish(), .row_time = latency_ / 2};
+  if (!subject_.outcome.empty() && !scene.items.empty())
+    scene.items.push_back({.kind = Item::Kind::gap, .time = scene.items.back().time, .text = subject_.outcome});
   scene.spans = spans_of(graph_, state_changes_, lanes, scene.items);
   return scene;
 }

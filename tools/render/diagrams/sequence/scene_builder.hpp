@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "tools/render/diagrams/sequence/details.hpp"
 #include "tools/render/diagrams/sequence/scene.hpp"
 #include "tools/render/diagrams/sequence/subject.hpp"
 
@@ -17,11 +18,12 @@ class SceneBuilder {
   SceneBuilder(const EventGraph& graph, const Subject& subject, std::size_t lanes_max);
 
   /// Every one of `events` is in some item. Those that are not in `foreground` are faded.
-  [[nodiscard]] Scene build(const EventSet& events, const EventSet& foreground) const;
+  [[nodiscard]] Scene build(const EventSet& events, const EventSet& foreground);
 
  private:
   const EventGraph& graph_;
   const Subject& subject_;
+  Details details_;
   std::size_t lanes_max_;
   TraceTime latency_;
   std::vector<Index> state_changes_;  // all roles, statuses and faults

@@ -8,11 +8,14 @@
 #include <utility>
 #include <variant>
 
+#include <fmt/format.h>
+
 #include "tools/render/diagrams/asked.hpp"
 #include "tools/render/diagrams/filter.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/sequence/causes.hpp"
 #include "tools/render/diagrams/sequence/event_text.hpp"
+#include "tools/render/diagrams/time_axis.hpp"
 
 namespace orrery::diagrams::sequence {
 namespace {
@@ -69,6 +72,19 @@ std::vector<bool> scripted_clients(const EventGraph& graph) {
   return total <= 2 * scripted_operations_max ? scripted : std::vector<bool>(counts.size());
 }
 
+std::string workload_outcome(const Story& story, TraceTime since) {
+  std::size_t ended = 0;
+  std::size_t succeeded = 0;
+  for (const Operation& operation : story.operations) {
+    if (operation.from <= since || operation.outcome == OperationPhase::invoke) continue;
+    ++ended;
+    if (operation.outcome == OperationPhase::ok) ++succeeded;
+  }
+  if (ended == 0) return {};
+  return fmt::format("from {}: {} of {} succeeded", time_range_text({since, story.end}), succeeded,
+                     counted(ended, "operation"));
+}
+
 class SubjectFinder {
  public:
   SubjectFinder(const EventGraph& graph, const ViewOptions& options)
@@ -86,6 +102,8 @@ class SubjectFinder {
     else
       explain_failure();
     add_background();
+    if (violation_ == none && !has_end_ && end_ == none && !subject_.events.empty())
+      subject_.outcome = workload_outcome(graph_.story(), graph_.time(*subject_.events.rbegin()));
     return std::move(subject_);
   }
 
@@ -192,6 +210,7 @@ class SubjectFinder {
         continue;
       const Flight& flight = graph_.flight(*each);
       if (flight.from != node && flight.to != node) continue;
+      if (flight.from == node && flight.fate == Fate::in_flight) continue;
       int& arrivals = flight.fate == Fate::delivered ? received : missed;
       if ((flight.from == node ? sent : arrivals)++ < messages_max) explain(broadcast_of(graph_, *each));
     }
@@ -216,6 +235,64 @@ class SubjectFinder {
     }
   }
 
+  /// How a node that was down or partitioned catches up: the first message that extends its log, if one does.
+  [[nodiscard]] EventSet recovery_after(Index event) const {
+    std::vector<std::size_t> nodes;
+    const auto& what = graph_.record(event).what;
+    if (const auto* const status = std::get_if<StatusChanged>(&what);
+        status != nullptr && status->status == NodeStatus::up)
+      nodes = {graph_.events[event].node};
+    if (const auto* const fault = std::get_if<FaultPhase>(&what);
+        fault != nullptr && !fault->start && !fault->groups.empty())
+      nodes = std::ranges::min(fault->groups, {}, std::ranges::size);
+    if (nodes.empty()) return {};
+    for (auto next = std::ranges::upper_bound(allowed_, event); next != allowed_.end() && *next < end_; ++next) {
+      if (replicates(*next) && std::ranges::count(nodes, graph_.flight(*next).to) > 0) return exchange_around(*next);
+    }
+    return {};
+  }
+
+  /// The message, the round before it and its reply, as far as they involve its receiver.
+  [[nodiscard]] EventSet exchange_around(Index message) const {
+    const std::size_t node = graph_.flight(message).to;
+    EventSet round = causes_of(graph_, message, round_hops);
+    round.insert(message);
+    EventSet found;
+    for (const Index each : round) {
+      if (!graph_.is(each, Kind::message) || graph_.flight(each).to != node || graph_.events[each].handler == none)
+        continue;
+      found.insert(each);
+      for (const Index effect : graph_.steps[graph_.events[each].handler].effects)
+        if (!graph_.is(effect, Kind::state) && !graph_.is(effect, Kind::unlabeled_fact)) found.insert(effect);
+    }
+    return found;
+  }
+
+  /// Whether the event is a message from one server that extends the log of another.
+  [[nodiscard]] bool replicates(Index event) const {
+    const Event& own = graph_.events[event];
+    return own.kind == Kind::message && own.handler != none && graph_.steps[own.handler].appends &&
+           own.request == none && !graph_.story().is_client(own.node);
+  }
+
+  /// Where scripted writes were copied to, and the first use of each type of request that only a fault brings about.
+  void explain_side_effects() {
+    const Story& story = graph_.story();
+    if (story.fault_spans.empty()) return;
+    const bool is_scripted = !story.operations.empty() && story.operations.size() <= scripted_operations_max;
+    std::set<std::size_t> types;
+    std::size_t copies = 0;
+    for (const Index message : all({Kind::message})) {
+      const Flight& flight = graph_.flight(message);
+      if (message > end_ || story.types[flight.type].reply || story.is_client(flight.from)) continue;
+      if (is_scripted && flight.sent > story.operations.front().from && replicates(message) &&
+          copies++ < scripted_operations_max)
+        explain(broadcast_of(graph_, message));
+      if (types.insert(flight.type).second && !has_start_ && flight.sent > story.fault_spans.front().from)
+        explain(effects_of(graph_, graph_.events[message].step, effect_hops));
+    }
+  }
+
   /// Where the author wrote notes, only contests and what the notes announce are worth another frame.
   void explain_pass() {
     const std::vector<Index> notes = all({Kind::note});
@@ -232,8 +309,10 @@ class SubjectFinder {
     for (const Index note : notes) explain(full_explanation(announced_by(note)));
     for (const Index event : subject_.events)
       if (!graph_.is(event, Kind::fault)) explain(brief_explanation(event));
+    for (const Index event : subject_.events) explain(recovery_after(event));
     subject_.essential = notes.empty() ? subject_.explanations.size() : announced;
     for (const Index event : subject_.events) explain(brief_explanation(event));
+    explain_side_effects();
     for (const Index event : subject_.events) explain(full_explanation(event));
   }
 
@@ -241,7 +320,14 @@ class SubjectFinder {
     const std::vector<Index> evidence(subject_.evidence.events.rbegin(), subject_.evidence.events.rend());
     const std::vector<Index> rest(subject_.events.rbegin(), subject_.events.rend());
     explain(causes_of(graph_, violation_, effect_hops));
+    for (const Index event : subject_.evidence.history)
+      if (graph_.is(event, Kind::message)) explain({event});
     for (const Index event : evidence) explain(brief_explanation(event));
+    for (const Index event : subject_.evidence.history) {
+      const Index cause = graph_.cause(event);
+      const bool is_requested = graph_.is(cause, Kind::message) && graph_.events[cause].request == none;
+      if (graph_.time(event) > 0) explain(is_requested ? EventSet{event, cause} : EventSet{event});
+    }
     for (const Index event : evidence) explain(causes_of(graph_, event, effect_hops));
     subject_.essential = subject_.explanations.size();
     for (const Index node : subject_.evidence.nodes) explain_node(node);
@@ -251,14 +337,22 @@ class SubjectFinder {
     for (const Index event : rest) explain(full_explanation(event));
   }
 
+  [[nodiscard]] bool is_in_flight(Index event) const {
+    return graph_.is(event, Kind::message) && graph_.flight(event).fate == Fate::in_flight;
+  }
+
   /// Facts come before messages. A flood of either is no background for key events.
   void add_background() {
     const EventSet& events = subject_.events;
     const bool is_open = events.empty() || violation_ != none;
     const Index first = is_open || has_start_ ? 0 : *events.begin();
-    const Index last = is_open || has_end_ ? end_ : *events.rbegin();
+    const bool ends_in_fault =
+        !is_open && (graph_.is(*events.rbegin(), Kind::status) || graph_.is(*events.rbegin(), Kind::fault));
+    const Index last = is_open || has_end_ || ends_in_fault ? end_ : *events.rbegin();
     for (std::vector<Index> found : {all({Kind::fact, Kind::role}), all({Kind::message})}) {
-      std::erase_if(found, [&](Index event) { return event < first || event > last || !is_key_change(event); });
+      std::erase_if(found, [&](Index event) {
+        return event < first || event > last || !is_key_change(event) || is_in_flight(event);
+      });
       if (found.size() > background_max && !is_open && !has_start_) continue;
       if (violation_ != none) std::ranges::reverse(found);
       found.resize(std::min(found.size(), background_max));

@@ -3,6 +3,7 @@
 // are drawn to explain it, as far as there is room.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "tools/render/diagrams/sequence/event_graph.hpp"
@@ -21,6 +22,7 @@ struct Subject {
   std::size_t essential = 0;  ///< this many of them are worth another frame
   /// Other events of the same period, likewise. They are drawn faded.
   std::vector<EventSet> background;
+  std::string outcome{};  ///< what became of the workload after the key events; may be empty
 };
 
 /// Only considers events that `options.from`, `to`, `nodes` and `only` allow. A long run with random faults has too

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "tools/render/diagrams/beside.hpp"
 #include "tools/render/diagrams/page.hpp"
 #include "tools/render/diagrams/requests/decoded_run.hpp"
 #include "tools/render/diagrams/views/default_view.hpp"
@@ -29,8 +30,9 @@ std::vector<Figure> decoded(const Recording& recording, const ViewOptions& optio
 
 /// What a violation is about need not be in the causal past of the node that noticed it: a lost write never is.
 std::vector<Figure> draw_causes(const Recording& recording, const ViewOptions& options) {
+  const std::string_view usual = default_view(recording, options).name;
   const bool is_about_evidence =
-      !options.event && !recording.story.violations.empty() && default_view(recording, options).name == "sequence";
+      !options.event && !recording.story.violations.empty() && usual != "space-time" && usual != "requests";
   return is_about_evidence ? draw_sequence(recording, options) : decoded<on_page<draw_past, false>>(recording, options);
 }
 
@@ -126,7 +128,7 @@ constexpr std::array<View, 22> kViews{{
     {.name = "metrics",
      .help = "the metrics that nodes report about themselves, with thresholds and states",
      .takes = " from to build nodes ",
-     .draw = on_page<draw_metrics>,
+     .draw = on_page<draw_metrics, false>,
      .time_right = true},
     {.name = "waits",
      .help = "the wait-for graph at a deadlock: who holds each lock and who waits for it",
@@ -174,6 +176,26 @@ constexpr std::array<View, 22> kViews{{
 }  // namespace
 
 std::span<const View> views() { return kViews; }
+
+std::vector<Figure> draw_presented(const View& view, const Recording& recording, const ViewOptions& options,
+                                   const Presentation& presentation) {
+  if (presentation.empty()) return view.draw(recording, options);
+  return view.draw(presented(recording, presentation), presented_options(options, recording.story, presentation));
+}
+
+std::vector<Figure> draw_both(const View& view, const Recording& a, const Recording& b, const ViewOptions& options) {
+  if (view.compare != nullptr) return view.compare(a, b, options);
+  if (view.has_frames) {
+    std::vector<Figure> frames = view.draw(a, options);
+    for (Figure& frame : view.draw(b, options)) frames.push_back(std::move(frame));
+    return frames;
+  }
+  const DrawRun with_shared_scales = [&](const Recording& run, const ViewOptions& asked) {
+    const auto draw = [&](const ViewOptions& own) { return draw_performance_beside(run, &run == &a ? b : a, own); };
+    return fit_on_page(draw, {&run}, asked, false);
+  };
+  return draw_beside(view.name == "performance" ? with_shared_scales : view.draw, a, b, options);
+}
 
 const View* find_view(std::string_view name) {
   const auto found = std::find_if(kViews.begin(), kViews.end(), [&](const View& view) { return view.name == name; });

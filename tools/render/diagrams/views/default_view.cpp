@@ -11,6 +11,7 @@
 
 #include "tools/render/diagrams/handovers.hpp"
 #include "tools/render/diagrams/intervals.hpp"
+#include "tools/render/diagrams/ring_shares.hpp"
 #include "tools/render/diagrams/sequence/subject.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/traffic/packets.hpp"
@@ -18,23 +19,34 @@
 namespace orrery::diagrams {
 namespace {
 
-std::ptrdiff_t count_facts(const Recording& run, const std::string& type) {
-  return std::ranges::count_if(run.trace.records, [&](const TraceRecord& record) {
+std::ptrdiff_t count_facts(const TraceFile& trace, const std::string& type) {
+  return std::ranges::count_if(trace.records, [&](const TraceRecord& record) {
     const auto* const fact = std::get_if<FactObserved>(&record.what);
     return fact != nullptr && fact->type == type;
   });
 }
 
 bool has_deadlock(const Recording& run) {
-  return run.trace.header.waits && count_facts(run, run.trace.header.waits->stuck) > 0;
+  return run.trace.header.waits && count_facts(run.trace, run.trace.header.waits->stuck) > 0;
 }
 
-/// The ring changes, or it is all there is.
+/// The placement of keys changes, or it is all there is, or it violates a property by design and not through a bug.
 bool is_about_ring(const Recording& run) {
   const std::optional<TraceRing>& ring = run.trace.header.ring;
   if (!ring) return false;
+  const std::optional<TraceFile> shares = rings_from_shares(run.trace);
+  const std::ptrdiff_t states = count_facts(shares ? *shares : run.trace, ring->shown);
+  if (!run.story.violations.empty()) {
+    const ViolationMark& mark = run.story.violations.front();
+    const auto reports_ring = [&](const TraceRecord& record) {
+      const auto* const fact = std::get_if<FactObserved>(&record.what);
+      return record.event == mark.event && fact != nullptr && fact->type == ring->shown;
+    };
+    return run.trace.header.mutants.empty() && std::ranges::count(ring->claims, mark.claim) > 0 &&
+           (shares || std::ranges::any_of(run.trace.records, reports_ring));
+  }
   const bool is_quiet = run.story.operations.empty() && run.story.fault_spans.empty();
-  return count_facts(run, ring->shown) > (is_quiet ? 0 : 1);
+  return states > (is_quiet ? 0 : 1);
 }
 
 /// With scripted operations, the point is what became of them.
@@ -84,7 +96,7 @@ bool has_suspicion(const Recording& run) {
 }
 
 bool has_gauges(const Recording& run) {
-  return run.trace.header.gauges && count_facts(run, run.trace.header.gauges->state) > 0;
+  return run.trace.header.gauges && count_facts(run.trace, run.trace.header.gauges->state) > 0;
 }
 
 /// A workload runs, and no node wins a contest during it.
@@ -104,7 +116,7 @@ struct ViewRule {
 };
 
 constexpr std::array<ViewRule, 8> view_rules{{{"waits", has_deadlock},
-                                              {"ring", is_about_ring},
+                                              {"ring", is_about_ring, true},
                                               {"failover", has_failover},
                                               {"lock", is_about_lock, true},
                                               {"log", has_initial_logs},

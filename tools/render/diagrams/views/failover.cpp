@@ -21,6 +21,7 @@
 #include "tools/render/diagrams/intervals.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/views/reactions.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -79,6 +80,7 @@ class FailoverPicture : StripPicture {
     if (signs_left_out_) omitted.emplace_back("heartbeats (too many)");
     std::vector<StripRow> rows;
     for (const Lane& lane : lanes_) rows.push_back(row_of(lane));
+    reactions_ = reactions_in(trace_, window_, page_, facts_in_rows());
     lay_out(not_shown(omitted), rows);
     canvas_.section("without service");
     for (const Handover& handover : handovers_)
@@ -96,6 +98,12 @@ class FailoverPicture : StripPicture {
  private:
   [[nodiscard]] bool is_kind(const Interval& interval, const std::string& kind) const {
     return spec(interval).name == kind;
+  }
+  [[nodiscard]] std::vector<std::string> facts_in_rows() const {
+    std::vector<std::string> types{handover_.missed};
+    for (const TraceHandover::Phase& phase : handover_.phases) types.push_back(phase.ends);
+    for (const TraceInterval& kind : trace_.header.intervals) types.push_back(kind.begins);
+    return types;
   }
   // On a slide one of each kind tells the story.
   [[nodiscard]] bool is_small() const { return page_.tight >= 1 && page_.width < kSmallPage; }
@@ -303,10 +311,8 @@ class FailoverPicture : StripPicture {
       if (missed.by != lane.other || missed.of != lane.node || !shows(missed.time)) continue;
       const double x = strip_.x(missed.time);
       dot({x, y}, {theme_.background, theme_.violation, 1.3});
-      if (x - last > text_width("missed", kStateWords) + 3) {
+      if (x - std::exchange(last, x) > text_width("missed", kStateWords) + 3)
         canvas_.text({x, y + 11}, "missed", {kStateWords, theme_.ink});
-        last = x;
-      }
     }
   }
   void dot(Point at, const BoxStyle& style) { canvas_.shape("circle", at, 7, style, "", {6, style.stroke}); }
@@ -381,50 +387,85 @@ class FailoverPicture : StripPicture {
     return 0;
   }
 
-  // Phases one after the other; those too short for words are told beside the bar.
+  // The run's statistics count from the time at which the node stopped serving, which a partitioned node does late.
+  [[nodiscard]] std::vector<std::string> total_wordings(const Handover& handover) const {
+    if (!handover.ends) {  // the last phase needs a client, so it does not end if none asks
+      const bool is_ready = handover_.phases.size() > 1 && !handover.parts.empty() &&
+                            handover.parts.back().name == handover_.phases.end()[-2].name;
+      return {is_ready ? "then ready" : "and ongoing"};
+    }
+    const TraceTime end = *handover.ends;
+    const std::string total = rounded_text(end - handover.begins) + " total";
+    for (const RoleSpan& span : roles_)
+      if (span.node == handover.lost && span.role == handover_.role && handover.begins < span.to && span.to < end)
+        return {fmt::format("{}, {} after step-down", total, rounded_text(end - span.to)), total};
+    return {total};
+  }
+
+  // "detect 407 ms, fence 404 ms, other 42 ms": the shortest phases are added up until the text fits.
+  [[nodiscard]] static std::string phases_text(std::vector<Handover::Part> parts, const std::string& total,
+                                               double room) {
+    const auto length = [](const Handover::Part& part) { return part.time.to - part.time.from; };
+    for (TraceTime other = 0; !parts.empty();) {
+      std::vector<std::string> words(parts.size());
+      std::ranges::transform(parts, words.begin(),
+                             [&](const auto& part) { return part.name + " " + rounded_text(length(part)); });
+      if (other > 0) words.push_back("other " + rounded_text(other));
+      if (!total.empty()) words.push_back(total);
+      if (text_width(joined(words), kStateWords) <= room) return joined(words);
+      const auto shortest = std::ranges::min_element(parts, {}, length);
+      other += length(*shortest);
+      parts.erase(shortest);
+    }
+    return total;
+  }
+
+  // Returns the phases whose bars are too short for their durations.
+  std::vector<Handover::Part> paint_phases(std::size_t row, const Handover& handover) {
+    std::vector<Handover::Part> unlabeled;
+    for (const Handover::Part& part : handover.parts) {
+      const TraceTime took = part.time.to - part.time.from;
+      Rect box = strip_.stretch(row, part.time.from, part.time.to, 1);
+      box.bottom -= kWordLine;
+      const std::size_t phase = phase_of(part.name);
+      if (took > 0) {
+        canvas_.box(box, part_style(phase), fmt::format("{} {}", part.name, time_text(took)));
+        told_parts_.insert(phase);
+      }
+      const Color ink = readable_on(theme_.owner(phase).fill, theme_);
+      if (label_inside(box, {part.name + " " + rounded_text(took)}, ink, true)) continue;
+      label_inside(box, {part.name}, ink, true);
+      unlabeled.push_back(part);
+    }
+    return unlabeled;
+  }
+
   void paint_downtime(std::size_t row) {
     canvas_.section("where the time went");
+    const TextStyle style{kStateWords, theme_.ink, false, Align::left};
     double free = strip_.plot.left;  // in the line below the bars
     for (std::size_t i = 0; i < handovers_.size(); ++i) {
       const Handover& handover = handovers_[i];
-      std::vector<std::string> beside;
-      for (const Handover::Part& part : handover.parts) {
-        const TraceTime took = part.time.to - part.time.from;
-        const std::string words = fmt::format("{} {}", part.name, rounded_text(took));
-        Rect box = strip_.stretch(row, part.time.from, part.time.to, 1);
-        box.bottom -= kWordLine;
-        const std::size_t phase = phase_of(part.name);
-        if (part.time.to > part.time.from) {
-          canvas_.box(box, part_style(phase), fmt::format("{} {}", part.name, time_text(took)));
-          told_parts_.insert(phase);
-        }
-        if (!label_inside(box, {words}, readable_on(theme_.owner(phase).fill, theme_), true)) beside.push_back(words);
-      }
       const double room = i + 1 < handovers_.size() ? strip_.x(handovers_[i + 1].begins) : strip_.plot.right + 1;
-      if (handover.ends) {
-        const std::string sum = fmt::format("{} total", rounded_text(*handover.ends - handover.begins));
-        const double end = strip_.x(*handover.ends) + 5;
-        if (end + text_width(sum, kStateWords) < room)
-          canvas_.text({end, strip_.stretch(row, handover.begins, window_.to, 1).center().y - kWordLine / 2}, sum,
-                       {kStateWords, theme_.ink, false, Align::left});
-        else
-          beside.push_back(sum);
-      } else {
-        // The last phase needs a client, so it does not end if none asks.
-        const bool is_ready = handover_.phases.size() > 1 && !handover.parts.empty() &&
-                              handover.parts.back().name == handover_.phases.end()[-2].name;
-        beside.emplace_back(is_ready ? "then ready" : "and ongoing");
+      const double end = strip_.x(handover.ends.value_or(story_.end));
+      std::vector<Handover::Part> unlabeled = paint_phases(row, handover);
+      const std::vector<std::string> totals = total_wordings(handover);
+      const auto beside = std::ranges::find_if(
+          totals, [&](const std::string& text) { return end + 5 + text_width(text, kStateWords) < room; });
+      if (beside != totals.end()) canvas_.text({end + 5, strip_.rows[row].center().y - kWordLine / 2}, *beside, style);
+      // The line below has what did not fit beside the bar.
+      std::string rest = beside == totals.end() ? totals.back() : totals.front().substr(beside->size());
+      rest.erase(0, rest.find_first_not_of(", "));
+      if (beside != totals.end() && handovers_.size() > 1) rest.clear();
+      const std::string below = phases_text(std::move(unlabeled), rest, room - free - 6);
+      const double width = text_width(below, kStateWords) + 6;
+      const double left = std::min(strip_.x(handover.begins), room - width);
+      if (left < free) {
+        ++unlabeled_;
+        continue;
       }
-      // Below the bar: from its beginning on, or up to the next one. The total is the last to be omitted.
-      for (; !beside.empty(); beside.erase(beside.begin()), ++unlabeled_) {
-        const double width = text_width(joined(beside), kStateWords) + 6;
-        const double left = std::min(strip_.x(handover.begins), room - width);
-        if (left < free) continue;
-        canvas_.text({left + 3, strip_.rows[row].bottom - 6}, joined(beside),
-                     {kStateWords, theme_.ink, false, Align::left}, strip_.x(handover.ends.value_or(story_.end)));
-        free = left + width;
-        break;
-      }
+      canvas_.text({left + 3, strip_.rows[row].bottom - 6}, below, style, end);
+      free = left + width;
     }
   }
 

@@ -4,6 +4,7 @@
 // pale.
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -15,13 +16,11 @@
 #include <fmt/format.h>
 
 #include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/filter.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/intervals.hpp"
 #include "tools/render/diagrams/label_space.hpp"
-#include "tools/render/diagrams/lock_messages.hpp"
-#include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/views/lock_content.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -35,31 +34,25 @@ constexpr double kBar = 15;
 constexpr double kBarGap = 3;
 constexpr double kWords = 8.5;
 constexpr double kMark = 15;
-constexpr std::size_t kLanesMax = 9;
 constexpr std::size_t kArrowsFew = 20;
-constexpr std::size_t kArrowsOnSlide = 40;
 constexpr std::size_t kRepeatsMost = 6;  // of one remark in a lane
+constexpr std::size_t kBarsFew = 16;
+constexpr TraceTime kShortBarStep = 100'000;
 constexpr double kArrowHead = 6;
 constexpr double kTogether = 14;  // in points: arrows that begin this close together share a label
 
-class LockPicture : StripPicture {
+class LockPicture : LockContent {
  public:
-  LockPicture(const Recording& recording, const ViewOptions& options, std::size_t arrows_most)
-      : StripPicture(recording, options),
-        intervals_(kept_intervals(recording)),
-        truths_(trace_.header.rank ? intervals_of(recording.trace) : intervals_),
-        filter_(recording.story, options.only) {
-    refusals_ = find_refusals();
-    focus_on(changes(), options);
-    choose_lanes(nodes_asked_for(recording.story, options), !options.nodes.empty());
-    choose_arrows(arrows_most);
-  }
+  LockPicture(const Recording& recording, const ViewOptions& options, LockArrows level)
+      : LockContent(recording, options, level) {}
+
+  [[nodiscard]] LockArrows level() const { return level_; }
 
   Figure draw() {
     std::vector<StripRow> rows;
     for (const std::size_t node : lanes_)
-      rows.push_back({name(node), kLane + stack(node) - kBar, story_.is_client(node), false,
-                      kLaneLeast + stack(node) - kBar,
+      rows.push_back({twins_.contains(node) ? names_of(twins_.at(node)) : name(node), kLane + stack(node) - kBar,
+                      story_.is_client(node), false, kLaneLeast + stack(node) - kBar,
                       (kLanePressed + stack(node) - kBar) / (kLaneLeast + stack(node) - kBar), true});
     for (const auto& state : states_) rows.push_back({state.second, kStateRow});
     fill_slide();
@@ -76,6 +69,7 @@ class LockPicture : StripPicture {
     paint_arrows();
     paint_remarks();
     label_arrows();
+    label_short_bars();
     paint_violations();
     const double bottom = paint_below(legend());
     canvas_.drop_half_hidden();  // of bars that overlap: a lock that several hold
@@ -85,85 +79,6 @@ class LockPicture : StripPicture {
   }
 
  private:
-  [[nodiscard]] bool is_state(const Interval& interval) const { return spec(interval).ends.empty(); }
-
-  struct FactRefused {
-    std::size_t node = 0;
-    std::uint64_t event = 0;
-    TraceTime time = 0;
-    std::string words;
-  };
-  [[nodiscard]] std::vector<FactRefused> find_refusals() const {
-    std::vector<FactRefused> found;
-    const auto& types = trace_.header.refusals;
-    for (const TraceRecord& record : trace_.records) {
-      const auto* fact = std::get_if<FactObserved>(&record.what);
-      if (fact != nullptr && shows(record.time) && std::find(types.begin(), types.end(), fact->type) != types.end())
-        found.push_back({*record.node, record.event, record.time, fact->label});
-    }
-    return found;
-  }
-
-  // When a bar begins or ends, an operation begins or a request is rejected.
-  [[nodiscard]] std::vector<TraceTime> changes() const {
-    std::vector<TraceTime> times;
-    for (const Interval& each : intervals_) times.insert(times.end(), {each.from, each.ended ? each.to : each.from});
-    for (const Operation& operation : story_.operations) times.insert(times.end(), {operation.from, operation.to});
-    for (const FactRefused& refusal : refusals_) times.push_back(refusal.time);
-    return times;
-  }
-
-  // Chooses the lanes: clients and the nodes that they talk to, with the first client on top to keep arrows short; then
-  // states. `all`: include every requested node, even if it is not involved.
-  void choose_lanes(const std::vector<std::size_t>& asked, bool all) {
-    std::set<std::size_t> concerned;
-    for (const Interval& interval : intervals_) {
-      if (!meets(interval)) continue;
-      concerned.insert(interval.by);
-      if (is_state(interval)) {
-        const std::pair<std::size_t, std::string> state{interval.kind, interval.of};
-        if (std::find(states_.begin(), states_.end(), state) == states_.end()) states_.push_back(state);
-      } else {
-        concerned.insert(interval.node);
-        std::vector<std::string>& things = things_[spec(interval).truth ? interval.by : interval.node];
-        if (std::find(things.begin(), things.end(), interval.of) == things.end()) things.push_back(interval.of);
-      }
-    }
-    for (const FactRefused& refusal : refusals_) concerned.insert(refusal.node);
-    for (const Flight& flight : story_.flights)
-      if (story_.is_client(flight.from) && flight.fate == Fate::delivered && shows(flight.sent))
-        concerned.insert({flight.from, flight.to});
-    for (const StatusSpan& span : story_.statuses)
-      if (meets(span)) concerned.insert(span.node);
-    std::vector<std::size_t> clients;
-    std::vector<std::size_t> others;
-    for (const std::size_t node : asked) {
-      if (!all && concerned.count(node) == 0) continue;
-      (story_.is_client(node) ? clients : others).push_back(node);
-    }
-    if (!all && clients.size() + others.size() > kLanesMax)
-      clients.resize(
-          std::min(clients.size(), std::max<std::size_t>(2, kLanesMax - std::min(kLanesMax, others.size()))));
-    const std::size_t above = (clients.size() + 1) / 2;
-    for (std::size_t i = 0; i < above; ++i) lanes_.push_back(clients[i]);
-    std::vector<std::size_t> last;
-    for (const std::size_t node : others) {
-      const bool keeps_state = std::any_of(intervals_.begin(), intervals_.end(), [&](const Interval& interval) {
-        return is_state(interval) && interval.by == node;
-      });
-      (keeps_state ? last : lanes_).push_back(node);
-    }
-    for (std::size_t i = above; i < clients.size(); ++i) lanes_.push_back(clients[i]);
-    lanes_.insert(lanes_.end(), last.begin(), last.end());
-    for (std::size_t row = 0; row < lanes_.size(); ++row) row_of_[lanes_[row]] = row;
-    std::vector<std::size_t> hidden = asked;
-    std::erase_if(hidden, [&](std::size_t node) { return row_of_.contains(node); });
-    if (!hidden.empty()) omitted_.push_back(names_of(hidden));
-    std::size_t rank = 0;
-    for (std::size_t node = 0; node < story_.nodes.size(); ++node)
-      if (story_.is_client(node)) rank_[node] = rank++;
-  }
-
   [[nodiscard]] const OwnerLook& look(std::size_t client) const {
     const auto rank = rank_.find(client);
     return theme_.owner(rank == rank_.end() ? 0 : rank->second);
@@ -185,10 +100,11 @@ class LockPicture : StripPicture {
     const double left = strip_.x(from);
     return {left, y - kBar / 2, std::max(left + 1, strip_.x(to)), y + kBar / 2};
   }
-  void paint_bar(const Rect& rect, const std::vector<std::string>& words, const Color& fill) {
+  // Returns false if the bar is too short for a label.
+  bool paint_bar(const Rect& rect, const std::vector<std::string>& words, const Color& fill) {
     canvas_.box(rect, {fill, theme_.operation, 0.6}, words.front());
     space_.block(rect);
-    label_inside(rect, words, readable_on(fill, theme_), true);
+    return label_inside(rect, words, readable_on(fill, theme_), true);
   }
 
   // Painted behind everything else, because labels of the lane above may extend here.
@@ -235,6 +151,18 @@ class LockPicture : StripPicture {
     }
   }
 
+  void label_short_bars() {
+    for (const auto& [box, words] : short_bars_) {
+      const TextStyle style{kWords, theme_.ink, false, Align::left};
+      const Point at{box.right + kBarGap, box.center().y};
+      for (const std::string& text : {words, words.substr(0, words.rfind(','))}) {
+        if (!space_.place({text_rect(at, text, style)}, text, true)) continue;
+        canvas_.text(at, text, style);
+        break;
+      }
+    }
+  }
+
   void paint_wait(const Rect& rect, const std::string& lock) {
     waits_ = true;
     canvas_.box(rect, {theme_.background, theme_.operation, 0.8, false, true}, "waits for " + lock);
@@ -267,8 +195,13 @@ class LockPicture : StripPicture {
         known = true;
       }
     if (!known) right_until = belief.to;
-    paint_bar(bar(row, belief.from, right_until, belief.of),
-              {fmt::format("believes: {}", belief.words), belief.words, "holds " + belief.of, belief.of}, owner.fill);
+    const Rect held = bar(row, belief.from, right_until, belief.of);
+    const std::string brief = belief.words.substr(belief.words.find(' ') + 1);  // without its verb
+    if (!paint_bar(held, {"believes: " + belief.words, belief.words, brief, "holds " + belief.of, belief.of},
+                   owner.fill) &&
+        belief.ended && intervals_.size() <= kBarsFew)
+      short_bars_.emplace_back(held, fmt::format("{}, for {}", belief.words,
+                                                 time_text((belief.to - belief.from) / kShortBarStep * kShortBarStep)));
     if (right_until < belief.to && right_until < window_.to) {
       wrong_ = true;
       const Rect rest = bar(row, right_until, belief.to, belief.of);
@@ -310,29 +243,6 @@ class LockPicture : StripPicture {
       remarks_.push_back({refusal.words, {at.x + kMark / 2 + 3, at.y - 1}, true, at.x});
       refused_.insert(refusal.event);
     }
-  }
-
-  // Chooses among the messages between a client and another lane.
-  void choose_arrows(std::size_t most) {
-    std::vector<std::size_t> asked;
-    for (std::size_t i = 0; i < story_.flights.size(); ++i) {
-      const Flight& flight = story_.flights[i];
-      const auto from = row_of_.find(flight.from);
-      const auto to = row_of_.find(flight.to);
-      if (from == row_of_.end() || to == row_of_.end() || from == to) continue;
-      if (!story_.is_client(flight.from) && !story_.is_client(flight.to)) continue;
-      if (shows(flight.sent) && filter_.passes(flight)) asked.push_back(i);
-    }
-    LockChanges telling;
-    for (const Interval& interval : intervals_) {
-      telling.insert({interval.by, interval.from});
-      if (interval.ended) telling.insert({spec(interval).truth ? interval.by : interval.node, interval.to});
-    }
-    for (const FactRefused& refusal : refusals_) telling.insert({refusal.node, refusal.time});
-    const auto [drawn, omits_only_repeats] = choose_lock_messages(story_, asked, telling, most);
-    if (drawn.size() < asked.size())
-      omitted_.push_back(counted(asked.size() - drawn.size(), omits_only_repeats ? "repeated message" : "message"));
-    for (const std::size_t i : drawn) arrows_.push_back(&story_.flights[i]);
   }
 
   // Arrows that share one label.
@@ -491,7 +401,10 @@ class LockPicture : StripPicture {
     for (const Remark& remark : remarks_) ++repeats[{remark.words, remark.left.y}];
     for (Remark remark : remarks_) {
       std::size_t& count = repeats[{remark.words, remark.left.y}];
-      if (count == 0 || remark.words.empty()) continue;
+      if (count == 0 ||
+          std::ranges::any_of(reactions_, [&](const NoteMark& above) { return above.text.ends_with(remark.words); }) ||
+          remark.words.empty())
+        continue;
       if (count > kRepeatsMost) remark.words += fmt::format(" (first of {})", std::exchange(count, 0));
       paint_remark(remark);
     }
@@ -507,6 +420,8 @@ class LockPicture : StripPicture {
                                  {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9},
                                  {left.x + 3, left.y - 19, left.x + 3 + width, left.y - 9},
                                  {left.x - width - 24, left.y - 5, left.x - 24, left.y + 5}};
+    const double in_lane = left.y + (bold ? -kBar : kBar);  // after the end of the bar
+    candidates.push_back({left.x, in_lane - 5, left.x + width, in_lane + 5});
     std::erase_if(candidates, [&](const Rect& rect) { return has_head(rect); });
     if (const auto placed = space_.place(candidates, words, true, costs_by_order(candidates))) {
       canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.violation, bold, Align::left}, moment);
@@ -550,20 +465,10 @@ class LockPicture : StripPicture {
     return text + alt_violations();
   }
 
-  std::vector<Interval> intervals_;
-  std::vector<Interval> truths_;  // actual state, whichever node keeps it
-  Filter filter_;
+  std::vector<std::pair<Rect, std::string>> short_bars_;
   LabelSpace space_{{}};
-  std::vector<FactRefused> refusals_;
-  std::vector<std::size_t> lanes_;                           // nodes, from top to bottom
-  std::map<std::size_t, std::vector<std::string>> things_;   // by node: the objects that it has bars for
-  std::map<std::size_t, std::size_t> row_of_;                // by node
-  std::map<std::size_t, std::size_t> rank_;                  // of clients
-  std::vector<std::pair<std::size_t, std::string>> states_;  // kind and of what
-  std::set<std::uint64_t> refused_;                          // events
-  std::vector<const Flight*> arrows_;
+  std::set<std::uint64_t> refused_;  // events
   std::vector<Remark> remarks_;
-  std::vector<std::string> omitted_;  // for the caption
   bool wrong_ = false, waits_ = false, lost_ = false, under_way_ = false;
 };
 
@@ -576,10 +481,14 @@ std::vector<Figure> draw_lock(const Recording& recording, const ViewOptions& opt
   if (options.size == PageSize::slide && !options.from)
     if (const TraceTime start = start_on_slide(recording, asked_window(options, recording.story.end).to); start > 0)
       own.from = start;
-  if (!options.only.empty()) return {LockPicture(recording, own, kLockMessagesMost).draw()};
-  Figure figure =
-      LockPicture(recording, own, is_slide_high(wide_page(own)) ? kArrowsOnSlide : kLockMessagesMost).draw();
-  if (figure.left_out > 0) figure = LockPicture(recording, own, 0).draw();  // only the essential messages
+  LockPicture first(recording, own, LockArrows::distinct);
+  Figure figure = first.draw();
+  for (const LockArrows level : {LockArrows::essential, LockArrows::unusual, LockArrows::resource, LockArrows::no}) {
+    if (figure.left_out == 0 || !options.only.empty()) break;
+    if (level <= first.level()) continue;
+    Figure sparser = LockPicture(recording, own, level).draw();
+    if (sparser.left_out < figure.left_out) figure = std::move(sparser);
+  }
   return {std::move(figure)};
 }
 

@@ -154,7 +154,8 @@ class MembershipFigure : StripPicture {
       const std::string who = names_of({each.observers.begin(), each.observers.end()});
       const std::string words = fmt::format("{} by {}", doubt_name(each.kind), who);
       canvas_.box(bar, doubt_style(each.kind), fmt::format("{}, {}", words, time_range_text(each.time)));
-      bars.push_back({bar, {words, who}, doubt_ink(each.kind)});
+      bars.push_back(
+          {bar, {words, (each.kind == kinds_.front() ? "by " : "dead to ") + who, who}, doubt_ink(each.kind)});
     }
     unlabeled_ += label_bars(bars);
   }

@@ -1,9 +1,9 @@
-// What nodes measured of themselves, time to the right: for each node a row for each metric, with its thresholds as
-// dotted lines, and behind them what was said of the node: the darker, the worse. Which facts tell that, the header
-// says; so the picture knows no metric by name.
+// The metrics that nodes report, with time running to the right: a plot for each metric, with a line for each node and
+// the thresholds, and below them the state that the monitor assigned to each node that was ever unwell. The trace's
+// header declares the metrics and the states.
 #include <algorithm>
+#include <cmath>
 #include <functional>
-#include <limits>
 #include <map>
 #include <set>
 #include <stdexcept>
@@ -19,15 +19,20 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/views/reactions.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
 namespace {
 
-constexpr std::size_t kMetricPlotsOnPage = 18;
-constexpr std::size_t kMetricPlotsOnSlide = 3;
-constexpr double kMetricRow = 46;
-constexpr double kMetricRowLeast = 28;
+constexpr std::size_t kMetricPlotsOnSlide = 2;
+constexpr std::size_t kStateRowsOnSlide = 4;
+constexpr std::size_t kStateRowsOnPage = 12;
+constexpr double kMetricPlots = 330;  // the height of all plots together
+constexpr double kLowScale = 0.2;     // the top of a plot whose fractions are all small
+constexpr double kMetricRowMost = 170;
+constexpr double kMetricRowLeast = 56;
+constexpr std::size_t kHysteresisThresholds = 3;
 constexpr double kMetricWords = 8.5;
 constexpr std::size_t kMetricPoints = 400;
 
@@ -50,7 +55,6 @@ struct MetricNode {
   std::size_t node = 0;
   std::vector<std::vector<MetricPoint>> lines;  // by metric
   std::vector<StateSpan> states;
-  std::set<std::size_t> drawn;  // metrics
 };
 
 class MetricsPicture : StripPicture {
@@ -60,24 +64,28 @@ class MetricsPicture : StripPicture {
     gather(nodes_asked_for(recording.story, options));
     if (nodes_.empty())
       throw std::invalid_argument("no node reported metrics in this run; check that the scenario has a monitor");
-    choose_plots(!options.nodes.empty());
+    std::ranges::stable_partition(nodes_, [&](const MetricNode& node) { return was_unwell(node); });
+    choose_plots();
+    if (plots_.empty()) return;
+    std::ranges::stable_sort(nodes_, std::greater(), [&](const MetricNode& node) {
+      return std::pair(was_unwell(node), highest_of(node.lines[plots_.front()]));
+    });
   }
 
   Figure draw() {
-    std::vector<StripRow> rows;
-    for (const MetricNode& node : nodes_) {
-      if (was_unwell(node)) rows.push_back({name(node.node) + " state"});
-      for (const std::size_t metric : node.drawn)
-        rows.push_back(
-            {name(node.node) + " " + gauges().lines[metric].field, kMetricRow, false, false, kMetricRowLeast});
-    }
+    const double height = std::min(kMetricRowMost, kMetricPlots / std::max(1.0, static_cast<double>(plots_.size())));
+    std::vector<StripRow> rows(plots_.size(), {"", height, false, false, kMetricRowLeast});
+    const std::size_t states_most = is_slide_high(page_) ? kStateRowsOnSlide : kStateRowsOnPage;
+    const auto unwell = static_cast<std::size_t>(
+        std::ranges::count_if(nodes_, [&](const MetricNode& node) { return was_unwell(node); }));
+    for (std::size_t i = 0; i < std::min(unwell, states_most); ++i) rows.push_back({name(nodes_[i].node) + " state"});
+    if (unwell > states_most) omitted_.push_back("the states of " + counted(unwell - states_most, "node"));
+    fill_slide();
+    reactions_ = reactions_in(trace_, window_, page_, {gauges().state});
     lay_out(not_shown(omitted_), rows);
     paint_frame();
-    std::size_t row = 0;
-    for (const MetricNode& node : nodes_) {
-      if (was_unwell(node)) paint_states(row++, node);
-      for (const std::size_t metric : node.drawn) paint_row(row++, node, metric);
-    }
+    for (std::size_t row = 0; row < plots_.size(); ++row) paint_plot(row, plots_[row]);
+    for (std::size_t row = plots_.size(); row < rows.size(); ++row) paint_states(row, nodes_[row - plots_.size()]);
     paint_violations();
     return finished("metrics", paint_below(legend()), alt());
   }
@@ -115,42 +123,34 @@ class MetricsPicture : StripPicture {
                                [&](const StatusSpan& span) { return span.node == node.node && meets(span); });
   }
 
-  // The peak of a metric, relative to its highest threshold.
-  [[nodiscard]] double severity(const MetricNode& node, std::size_t metric) const {
+  // Above 1 if the metric crossed its middle threshold. Otherwise how much it moved, relative to that.
+  [[nodiscard]] double interest_of(std::size_t metric) const {
     const std::vector<double>& thresholds = gauges().lines[metric].thresholds;
-    const double limit = thresholds.empty() ? 0 : std::ranges::max(thresholds);
-    return limit > 0 ? highest_of(node.lines[metric]) / limit : 0;
+    const double limit = thresholds.empty() ? 0 : thresholds[thresholds.size() / 2];
+    const double peak = most_of(metric);
+    if (limit <= 0) return 0;
+    const double lowest = std::ranges::min(nodes_.front().lines[metric], {}, &MetricPoint::value).value;
+    return (peak > limit ? peak : peak - lowest) / limit;
   }
 
-  // Keeps the plots that fit: first those of unwell nodes, and those that come closest to their thresholds.
-  // `every_node`: each node keeps at least one.
-  void choose_plots(bool every_node) {
-    std::vector<std::pair<MetricNode*, std::size_t>> plots;
+  // A slide has a second plot only if that metric crossed a threshold too.
+  void choose_plots() {
     std::vector<std::string> flat;
     for (std::size_t metric = 0; metric < gauges().lines.size(); ++metric) {
       if (most_of(metric) <= 0)
         flat.push_back(gauges().lines[metric].field);
       else
-        for (MetricNode& node : nodes_) plots.emplace_back(&node, metric);
+        plots_.push_back(metric);
     }
-    std::ranges::stable_sort(plots, std::greater(), [&](const auto& plot) {
-      return severity(*plot.first, plot.second) * (was_unwell(*plot.first) ? 2 : 1);
-    });
-    const std::size_t most = is_slide_high(page_) ? kMetricPlotsOnSlide : kMetricPlotsOnPage;
-    std::size_t kept = 0;
-    for (const auto& [node, metric] : plots)
-      if (every_node && node->drawn.empty() && node->drawn.insert(metric).second) ++kept;
-    for (const auto& [node, metric] : plots)
-      if (kept < most && node->drawn.insert(metric).second) ++kept;
-    if (kept < plots.size()) {
-      omitted_.push_back(counted(plots.size() - kept, "other plot"));
-      std::erase_if(nodes_, [](const MetricNode& node) { return node.drawn.empty(); });
+    std::ranges::stable_sort(plots_, std::greater(), [&](std::size_t metric) { return interest_of(metric); });
+    while (is_slide_high(page_) && plots_.size() > 1 &&
+           (plots_.size() > kMetricPlotsOnSlide || interest_of(plots_.back()) <= 1)) {
+      omitted_.push_back(gauges().lines[plots_.back()].field);
+      plots_.pop_back();
     }
     if (!flat.empty()) omitted_.push_back(joined(flat) + ", always 0");
   }
 
-  // What the top of a metric's rows stands for: one scale for all nodes, and for shares of a whole the whole.
-  [[nodiscard]] double top_of(std::size_t metric) const { return std::max(1.0, most_of(metric)); }
   [[nodiscard]] double most_of(std::size_t metric) const {
     double most = 0;
     for (const MetricNode& node : nodes_) most = std::max(most, highest_of(node.lines[metric]));
@@ -164,55 +164,103 @@ class MetricsPicture : StripPicture {
   }
   [[nodiscard]] BoxStyle look_of(std::size_t bad) const {
     const std::size_t most = std::max<std::size_t>(gauges().states.size() - 1, 1);
-    return {theme_.ink.substr(0, 7) + fmt::format("{:02X}", 76 * bad / most), "", 0};
+    if (bad == 0) return {theme_.fact + "30", "", 0};
+    return {theme_.violation + fmt::format("{:02X}", 120 * bad / most), "", 0};
   }
 
-  // Names the states whose shades lie behind the node's plots, and shows when it was down.
   void paint_states(std::size_t row, const MetricNode& node) {
     canvas_.section(strip_.what[row].name);
     std::vector<LabeledBar> bars;
-    const auto add = [&](const auto& span, const BoxStyle& style, const std::string& label) {
-      bars.push_back({strip_.bar(row, span.from, span.to, 1), {label}, theme_.ink});
-      canvas_.box(bars.back().box, style, label);
-    };
-    for (const StateSpan& span : node.states)
-      if (meets(span)) add(span, look_of(badness(span.state)), span.state);
-    for (const StatusSpan& span : story_.statuses)
-      if (span.node == node.node && meets(span))
-        add(span, status_style(span), span.status == NodeStatus::paused ? "paused" : "down");
-    std::ranges::stable_sort(bars, {}, [](const LabeledBar& bar) { return bar.box.left; });
-    label_bars(bars);  // the legend explains those that are too short
+    for (const StateSpan& span : node.states) {
+      if (!meets(span)) continue;
+      bars.push_back({strip_.bar(row, span.from, span.to, 1), {span.state}, theme_.ink});
+      canvas_.box(bars.back().box, look_of(badness(span.state)), span.state);
+      seen_.insert(badness(span.state));
+    }
+    for (const StatusSpan& span : story_.statuses) {  // an outline, since the monitor may not know it yet
+      if (span.node != node.node || !meets(span)) continue;
+      BoxStyle outline = status_style(span);
+      outline.fill.clear();
+      canvas_.box(strip_.bar(row, span.from, span.to, 0), outline);
+    }
+    label_bars(bars);  // one that is too short for its label has the shade of its state
   }
 
-  void paint_row(std::size_t row, const MetricNode& node, std::size_t metric) {
-    const Rect& rect = strip_.rows[row];
-    canvas_.section(strip_.what[row].name);
-    for (const StateSpan& span : node.states) {
-      const std::size_t bad = badness(span.state);
-      const Rect stretch = strip_.stretch(row, span.from, span.to, 0);
-      if (bad == 0 || stretch.width() <= 0) continue;
-      canvas_.box(stretch, look_of(bad), span.state);
-      seen_.insert(bad);
-    }
-    const double top = top_of(metric);
-    const auto y = [&](double value) { return rect.bottom - 2 - value / top * (rect.bottom - rect.top - 5); };
-    std::vector<double> dotted;
-    for (const double threshold : gauges().lines[metric].thresholds) {
-      if (threshold > top) continue;
-      dotted.push_back(y(threshold));
-      canvas_.line({{strip_.plot.left, dotted.back()}, {strip_.plot.right, dotted.back()}},
-                   {theme_.muted, 0.6, "dotted"}, fmt::format("{}", threshold));
-    }
-    std::vector<MetricPoint> shown;
-    for (const MetricPoint& point : node.lines[metric])
-      if (shows(point.time)) shown.push_back(point);
-    std::vector<Point> points;
-    for (const MetricPoint& point : without_crowd(shown)) points.push_back({strip_.x(point.time), y(point.value)});
-    if (points.size() > 1) canvas_.line(points, {theme_.message(0, false).line, 1.2}, strip_.what[row].name);
-    const std::string words = fmt::format("max {:.3g}", highest_of(shown));
-    canvas_.text(place_of_words(rect, text_width(words, kMetricWords), points, dotted), words,
-                 {kMetricWords, theme_.ink, false, Align::right});
+  [[nodiscard]] Color line_color(std::size_t index, std::size_t named) const {
+    return index < named ? theme_.owner(index).fill : theme_.muted;
   }
+
+  // The first `named` nodes have a color of their own.
+  [[nodiscard]] std::vector<KeyEntry> key_of_nodes(std::size_t metric, std::size_t named) const {
+    std::vector<KeyEntry> key;
+    for (std::size_t i = 0; i < named; ++i) {
+      std::vector<MetricPoint> points = nodes_[i].lines[metric];
+      std::erase_if(points, [&](const MetricPoint& point) { return !shows(point.time); });
+      key.push_back(
+          {fmt::format("{}, max {:.3g}", name(nodes_[i].node), highest_of(points)), line_color(i, named), true});
+    }
+    if (named < nodes_.size()) key.push_back({counted(nodes_.size() - named, "other"), theme_.muted, true});
+    return key;
+  }
+
+  // Three thresholds are a hysteresis: the first leads back to the best state, and the others into the next two.
+  [[nodiscard]] std::string threshold_text(const std::vector<double>& thresholds, std::size_t i) const {
+    if (thresholds.size() != kHysteresisThresholds || gauges().states.size() < kHysteresisThresholds)
+      return fmt::format("threshold {}", thresholds[i]);
+    return fmt::format("{} {} {}", gauges().states[i], i == 0 ? '<' : '>', thresholds[i]);
+  }
+
+  // A line has a gap where its node was down.
+  [[nodiscard]] std::vector<std::vector<MetricPoint>> segments_of(const MetricNode& node, std::size_t metric) const {
+    std::vector<std::vector<MetricPoint>> segments;
+    for (const MetricPoint& point : node.lines[metric]) {
+      if (!shows(point.time)) continue;
+      const auto interrupts = [&](const StatusSpan& span) {
+        return span.node == node.node && segments.back().back().time <= span.from && span.from < point.time;
+      };
+      if (segments.empty() || std::ranges::any_of(story_.statuses, interrupts)) segments.emplace_back();
+      segments.back().push_back(point);
+    }
+    return segments;
+  }
+
+  void paint_plot(std::size_t row, std::size_t metric) {
+    const TraceGauges::Line& gauge = gauges().lines[metric];
+    std::size_t named = std::min(nodes_.size(), theme_.owners.size());
+    while (named > 0 && !key_fits(gauge.field, key_of_nodes(metric, named))) --named;
+    const Rect plot = paint_key(row, gauge.field, key_of_nodes(metric, named));
+    const double top = most_of(metric) < kLowScale ? kLowScale : std::ceil(most_of(metric));
+    const auto y = [&](double value) { return plot.bottom - 2 - value / top * (plot.height() - 2); };
+    paint_scale(plot, gauge.thresholds, top, y);
+    for (std::size_t i = nodes_.size(); i-- > 0;)
+      for (const std::vector<MetricPoint>& segment : segments_of(nodes_[i], metric)) {
+        std::vector<Point> points;
+        for (const MetricPoint& point : without_crowd(segment))
+          points.push_back({strip_.x(point.time), y(point.value)});
+        if (points.size() > 1)
+          canvas_.line(points, {line_color(i, named), was_unwell(nodes_[i]) ? 2.0 : 1.2},
+                       name(nodes_[i].node) + " " + gauge.field);
+      }
+  }
+
+  // The thresholds are part of the scale. Where they are close, their labels move apart.
+  void paint_scale(const Rect& plot, const std::vector<double>& thresholds, double top,
+                   const std::function<double(double)>& y) {
+    std::vector<double> taken{plot.top - kMetricWords};
+    for (std::size_t i = thresholds.size(); i-- > 0;) {
+      if (thresholds[i] > top) continue;
+      const double level = y(thresholds[i]);
+      canvas_.line({{plot.left, level}, {plot.right, level}}, threshold_line());
+      taken.push_back(std::max(taken.back() + kMetricWords,
+                               std::min(level, plot.bottom - kMetricWords * static_cast<double>(i + 1))));
+      canvas_.text({plot.left - 4, taken.back()}, fit_text(threshold_text(thresholds, i), plot.left - 6, kMetricWords),
+                   {kMetricWords, theme_.ink, false, Align::right});
+    }
+    for (const double level : {0.0, top / 2, top})
+      if (std::ranges::none_of(taken, [&](double at) { return std::abs(at - y(level)) < kMetricWords - 1; }))
+        paint_level(y(level), fmt::format("{}", level));
+  }
+  [[nodiscard]] LineStyle threshold_line() const { return {theme_.muted, 0.7, "dashed"}; }
 
   // Of each stretch its lowest and its highest: a peak is never left out.
   [[nodiscard]] static std::vector<MetricPoint> without_crowd(const std::vector<MetricPoint>& points) {
@@ -231,34 +279,8 @@ class MetricsPicture : StripPicture {
     return kept;
   }
 
-  // The right end of a row's words: as far to the right as neither its line nor a threshold is behind them. Where that
-  // is nowhere, where they meet least of the line.
-  [[nodiscard]] static Point place_of_words(const Rect& row, double width, const std::vector<Point>& line,
-                                            const std::vector<double>& dotted) {
-    Point best;
-    std::size_t fewest = std::numeric_limits<std::size_t>::max();
-    for (double right = row.right - 2; right - width > row.left + 2; right -= width / 2) {
-      for (const double middle : {row.top + 6, row.center().y, row.bottom - 7}) {
-        const Rect place{right - width - 2, middle - kMetricWords * 0.55, right + 2, middle + kMetricWords * 0.55};
-        std::size_t met = 0;
-        for (const double at : dotted)
-          if (place.top < at && at < place.bottom) ++met;
-        for (std::size_t i = 1; i < line.size(); ++i) {
-          const auto [high, low] = std::minmax(line[i - 1].y, line[i].y);
-          if (overlap(place, {line[i - 1].x, high, line[i].x, low})) ++met;
-        }
-        if (met >= fewest) continue;
-        fewest = met;
-        best = {right, middle};
-        if (met == 0) return best;
-      }
-    }
-    return best;
-  }
-
   [[nodiscard]] std::vector<LegendEntry> legend() const {
-    std::vector<LegendEntry> entries{line_entry("one sample per interval", {theme_.message(0, false).line, 1.2}),
-                                     line_entry("thresholds", {theme_.muted, 0.6, "dotted"})};
+    std::vector<LegendEntry> entries{line_entry("thresholds", threshold_line())};
     for (const std::size_t bad : seen_) entries.push_back(box_entry(gauges().states[bad], look_of(bad), 8));
     explain_statuses(entries);
     return entries;
@@ -278,7 +300,8 @@ class MetricsPicture : StripPicture {
     return text;
   }
 
-  std::vector<MetricNode> nodes_;
+  std::vector<MetricNode> nodes_;     // those that were unwell come first
+  std::vector<std::size_t> plots_;    // metrics
   std::vector<std::string> omitted_;  // for the caption
   std::set<std::size_t> seen_;        // states that are drawn
 };

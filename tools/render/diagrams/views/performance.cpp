@@ -20,7 +20,7 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/sweep_axes.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/views/reactions.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -29,12 +29,9 @@ namespace {
 constexpr double kLatencyPlot = 130;
 constexpr double kCountPlot = 85;
 constexpr double kCountPlotLeast = 38;
-constexpr double kKeyLine = 15;
-constexpr double kKeyText = 8.5;
-constexpr double kKeySwatch = 7;
-constexpr double kKeyGap = 6;
 constexpr double kScaleLabelsApart = 10;
 constexpr double kLatencyDot = 2;
+constexpr double kProbeMark = 6;
 constexpr std::size_t kOperationsInBin = 30;  // enough for shares that are more than noise
 constexpr std::size_t kPlotBinsLeast = 12;
 constexpr std::size_t kPlotBinsMost = 60;
@@ -50,8 +47,13 @@ struct CountSeries {
   std::vector<std::size_t> counts{};  // by bin
 
   [[nodiscard]] std::size_t total() const { return std::accumulate(counts.begin(), counts.end(), std::size_t{0}); }
-  [[nodiscard]] double key_width() const { return kKeyGap + kKeySwatch + 2 + text_width(name, kKeyText); }
 };
+
+std::vector<KeyEntry> key_of_stack(const std::vector<CountSeries>& stack) {
+  std::vector<KeyEntry> key(stack.size());
+  std::ranges::transform(stack, key.begin(), [](const CountSeries& each) { return KeyEntry{each.name, each.fill}; });
+  return key;
+}
 
 double stack_height(const std::vector<CountSeries>& stack, std::size_t bin) {
   std::size_t sum = 0;
@@ -84,6 +86,18 @@ class PerformancePicture : StripPicture {
     for (const Operation& operation : story_.operations)
       if (operation.outcome != OperationPhase::invoke && shows(operation.to)) completed_.push_back(&operation);
     bins_ = std::clamp(completed_.size() / kOperationsInBin, kPlotBinsLeast, kPlotBinsMost);
+    share_scales_with(*this);
+  }
+
+  // Widens the scales so that they cover the other run too.
+  void share_scales_with(const PerformancePicture& other) {
+    for (const Operation* operation : other.completed_) {
+      fastest_ = std::min(fastest_, operation->to - operation->from);
+      slowest_ = std::max(slowest_, operation->to - operation->from);
+    }
+    const std::vector<CountSeries> outcomes = other.count_outcomes();
+    for (std::size_t bin = 0; bin < other.bins_; ++bin)
+      peak_ = std::max(peak_, stack_height(outcomes, bin) * kNanosInSecond / other.bin_length());
   }
 
   Figure draw() {
@@ -92,16 +106,15 @@ class PerformancePicture : StripPicture {
     std::vector<StripRow> rows(shares.size() > 1 ? 3 : 2, {"", kCountPlot, false, false, kCountPlotLeast});
     rows.front().height = kLatencyPlot;
     fill_slide();
+    reactions_ = reactions_in(trace_, window_, page_, {});
     lay_out({}, rows);
     paint_frame();
-    paint_latency(paint_key(0, "latency if ok: " + latency_summary(), {}));
-    paint_throughput(paint_key(1, "throughput", outcomes), outcomes);
-    if (shares.size() > 1) paint_shares(paint_key(2, kShareTitle, shares), shares);
+    const std::string latency_title = "latency if ok: " + latency_summary();
+    paint_latency(paint_key(0, latency_title, latency_key(latency_title)));
+    paint_throughput(paint_key(1, "throughput", key_of_stack(outcomes)), outcomes);
+    if (shares.size() > 1) paint_shares(shares);
     paint_violations();
-    const double bottom =
-        paint_below({box_entry("an operation, at its start", {look_of(OperationPhase::ok).fill, "", 0}, 3, 3),
-                     line_entry("mean latency of ok operations", mean_line())});
-    return finished("performance", bottom, alt(outcomes, shares));
+    return finished("performance", paint_below({}), alt(outcomes, shares));
   }
 
  private:
@@ -154,7 +167,7 @@ class PerformancePicture : StripPicture {
       for (const auto& [node, own] : counts)
         if (has_fault(node) == faulty) stack.push_back({name(node), theme_.owner(stack.size()).fill, own});
     const std::size_t all = stack.size();
-    while (stack.size() > theme_.owners.size() || (stack.size() > 2 && !key_fits(kShareTitle, stack))) {
+    while (stack.size() > theme_.owners.size() || (stack.size() > 2 && !key_fits(kShareTitle, key_of_stack(stack)))) {
       CountSeries& rest = stack[stack.size() - 2];
       std::ranges::transform(rest.counts, stack.back().counts, rest.counts.begin(), std::plus());
       stack.pop_back();
@@ -179,43 +192,30 @@ class PerformancePicture : StripPicture {
     return fmt::format("mean {}, max {}", latency_text(sum / count), latency_text(longest));
   }
 
-  [[nodiscard]] bool key_fits(const std::string& title, const std::vector<CountSeries>& stack) const {
-    double width = text_width(title, kKeyText, true);
-    for (const CountSeries& series : stack) width += series.key_width();
-    return width <= page_.width - 2 * kPageMargin;
+  [[nodiscard]] std::vector<KeyEntry> latency_key(const std::string& title) const {
+    std::vector<KeyEntry> key{{"mean", theme_.ink, true}, {"one operation", look_of(OperationPhase::ok).fill}};
+    while (!key.empty() && !key_fits(title, key)) key.pop_back();
+    return key;
   }
 
-  // Paints the first line of a row. Returns the rest of the row, for the plot.
-  Rect paint_key(std::size_t row, const std::string& title, const std::vector<CountSeries>& stack) {
-    canvas_.section(title);
-    Rect plot = strip_.rows[row];
-    Point at{kPageMargin, plot.top + kKeyText / 2 + 1};
-    canvas_.text(at, title, {kKeyText, theme_.ink, true, Align::left});
-    at.x += text_width(title, kKeyText, true) + kKeyGap;
-    for (const CountSeries& series : stack) {
-      canvas_.box(around({at.x + kKeySwatch / 2, at.y}, kKeySwatch, kKeySwatch), {series.fill, "", 0});
-      canvas_.text({at.x + kKeySwatch + 2, at.y}, series.name, {kKeyText, theme_.ink, false, Align::left});
-      at.x += series.key_width();
-    }
-    plot.top += kKeyLine;
-    return plot;
+  // Requests to backends that are not work, and that were lost.
+  [[nodiscard]] std::vector<const Flight*> failed_probes() const {
+    const std::vector<const Flight*> work = served_requests(story_);
+    std::vector<const Flight*> lost;
+    for (const Flight& flight : story_.flights)
+      if (flight.fate == Fate::lost && shows(flight.sent) && story_.nodes[flight.to].kind == "backends" &&
+          flight.type != work.front()->type && (lost.empty() || flight.label == lost.front()->label))
+        lost.push_back(&flight);
+    return lost;
   }
 
-  void paint_level(double y, const std::string& label) {
-    canvas_.line({{strip_.plot.left, y}, {strip_.plot.right, y}}, {theme_.grid, 0.8});
-    canvas_.text({strip_.plot.left - 4, y}, label, {kKeyText, theme_.muted, false, Align::right});
-  }
-
-  // Paints a scale that covers all latencies, in steps of half a decade so that similar runs get the same one. Returns
+  // Paints a scale that covers all latencies, in steps of half a decade. Returns
   // the function from a latency to its y. REQUIRES: an operation completed.
   std::function<double(TraceTime)> paint_latency_scale(const Rect& plot) {
-    const auto latency = [](const Operation* operation) { return operation->to - operation->from; };
-    const auto [fastest, slowest] = std::ranges::minmax(completed_, {}, latency);
     std::vector<TraceTime> levels{kLatencyLeast};
-    while (levels.front() <= latency(fastest) / 10) levels.front() *= 10;
-    while (levels.size() < 2 || levels.back() * kHalfDecade < latency(slowest)) levels.push_back(levels.back() * 10);
-    const double decade =
-        plot.height() / (static_cast<double>(levels.size()) - (levels.back() < latency(slowest) ? 0.5 : 1));
+    while (levels.front() <= fastest_ / 10) levels.front() *= 10;
+    while (levels.size() < 2 || levels.back() * kHalfDecade < slowest_) levels.push_back(levels.back() * 10);
+    const double decade = plot.height() / (static_cast<double>(levels.size()) - (levels.back() < slowest_ ? 0.5 : 1));
     const auto y = [plot, decade, low = static_cast<double>(levels.front())](TraceTime time) {
       return plot.bottom - decade * std::log10(std::max(1.0, static_cast<double>(time) / low));
     };
@@ -262,19 +262,26 @@ class PerformancePicture : StripPicture {
 
   void paint_throughput(const Rect& plot, const std::vector<CountSeries>& outcomes) {
     const double seconds = bin_length() / kNanosInSecond;
-    double peak = 1;
-    for (std::size_t bin = 0; bin < bins_; ++bin) peak = std::max(peak, stack_height(outcomes, bin) / seconds);
-    const auto step = static_cast<double>(tick_step(static_cast<std::int64_t>(peak)));
-    const double top = std::ceil(peak / step) * step;
+    const auto step = static_cast<double>(tick_step(static_cast<std::int64_t>(peak_)));
+    const double top = std::ceil(peak_ / step) * step;
     paint_level(plot.bottom, "0");
     paint_level(plot.top, fmt::format("{}/s", top));
     for (std::size_t bin = 0; bin < bins_; ++bin) paint_stack(plot, outcomes, bin, top * seconds);
   }
 
-  void paint_shares(const Rect& plot, const std::vector<CountSeries>& shares) {
+  void paint_shares(const std::vector<CountSeries>& shares) {
+    std::vector<KeyEntry> key = key_of_stack(shares);
+    std::vector<const Flight*> probes = failed_probes();
+    if (!probes.empty()) key.push_back({probes.front()->label + " failed", theme_.violation});
+    if (probes.size() > kPlotBinsMost || !key_fits(kShareTitle, key)) probes.clear();
+    if (probes.empty()) key.resize(shares.size());
+    const Rect plot = paint_key(2, kShareTitle, key);
     paint_level(plot.bottom, "0");
     paint_level(plot.top, "100 %");
     for (std::size_t bin = 0; bin < bins_; ++bin) paint_stack(plot, shares, bin, stack_height(shares, bin));
+    for (const Flight* probe : probes)
+      canvas_.box(around({strip_.x(probe->sent), plot.bottom}, kProbeMark, kProbeMark),
+                  {theme_.violation, theme_.background, 0.8});
   }
 
   [[nodiscard]] std::string alt(const std::vector<CountSeries>& outcomes,
@@ -288,14 +295,23 @@ class PerformancePicture : StripPicture {
 
   std::vector<const Operation*> completed_;  // in the window
   std::size_t bins_ = 1;
+  TraceTime fastest_ = kNever, slowest_ = 0;
+  double peak_ = 1;  // operations per second
 };
 
 }  // namespace
 
 std::vector<Figure> draw_performance(const Recording& recording, const ViewOptions& options) {
+  return draw_performance_beside(recording, recording, options);
+}
+
+std::vector<Figure> draw_performance_beside(const Recording& recording, const Recording& other,
+                                            const ViewOptions& options) {
   if (recording.story.operations.empty())
     throw std::invalid_argument("this view needs client operations, and this run has none; add a workload");
-  return {PerformancePicture(recording, options).draw()};
+  PerformancePicture picture(recording, options);
+  picture.share_scales_with(PerformancePicture(other, options));
+  return {picture.draw()};
 }
 
 }  // namespace orrery::diagrams

@@ -7,11 +7,13 @@
 
 #include <fmt/format.h>
 
+#include "tools/base/console/text.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/ring_sheet.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 #include "tools/render/diagrams/views/views.hpp"
+#include "tools/render/diagrams/violation_words.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -21,6 +23,7 @@ constexpr double kRadiusLeast = 44;
 constexpr double kTitleRow = 24;
 constexpr double kAcross = kRingLabelAt + 14;  // above and below a circle: half the band, its arcs and labels
 constexpr double kSlideFoot = 17;
+constexpr double kViolationGap = 4;
 constexpr double kSlideWords = 49;
 constexpr double kSlideWordsOfState = 36;
 constexpr double kSideWidth = 290;  // of what stands beside the circles on a wide page
@@ -46,6 +49,7 @@ class RingFigure {
              const CircleRoom& room = {})
       : room_(room),
         trace_(recording.trace),
+        story_(recording.story),
         facts_(facts_of(change)),
         page_(tall_page(options)),
         blank_(options.blank),
@@ -57,6 +61,10 @@ class RingFigure {
       if (span.status != NodeStatus::paused && span.from <= change.after.time && span.to > change.after.time)
         down.insert(span.node);
     sheet_.set_down(std::move(down));
+    for (const ViolationMark& mark : story_.violations)
+      if (mark.event == change.after.event && !blank_) violation_ = &mark;
+    if (violation_ != nullptr)
+      page_.height -= violation_words(story_, *violation_, page_.width - 2 * kPageMargin).height() + 2 * kViolationGap;
   }
 
   // REQUIRES: it was drawn.
@@ -66,6 +74,7 @@ class RingFigure {
     const Heading heading = make_heading(trace_.header, scale(), {sentence()}, page_.width);
     paint_heading(sheet_.canvas, heading, sheet_.theme, page_.width);
     const double top = heading.height() + 8;
+    if (facts_.change.after.has_only_loads()) return draw_loads(top);
     if (is_slide_) return draw_slide(top);
     place_circles(top);
     if (has_two_) draw_circle(0, false);
@@ -88,7 +97,31 @@ class RingFigure {
   }
 
  private:
+  // With no circle, the bars take the whole width.
+  Figure draw_loads(double top) {
+    const RingChange& change = facts_.change;
+    const double right = page_.width - kPageMargin;
+    if (blank_) return finished(top);
+    if (change.before && change.after.keys_moved) {
+      std::string headline = fmt::format("{} of {} keys moved", tools::grouped(*change.after.keys_moved),
+                                         tools::grouped(change.after.keys_in_all()));
+      std::uint64_t gained = 0;
+      for (const auto& [node, keys] : change.after.loads)
+        gained += keys - (change.before->loads.contains(node) ? std::min(keys, change.before->loads.at(node)) : 0);
+      if (gained < *change.after.keys_moved) headline += fmt::format("; only {} had to", tools::grouped(gained));
+      headline = fit_text(headline, right - kPageMargin, 13, true);
+      sheet_.canvas.text({kPageMargin, top + kViolationGap}, headline, {13, sheet_.theme.violation, true, Align::left});
+      top += kTitleRow - 2 * kViolationGap;
+    }
+    if (!is_slide_) return finished(paint_ring_loads(sheet_, facts_, kPageMargin, right, top) + kViolationGap);
+    paint_ring_loads_within(sheet_, facts_, {kPageMargin, top, right, page_.height - kSlideFoot});
+    return finished(page_.height - kSlideFoot);
+  }
+
   Figure finished(double height) {
+    if (violation_ != nullptr)
+      height =
+          paint_violation_words(sheet_.canvas, sheet_.theme, story_, *violation_, page_.width, height) + kViolationGap;
     return page_of(std::move(sheet_.canvas), "ring", {page_.width, height}, sheet_.theme, alt());
   }
 
@@ -124,6 +157,7 @@ class RingFigure {
   }
   [[nodiscard]] std::string scale() const {
     const RingChange& change = facts_.change;
+    if (change.after.has_only_loads()) return "placement without a ring";
     const bool passed_on = passes_on(change.after) || (change.before && passes_on(*change.before));
     return fmt::format("a key belongs to the next {} clockwise{}", point(), passed_on ? ", or is passed on" : "");
   }
@@ -214,6 +248,8 @@ class RingFigure {
 
   CircleRoom room_;
   const TraceFile& trace_;
+  const Story& story_;
+  const ViolationMark* violation_ = nullptr;  // one that this change caused
   RingFacts facts_;
   PageShape page_;
   bool blank_;  // what each node holds is left to be found out
@@ -252,7 +288,10 @@ std::vector<Figure> draw_ring(const Recording& recording, const ViewOptions& opt
     throw std::invalid_argument("the start of the time window must not be after its end");
   if (options.build > 1) return build_ring(recording, options);
   std::vector<Figure> figures;
-  for (const RingChange& change : ring_changes(recording.trace, options))
+  ViewOptions own = options;
+  if (recording.story.goes_on && !options.to && !recording.story.violations.empty())
+    own.to = recording.story.violations.front().time;
+  for (const RingChange& change : ring_changes(recording.trace, own))
     figures.push_back(RingFigure(recording, change, options).draw());
   return figures;
 }

@@ -108,7 +108,10 @@ class Timeline : StripPicture {
   }
 
   void label_operations(const OperationLanes& lanes, std::size_t row) {
-    if (lanes.operations.size() > kLabeledOperationsMost) return;
+    if (lanes.operations.empty()) return;
+    const std::size_t client = story_.operations[lanes.operations.front()].node;
+    if (std::cmp_greater(std::ranges::count(story_.operations, client, &Operation::node), kLabeledOperationsMost))
+      return;
     std::vector<std::vector<LabeledBar>> bars(lanes.count);
     for (std::size_t i = 0; i < lanes.operations.size(); ++i) {
       const Operation& each = story_.operations[lanes.operations[i]];

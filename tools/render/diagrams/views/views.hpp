@@ -28,6 +28,10 @@ namespace orrery::diagrams {
 [[nodiscard]] std::vector<Figure> draw_links(const Recording& recording, const ViewOptions& options);
 [[nodiscard]] std::vector<Figure> draw_ring(const Recording& recording, const ViewOptions& options);
 
+// One run, with scales that also cover the other.
+[[nodiscard]] std::vector<Figure> draw_performance_beside(const Recording& recording, const Recording& other,
+                                                          const ViewOptions& options);
+
 [[nodiscard]] std::vector<Figure> draw_divergence(const Recording& a, const Recording& b, const ViewOptions& options);
 
 [[nodiscard]] std::vector<Figure> plot_sweep(const SweepResults& results, const ViewOptions& options);

@@ -1,0 +1,15 @@
+// The decisions that explain a plot: a balancer ejects a backend, a monitor restarts a node, a primary fails back.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/render/diagrams/time_axis.hpp"
+
+namespace orrery::diagrams {
+
+/// The rare labeled facts of the window in order, as many as suit the page. `drawn`: types that the view shows anyway.
+[[nodiscard]] std::vector<NoteMark> reactions_in(const TraceFile& trace, TimeSpan window, const PageShape& page,
+                                                 const std::vector<std::string>& drawn);
+
+}  // namespace orrery::diagrams
