@@ -75,6 +75,7 @@ def score(path: pathlib.Path) -> dict[str, object]:
 if __name__ == "__main__":
     ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
     with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
+        pathlib.Path(directory).chmod(0o755)  # for the user postgres
         for source in SOURCES:
             for scenario in sorted(pathlib.Path(shutil.copytree(ROOT / source, source)).glob("[!_]*.json")):
                 if scenario.stem in sys.argv[2:] or len(sys.argv) == 2:

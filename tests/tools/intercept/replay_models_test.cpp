@@ -22,7 +22,8 @@ TEST_CASE("retransmissions and other connections are other flows, whatever the c
   const auto data = [](Flows& flows, std::uint32_t number, std::uint64_t first) {
     return flows.flow_of(
         {0}, {1},
-        Segment{.kind = Segment::Kind::data, .number = number, .by_opener = true, .first = first, .bytes = "a"});
+        Message::of(
+            Segment{.kind = Segment::Kind::data, .number = number, .by_opener = true, .first = first, .bytes = "a"}));
   };
   Flows flows;
   const std::uint64_t flow = data(flows, 7, 0);
