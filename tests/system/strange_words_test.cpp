@@ -25,7 +25,7 @@ constexpr std::array<Allowed, 5> allowed{{
     {"sim/scenario/bind_faults.cpp", R"("a random choice such as \"n1.election_timeout#2\"")"},
     {"sim/scenario/selectors.cpp", R"("nodes, such as \"n1\", \"leader\" or [\"n1\", \"n2\"]")"},
     {"sim/scenario/selectors.cpp", R"("a condition, such as \"count(leader) == 1\"")"},
-    {"sim/scenario/vocabulary.cpp", "fixes the outcome of one random choice of a process: n1.election_timeout#2"},
+    {"sim/plan/fault_kinds.cpp", "fixes the outcome of one random choice of a process: n1.election_timeout#2"},
 }};
 
 bool is_lower(char c) { return c >= 'a' && c <= 'z'; }

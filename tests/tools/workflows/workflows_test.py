@@ -37,13 +37,14 @@ TEMPLATES = {
 }
 PROGRAMS, PROJECT, CLASSROOM = TEMPLATES
 
+RECHECK = "Check that the saved failures in regressions/ stay fixed"
 RUN = {
     "fuzz.yml": {"Trust the checkout", "Build", "Choose the seeds", "Fuzz every swarm", "Merge the shards"},
     "release.yml": {"Trust the checkout", "Build the package", "Run the installed program", "Write the checksums"},
     "stages.yml": {"Trust the checkout"},
     "test.yml": {"Trust the checkout", "Choose the base commit", "Build and run"},
     "web.yml": {"Trust the checkout", "Make the site for students"},
-    PROGRAMS: {"Fuzz"},
+    PROGRAMS: {RECHECK, "Fuzz"},
     PROJECT: set(),
     CLASSROOM: {"Grade", "Require full points"},
 }
@@ -60,7 +61,7 @@ NOT_RUN = {
     "web.yml": {"Install git": INSTALLS, "Build and test the page": IS_CI,
                 "Build the manual": "installs mkdocs; manual_site_test.py runs its script"},
     PROGRAMS: {"Install the servers and Orrery": INSTALLS},
-    PROJECT: {"Install what the build needs": INSTALLS, "Install Orrery": INSTALLS,
+    PROJECT: {"Install what the build needs": INSTALLS, "Install Orrery": INSTALLS, RECHECK: COMPILES,
               "meson setup build": COMPILES, "meson test -C build --print-errorlogs": COMPILES},
     CLASSROOM: {"Install the language and Orrery": INSTALLS},
 }

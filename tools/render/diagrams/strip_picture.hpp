@@ -99,8 +99,8 @@ class StripPicture {
   Canvas canvas_;
   Strip strip_;
   std::vector<NoteMark> reactions_;  // what the system did, for lay_out() to label above the rows
-  bool has_faults_;            // for the legend
-  std::size_t unlabeled_ = 0;  // labels that did not fit; paint_below() reports them
+  bool has_faults_;                  // for the legend
+  std::size_t unlabeled_ = 0;        // labels that did not fit; paint_below() reports them
 
  private:
   [[nodiscard]] std::vector<const ViolationMark*> violations() const;

@@ -100,7 +100,7 @@ struct TracedProcess {
   std::map<std::uint64_t, Duration> call_times{};             ///< by context; see syscall_traps.hpp
   bool is_go = false;
   bool is_build_tool = false;  ///< it sees the real times of the project's files, to know what is out of date
-  bool is_dumpable = true;  ///< as prctl() reports it
+  bool is_dumpable = true;     ///< as prctl() reports it
   bool has_parent_death_signal = false;
   bool has_changed_root = false;
   bool has_probed_output = false;  ///< see io/runtime_buffers.hpp

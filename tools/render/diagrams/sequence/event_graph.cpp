@@ -33,7 +33,7 @@ class GraphBuilder {
     std::vector<Index> writers;  // the steps that changed its state since the last sync
     std::vector<Index> synced;   // during a sync: the steps that waited for it
     bool is_syncing = false;
-    Index face = none;           // a record
+    Index face = none;  // a record
     std::uint64_t log_first = 1;
     std::uint64_t log_end = 1;
     bool was_down = false;

@@ -36,10 +36,10 @@ struct Event {
   };
 
   Kind kind = Kind::note;
-  bool is_repeat = false;  ///< no news: a repeated message or fact, a first role, or the lack of one
+  bool is_repeat = false;     ///< no news: a repeated message or fact, a first role, or the lack of one
   bool follows_sync = false;  ///< its node waited for the disk first
   Index origin = none;        ///< the record with its content
-  Index record = none;     ///< for a message, that of its arrival or loss, if there is one
+  Index record = none;        ///< for a message, that of its arrival or loss, if there is one
   Index detail = none;
   Index node = none;     ///< for a message, the sender
   Index step = none;     ///< the handler that produced it; none for faults and notes

@@ -64,7 +64,7 @@ class MetricsPicture : StripPicture {
     gather(nodes_asked_for(recording.story, options));
     if (nodes_.empty())
       throw std::invalid_argument("no node reported metrics in this run; check that the scenario has a monitor");
-    std::ranges::stable_partition(nodes_, [&](const MetricNode& node) { return was_unwell(node); });
+    std::stable_partition(nodes_.begin(), nodes_.end(), [&](const MetricNode& node) { return was_unwell(node); });
     choose_plots();
     if (plots_.empty()) return;
     std::ranges::stable_sort(nodes_, std::greater(), [&](const MetricNode& node) {
