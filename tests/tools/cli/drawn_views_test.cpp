@@ -182,6 +182,7 @@ TEST_CASE("views: a failback is labeled") { check_has(slide_text(lesson("failbac
 TEST_CASE("views: placement without a ring shows the loads, the moved keys and the violation") {
   const std::string file = lesson("modulo-join.json");
   check_has(slide_text(file, ""), {"793 of 1,000 keys moved; only 194 had to", "|194 joined|", "VIOLATED"});
+  check_has(slide_text("scenarios/hashing/ring-join-leave.json#modulo", "ring"), {"only 11 had to"});
 }
 
 TEST_CASE("views: each change of a ring gets a slide") {

@@ -81,7 +81,7 @@ class MetricsPicture : StripPicture {
     for (std::size_t i = 0; i < std::min(unwell, states_most); ++i) rows.push_back({name(nodes_[i].node) + " state"});
     if (unwell > states_most) omitted_.push_back("the states of " + counted(unwell - states_most, "node"));
     fill_slide();
-    reactions_ = reactions_in(trace_, window_, page_, {gauges().state});
+    reactions_ = reactions_in(trace_, window_, page_, {});
     lay_out(not_shown(omitted_), rows);
     paint_frame();
     for (std::size_t row = 0; row < plots_.size(); ++row) paint_plot(row, plots_[row]);

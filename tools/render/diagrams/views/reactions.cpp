@@ -46,6 +46,7 @@ std::vector<NoteMark> reactions_in(const TraceFile& trace, TimeSpan window, cons
     const auto* const fact = std::get_if<FactObserved>(&record.what);
     if (fact == nullptr || fact->label.empty() || record.time < from || record.time > window.to) continue;
     if (std::ranges::count(drawn, fact->type) > 0 || by_type[fact->type].size() > reactions_of_type_max) continue;
+    if (trace.header.gauges && fact->type == trace.header.gauges->state) continue;  // every node gets a first state
     std::string text = sequence::fact_text(trace.header, record.node.value(), *fact);
     if (text == fact->label) text = fmt::format("{}: {}", trace.header.nodes[record.node.value()].name, text);
     by_type[fact->type].push_back({record.time, text});

@@ -105,10 +105,12 @@ class RingFigure {
     if (change.before && change.after.keys_moved) {
       std::string headline = fmt::format("{} of {} keys moved", tools::grouped(*change.after.keys_moved),
                                          tools::grouped(change.after.keys_in_all()));
-      std::uint64_t gained = 0;
-      for (const auto& [node, keys] : change.after.loads)
-        gained += keys - (change.before->loads.contains(node) ? std::min(keys, change.before->loads.at(node)) : 0);
-      if (gained < *change.after.keys_moved) headline += fmt::format("; only {} had to", tools::grouped(gained));
+      std::uint64_t needed = 0;
+      for (const std::size_t node : facts_.joined) needed += change.after.loads.at(node);
+      for (const auto& [node, keys] : change.before->loads)
+        if (!change.after.loads.contains(node)) needed += keys;
+      if (needed > 0 && needed < *change.after.keys_moved)
+        headline += fmt::format("; only {} had to", tools::grouped(needed));
       headline = fit_text(headline, right - kPageMargin, 13, true);
       sheet_.canvas.text({kPageMargin, top + kViolationGap}, headline, {13, sheet_.theme.violation, true, Align::left});
       top += kTitleRow - 2 * kViolationGap;
