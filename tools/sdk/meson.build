@@ -63,8 +63,8 @@ configure_file(input: '../real/serve/orrery.service', output: 'orrery.service', 
 
 # From --help: orrery.1, a page for each command, completions.
 manual_commands = ['bench', 'catalogue', 'check', 'debug', 'describe', 'diff', 'doctor', 'draw', 'explore', 'figures', 'fmt',
-  'fuzz', 'hash', 'lab', 'list', 'live', 'maelstrom', 'merge', 'mutants', 'new', 'play', 'run', 'schema', 'serve', 'shell', 'show',
-  'shrink', 'validate', 'why']
+  'fuzz', 'hash', 'lab', 'list', 'live', 'maelstrom', 'merge', 'mutants', 'new', 'pack', 'play', 'recheck', 'run', 'schema',
+  'serve', 'shell', 'show', 'shrink', 'validate', 'why']
 manual_pages = ['orrery.1']
 foreach command : manual_commands
   manual_pages += 'orrery-' + command + '.1'
