@@ -279,6 +279,7 @@ std::vector<Figure> build_ring(const Recording& recording, const ViewOptions& op
     room = figure.room();
   }
   std::vector<Figure> figures;
+  figures.reserve(changes.size());
   for (const RingChange& change : changes) figures.push_back(RingFigure(recording, change, own, room).draw());
   return figures;
 }
