@@ -2,6 +2,7 @@
 # it in this list, and tools/dev/layout_rules.py says on which.
 subdir('history')
 subdir('world')
+subdir('property')
 subdir('language')
 subdir('plan')
 subdir('measure')

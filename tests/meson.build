@@ -24,6 +24,7 @@ subdir('sim/scenario')
 subdir('sim/trace')
 subdir('system')
 subdir('tools')
+subdir('tools/cli/testing')
 subdir('tools/search/executor')
 subdir('tools/search/campaign')
 subdir('tools/intercept/compose')
@@ -97,6 +98,8 @@ foreach version : ['9c976f2', '1209208']
   test('project of ' + version, python, args: [files('outside/kept_project_test.py'), kept_project], suite: 'unit',
     timeout: test_time, workdir: meson.current_source_dir() / kept)
 endforeach
+test('one-file programs', python, args: [files('tools/cli/testing/programs_test.py'), orrery, one_file_programs],
+  suite: 'unit', timeout: test_time)
 test('files of 1209208', python, args: [files('tools/cli/kept_files_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('files of 28a3d85', python, args: [files('tools/cli/kept_28a3d85_test.py'), orrery], suite: 'unit', timeout: test_time)
 

@@ -27,6 +27,7 @@ subdir('teach/web/core')
 subdir('dev/bench')
 subdir('cli/templates')
 subdir('cli/commands')
+subdir('cli/testing')
 subdir('check/commands')
 subdir('intercept/commands')
 subdir('real/commands')
@@ -55,6 +56,7 @@ libraries = {
   'linux': {'level': warm, 'sources': linux_sources},
   'nodes': {'level': warm, 'sources': [programs_sources, maelstrom_sources]},
   'bench': {'level': warm, 'sources': [bench_sources, bench_command_sources]},
+  'node': {'level': warm, 'sources': [node_sources, property_sources]},
   'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
     'sources': [scenario_sources, console_sources, input_sources, scaffold_sources]},
   'render': {'level': cool, 'args': traffic_args + diagrams_args,
@@ -63,6 +65,7 @@ libraries = {
   'cli': {'level': cool, 'uses': own_systems,
     'sources': [reports_sources, runs_sources, why_sources, guest_words_sources, catalog_sources, templates_sources,
       embedded_source, commands_sources]},
+  'testing': {'level': cool, 'sources': testing_sources},
   'program_tools': {'level': cool, 'sources': [program_tools_sources, compose_sources, programs_command_sources]},
   'lessons': {'level': cool, 'sources': [pages_sources, lessons_command_sources]},
   'labs': {'level': cool, 'sources': [labs_sources, labs_command_sources]},

@@ -236,12 +236,10 @@ class Check {
     for (const MessageSpec& message : system_.messages) {
       add("message", message.type);
       if (message.type != nullptr) name("message", message.type->name, messages);
-      if (message.label == nullptr) fail("a message has no label");
     }
     for (const FactSpec& fact : system_.facts) {
       add("fact", fact.type);
       if (fact.type != nullptr) name("fact", fact.type->name, facts);
-      if (fact.label == nullptr) fail("a fact has no label");
     }
     for (const Type* record : system_.records) add("record", record);
     std::set<std::string, std::less<>> handled;

@@ -45,6 +45,11 @@ class Picker {
   virtual Duration pick_duration(const Site& site, const Spread& spread) {
     return std::max(Duration(0), spread.is_fixed() ? spread.usual() : spread.at(pick(site, 0xffff'ffffU)));
   }
+  /// See Context::boot_number(). A runtime that cannot count boots chooses at random.
+  virtual std::uint32_t boot_number() {
+    static constexpr Site site("boot.number");
+    return pick(site, std::uint32_t{1} << 31U);
+  }
 };
 
 }  // namespace orrery

@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/containers.hpp"
 #include "algorithms/process/fields.hpp"
 #include "algorithms/process/sink.hpp"
 #include "algorithms/process/types.hpp"
@@ -53,6 +54,16 @@ template <class T>
 struct Holds<std::optional<T>> {
   static constexpr Holding how = Holding::perhaps;
   using Element = T;
+};
+template <detail::StandardCollection T>
+struct Holds<T> {
+  static constexpr Holding how = Holding::list;
+  using Element = typename T::value_type;
+};
+template <detail::StandardMap T>
+struct Holds<T> {
+  static constexpr Holding how = Holding::list;
+  using Element = std::pair<typename T::key_type, typename T::mapped_type>;
 };
 
 /// Thrown by decode() on bytes that no encoder wrote: too short, or an enum or type that does not exist.
@@ -137,12 +148,36 @@ template <class T>
 void encode(Sink& sink, const std::optional<T>& value);
 template <class T, std::size_t N>
 void encode(Sink& sink, const std::array<T, N>& values);
+template <detail::StandardCollection T>
+void encode(Sink& sink, const T& values) {
+  encode(sink, static_cast<std::uint64_t>(values.size()));
+  for (const auto& value : values) encode(sink, value);
+}
+template <detail::StandardTuple T>
+void encode(Sink& sink, const T& values) {
+  std::apply([&](const auto&... value) { (encode(sink, value), ...); }, values);
+}
+template <detail::StandardVariant T>
+void encode(Sink& sink, const T& value) {
+  encode(sink, static_cast<std::uint32_t>(value.index()));
+  std::visit([&](const auto& alternative) { encode(sink, alternative); }, value);
+}
+void encode(Sink&, const std::same_as<std::monostate> auto&) {}
 
 namespace detail {
+template <class T>
+consteval bool is_encodable();
+template <class T>
+inline constexpr bool has_encodable_parts = false;
+template <template <class...> class Template, class... Parts>
+inline constexpr bool has_encodable_parts<Template<Parts...>> = (is_encodable<Parts>() && ...);
+
 template <class T>
 consteval bool is_encodable() {
   if constexpr (Holds<T>::how != Holding::nothing)
     return is_encodable<typename Holds<T>::Element>();
+  else if constexpr (StandardTuple<T> || StandardVariant<T>)
+    return has_encodable_parts<T>;
   else
     return Described<T> || requires(Sink & sink, const T& value) { encode(sink, value); };
 }
@@ -206,9 +241,9 @@ struct EncodeField {
   template <class Member>
   [[gnu::always_inline]] void operator()(std::string_view, const Member& member) const {
     static_assert(Encodable<Member>,
-                  "this member of a described type has no encoding: use bool, a fixed-width integer, an enum with a "
-                  "fixed underlying type and names_of(), std::string, Duration, the types of types.hpp, a Message, a "
-                  "described struct, or a vector, optional or array of these");
+                  "this field has an unsupported type: use bool, int, a 32-bit or 64-bit integer of <cstdint>, an enum "
+                  "class, std::string, a duration, NodeId, a struct with ORRERY_DESCRIBE, or an ordered standard "
+                  "container, optional, pair, tuple or variant of these");
     if constexpr (FitsRow && detail::is_row<Member>) {
       row.put(member);
     } else if constexpr (Encodable<Member>) {
@@ -261,6 +296,12 @@ inline void decode(ByteSource& source, Duration& value) {
   decode(source, count);
   value = Duration(count);
 }
+template <std::integral Count, class Period>
+void decode(ByteSource& source, std::chrono::duration<Count, Period>& value) {
+  Duration exact{};
+  decode(source, exact);
+  value = std::chrono::duration_cast<std::chrono::duration<Count, Period>>(exact);
+}
 template <class Clock>
 void decode(ByteSource& source, std::chrono::time_point<Clock, Duration>& value) {
   Duration since{};
@@ -293,14 +334,23 @@ template <class T, std::size_t N>
 void decode(ByteSource& source, std::array<T, N>& values);
 template <Described T>
 void decode(ByteSource& source, T& value) {
-  for_each_field(value, [&](std::string_view, auto& member) { decode(source, member); });
+  for_each_field(value, [&]<class Member>(std::string_view, Member& member) {
+    if constexpr (Encodable<Member>)
+      decode(source, member);
+    else  // encode() reports this at compile time
+      throw DecodeError("a field has an unsupported type");
+  });
 }
 template <class T>
 void decode(ByteSource& source, std::vector<T>& values) {
   values.clear();
   const std::uint64_t count = decode_count(source);
   values.reserve(count);
-  for (std::uint64_t i = 0; i < count; ++i) decode(source, values.emplace_back());
+  for (std::uint64_t i = 0; i < count; ++i) {
+    T value{};
+    decode(source, value);
+    values.push_back(std::move(value));
+  }
 }
 template <class T>
 void decode(ByteSource& source, std::optional<T>& value) {
@@ -313,5 +363,36 @@ template <class T, std::size_t N>
 void decode(ByteSource& source, std::array<T, N>& values) {
   for (auto& value : values) decode(source, value);
 }
+template <detail::StandardCollection T>
+void decode(ByteSource& source, T& values) {
+  values.clear();
+  for (std::uint64_t left = decode_count(source); left > 0; --left) {
+    typename Holds<T>::Element value{};
+    decode(source, value);
+    values.insert(values.end(), std::move(value));
+  }
+}
+template <detail::StandardTuple T>
+void decode(ByteSource& source, T& values) {
+  std::apply([&](auto&... value) { (decode(source, value), ...); }, values);
+}
+namespace detail {
+template <std::size_t Candidate = 0, class Variant>
+void decode_alternative(ByteSource& source, Variant& value, std::uint32_t index) {
+  if constexpr (Candidate == std::variant_size_v<Variant>)
+    throw DecodeError("a variant has no such alternative");
+  else if (index == Candidate)
+    decode(source, value.template emplace<Candidate>());
+  else
+    decode_alternative<Candidate + 1>(source, value, index);
+}
+}  // namespace detail
+template <detail::StandardVariant T>
+void decode(ByteSource& source, T& value) {
+  std::uint32_t index = 0;
+  decode(source, index);
+  detail::decode_alternative(source, value, index);
+}
+void decode(ByteSource&, std::same_as<std::monostate> auto&) {}
 
 }  // namespace orrery

@@ -36,12 +36,18 @@ class Context {
   [[nodiscard]] Duration pick(const Site& site, DurationRange range) { return picker_.pick_duration(site, range); }
   /// A duration of `spread`.
   [[nodiscard]] Duration pick(const Site& site, const Spread& spread) { return picker_.pick_duration(site, spread); }
+  /// A number below 2^31 that differs from those of the node's other boots. Call it once in a boot.
+  [[nodiscard]] std::uint32_t boot_number() { return picker_.boot_number(); }
 
   /// Appends to the journal; durable when on_durable says so for the Lsn returned, or later.
   Lsn append(Message record) {
     ++appended_;
     effects_.emplace_back(Append{std::move(record), appended_});
     return appended_;
+  }
+  template <Described Record>
+  Lsn append(Record record) {
+    return append(Message::of(std::move(record)));
   }
   /// Asks the disk to make all that was appended durable. Several may be in flight; no answer comes for what was
   /// already durable or asked for.
@@ -50,6 +56,14 @@ class Context {
   [[gnu::always_inline]] void send(NodeId to, Message message) { send_after(to, std::move(message), appended_); }
   /// Sends at once: promises nothing that is not yet on disk.
   [[gnu::always_inline]] void send_now(NodeId to, Message message) { send_after(to, std::move(message), Lsn{}); }
+  template <Described M>
+  void send(NodeId to, M message) {
+    send(to, Message::of(std::move(message)));
+  }
+  template <Described M>
+  void send_now(NodeId to, M message) {
+    send_now(to, Message::of(std::move(message)));
+  }
   /// Sends once the record at `after` is durable, and all before it: later ones are not waited for.
   void send_after(NodeId to, Message message, Lsn after) { effects_.emplace_back(Send{to, std::move(message), after}); }
   void set_timer(TimerId timer, Duration after) {

@@ -18,6 +18,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdlib>
+#include <initializer_list>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -70,21 +71,29 @@ constexpr auto all_fields(Fields... fields) {
 }
 
 namespace detail {
-/// The member names of a type, each with two letters behind it: a zero, and a blank or the end.
+/// The member names of a type, with zeros in the place of commas and blanks.
 template <class Owner>
 inline constexpr auto member_letters = [] {
-  std::array<char, Owner::member_names.size() + 2> letters{};
-  std::replace_copy(Owner::member_names.begin(), Owner::member_names.end(), letters.begin(), ',', '\0');
+  std::array<char, Owner::member_names.size() + 1> letters{};
+  std::size_t at = 0;
+  for (const char letter : Owner::member_names) letters[at++] = letter == ',' || letter == ' ' ? '\0' : letter;
   return letters;
 }();
 template <std::size_t Count>
 consteval std::array<std::string_view, Count> split_names(const char* letters) {
   std::array<std::string_view, Count> names{};
   for (std::string_view& name : names) {
+    while (*letters == '\0') ++letters;
     name = letters;
-    letters += name.size() + 2;  // the preprocessor leaves a blank behind each comma
+    letters += name.size();
   }
   return names;
+}
+constexpr bool are_distinct(std::initializer_list<std::string_view> names) {
+  for (const std::string_view* name = names.begin(); name != names.end(); ++name)
+    for (const std::string_view* earlier = names.begin(); earlier != name; ++earlier)
+      if (name->size() == earlier->size() && *name == *earlier) return false;
+  return true;
 }
 template <class... Members>
 struct MemberTypes {
@@ -134,10 +143,22 @@ inline constexpr bool has_members = takes<T>(std::make_index_sequence<Count>()) 
                                     !takes<T>(std::make_index_sequence<Count + 1>());
 template <class T>
 inline constexpr auto declared = T::fields();
+enum class Listing : unsigned char { complete, repeats, omits };
 template <class T>
-inline constexpr bool is_complete = declared<T>.all([](const auto&... each) {
-  return has_members<T, sizeof...(each)>;
+inline constexpr Listing listing = declared<T>.all([](const auto&... each) {
+  if (!are_distinct({each.name...})) return Listing::repeats;
+  return has_members<T, sizeof...(each)> ? Listing::complete : Listing::omits;
 });
+/// A class, so that the compiler reports each mistake once.
+template <class T>
+struct CheckedFields {
+  static_assert(std::is_aggregate_v<T>,
+                "a type with ORRERY_DESCRIBE must be a plain struct, without constructors or private members");
+  static_assert(listing<T> != Listing::repeats, "ORRERY_DESCRIBE lists a member of this type twice");
+  static_assert(listing<T> != Listing::omits || !std::is_aggregate_v<T>,
+                "ORRERY_DESCRIBE must list every member of this type");
+  using Type = T;
+};
 }  // namespace detail
 
 /// A type with a declaration of all its fields and a stable name.
@@ -150,9 +171,7 @@ concept Described = std::is_class_v<T> && requires {
 /// Calls `visit(name, value)` for each field of `object`, in the order of their declaration.
 template <Described T, class Visit>
 [[gnu::always_inline]] constexpr void for_each_field(T& object, const Visit& visit) {
-  using Plain = std::remove_const_t<T>;
-  static_assert(std::is_aggregate_v<Plain>, "a described type must be an aggregate");
-  static_assert(detail::is_complete<Plain>, "fields() must list every member");
+  using Plain = typename detail::CheckedFields<std::remove_const_t<T>>::Type;
   detail::declared<Plain>.each(object, visit);
 }
 

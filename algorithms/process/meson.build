@@ -4,6 +4,7 @@ process_sources = files(
   'digest.cpp',
   'math.cpp',
   'message.cpp',
+  'process.cpp',
   'quantiles.cpp',
   'showing.cpp',
   'spread.cpp',

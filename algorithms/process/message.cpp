@@ -1,10 +1,18 @@
 // Messages: hash, bytes and printing by way of the erased type.
 #include "algorithms/process/message.hpp"
 
+#include <array>
+
 namespace orrery {
+namespace {
+
+/// In the place of a type's ID: a call ID follows, and then the message.
+constexpr std::uint64_t call_marker = 1;
+
+}  // namespace
 
 std::uint64_t Message::compute_hash() const {
-  DigestSink sink({type().id, 0});
+  DigestSink sink({type().id, call_id()});
   type().encode(value(), sink);
   const std::uint64_t hash = sink.hash();
   return hash == 0 ? 1 : hash;  // 0 means: not computed yet
@@ -13,7 +21,7 @@ std::uint64_t Message::compute_hash() const {
 bool Message::operator==(const Message& other) const {
   if (body_ == other.body_) return true;
   if (empty() || other.empty() || &type() != &other.type()) return false;
-  return type().equal(value(), other.value());
+  return call_id() == other.call_id() && type().equal(value(), other.value());
 }
 
 void visit(Visitor& visitor, const Message& message) {
@@ -21,6 +29,24 @@ void visit(Visitor& visitor, const Message& message) {
     visitor.nothing();
   else
     message.type().visit(message.value(), visitor);
+}
+
+std::string default_label(const Message& message, std::span<const std::string> node_names) {
+  const Shape& shape = message.type().shape();
+  std::array<const void*, detail::most_fields> values{};
+  shape.locate(message.value(), values.data());
+  std::string label(shape.type_name);
+  for (std::size_t i = 0; i < shape.fields.size(); ++i) {
+    TextPrinter printer(node_names);
+    shape.fields[i].shape().visit(values[i], printer);
+    label.append(" ").append(shape.fields[i].name).append("=").append(printer.str());
+  }
+  return label;
+}
+
+void encode_call_id(Sink& sink, std::uint64_t call_id) {
+  sink.write(call_marker);
+  sink.write(call_id);
 }
 
 void ByteSink::write(const Message& message) { encode_whole(*this, message); }
@@ -36,7 +62,15 @@ void decode(ByteSource& source, Message& message) {
   ENSURE(typed != nullptr);
   std::uint64_t id = 0;
   decode(source, id);
-  message = id == 0 ? Message() : typed->find(id).decode(source);
+  if (id != call_marker) {
+    message = id == 0 ? Message() : typed->find(id).decode(source);
+    return;
+  }
+  std::uint64_t call_id = 0;
+  decode(source, call_id);
+  decode(source, id);
+  message = typed->find(id).decode(source);
+  message.body_->call_id = call_id;
 }
 
 }  // namespace orrery

@@ -5,6 +5,7 @@
 #include <concepts>
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -52,6 +53,13 @@ class Message {
 
   template <Described T>
   [[nodiscard]] static Message of(T value);
+  /// A request or a reply. `call_id` pairs them, and travels with the message without being one of its fields.
+  template <Described T>
+  [[nodiscard]] static Message of_call(T value, std::uint64_t call_id) {
+    Message message = of(std::move(value));
+    message.body_->call_id = call_id;
+    return message;
+  }
   /// For Type::drop.
   template <Described T>
   static void drop(void* body);
@@ -64,6 +72,8 @@ class Message {
   [[nodiscard]] const T* as() const;
   /// REQUIRES: !empty(). The value's address, for the functions of type().
   [[nodiscard]] const void* value() const { return body_ + 1; }
+  /// 0 unless the message was made by of_call(). REQUIRES: !empty().
+  [[nodiscard]] std::uint64_t call_id() const { return body_->call_id; }
   /// A hash of type and content, 0 for nothing; computed once for all copies.
   [[nodiscard]] std::uint64_t hash() const {
     if (body_ == nullptr) return 0;
@@ -73,11 +83,14 @@ class Message {
   bool operator==(const Message& other) const;
 
  private:
+  friend void decode(ByteSource& source, Message& message);
+
   // The value follows at once: there are many messages, and most are small.
   struct Body {
     const Type* type;
     std::uint64_t references = 1;
     std::uint64_t hash = 0;
+    std::uint64_t call_id = 0;
   };
   template <Described T>
   struct BodyOf;
@@ -92,12 +105,18 @@ template <Described T>
 [[nodiscard]] constexpr const Type& type_of();
 
 void visit(Visitor& visitor, const Message& message);
+/// The type and the fields in a few words, for a diagram: `Vote tx=1 yes=true`. `node_names` is indexed by NodeId.
+[[nodiscard]] std::string default_label(const Message& message, std::span<const std::string> node_names);
 
 inline void encode(Sink& sink, const Message& message) { sink.write(message); }
+/// Writes the prefix of a message that has a call ID.
+void encode_call_id(Sink& sink, std::uint64_t call_id);
 /// Its type and content, whatever the sink: for a digest cheaper than its hash, if nobody else asks for that.
 inline void encode_whole(Sink& sink, const Message& message) {
-  sink.write(message.empty() ? std::uint64_t{0} : message.type().id);
-  if (!message.empty()) message.type().encode(message.value(), sink);
+  if (message.empty()) return sink.write(std::uint64_t{0});
+  if (message.call_id() != 0) encode_call_id(sink, message.call_id());
+  sink.write(message.type().id);
+  message.type().encode(message.value(), sink);
 }
 
 /// A source that also knows which types a message in it may have. Reading a message of another type is a DecodeError.

@@ -82,18 +82,42 @@ inline void Process::on_operation(Context&, const Operation&) {
   ENSURE(takes_operations);
 }
 
-/// What Process asks for, from two declarations: `Self` has a described member `state`, a `face()` and, for every type
+namespace detail {
+/// The observable state of a process that shows none.
+struct NoState {
+  ORRERY_DESCRIBE(NoState);
+};
+
+/// Throws NodeFailure.
+[[noreturn]] void no_handler_for(std::string_view what);
+
+/// Without a face(), a process shows its whole state if that is small and flat, and otherwise nothing.
+template <class P>
+[[gnu::always_inline]] inline auto face_of(const P& process) {
+  if constexpr (requires { process.face(); })
+    return process.face();
+  else if constexpr (FaceType<decltype(P::state)>)
+    return process.state;
+  else
+    return NoState{};
+}
+}  // namespace detail
+
+/// What Process asks for, from two declarations: `Self` has a described member `state` and, for every type
 /// M of the protocols `Wires` (each a std::variant), a handler `on(Context&, NodeId from, const M&)`. A forgotten
-/// handler does not compile. A message of any other type breaks an assumption: it was sent to the wrong node.
+/// handler does not compile. A message of any other type fails the run. `face()` and the other handlers are optional.
 template <class Self, class... Wires>
 class ProcessOf : public Process {
  public:
   void on_message(Context& context, NodeId from, const Message& message) final {
     const bool taken = (dispatch(static_cast<Wires*>(nullptr), context, from, message) || ...);
-    ENSURE(taken);
+    if (!taken) detail::no_handler_for(message.type().name);
   }
+  void on_start(Context&, const Durable&) override {}
+  void on_timer(Context&, TimerId) override { detail::no_handler_for("its timer"); }
+  void on_durable(Context&, Lsn) override {}
   bool show(FaceBox& face) const final {
-    return face.update([this] { return self().face(); });
+    return face.update([this] { return detail::face_of(self()); });
   }
   [[nodiscard]] std::unique_ptr<Process> clone() const final { return std::make_unique<Self>(self()); }
   bool digest(DigestSink& sink) const final {
@@ -127,7 +151,9 @@ class ProcessOf : public Process {
   bool handle(Context& context, NodeId from, const Message& message) {
     const M* body = message.as<M>();
     if (body == nullptr) return false;
-    static_cast<Self&>(*this).on(context, from, *body);
+    constexpr bool has_handler = requires(Self & process) { process.on(context, from, *body); };
+    static_assert(has_handler, "this process lists a message type M, but has no on(Context&, NodeId, const M&)");
+    if constexpr (has_handler) static_cast<Self&>(*this).on(context, from, *body);
     return true;
   }
 };

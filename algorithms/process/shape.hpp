@@ -97,7 +97,7 @@ constexpr Shape make_shape() {
   } else if constexpr (NamedEnum<T>) {
     shape.kind = Kind::word;
     shape.words = names_of(T{});
-  } else if constexpr (std::same_as<T, Duration> || is_time_point<T>) {
+  } else if constexpr (is_instance<T, std::chrono::duration> || is_time_point<T>) {
     shape.kind = Kind::duration;
   } else if constexpr (std::same_as<T, NodeId>) {
     shape.kind = Kind::node;

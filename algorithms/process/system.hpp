@@ -41,7 +41,7 @@ struct ProcessSpec {
 /// Of a ProcessOf: nothing is declared twice.
 template <class P>
 [[nodiscard]] ProcessSpec process_spec() {
-  return {&shape_of<std::remove_cvref_t<decltype(std::declval<const P&>().face())>>(), &shape_of<decltype(P::state)>(),
+  return {&shape_of<decltype(detail::face_of(std::declval<const P&>()))>(), &shape_of<decltype(P::state)>(),
           P::handled()};
 }
 
@@ -68,15 +68,15 @@ struct RoleSpec {
 /// A type of message between nodes. Types of one family (a request and its reply) share a colour.
 struct MessageSpec {
   const Type* type;
-  std::uint32_t family;
-  bool reply;
-  std::string (*label)(const Message& message);  ///< a few words for a diagram
+  std::uint32_t family = 0;
+  bool reply = false;
+  std::string (*label)(const Message& message) = nullptr;  ///< a few words for a diagram; null: its fields
   std::string about{};                           ///< who tells whom what; empty: it is a request or a reply
 };
 struct FactSpec {
   const Type* type;
   std::string about;
-  std::string (*label)(const Message& fact);  ///< for a diagram; empty: not worth drawing
+  std::string (*label)(const Message& fact) = nullptr;  ///< for a diagram; empty: not drawn; null: its fields
 };
 /// What it took others to find a mistake, as they published it.
 struct PublishedEffort {
@@ -197,6 +197,7 @@ struct SystemSetup {
   std::uint32_t pct_depth = 0;              ///< above 0: the run is one of pct, and so is any order within a node
   std::array<std::uint64_t, mutants_max / 64 - 1> further_mutants{};  ///< as `mutants`, from mutant 64 on
   std::vector<MachineFault> machine_faults{};  ///< those that the scenario may inject, so that a system can prepare
+  bool may_fork = true;                        ///< false: the run does not depend on copying its processes
 
   /// Mutants 64 * `word` to 64 * `word` + 63, a bit each. REQUIRES: word < mutants_max / 64.
   [[nodiscard]] std::uint64_t mutant_bits(std::size_t word) const {
@@ -265,6 +266,8 @@ struct Parts {
   /// Identifies the flow of a message that is being sent, such as one direction of a connection. If this is set, random
   /// choices are addressed by their ordinal instead of their time, so a small shift in time redraws none of them.
   std::function<std::uint64_t(NodeId from, NodeId to, const Message& message)> flow_of{};
+  /// The nodes that the model checker must not crash.
+  std::vector<NodeId> reliable{};
 };
 
 struct Exploring;
@@ -312,6 +315,8 @@ struct System {
   /// Fetches and unpacks the container images of this setup, and returns the digest of each by its name. Called before
   /// runs start, so that parallel seeds do not repeat the work. Null: it has no images.
   Texts (*load_images)(const SystemSetup& setup) = nullptr;
+  /// If not empty, the servers are not interchangeable: every run has exactly these.
+  std::vector<std::string> server_names{};
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

@@ -121,6 +121,8 @@ void TextPrinter::node(NodeId value) {
   separate();
   if (value == no_node)
     out_ += "none";
+  else if (value.value < node_names_.size())
+    out_ += node_names_[value.value];
   else
     fmt::format_to(std::back_inserter(out_), "#{}", value.value);
 }

@@ -106,10 +106,35 @@ template <class T>
 void visit(Visitor& visitor, const Cow<T>& value) {
   visit(visitor, *value);
 }
+template <detail::StandardCollection T>
+void visit(Visitor& visitor, const T& values) {
+  visitor.begin_list(values.size());
+  for (const auto& value : values) visit(visitor, value);
+  visitor.end_list();
+}
+template <detail::StandardTuple T>
+void visit(Visitor& visitor, const T& values) {
+  visitor.begin_list(std::tuple_size_v<T>);
+  std::apply([&](const auto&... value) { (visit(visitor, value), ...); }, values);
+  visitor.end_list();
+}
+/// A variant is the pair of its index and its value, because two alternatives may look the same.
+template <detail::StandardVariant T>
+void visit(Visitor& visitor, const T& value) {
+  visitor.begin_list(2);
+  visitor.number(value.index());
+  std::visit([&](const auto& alternative) { visit(visitor, alternative); }, value);
+  visitor.end_list();
+}
+void visit(Visitor& visitor, const std::same_as<std::monostate> auto&) { visitor.nothing(); }
 
 /// Writes a value as text on one line, `AppendEntries{term: 2, prev_index: 7, entries: [..]}`.
 class TextPrinter final : public Visitor {
  public:
+  TextPrinter() = default;
+  /// Prints nodes by name. `node_names` is indexed by NodeId, and must outlive the printer.
+  explicit TextPrinter(std::span<const std::string> node_names) : node_names_(node_names) {}
+
   void begin_object(std::string_view type_name) override;
   void key(std::string_view name) override;
   void end_object() override;
@@ -128,6 +153,7 @@ class TextPrinter final : public Visitor {
 
  private:
   void separate();
+  std::span<const std::string> node_names_;
   std::string out_;
   bool first_ = true;
 };

@@ -64,8 +64,7 @@ Expander::Expander(sim::World root, Budget budget, const Likeness& likeness, std
                                               [&](Cost cost) { return budget_.most.of(cost) > 0; });
   for (NodeId node{0}; node.value < root_->node_count(); ++node.value) {
     highest_rank_ = std::max(highest_rank_, situations_->local(0, node).rank + budget_.terms);
-    const sim::NodeSetup& who = root_->setup().nodes[node.value];
-    if (has_faults && (who.server || !who.group.empty())) crashable_.push_back(node);
+    if (has_faults && can_fail(root_->setup(), node)) crashable_.push_back(node);
   }
   root_digest_ = situations_->digest(0, levels_.front().state.letters);
 }
@@ -74,6 +73,7 @@ void Expander::begin_anew() {
   situations_.emplace(*root_, budget_, likeness_);
   mover_.emplace(*situations_, budget_, likeness_, *picks_);
   known_ = {};
+  local_moves_.emplace(*situations_, *root_, likeness_);
   ranks_after_timer_ = {};
   picks_made_.assign(1, {});
   picks_by_hash_ = {};
@@ -85,7 +85,8 @@ void Expander::begin_anew() {
 }
 
 Expansion Expander::expand(const Paths& paths) {
-  if (situations_->bytes() + known_.bytes() + picks_made_.size() * 2 * sizeof(State) > memory_) begin_anew();
+  if (situations_->bytes() + known_.bytes() + local_moves_->bytes() + picks_made_.size() * 2 * sizeof(State) > memory_)
+    begin_anew();
   Expansion expansion;
   events_ = 0;
   std::uint32_t path = 0;
@@ -220,8 +221,12 @@ std::span<const Outcome> Expander::outcomes_of(std::uint32_t move) {
   }
   const std::span<const Outcome> known = known_.find(situation, KnownMoves::key_of(level.moves[move]));
   if (!known.empty()) return known;
+  if (const std::optional<Outcome> predicted = local_moves_->predict(situation, level.moves[move])) {
+    tried_.assign(1, *predicted);
+    return tried_;
+  }
   if (exchange_ == nullptr || !adopt_tried(level.moves[move])) try_out(move);
-  cache_tried(level.moves[move]);
+  if (!local_moves_->learn(situation, level.moves[move], tried_)) cache_tried(level.moves[move]);
   return tried_;
 }
 

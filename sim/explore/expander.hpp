@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/explore/known_moves.hpp"
+#include "sim/explore/local_moves.hpp"
 #include "sim/explore/move_exchange.hpp"
 #include "sim/explore/mover.hpp"
 #include "sim/explore/paths.hpp"
@@ -118,6 +119,7 @@ class Expander {
   std::optional<Situations> situations_;
   std::optional<Mover> mover_;
   KnownMoves known_;
+  std::optional<LocalMoves> local_moves_;
   std::vector<PicksMade> picks_made_;  // entry 0 stands for no random choices
   NumberTable picks_by_hash_;
   NumberTable ranks_after_timer_;  // by node state and timer: how far the node's term rises

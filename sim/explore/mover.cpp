@@ -39,6 +39,11 @@ bool is_on_connection(const World& world, const PendingEvent& event) {
 
 }  // namespace
 
+bool can_fail(const sim::WorldSetup& setup, NodeId node) {
+  const sim::NodeSetup& who = setup.nodes[node.value];
+  return (who.server || !who.group.empty()) && std::ranges::count(setup.parts.reliable, node) == 0;
+}
+
 void Mover::take(World& world, const Move& move, std::vector<Act>* acts) const {
   const std::size_t first = acts == nullptr ? 0 : acts->size();
   const auto tell_picks = [&] {

@@ -42,4 +42,7 @@ class Mover {
   const BranchingPicks& picks_;
 };
 
+/// Whether the search injects faults into this node. Clients get none.
+[[nodiscard]] bool can_fail(const sim::WorldSetup& setup, NodeId node);
+
 }  // namespace orrery::explore

@@ -200,6 +200,13 @@ std::uint32_t Situations::new_local(const sim::World& world, NodeId id, ConstLan
   return local;
 }
 
+std::uint64_t Situations::hash_without_others(SituationId id, NodeId node) const {
+  std::uint64_t rest = hash(id);
+  for (NodeId other{0}; other.value < nodes_; ++other.value)
+    if (other != node) rest -= lanes_in(local_lanes_, local_id(id, other)).front();
+  return rest;
+}
+
 /// Fills `locals_now_` and `trails_now_`.
 void Situations::recall(SituationId id) {
   const auto first = static_cast<std::ptrdiff_t>(std::size_t{id} * nodes_);

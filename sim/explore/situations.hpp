@@ -57,6 +57,10 @@ class Situations {
 
   // Numbers differ between two instances with the same arguments, but hashes do not.
   [[nodiscard]] std::uint64_t hash(SituationId id) const { return lanes_in(situation_lanes_, id).front(); }
+  /// The hash without the terms of all nodes but this one.
+  [[nodiscard]] std::uint64_t hash_without_others(SituationId id, NodeId node) const;
+  /// NumberTable::absent if there is no such situation yet.
+  [[nodiscard]] SituationId with_hash(std::uint64_t hash) const { return situations_by_lane_.find(hash); }
   [[nodiscard]] std::uint64_t letter_hash(LetterId id) const { return lanes_in(letter_lanes_, id).front(); }
   /// NumberTable::absent if there is no such letter yet.
   [[nodiscard]] LetterId letter_with_hash(std::uint64_t hash) const { return letters_by_lane_.find(hash); }

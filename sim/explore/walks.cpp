@@ -147,8 +147,7 @@ void Walker::list_offers(const Place& place) {
       offer(place, {Move::Kind::fire, timer.node, static_cast<std::uint32_t>(timer.argument)}, timer);
   offer_asks(place);
   for (NodeId node{0}; node.value < world.node_count(); ++node.value) {
-    const sim::NodeSetup& who = world.setup().nodes[node.value];
-    if (!who.server && who.group.empty()) continue;
+    if (!can_fail(world.setup(), node)) continue;
     offer(place, {world.up(node) ? Move::Kind::crash : Move::Kind::restart, node});
     offer(place, {Move::Kind::wipe, node});
   }
@@ -181,7 +180,7 @@ void Walker::offer_asks(const Place& place) {
 }
 
 void Walker::offer(const Place& place, Move move, const sim::PendingEvent& event) {
-  const std::optional<Cost> cost = cost_of(move.kind, true);
+  const std::optional<Cost> cost = cost_of(move.kind, !root_.setup().system->rank_field.empty());
   if (cost && place.used.of(*cost) == budget_.most.of(*cost)) return;
   const std::uint64_t whom = std::uint64_t{move.node.value} << 4U | static_cast<std::uint64_t>(move.kind);
   const std::uint64_t what = move.is_about_message() ? event.from.value : std::uint64_t{move.what} << 32U | move.which;

@@ -78,6 +78,8 @@ struct Plan : WorldSetup {
   std::vector<Question> questions;
   std::vector<std::string> mutants;
   Expectation expect;
+  /// Set by scenario::load() if the plan holds values that `seed` picked. run() then refuses any other seed.
+  bool is_for_one_seed = false;
 };
 
 /// The names of the statistics that somebody wants to know: expected ones, and those of the picture.

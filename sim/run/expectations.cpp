@@ -11,6 +11,7 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/syscall_trigger.hpp"
 #include "sim/run/expected_statistics.hpp"
+#include "sim/world/event_text.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -28,7 +29,7 @@ std::string how_to_judge_alone(const Plan& plan, const Violation& first) {
   const bool is_written = std::any_of(plan.written_claims.begin(), plan.written_claims.end(),
                                       [&](const WrittenClaim& claim) { return claim.id == wanted; });
   const std::string how =
-      is_written || wanted.starts_with(ensure_words)
+      is_written || is_handler_failure(wanted)
           ? fmt::format("remove {} from \"check\" to let the run continue to the expected violation", first.claim)
           : fmt::format("\"check\": [\"{0}\"] checks only {0}", wanted);
   return "a run ends at its first violation, whether or not that is the expected one: " + how;
@@ -49,8 +50,7 @@ ExpectationReport judge_outcome(const Plan& plan, const RunResult& result) {
     case Expectation::Kind::violates:
       report.expected = "violates " + fmt::format("{}", fmt::join(expect.violates, " or "));
       report.ok = std::any_of(expect.violates.begin(), expect.violates.end(), [&](const std::string& name) {
-        if (result.outcome == RunOutcome::crash)
-          return name.starts_with(ensure_words) && result.failure.starts_with(name);
+        if (result.outcome == RunOutcome::crash) return is_handler_failure(name) && result.failure.starts_with(name);
         return result.violation && result.violation->claim == name;
       });
       if (!report.ok && result.outcome == RunOutcome::violation)

@@ -2,6 +2,7 @@
 #include "sim/run/run.hpp"
 
 #include <algorithm>
+#include <stdexcept>
 
 #include <fmt/format.h>
 
@@ -17,10 +18,11 @@ namespace orrery::sim {
 namespace {
 
 std::shared_ptr<const WorldSetup> setup_of(const Plan& plan, std::uint64_t seed,
-                                           std::shared_ptr<const ChoiceSource> choices,
+                                           std::shared_ptr<const ChoiceSource> choices, bool may_fork = true,
                                            const Scheduler* scheduler = nullptr) {
   auto setup = std::make_shared<WorldSetup>(plan);
   setup->system_setup.pct_depth = scheduler == nullptr ? 0 : scheduler->pct_depth();
+  setup->system_setup.may_fork = may_fork;
   setup->parts = plan.system->bind(setup->system_setup);
   if (choices == nullptr) {
     if (plan.quiet)
@@ -67,13 +69,18 @@ World make_world(const Plan& plan, std::uint64_t seed, std::shared_ptr<const Cho
 }
 
 RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const RunLimits& limits, const Drive& drive) {
+  if (plan.is_for_one_seed && seed != plan.seed)
+    throw std::invalid_argument(
+        fmt::format("{}: this plan holds the values that seed {} picked; for seed {}, use scenario::load_scenarios() "
+                    "and scenario::plan_of()",
+                    plan.file, plan.seed, seed));
   RunResult result;
   result.seed = seed;
   result.outcome = RunOutcome::pass;
   const std::shared_ptr<const Plan> shared(std::shared_ptr<const Plan>(), &plan);  // it outlives the world
   std::optional<World> made;
   try {
-    made.emplace(setup_of(plan, seed, drive.choices, drive.scheduler),
+    made.emplace(setup_of(plan, seed, drive.choices, false, drive.scheduler),
                  std::make_unique<PlanDirector>(shared, drive.scheduler == nullptr), observer);
     World& world = *made;
     RunDriver driver(shared, drive.scheduler);

@@ -97,6 +97,7 @@ class Cast {
   void servers() {
     const JsonValue* system = given(binding_.root, "system");
     const JsonValue* nodes = system->is(Kind::object) ? given(*system, "nodes") : nullptr;
+    if (!binding_.system.server_names.empty()) return fixed_servers(*system, nodes);
     const JsonValue* images = system->is(Kind::object) && runs_commands() ? given(*system, "images") : nullptr;
     const bool has_commands = nodes != nullptr && nodes->is(Kind::object) && runs_commands();
     if (has_commands || (nodes == nullptr && images != nullptr && images->is(Kind::object)))
@@ -106,6 +107,16 @@ class Cast {
     // A wrong number is one error, and not one more for each place that names a node.
     if (nodes->is(Kind::array)) return numbered_servers(*nodes, kStandIns);
     numbered_servers(*nodes, count_of_nodes(*nodes, 1, kMostNodes).value_or(kStandIns));
+  }
+
+  void fixed_servers(const JsonValue& system, const JsonValue* nodes) {
+    const std::vector<std::string>& names = binding_.system.server_names;
+    if (nodes != nullptr && !std::ranges::equal(nodes->items, names, {}, &JsonValue::text) &&
+        nodes->as_integer() != std::ssize(names))
+      read_.fail(*nodes,
+                 fmt::format("the code of {} defines its nodes; expected no \"nodes\" here", binding_.system.name));
+    for (const std::string& name : names)
+      if (add_name(system, Names::Kind::node, name)) add_node(name, true);
   }
 
   [[nodiscard]] bool runs_commands() const {

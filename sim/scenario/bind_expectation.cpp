@@ -13,6 +13,7 @@
 #include "sim/run/expectations.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/merge.hpp"
+#include "sim/world/event_text.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -119,7 +120,7 @@ class ExpectationBinder {
     if (const JsonValue* violates = given(value, "violates"); violates != nullptr && into_.violates.empty()) {
       into_.kind = sim::Expectation::Kind::violates;
       each_name(*violates, [&](const JsonValue& claim) {
-        if (claim.text.starts_with(sim::ensure_words)) return into_.violates.push_back(claim.text);
+        if (sim::is_handler_failure(claim.text)) return into_.violates.push_back(claim.text);
         const auto kind = judged_kind(claim);
         if (kind == ClaimKind::sometimes)
           read_.fail(claim, fmt::format("\"{}\" is a reachability property: it is either reached or not, and cannot be "

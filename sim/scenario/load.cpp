@@ -164,8 +164,10 @@ JsonValue resolved(const Scenario& scenario) {
 std::vector<sim::Plan> load(const std::string& file, std::string_view text, std::span<const System* const> systems,
                             const ReadFile& read_file, const LoadOptions& options) {
   std::vector<sim::Plan> plans;
-  for (Scenario& scenario : load_scenarios(file, text, systems, read_file, options))
+  for (Scenario& scenario : load_scenarios(file, text, systems, read_file, options)) {
+    scenario.plan.is_for_one_seed = scenario.varies && !scenario.plan.quiet;
     plans.push_back(std::move(scenario.plan));
+  }
   return plans;
 }
 

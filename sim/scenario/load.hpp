@@ -42,7 +42,7 @@ struct Scenario {
 /// gives the run of that seed.
 [[nodiscard]] JsonValue resolved(const Scenario& scenario);
 
-/// The plans of the first seed of each.
+/// The plans of the first seed of each. To run other seeds of a scenario with a `pick`, use plan_of().
 [[nodiscard]] std::vector<sim::Plan> load(const std::string& file, std::string_view text,
                                           std::span<const System* const> systems, const ReadFile& read_file = {},
                                           const LoadOptions& options = {});

@@ -52,32 +52,24 @@ bool is_possible(const World& world, ReplayStep::Kind kind, std::span<const Pend
 }  // namespace
 
 StepReplayer::StepReplayer(const System& system) : system_(&system) {
-  patterns_.push_back({"", ~std::uint64_t{0}});
-  const auto& messages = system.messages;
-  for (std::size_t i = 0; i < messages.size(); ++i)
-    patterns_.push_back({std::string(messages[i].type->name), std::uint64_t{1} << i});
-  for (const MessageSpec& first : messages) {
-    MessageKind pattern{std::string(first.type->name) + "*", 0};
-    std::uint32_t count = 0;
-    for (std::size_t i = 0; i < messages.size(); ++i) {
-      if (!messages[i].type->name.starts_with(first.type->name)) continue;
-      pattern.types |= std::uint64_t{1} << i;
-      ++count;
-    }
-    if (count > 1) patterns_.push_back(std::move(pattern));
+  patterns_.emplace_back();
+  for (const MessageSpec& each : system.messages) patterns_.push_back({std::string(each.type->name), {each.type->id}});
+  for (const MessageSpec& first : system.messages) {
+    MessageKind pattern{std::string(first.type->name) + "*"};
+    for (const MessageSpec& each : system.messages)
+      if (each.type->name.starts_with(first.type->name)) pattern.types.push_back(each.type->id);
+    if (pattern.types.size() > 1) patterns_.push_back(std::move(pattern));
   }
 }
 
 std::uint32_t StepReplayer::pattern_of(const Type& type) const {
   for (std::size_t i = 0; i < system_->messages.size(); ++i)
-    if (system_->messages[i].type == &type) return static_cast<std::uint32_t>(i + 1);
+    if (system_->messages[i].type->id == type.id) return static_cast<std::uint32_t>(i + 1);
   return 0;
 }
 
 bool StepReplayer::matches(std::uint32_t pattern, const Message& message) const {
-  if (pattern == 0) return true;
-  const std::uint32_t own = pattern_of(message.type());
-  return own != 0 && (patterns_[pattern].types >> (own - 1) & 1U) != 0;
+  return pattern == 0 || std::ranges::count(patterns_[pattern].types, message.type().id) != 0;
 }
 
 bool StepReplayer::take(World& world, ReplayStep& step) const {

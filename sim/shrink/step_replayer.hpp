@@ -62,8 +62,8 @@ struct ReplayStep {
 
 /// A kind of messages in the words of a scenario: `RequestVote`, `RequestVote*`.
 struct MessageKind {
-  std::string text;         ///< empty: any message
-  std::uint64_t types = 0;  ///< bit i: message i of the system's list
+  std::string text;                    ///< empty: any message
+  std::vector<std::uint64_t> types{};  ///< Type::id
 };
 
 /// How a world ended that did not pass: kept while a run is shortened.

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -50,7 +51,7 @@ template <class Specs>
 [[nodiscard]] const typename Specs::value_type* spec_of(const Specs& specs, const Message& message) {
   if (message.empty()) return nullptr;
   const auto found =
-      std::find_if(specs.begin(), specs.end(), [&](const auto& spec) { return spec.type == &message.type(); });
+      std::find_if(specs.begin(), specs.end(), [&](const auto& spec) { return spec.type->id == message.type().id; });
   return found == specs.end() ? nullptr : &*found;
 }
 
@@ -64,9 +65,12 @@ template <class Specs>
 
 /// Its short label for a diagram; empty if it has none.
 template <class Specs>
-[[nodiscard]] std::string label_of(const Specs& specs, const Message& message) {
+[[nodiscard]] std::string label_of(const Specs& specs, const Message& message,
+                                   std::span<const std::string> node_names = {}) {
   const auto* const spec = spec_of(specs, message);
-  return spec == nullptr || spec->label == nullptr ? std::string() : spec->label(message);
+  if (spec == nullptr) return {};
+  return spec->label != nullptr && spec->type == &message.type() ? spec->label(message)
+                                                                 : default_label(message, node_names);
 }
 
 }  // namespace orrery::trace

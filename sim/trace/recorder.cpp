@@ -168,7 +168,7 @@ void Recorder::record_send(const sim::World& world, std::uint64_t send, sim::Lin
   Sent& sent = std::get<Sent>(last.record.what);
   if (last.message != message) {
     if (last.message.empty()) sent.type = as_utf8(message.type().name);
-    sent.label = label_of(plan_.system->messages, message);
+    sent.label = label_of(plan_.system->messages, message, plan_.system_setup.names);
     make_utf8(sent.label);
     if (reach_.detail == Detail::all) sent.body.text() = text_of(message);
     if (reach_.detail == Detail::all && sim::backend_of(*plan_.system).runs_binaries) {
@@ -239,7 +239,7 @@ void Recorder::record_log(const sim::World& world, NodeId node) {
 void Recorder::on_fact(const sim::World& world, NodeId node, const Message& fact) {
   if (ended_ || (reach_.detail == Detail::turns && !sim::backend_of(*plan_.system).runs_binaries)) return;
   add(world, node,
-      FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact)),
+      FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact, plan_.system_setup.names)),
                    JsonText(std::string(text_of(fact)))});
   if (showing_.told_operation == nullptr) return;
   if (const std::optional<ToldOperation> told = showing_.told_operation(fact)) record_told(world, node, *told);

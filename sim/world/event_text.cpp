@@ -34,10 +34,30 @@ std::string words_of(const WorldSetup& setup, EventKind kind, NodeId node, NodeI
   return "a fault";
 }
 
+EnsureFailure with_node_name(const EnsureFailure& failure, const std::string& name) {
+  const auto* const of_node = dynamic_cast<const orrery::detail::NodeFailure*>(&failure);
+  return of_node == nullptr ? failure : EnsureFailure(name + " " + of_node->predicate());
+}
+
 }  // namespace
 
 HandlerFailure::HandlerFailure(const EnsureFailure& cause, const std::string& event)
     : EnsureFailure(cause), text_(fmt::format("{} ({})", cause.what(), event)) {}
+
+HandlerFailure::HandlerFailure(const EnsureFailure& cause, const WorldSetup& setup, const Event& event)
+    : HandlerFailure(with_node_name(cause, setup.nodes[event.node.value].name), event_text(setup, event)) {}
+
+bool is_handler_failure(std::string_view text) {
+  return text.starts_with("ENSURE(") || text.starts_with(EnsureFailure::sentence_prefix);
+}
+
+std::string cause_in(const std::string& failure) {
+  static constexpr std::string_view mark = " failed in ";
+  if (failure.starts_with(EnsureFailure::sentence_prefix)) return failure.substr(0, failure.rfind(" ("));
+  const std::size_t function = failure.find(mark);
+  if (function == std::string::npos) return failure;
+  return failure.substr(0, failure.find(' ', function + mark.size()));
+}
 
 std::span<const std::string> timers_of(const WorldSetup& setup, NodeId node) {
   if (setup.system == nullptr || node.value >= setup.nodes.size()) return {};

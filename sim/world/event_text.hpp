@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "algorithms/process/ensure.hpp"
 #include "sim/world/event.hpp"
@@ -15,11 +16,17 @@ namespace orrery::sim {
 class HandlerFailure final : public EnsureFailure {
  public:
   HandlerFailure(const EnsureFailure& cause, const std::string& event);
+  HandlerFailure(const EnsureFailure& cause, const WorldSetup& setup, const Event& event);
   [[nodiscard]] const char* what() const noexcept override { return text_.c_str(); }
 
  private:
   std::string text_;
 };
+
+/// Whether this text is that of an EnsureFailure.
+[[nodiscard]] bool is_handler_failure(std::string_view text);
+/// The text of a run's crash without its event and time: `ENSURE(x) failed in f`.
+[[nodiscard]] std::string cause_in(const std::string& failure);
 
 /// What the system calls the timers of this node, by TimerId.
 [[nodiscard]] std::span<const std::string> timers_of(const WorldSetup& setup, NodeId node);

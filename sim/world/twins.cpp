@@ -38,6 +38,7 @@ Twins::Twins(WorldSetup setup, std::unique_ptr<Director> director, const std::ve
       first_starts_(starts.begin(), starts.end()),
       luck_(std::make_shared<ReplayedChoices>(setup.choices)) {
   setup.choices = luck_;
+  setup.follows_real_nodes = true;
   setup.parts.founding = nullptr;
   for (const RealEvent& start : starts) {
     NodeSetup& node = setup.nodes.at(start.node.value);

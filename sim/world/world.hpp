@@ -100,6 +100,7 @@ struct WorldSetup {
   std::shared_ptr<const ChoiceSource> choices;
   bool keep_history = true;   ///< remember each operation
   bool linearizable = false;  ///< judge the history of the clients' operations; REQUIRES: the system has a model of it
+  bool follows_real_nodes = false;  ///< its servers replay what nodes outside the simulator did
 };
 
 /// A claim's standing.

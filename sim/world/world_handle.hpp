@@ -28,6 +28,9 @@ class World::NodePicker final : public Picker {
     constexpr std::uint32_t highest = 0x7fff'ffffU;
     return pinned(site, Picker::pick_duration(site, spread), {spread.at(lowest), spread.at(highest)});
   }
+  std::uint32_t boot_number() override {
+    return world_.setup_->follows_real_nodes ? Picker::boot_number() : world_.node(node_).boot;
+  }
 
  private:
   /// What was picked, or what a pin says in its place.
@@ -113,7 +116,7 @@ template <class Run>
   try {
     run(*node.process, context);
   } catch (const EnsureFailure& failure) {
-    throw HandlerFailure(failure, event_text(*setup_, event));
+    throw HandlerFailure(failure, *setup_, event);
   }
   const bool face_changed = node.process->show(node.face);
   fold_digest(event, node, face_changed);
@@ -129,7 +132,7 @@ template <class Run>
     try {
       apply(event.node, node);
     } catch (const EnsureFailure& failure) {
-      throw HandlerFailure(failure, event_text(*setup_, event));
+      throw HandlerFailure(failure, *setup_, event);
     }
   }
   whereabouts->doing = Whereabouts::Doing::nothing;

@@ -77,7 +77,7 @@ TEST_CASE("messages that nobody declares, and messages that nobody takes") {
   CHECK(problems_after([](System& s) {
           s.messages.push_back({s.facts[0].type, 0, false, s.facts[0].label});
         }) == "ring: no process handles the message \"Took\"");
-  CHECK(problems_after([](System& s) { s.messages[0].label = nullptr; }) == "ring: a message has no label");
+  CHECK(problems_after([](System& s) { s.messages[0].label = nullptr; }).empty());  // its fields are its label
   CHECK(problems_after([](System& s) { s.facts.push_back(s.facts[0]); }) ==
         "ring: the fact \"Took\" is declared twice");
   CHECK(problems_after([](System& s) { s.records.push_back(nullptr); }) == "ring: a record has no type");

@@ -55,6 +55,8 @@ def select(root: pathlib.Path, changed: Iterable[str]) -> tuple[set[str], set[st
         targets.add("tools/orrery")
         if directory == root / "tests/sim/scenario":
             targets.add("tests/sim/scenario/language_schema")  # an argument of schema_test.py
+        if directory == root / "tests/tools/cli/testing":
+            targets.add("one_file_programs")  # the arguments of programs_test.py
     return targets, {test.relative_to(root).as_posix() for test in tests}
 
 

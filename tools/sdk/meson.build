@@ -16,7 +16,7 @@ subdir('program')
 
 # Headers keep the paths that they have here, below one folder.
 header_folder = get_option('includedir') / 'orrery'
-install_headers('include/orrery/main.hpp', 'include/orrery/serve.hpp', subdir: 'orrery')
+install_headers('include/orrery/main.hpp', 'include/orrery/serve.hpp', 'include/orrery/test.hpp', subdir: 'orrery')
 fs.read('public_headers.txt')  # so that Meson reconfigures when the list changes
 public_headers = run_command(python, files('../dev/public_headers.py'), meson.project_source_root(), check: true)
 foreach header : public_headers.stdout().strip().split('\n')
@@ -43,6 +43,12 @@ foreach input, output : {'orreryConfig.cmake.in': 'orreryConfig.cmake', 'orreryC
   configure_file(input: input, output: output, install_dir: get_option('libdir') / 'cmake' / 'orrery',
     configuration: {'HEADERS': up / get_option('includedir'), 'VERSION': meson.project_version()})
 endforeach
+
+install_data('examples/lease_lock.cpp', 'examples/paxos.cpp', 'examples/two_phase_commit.cpp',
+  install_dir: get_option('datadir') / 'orrery' / 'examples')
+# gdb looks for a library's script under the library's own path.
+install_data('liborrery-gdb.py', rename: 'liborrery.so.' + meson.project_version() + '-gdb.py',
+  install_dir: get_option('datadir') + '/gdb/auto-load' + get_option('prefix') / get_option('libdir'))
 
 install_subdir('../../scenarios', install_dir: get_option('datadir') / 'orrery',
   exclude_directories: ['pictures'])

@@ -49,11 +49,11 @@ struct Empty {};
 // for_each_field asserts that the declaration lists as many fields as the type has members: this is what it trusts.
 static_assert(detail::has_members<Empty, 0> && !detail::has_members<Empty, 1>);
 static_assert(detail::has_members<Nested, 3> && !detail::has_members<Nested, 2> && !detail::has_members<Nested, 4>);
-static_assert(detail::is_complete<Pair>);
+static_assert(detail::listing<Pair> == detail::Listing::complete);
 static_assert(Described<Forgetful> && Forgetful::type_name == "Forgetful");
-static_assert(!detail::is_complete<Forgetful>);
-static_assert(detail::is_complete<Named> && Named::type_name == "Named");
-static_assert(!detail::is_complete<ForgetfulNamed> && ForgetfulNamed::type_name == "Forgetful");
+static_assert(detail::listing<Forgetful> == detail::Listing::omits);
+static_assert(detail::listing<Named> == detail::Listing::complete && Named::type_name == "Named");
+static_assert(detail::listing<ForgetfulNamed> == detail::Listing::omits && ForgetfulNamed::type_name == "Forgetful");
 
 TEST_CASE("fields are visited in the order of their declaration, and can be written") {
   Pair pair{1, "two"};

@@ -1,6 +1,7 @@
 runners += {'process': [files(
   'claim_test.cpp',
   'codec_test.cpp',
+  'containers_test.cpp',
   'digest_test.cpp',
   'fields_test.cpp',
   'math_test.cpp',

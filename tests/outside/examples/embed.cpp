@@ -1,4 +1,4 @@
-// Runs a Raft cluster to the end. Then forks a second run, crashes a node in the copy, and compares the digests.
+// Runs a Raft cluster with three seeds. Then forks a run, crashes a node in the copy, and compares the digests.
 #include <chrono>
 #include <iostream>
 
@@ -10,15 +10,16 @@
 int main() {
   using namespace orrery;
   using namespace std::chrono_literals;
-  const char* text = R"({"name": "embedded", "duration": "5s", "system": {"kind": "raft", "nodes": 3},
+  const char* text = R"({"name": "embedded", "duration": "5s", "system": {"kind": "raft", "nodes": {"pick": [3, 5]}},
     "workload": [{"id": "kv", "kind": "kv", "clients": 1, "rate": "50/s"}], "check": ["raft"]})";
-  const sim::Plan plan = scenario::load("embedded.json", text, catalog()).front();
+  const scenario::Scenario loaded = scenario::load_scenarios("embedded.json", text, catalog()).front();
 
-  const sim::RunResult result = sim::run(plan, 7);
-  std::cout << result.events << " events, " << (result.outcome == sim::RunOutcome::pass ? "all well" : "it broke")
-            << '\n';
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    const sim::RunResult result = sim::run(scenario::plan_of(loaded, seed), seed);
+    std::cout << "seed " << seed << ": " << name_of(result.outcome) << " after " << result.events << " events\n";
+  }
 
-  sim::World world = sim::make_world(plan, 7);
+  sim::World world = sim::make_world(scenario::plan_of(loaded, 7), 7);
   world.run_until(1s);
   sim::World other = world;
   other.crash(NodeId{0}, sim::Lose::unsynced);

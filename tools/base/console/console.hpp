@@ -25,6 +25,7 @@ struct Console {
   std::string program = "orrery";  ///< argv[0]
   /// Makes a pack the host of later runs, and returns the text of its scenario. Null: packs are not supported.
   std::string (*open_pack)(const std::string& file) = nullptr;
+  std::string default_target{};  ///< the scenario of a command that names none
 
   /// `text` in color, if color is enabled.
   [[nodiscard]] std::string painted(Paint paint, std::string_view text) const;

@@ -4,6 +4,8 @@
 
 #include <stdexcept>
 
+#include "algorithms/process/nondeterminism.hpp"
+
 namespace orrery::tools {
 
 /// What the program ends with.
@@ -21,10 +23,6 @@ class Defect : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Two runs of one seed differ: ours to mend, or a guest's, or that of a system of somebody else.
-class Nondeterminism : public Defect {
- public:
-  using Defect::Defect;
-};
+using orrery::Nondeterminism;
 
 }  // namespace orrery::tools

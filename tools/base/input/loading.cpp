@@ -193,6 +193,7 @@ void require_system(const Console& console, std::string_view name) {
 }
 
 std::vector<Target> targets_of(const std::vector<std::string>& arguments, Console& console) {
+  if (arguments.empty() && !console.default_target.empty()) return {{console.default_target, {}}};
   std::vector<PassedOver> passed_over;
   std::vector<Target> targets = find_targets(arguments, &passed_over);
   for (const Target& target : targets)

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/text_values.hpp"
+#include "sim/world/event_text.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
@@ -132,7 +133,7 @@ std::string found_name(const sim::Plan& plan, const std::string& claim) {
   std::string stem = plan.file.substr(plan.file.rfind('/') + 1);
   stem = stem == "-" ? "explored" : stem.substr(0, stem.rfind(".json"));
   if (!plan.variant.empty()) stem += "-" + plan.variant;
-  return fmt::format("{}-{}.json", stem, claim.starts_with("ENSURE") ? "crash" : claim.substr(claim.rfind('.') + 1));
+  return fmt::format("{}-{}.json", stem, sim::is_handler_failure(claim) ? "crash" : claim.substr(claim.rfind('.') + 1));
 }
 
 /// Draws only the steps that the search found, not the run up to its starting point.

@@ -33,6 +33,7 @@ struct NewOptions {
   std::string project;
   std::string algorithm;
   std::string git;
+  bool one_file = false;
   ProgramArguments servers;
 };
 
@@ -89,10 +90,11 @@ int new_project(Console& console, const NewOptions& options) {
   for (fs::directory_iterator it(options.project, failed), end; !failed && it != end; it.increment(failed))
     if (it->path().filename() != ".git")
       throw BadInput(fmt::format("{}: expected a new or empty directory", options.project));
-  write_files(options.project, project_files(system, options.git));
+  write_files(options.project,
+              options.one_file ? one_file_project(system, options.git) : project_files(system, options.git));
   if (console.verbosity >= 0)
-    console.err << fmt::format("wrote {0}; next: cd {0} && meson setup build && meson test -C build\n",
-                               shell_word(options.project));
+    console.err << fmt::format("wrote {0}; next: cd {0} && meson setup build && meson test -C build{1}\n",
+                               shell_word(options.project), options.one_file ? " -v" : "");
   return as_expected;
 }
 
@@ -116,6 +118,7 @@ int new_command(Console& console, const NewOptions& options) {
   if (asked != 1) throw BadInput("new: expected one of NAME, --project DIR and --algorithm NAME");
   if (!options.git.empty() && options.project.empty())
     throw BadInput("--git needs --project DIR: it says where that project fetches Orrery from");
+  if (options.one_file && options.project.empty()) throw BadInput("--one-file needs --project DIR");
   const ProgramArguments& servers = options.servers;
   const bool has_servers = !servers.programs.empty() || !servers.files.empty() || servers.has_compose_options();
   if (!has_servers && !(servers.setup.empty() && servers.drivers.empty() && servers.final_checks.empty()))
@@ -182,6 +185,8 @@ Action add_new(Program& program) {
   }
   command.option("--project DIR", options->project,
                  "create a C++ project with a system, an invariant, a mutant, scenarios, tests and a CI workflow");
+  command.flag("--one-file", options->one_file,
+               "with --project: write only a doctest case, with a protocol, its invariant and a bug to find");
   command.option("--git ADDRESS", options->git, "with --project: the Git repository from which Meson fetches Orrery");
   if (is_orrery)
     command.option("--algorithm NAME", options->algorithm,

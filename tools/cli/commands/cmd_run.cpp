@@ -28,6 +28,7 @@
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/search/campaign/campaign.hpp"
 #include "tools/search/campaign/junit.hpp"
+#include "tools/search/executor/crash_stack.hpp"
 #include "tools/search/executor/executor.hpp"
 #include "tools/search/replay/replay_note.hpp"
 #include "tools/search/replay/run_record.hpp"
@@ -71,7 +72,8 @@ sim::RunLimits limits_of(const RunOptions& options) {
 ProcessLimits process_limits(const RunOptions& options, Console& console) {
   ProcessLimits limits;
   limits.interrupted = InterruptWatch::interrupted;
-  limits.in_process = options.in_process || options.stop_at;
+  limits.in_process = options.in_process || options.stop_at || is_under_debugger();
+  limits.shows_stack = true;
   if (!options.run_time.empty()) limits.time = positive_time("--run-time", options.run_time);
   limits.on_output = [&console](std::string_view text) { console.err << text << std::flush; };
   return limits;

@@ -53,6 +53,7 @@ int main(int argc, char** argv, std::vector<const System*> systems, const Progra
   std::ios::sync_with_stdio(false);
   tools::Console console{std::cin, std::cout, std::cerr, std::move(systems)};
   console.open_pack = tools::open_pack;
+  console.default_target = program.scenario;
   if (argc > 0) console.program = argv[0];
   tools::name_program(program.name.empty() ? std::filesystem::path(console.program).filename().string() : program.name,
                       program.version);

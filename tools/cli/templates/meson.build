@@ -16,6 +16,10 @@ embedded_source = custom_target('embedded.cpp', output: 'embedded.cpp', depfile:
     'project/gitignore',
     'project/main.cpp',
     'project/meson.build',
+    'project/one_file/CMakeLists.txt',
+    'project/one_file/main.cpp',
+    'project/one_file/meson.build',
+    'project/one_file/test.cpp',
     'project/orrery.wrap',
     'project/test.yml',
   ))

@@ -93,6 +93,12 @@ void check_name(const std::string& name) {
                     name));
 }
 
+std::vector<NewFile> with_wrap(std::vector<NewFile> files, const std::string& orrery_git) {
+  if (!orrery_git.empty())
+    files.push_back({"subprojects/orrery.wrap", filled_template("project/orrery.wrap", {{"ORRERY", orrery_git}})});
+  return files;
+}
+
 }  // namespace
 
 std::string system_name_of(const std::string& folder) {
@@ -125,9 +131,14 @@ std::vector<NewFile> project_files(const std::string& system, const std::string&
        {"crash.json", "scenarios/crash.json"},
        {"chaos.json", "scenarios/chaos.json"}}};
   for (const auto& [from, to] : others) add(std::string(to), std::string(template_text(from)));
-  if (!orrery_git.empty())
-    files.push_back({"subprojects/orrery.wrap", filled_template("project/orrery.wrap", {{"ORRERY", orrery_git}})});
-  return files;
+  return with_wrap(std::move(files), orrery_git);
+}
+
+std::vector<NewFile> one_file_project(const std::string& name, const std::string& orrery_git) {
+  std::vector<NewFile> files{{".gitignore", std::string(template_text("project/gitignore"))}};
+  for (const std::string file : {"test.cpp", "main.cpp", "meson.build", "CMakeLists.txt"})
+    files.push_back({file, filled_template("project/one_file/" + file, {{"NAME", name}})});
+  return with_wrap(std::move(files), orrery_git);
 }
 
 std::vector<NewFile> algorithm_files(const std::string& system, const std::string& root) {

@@ -16,6 +16,8 @@ namespace orrery::tools {
 /// A whole project: sources, scenarios, tests, a CI workflow. `orrery_git`: where Meson gets Orrery from if it is not
 /// installed; empty: from nowhere.
 [[nodiscard]] std::vector<NewFile> project_files(const std::string& system, const std::string& orrery_git);
+/// A project whose only source is one orrery::Test.
+[[nodiscard]] std::vector<NewFile> one_file_project(const std::string& name, const std::string& orrery_git);
 
 /// The same system for the Orrery checkout at `root`, with the edited files that register it. Throws BadInput if `root`
 /// is not a checkout or the name is taken.

@@ -30,12 +30,17 @@ NodeId host_of(NodeId node) {
   return node.value < nodes_max ? node : NodeId{(node.value - nodes_max) / clients_per_host};
 }
 
+SystemSetup never_forked(SystemSetup setup) {
+  setup.may_fork = false;
+  return setup;
+}
+
 }  // namespace
 
 Host::Host(Settings settings, const Folder& folder, int listener)
     : settings_(std::move(settings)),
       folder_(folder),
-      parts_(settings_.system->bind(settings_.setup)),
+      parts_(settings_.system->bind(never_forked(settings_.setup))),
       codec_(*settings_.system, *parts_.server(settings_.setup.servers.front())),
       peers_(loop_, settings_.cluster, settings_.self, dialled_by(settings_), codec_, *this),
       listener_(loop_, listener, [this](std::unique_ptr<Connection> each) { front_->take(std::move(each)); }),

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "sim/world/event_text.hpp"
 #include "tools/search/campaign/claim_needs.hpp"
 #include "tools/search/campaign/deeds.hpp"
 #include "tools/search/campaign/trail.hpp"
@@ -20,9 +21,7 @@ bool is_for_the_campaign(const sim::ExpectationReport& report) { return report.w
 
 /// Which assumption broke and where in the code, without the place in this run that follows it.
 std::string broken_assumption(const std::string& failure) {
-  static constexpr std::string_view mark = " failed in ";
-  const std::size_t found = failure.find(mark);
-  if (found != std::string::npos) return failure.substr(0, failure.find(' ', found + mark.size()));
+  if (sim::is_handler_failure(failure)) return sim::cause_in(failure);
   return failure.substr(0, failure.find(" in event "));  // of a process that died
 }
 

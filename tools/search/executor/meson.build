@@ -3,6 +3,7 @@ executor_sources = files(
   'captured_output.cpp',
   'child.cpp',
   'child_channel.cpp',
+  'crash_stack.cpp',
   'executor.cpp',
   'instrumentation.cpp',
   'last_words.cpp',

@@ -6,6 +6,9 @@
 
 #include "tools/base/console/interrupt.hpp"
 #include "tools/search/executor/child.hpp"
+#include "tools/search/executor/crash_stack.hpp"
+#include "tools/search/executor/instrumentation.hpp"
+#include "tools/search/executor/shared_memory.hpp"
 #include "tools/search/executor/thrown.hpp"
 
 namespace orrery::tools {
@@ -56,7 +59,9 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
     work(direct);
     return std::nullopt;
   }
-  Child child(limits, [&work](ChildChannel& parent) {
+  const SharedMemory<CrashStack> stack;
+  Child child(limits, [&](ChildChannel& parent) {
+    if (limits.shows_stack && !campaign::has_sanitizer()) stack->record_on_fatal_signal();
     parent.begin_task();
     work(parent);
   });
@@ -67,6 +72,7 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
     child.wait(std::chrono::milliseconds(20));
   }
   if (child.thrown() && !child.thrown()->by_code_under_test) rethrow(*child.thrown());
+  if (limits.shows_stack) limits.on_output(stack->text());
   return child.death();
 }
 

@@ -38,6 +38,7 @@ struct ProcessLimits {
   bool in_process = false;          ///< no child, so that a debugger sees the crash
   bool allows_slow_runs = false;    ///< `time` restarts whenever simulated time has advanced by a second
   std::function<void(std::string_view)> on_output{};  ///< receives captured output as it is printed
+  bool shows_stack = false;                           ///< after a fatal signal, `on_output` also receives a stack trace
 
   /// Sets a limit for the whole task, however much progress it makes.
   void set_total_time(std::chrono::nanoseconds total) {

@@ -211,9 +211,9 @@ Exploration search_once(const SearchStart& start, const explore::Likeness& liken
 }
 
 /// A search executes each transition once, so it would not notice a static variable or a real clock.
-void check_repeatable(const SearchStart& start) {
+void check_repeatable(const SearchStart& start, std::uint32_t depth) {
   constexpr std::uint64_t walks = 8;
-  constexpr std::uint32_t moves = 50;
+  const std::uint32_t moves = std::min(depth, 50U);
   explore::Walker walker(start.world, start.budget, start.likeness);
   for (std::uint64_t number = 0; number < walks; ++number)
     if (const Digest first = walker.walk(number, moves).digest; walker.walk(number, moves).digest != first)
@@ -234,7 +234,7 @@ Exploration search_from(const SearchStart& start, const SearchLimits& limits) {
   Exploration result = search_once(start, quick, limits, begin);
   result.ignored_order = quick.ignores_order && result.counts.checkers.any_opaque;
   if (!limits.proves || (result.end != End::exhausted && result.end != End::depth)) return result;
-  check_repeatable(start);
+  check_repeatable(start, limits.depth);
   if (result.ignored_order) result = search_once(start, start.likeness, limits, begin);
   if (result.end == End::exhausted && !result.counts.checkers.any_checked && has_invariants(start.world))
     result.end = End::unchecked;

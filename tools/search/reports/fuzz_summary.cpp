@@ -246,7 +246,7 @@ void write_group(std::string& text, const campaign::Report& report, const campai
   };
   add_file("page", group.reproduction.page);
   add_file("log", group.reproduction.log);
-  if (!group.reproduction.log.empty()) add_file("diagram", group.reproduction.diagram);
+  add_file("diagram", group.reproduction.diagram);
   const std::string replay = replay_command(report, group, folder);
   text += fmt::format("  {:<12}{}\n", "replay", replay);
   if (group.reproduction.log.empty() || folder.empty()) return;

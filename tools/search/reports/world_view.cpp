@@ -26,7 +26,7 @@ trace::JsonTextVisitor::NameOf names_in(const sim::World& world) {
 
 Json message_json(const sim::Plan& plan, const sim::World& world, NodeId from, NodeId to, const Message& message) {
   Json json{{"from", world.name(from)}, {"to", world.name(to)}, {"type", message.type().name}};
-  json["label"] = trace::label_of(plan.system->messages, message);
+  json["label"] = trace::label_of(plan.system->messages, message, plan.system_setup.names);
   json["body"] = trace::json_of(message, names_in(world));
   return json;
 }

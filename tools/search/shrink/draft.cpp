@@ -72,6 +72,7 @@ Draft::Draft(const Json& original, const sim::Plan& plan, std::uint64_t seed,
     keep_surroundings(original, plan);
   else if (!order_.empty())
     kept_["network"] = order_;
+  if (fixed_names_.empty()) fixed_names_ = system_->server_names;
   keep_claims(original, plan);
 }
 

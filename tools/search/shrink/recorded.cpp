@@ -41,13 +41,6 @@ bool has_name(const sim::Plan& plan, const ReplayStep& step) {
 
 }  // namespace
 
-std::string cause_in(const std::string& failure) {
-  static constexpr std::string_view mark = " failed in ";
-  const std::size_t function = failure.find(mark);
-  if (function == std::string::npos) return failure;
-  return failure.substr(0, failure.find(' ', function + mark.size()));
-}
-
 std::uint32_t servers_of(const sim::Plan& plan) { return static_cast<std::uint32_t>(plan.system_setup.servers.size()); }
 
 std::uint64_t events_per_start(const sim::Plan& plan) {
@@ -60,7 +53,7 @@ std::uint64_t events_per_start(const sim::Plan& plan) {
 Failure failure_of(const sim::RunResult& result) {
   Failure failure;
   if (result.outcome == sim::RunOutcome::hang) failure.death = hang;
-  if (result.outcome == sim::RunOutcome::crash) failure.crash = cause_in(result.failure);
+  if (result.outcome == sim::RunOutcome::crash) failure.crash = sim::cause_in(result.failure);
   if (result.violation) failure.claim = result.violation->claim;
   return failure;
 }

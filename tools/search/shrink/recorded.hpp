@@ -41,8 +41,6 @@ struct Recorded {  // NOLINT(bugprone-exception-escape): JSON moves without thro
 
 /// How a run failed; empty: it did not, or not so that a smaller one could.
 [[nodiscard]] sim::Failure failure_of(const sim::RunResult& result);
-/// What a crash's text says of its cause: `ENSURE(x) failed in f (n1, timer) at 1s` up to the function.
-[[nodiscard]] std::string cause_in(const std::string& failure);
 [[nodiscard]] std::uint32_t servers_of(const sim::Plan& plan);
 /// What a run costs before its first event, in events. Starting an interpreter or a server takes long.
 [[nodiscard]] std::uint64_t events_per_start(const sim::Plan& plan);

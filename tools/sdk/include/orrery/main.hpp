@@ -14,8 +14,9 @@ namespace orrery {
 
 /// The name and version that the program uses in its help, its reports and the commands that it prints.
 struct ProgramInfo {
-  std::string name{};     ///< empty: the name of the executable
-  std::string version{};  ///< empty: it has none
+  std::string name{};      ///< empty: the name of the executable
+  std::string version{};   ///< empty: it has none
+  std::string scenario{};  ///< the file that a command uses if it is given no target
 };
 
 /// Runs the program with the arguments of its command line; returns the exit status. `systems` are listed in this

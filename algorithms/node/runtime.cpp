@@ -1,0 +1,95 @@
+// Timer IDs are reused, so that the simulator's table of timers stays as small as the number that run at once.
+#include "algorithms/node/runtime.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace orrery::detail {
+
+std::uint32_t NodeRuntime::pick(const Site& site, std::uint32_t count) {
+  const std::uint32_t choice = context_->pick(site, count);
+  if (summary_ != nullptr) {
+    summary_->choices.push_back(choice);
+    summary_->reads = mix(summary_->reads, choice);
+  }
+  return choice;
+}
+
+Duration NodeRuntime::read_clock(Duration reading) {
+  if (summary_ != nullptr) summary_->reads = mix(summary_->reads, static_cast<std::uint64_t>(reading.count()));
+  return reading;
+}
+
+void NodeRuntime::send(NodeId to, Message message) {
+  if (to.value >= topology_->names().size())
+    throw NodeFailure("sends " + std::string(message.type().name) + " to a node that does not exist");
+  summarize<Send>(message, to.value);
+  context_->send_after(to, std::move(message), send_barrier_);
+}
+
+void NodeRuntime::append(Message record) {
+  summarize<Append>(record);
+  context_->append(std::move(record));
+}
+
+void NodeRuntime::sync_before_sending() {
+  summarize<Sync>({});
+  send_barrier_ = context_->appended();
+  context_->sync();
+}
+
+void NodeRuntime::observe(Message value) {
+  summarize<Observe>(value);
+  context_->observe_message(std::move(value));
+}
+
+TimerId NodeRuntime::start_timer(TimerId first, Duration after, Message value) {
+  TimerId timer = first;
+  auto place = timers_.begin();
+  for (; place != timers_.end() && place->id <= timer.value; ++place)
+    if (place->id == timer.value) timer.value += topology_->timer_kinds();
+  summarize<SetTimer>(value, static_cast<std::uint64_t>(after.count()));
+  timers_.insert(place, {timer.value, std::move(value)});
+  context_->set_timer(timer, std::max(after, Duration(0)));
+  return timer;
+}
+
+void NodeRuntime::cancel_timer(TimerId timer) {
+  summarize<CancelTimer>(release_timer(timer), timer.value);
+  context_->cancel_timer(timer);
+}
+
+void NodeRuntime::cancel_timer(const Message& value) {
+  if (const auto found = std::ranges::find(timers_, value, &Timer::value); found != timers_.end())
+    cancel_timer(TimerId{found->id});
+}
+
+Message NodeRuntime::release_timer(TimerId timer) {
+  const auto found = std::ranges::find(timers_, timer.value, &Timer::id);
+  ENSURE(found != timers_.end());
+  Message value = std::move(found->value);
+  timers_.erase(found);
+  return value;
+}
+
+void NodeRuntime::invoke(OperationInvoked operation) {
+  end_operation(Outcome::unknown);
+  operation.task = current_task;
+  tasks_in_operation_.push_back(current_task);
+  observe(Message::of(std::move(operation)));
+}
+
+bool NodeRuntime::end_operation(Outcome outcome, HistoryValue result) {
+  if (std::erase(tasks_in_operation_, current_task) == 0) return false;
+  observe(Message::of(OperationEnded{current_task, outcome, std::move(result)}));
+  return true;
+}
+
+void NodeRuntime::digest(DigestSink& sink) const {
+  encode(sink, timers_);
+  encode(sink, tasks_in_operation_);
+  encode(sink, send_barrier_);
+}
+
+}  // namespace orrery::detail

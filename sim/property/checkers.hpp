@@ -1,0 +1,36 @@
+// The properties of a test, as checkers that a world can run and fork.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "algorithms/node/topology.hpp"
+#include "algorithms/process/claim.hpp"
+#include "sim/property/clause.hpp"
+
+namespace orrery::detail {
+
+struct Property {
+  std::string id;     ///< in scenarios and reports: `lock.one_holder`
+  std::string title;  ///< as the user wrote it
+  ClaimKind kind{};
+  Duration within{};  ///< the deadline of a liveness property
+  std::vector<Clause> clauses{};
+  std::string model{};  ///< if not empty, the property is linearizability against this model
+  /// Set when any world of this process evaluates the invariant. No run reads it.
+  std::shared_ptr<bool> was_evaluated = std::make_shared<bool>();
+
+  [[nodiscard]] ClaimInfo info() const { return {id, kind, title, within}; }
+};
+
+// The arguments of these two must outlive the checker and its copies.
+[[nodiscard]] std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology);
+[[nodiscard]] std::unique_ptr<Judge> make_linearizability_checker(const Property& property);
+
+/// Whether the node has booted and has not crashed since. A paused node is alive.
+[[nodiscard]] bool is_alive(const WorldView& world, NodeId node);
+/// A line for each node with a state and, if `with_tasks`, for each task. Each line begins with a newline.
+[[nodiscard]] std::string nodes_text(const WorldView& world, const Topology& topology, bool with_tasks);
+
+}  // namespace orrery::detail

@@ -1,0 +1,177 @@
+// Runs the lambdas of one property. Its evidence is whatever the failing lambda was given.
+#include <algorithm>
+#include <optional>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "algorithms/node/node_process.hpp"
+#include "algorithms/process/exploring.hpp"
+#include "sim/property/checkers.hpp"
+#include "sim/world/local_checker.hpp"
+#include "sim/world/world.hpp"
+
+namespace orrery::detail {
+namespace {
+
+/// Keeps both ends of a long value, because the newest entries of a container are usually last.
+std::string value_text(const Shape& shape, const void* value, const Topology& topology) {
+  constexpr std::size_t end_size = 120;
+  TextPrinter printer(topology.names());
+  shape.visit(value, printer);
+  const std::string& text = printer.str();
+  if (text.size() <= 2 * end_size) return text;
+  const std::size_t head = text.rfind(' ', end_size);
+  const std::size_t tail = text.find(' ', text.size() - end_size);
+  return head < tail && tail != std::string::npos ? text.substr(0, head) + " ..." + text.substr(tail) : text;
+}
+
+const StateType* state_type_of(const Property& property) {
+  const auto found = std::ranges::find_if(property.clauses, [](const Clause& each) { return each.state != nullptr; });
+  return found == property.clauses.end() ? state_type<Stateless> : found->state;
+}
+
+class LambdaChecker final : public sim::LocalChecker {
+ public:
+  LambdaChecker(const Property& property, const Topology& topology)
+      : info_(property.info()),
+        was_evaluated_(*property.was_evaluated),
+        topology_(topology),
+        clauses_(property.clauses),
+        state_(state_type_of(property)) {}
+
+  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return {&info_, 1}; }
+  [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LambdaChecker>(*this); }
+
+  [[nodiscard]] bool concerns(const Step& step) const override {
+    const auto is_wanted = [&](const Type* type) { return std::ranges::count(clauses_, type, &Clause::observed) != 0; };
+    if (info_.kind == ClaimKind::eventually || is_wanted(nullptr)) return true;
+    return std::ranges::any_of(step.effects, [&](const Effect& effect) {
+      const auto* const observed = std::get_if<Observe>(&effect);
+      return observed != nullptr && is_wanted(&observed->fact.type());
+    });
+  }
+
+  void judge(const Step& step, Verdicts& verdicts) override {
+    bool any_true = false;
+    for (const Effect& effect : step.effects)
+      if (const auto* const observed = std::get_if<Observe>(&effect))
+        any_true |= run_clauses(step, observed->fact, verdicts);
+    // The first events are the boots. Until the last of them, "all nodes" would mean only some.
+    if (step.event >= step.world.node_count()) any_true |= run_clauses(step, {}, verdicts);
+    if (any_true) last_true_ = step.now;
+    if (info_.kind == ClaimKind::eventually) verdicts.hold(0, any_true);
+    if (info_.kind == ClaimKind::sometimes) verdicts.reach(0, any_true);
+  }
+
+  [[nodiscard]] std::string why_not(std::size_t, const WorldView& world, Duration) const override {
+    const std::string when = last_true_
+                                 ? fmt::format("it was last true at {}, but must be true after the faults have ended",
+                                               print_duration(*last_true_))
+                                 : "it was never true";
+    return when + state_text() + nodes_text(world, topology_, true);
+  }
+
+  /// The model checker decides only invariants, so the state of other properties does not matter to it.
+  bool recall(Remembered& memory) const override {
+    if (info_.kind != ClaimKind::always) return true;
+    if (!std::ranges::any_of(clauses_, &Clause::has_captures)) {
+      memory.note(state_.hash(), no_node, no_node);
+      return true;
+    }
+    // Captures cannot be compared, but they follow from the arguments of all calls so far.
+    if (std::ranges::any_of(clauses_, &Clause::reads_cluster)) return false;
+    memory.note(calls_hash_, no_node, no_node);
+    return true;
+  }
+
+  [[nodiscard]] bool is_local() const override {
+    return info_.kind != ClaimKind::always || std::ranges::all_of(clauses_, [](const Clause& each) {
+             return !each.reads_cluster || (each.observed == nullptr && each.state == nullptr && !each.has_captures);
+           });
+  }
+
+ private:
+  /// Runs the clauses for this observed value, or without one those for every event. Returns whether any was true.
+  bool run_clauses(const Step& step, const Message& observed, Verdicts& verdicts) {
+    bool any_true = false;
+    for (Clause& clause : clauses_) {
+      if (clause.observed != (observed.empty() ? nullptr : &observed.type())) continue;
+      const bool result = call(clause, step, observed);
+      if (!clause.has_verdict) continue;
+      was_evaluated_ = true;
+      any_true |= result;
+      if (info_.kind == ClaimKind::always)
+        verdicts.check(0, result, step.node, [&] { return evidence(clause, step, observed); });
+    }
+    return any_true;
+  }
+
+  bool call(Clause& clause, const Step& step, const Message& observed) {
+    calls_hash_ = mix(calls_hash_, observed.hash());
+    try {
+      return clause.call(Cluster(topology_, step, !observed.empty()), observed.empty() ? nullptr : observed.value(),
+                         state_.value());
+    } catch (...) {
+      fail_with_current_exception(fmt::format("the property \"{}\"", info_.about));
+    }
+  }
+
+  [[nodiscard]] std::string evidence(const Clause& clause, const Step& step, const Message& observed) const {
+    const std::string_view node = step.world.name(step.node);
+    const std::string cause =
+        observed.empty()
+            ? fmt::format("after an event of {}", node)
+            : fmt::format("{} observed {}", node, value_text(observed.type().shape(), observed.value(), topology_));
+    return cause + state_text() + (clause.reads_cluster ? nodes_text(step.world, topology_, false) : "");
+  }
+
+  [[nodiscard]] std::string state_text() const {
+    return state_.is_empty()
+               ? ""
+               : "; the property's state is now " + value_text(state_.type()->shape(), state_.value(), topology_);
+  }
+
+  ClaimInfo info_;
+  bool& was_evaluated_;
+  const Topology& topology_;
+  std::vector<Clause> clauses_;  // copies, because a lambda may change what it captured
+  AnyState state_;
+  std::uint64_t calls_hash_ = 0;
+  std::optional<Duration> last_true_;
+};
+
+}  // namespace
+
+std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology) {
+  return std::make_unique<LambdaChecker>(property, topology);
+}
+
+bool is_alive(const WorldView& world, NodeId node) {
+  if (world.up(node)) return true;
+  const auto* const simulated = dynamic_cast<const sim::World*>(&world);
+  return simulated != nullptr && simulated->node(node).status == sim::Status::paused;
+}
+
+std::string nodes_text(const WorldView& world, const Topology& topology, bool with_tasks) {
+  constexpr std::size_t phrases_max = 6;
+  std::string text;
+  for (NodeId node{0}; node.value < topology.members().size(); ++node.value) {
+    const auto add = [&](std::string_view phrase) { text += fmt::format("\n{} {}", world.name(node), phrase); };
+    if (!is_alive(world, node)) {
+      add("is down");
+      continue;
+    }
+    const Behavior& behavior = topology.member(node).behavior;
+    if (!behavior.initial.is_empty())
+      add("has " + value_text(behavior.initial.type()->shape(), state_of(world.process(node), behavior), topology));
+    const auto* const process = world.process(node).as<NodeProcess>();
+    if (!with_tasks || process == nullptr) continue;
+    const std::vector<std::string> phrases = process->describe_tasks();
+    for (std::size_t i = 0; i < std::min(phrases.size(), phrases_max); ++i) add(phrases[i]);
+    if (phrases.size() > phrases_max) add(fmt::format("has {} more tasks or queues", phrases.size() - phrases_max));
+  }
+  return text;
+}
+
+}  // namespace orrery::detail

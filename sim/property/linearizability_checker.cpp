@@ -1,0 +1,107 @@
+// Feeds the operations that nodes report to the incremental linearizability checker.
+#include <algorithm>
+#include <optional>
+
+#include <fmt/format.h>
+
+#include "algorithms/node/operations.hpp"
+#include "algorithms/process/exploring.hpp"
+#include "sim/history/monitor.hpp"
+#include "sim/property/checkers.hpp"
+#include "sim/world/local_checker.hpp"
+
+namespace orrery::detail {
+namespace {
+
+const Message* operation_in(const Effect& effect) {
+  const auto* const observed = std::get_if<Observe>(&effect);
+  if (observed == nullptr) return nullptr;
+  const Message& fact = observed->fact;
+  return fact.as<OperationInvoked>() != nullptr || fact.as<OperationEnded>() != nullptr ? &fact : nullptr;
+}
+
+class LinearizabilityChecker final : public sim::LocalChecker {
+ public:
+  explicit LinearizabilityChecker(const Property& property)
+      : info_(property.info()),
+        was_evaluated_(*property.was_evaluated),
+        model_(*history::model_named(property.model)),
+        monitor_(model_) {}
+
+  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return {&info_, 1}; }
+  [[nodiscard]] std::unique_ptr<Judge> clone() const override {
+    return std::make_unique<LinearizabilityChecker>(*this);
+  }
+  [[nodiscard]] bool concerns(const Step& step) const override {
+    return step.kind == EventKind::start ||
+           std::ranges::any_of(step.effects, [](const Effect& each) { return operation_in(each) != nullptr; });
+  }
+
+  void judge(const Step& step, Verdicts& verdicts) override {
+    if (step.kind == EventKind::start)
+      for (std::uint32_t task = 0; task < tasks_max_; ++task)
+        monitor_.finish(process_of(step, task), Outcome::unknown, {}, step.now);
+    for (const Effect& effect : step.effects) {
+      const Message* const operation = operation_in(effect);
+      if (operation == nullptr) continue;
+      history_hash_ = mix(mix(history_hash_, step.node.value), operation->hash());
+      if (const auto* const invoked = operation->as<OperationInvoked>()) invoke(step, *invoked);
+      if (const auto* const ended = operation->as<OperationEnded>()) end(step, *ended, verdicts);
+    }
+  }
+
+  bool recall(Remembered& memory) const override {
+    memory.note(history_hash_, no_node, no_node);
+    return true;
+  }
+  [[nodiscard]] bool is_local() const override { return true; }
+
+ private:
+  static std::uint32_t process_of(const Step& step, std::uint32_t task) {
+    return task * step.world.node_count() + step.node.value;
+  }
+
+  void invoke(const Step& step, const OperationInvoked& invoked) {
+    if (!model_.knows(invoked.call))
+      throw EnsureFailure(fmt::format("the model \"{}\" has no operation {}", model_.name(), name_of(invoked.call)));
+    tasks_max_ = std::max(tasks_max_, invoked.task + 1);
+    monitor_.invoke(process_of(step, invoked.task),
+                    {invoked.call, invoked.key, invoked.argument, invoked.second_argument}, step.now);
+  }
+
+  void end(const Step& step, const OperationEnded& ended, Verdicts& verdicts) {
+    monitor_.finish(process_of(step, ended.task), ended.outcome, ended.result, step.now);
+    if (ended.outcome == Outcome::unknown) return;
+    // The monitor waits for operations that are still open, but they may never end.
+    std::optional<history::Monitor> settled;
+    if (monitor_.remembered() > 0) settled.emplace(monitor_).settle();
+    const history::Monitor& decided = settled ? *settled : monitor_;
+    if (decided.verdict() == history::Verdict::unknown)
+      throw EnsureFailure(
+          "too many operations on one key are concurrent or have an unknown outcome to check linearizability; use more "
+          "keys, unique values or fewer operations");
+    if (ended.outcome == Outcome::fail && !decided.broken()) return;  // failures alone check nothing
+    was_evaluated_ = true;
+    verdicts.check(0, !decided.broken(), step.node, [&] {
+      const history::Monitor::Broken& broken = *decided.broken();
+      return fmt::format("`{}` by {} cannot be linearized: {} can only have held {}", broken.text,
+                         step.world.name({broken.operation.process % step.world.node_count()}), broken.key,
+                         broken.states);
+    });
+  }
+
+  ClaimInfo info_;
+  bool& was_evaluated_;
+  const history::Model& model_;
+  history::Monitor monitor_;
+  std::uint32_t tasks_max_ = 0;  // on any one node
+  std::uint64_t history_hash_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<Judge> make_linearizability_checker(const Property& property) {
+  return std::make_unique<LinearizabilityChecker>(property);
+}
+
+}  // namespace orrery::detail

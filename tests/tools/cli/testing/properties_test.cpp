@@ -1,0 +1,151 @@
+// The properties of an orrery::Test, and the reports on them.
+#include <filesystem>
+
+#include "tests/tools/cli/testing/support.hpp"
+
+namespace orrery::testing::properties {
+namespace {
+
+using doctest::Contains;
+
+Task<> counter(Node& node, bool syncs) {
+  for (int last = static_cast<int>(node.recovered<Answer>().size());;) {
+    const auto ask = co_await node.receive<Ask>();
+    node.append(Answer{++last});
+    if (syncs) co_await node.sync();
+    node.reply(ask, Answer{last});
+  }
+}
+
+Task<> ask_twice(Node& node) {
+  for (int i = 0; i < 2; ++i) {
+    node.invoke(Call::add, "count", 1);
+    const auto answer = co_await node.call<Answer>(node.id("server"), Ask{}, 100ms);
+    if (!answer) continue;
+    node.complete(answer->value);
+    node.observe(Seen{answer->value});
+  }
+}
+
+Test counter_test(bool syncs) {
+  return Test("counter").node("server", [syncs](Node& node) { return counter(node, syncs); }).node("client", ask_twice);
+}
+
+bool is_new(Seen seen, std::set<int>& earlier) { return earlier.insert(seen.value).second; }
+
+TEST_CASE_FIXTURE(Fixture, "a failure has its seed, steps and diagram, and stays red until the bug is fixed") {
+  const Test buggy = counter_test(false).always("is unique", is_new);
+  const Report report = buggy.fuzz();
+  REQUIRE_MESSAGE(report.violated == "is unique", report);
+  CHECK(text_of(report) == Contains("minimized"));
+  CHECK(text_of(report) == Contains("server crashes"));
+  CHECK(text_of(report) == Contains("client receives Answer value=1 from server"));
+  CHECK(std::filesystem::exists(report.diagram));
+  CHECK(buggy.run(report.seed.value()).violated == "is unique");
+  CHECK_FALSE(buggy.recheck(report.file));
+
+  const Test fixed = counter_test(true).always("is unique", is_new);
+  CHECK(fixed.fuzz({.seeds = 200}));
+  CHECK(fixed.recheck(report.file));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a reliable node crashes in neither search") {
+  Test buggy = counter_test(false).always("unique", is_new);
+  CHECK_FALSE(buggy.explore({.crashes = 1}));
+  CHECK(buggy.faults({.reliable = {"server"}}).explore({.crashes = 1}));
+  CHECK(buggy.fuzz({.seeds = 200}));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a lambda's captures are copied with the world") {
+  const auto unique = [earlier = std::set<int>()](Seen seen) mutable { return is_new(seen, earlier); };
+  CHECK(counter_test(false).always("unique", unique).explore({.crashes = 1}).violated == "unique");
+  CHECK(counter_test(true).always("unique", unique).explore({.crashes = 1}));
+}
+
+TEST_CASE_FIXTURE(Fixture, "linearizability catches a lost and a repeated increment") {
+  const auto checked = [](bool syncs) {
+    return counter_test(syncs).linearizable("counter").faults({.duplicates = false});
+  };
+  CHECK(checked(true).fuzz({.seeds = 200}));
+  CHECK(checked(true).explore({.crashes = 1}));
+  CHECK(checked(false).fuzz().violated == "linearizable");
+  CHECK(text_of(checked(true).explore({.duplicates = 1})) == Contains("cannot be linearized"));
+}
+
+TEST_CASE_FIXTURE(Fixture, "an operation that never ends does not hide a violation") {
+  test.nodes("client", 2, [](Node& node) -> Task<> {
+    node.invoke(Call::read, "x");
+    co_await node.sleep(node.index() == 0 ? 1h : 1ms);
+    node.complete(7);
+  });
+  CHECK(test.linearizable().run().violated == "linearizable");
+}
+
+TEST_CASE_FIXTURE(Fixture, "a stuck run shows where each task waits") {
+  test.node("server", echo).node("client", [](Node& node, bool& is_done) -> Task<> {
+    node.send(node.id("server"), Ask{});
+    co_await node.receive<Answer>();
+    is_done = true;
+  });
+  test.eventually("done", 1s, [](const Cluster& cluster) {
+    return std::ranges::count(cluster.states<bool>(), false, [](bool each) { return each; }) == 0;
+  });
+  CHECK(test.fuzz({.seeds = 20}));
+  const Report report = test.faults({}).fuzz();
+  CHECK(text_of(report) == Contains("client waits at properties_test.cpp:"));
+  CHECK(text_of(report) == Contains(" for Answer\n"));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a property that nothing exercises does not pass") {
+  const Test checked = counter_test(true).always("unique", is_new);
+  const Test idle = Test(checked).always("idle", [](Ask) { return false; });
+  CHECK(text_of(idle.fuzz({.seeds = 5})) == Contains(R"("idle" was never evaluated)"));
+  CHECK(text_of(idle.explore()) == Contains(R"("idle" was never evaluated)"));
+  CHECK(text_of(Test(checked).sometimes("zero", [](Seen seen) { return seen.value == 0; }).fuzz({.seeds = 5})) ==
+        Contains(R"("zero" was never true)"));
+  CHECK_FALSE(checked.explore({.depth = 1}));
+  CHECK_FALSE(counter_test(true).explore());
+  CHECK(text_of(
+            Test(checked).always("typo", [](const Cluster& cluster) { return cluster.states<Ask>().empty(); }).run()) ==
+        Contains("no node has a state of that type"));
+}
+
+struct Greeter {
+  std::set<NodeId> greeted_by;
+  ORRERY_DESCRIBE(Greeter, greeted_by);
+  using Messages = Handles<Ask>;
+  static void on_start(Node& node) { node.broadcast(node.peers(), Ask{}); }
+  void on(Node& node, const Received<Ask>& hello) {
+    greeted_by.insert(hello.from);
+    node.observe(Seen{});
+  }
+};
+
+TEST_CASE_FIXTURE(Fixture, "the model checker merges equal states of handler classes and properties") {
+  test.nodes("peer", 4, Greeter{}).always("few", [](Seen, int& count) { return ++count <= 12; });
+  const Report report = test.explore();
+  CHECK(report);
+  CHECK(report.states == 1U << 12U);  // each of 12 messages has arrived or not
+}
+
+TEST_CASE_FIXTURE(Fixture, "a mistake in a test's definition is one sentence") {
+  CHECK(text_of(test.run()) == Contains("has no nodes"));
+  test.node("a", echo);
+  CHECK(text_of(Test(test).node("a", echo).run()) == Contains("defined twice"));
+  CHECK(text_of(Test(test).nodes("b", 0, echo).run()) == Contains("expected 1 to"));
+  CHECK(text_of(Test(test).node("b c", echo).run()) == Contains("cannot name a node"));
+  CHECK(text_of(Test(test).faults({.reliable = {"b"}}).run()) == Contains("no node or group"));
+  CHECK(text_of(Test(test).linearizable("stack").run()) == Contains("expected one of register"));
+  CHECK(text_of(Test(test).always("p", [](Seen) {}).run()) == Contains("no lambda that returns bool"));
+  CHECK(text_of(Test(test).always("p", [](Seen&) { return true; }).run()) == Contains("looks at nothing"));
+  CHECK(text_of(Test(test).scenario("{").run()) == Contains("scenario():1:"));
+  CHECK(text_of(Test(test).scenario(R"({"netwrok": {}})").fuzz()) == Contains("network"));
+}
+
+TEST_CASE_FIXTURE(Fixture, "any text can name a test or a property") {
+  for (const char* name : {"2PC", "../<b>\"x\"", "\u00fcber", "linearizable", "all"})
+    CHECK(Test(name).node("server", echo).node("client", ask_twice).always(name, is_new).run(3).violated == name);
+}
+
+}  // namespace
+}  // namespace orrery::testing::properties

@@ -1,0 +1,10 @@
+project('@NAME@', 'cpp', meson_version: '>=1.0.0', default_options: ['cpp_std=c++20', 'warning_level=3'])
+
+# If subprojects/orrery.wrap exists, use it even when Orrery is also installed.
+if import('fs').is_file('subprojects/orrery.wrap')
+  subproject('orrery')
+endif
+if not meson.get_compiler('cpp').has_header('doctest/doctest.h')
+  error('doctest is missing; on Debian and Ubuntu, install doctest-dev')
+endif
+test('@NAME@', executable('@NAME@_test', 'main.cpp', 'test.cpp', dependencies: dependency('orrery')), timeout: 300)

@@ -1,0 +1,142 @@
+// Declares a test as a system. All of its nodes are servers with fixed names.
+#include "tools/cli/testing/definition.hpp"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "algorithms/node/node_process.hpp"
+#include "algorithms/node/operations.hpp"
+#include "algorithms/process/showing.hpp"
+#include "tools/base/console/failure.hpp"
+
+namespace orrery::detail {
+namespace {
+
+struct OperationResult {
+  std::string value;
+  ORRERY_DESCRIBE(OperationResult, value);
+};
+
+std::string history_value_text(const HistoryValue& value) {
+  if (const auto* const text = std::get_if<std::string>(&value)) return *text;
+  return value.index() == 0 ? "" : std::visit([](const auto& each) { return print(each); }, value);
+}
+
+std::optional<ToldOperation> operation_for_diagram(const Message& fact) {
+  if (const auto* const invoked = fact.as<OperationInvoked>()) {
+    std::vector<std::string> words{std::string(name_of(invoked->call)), invoked->key,
+                                   history_value_text(invoked->argument), history_value_text(invoked->second_argument)};
+    std::erase(words, "");
+    return ToldOperation{std::to_string(invoked->task), fmt::format("{}", fmt::join(words, " "))};
+  }
+  const auto* const ended = fact.as<OperationEnded>();
+  if (ended == nullptr) return std::nullopt;
+  const std::string result = history_value_text(ended->result);
+  return ToldOperation{std::to_string(ended->task),
+                       {},
+                       ended->outcome,
+                       result.empty() ? Message() : Message::of(OperationResult{result})};
+}
+
+const Showing& showing_of_tests() {
+  static const Showing showing{.log = {}, .intervals = {}, .told_operation = operation_for_diagram};
+  return showing;
+}
+
+/// A system has one type for each name. If other tests of the program use the same names, the types that this test
+/// mentions come first. Runs do not depend on the choice, only field tests in scenarios and real sockets do.
+void declare_types(const TestDefinition& test, System& system) {
+  std::map<std::string_view, const Type*> by_name;
+  const auto chosen = [&](const Type* type) { return by_name.emplace(type->name, type).first->second; };
+  const auto add_message = [&](const Type* type, bool is_reply) {
+    if (std::ranges::count(system.messages, chosen(type), &MessageSpec::type) == 0)
+      system.messages.push_back({chosen(type), static_cast<std::uint32_t>(system.messages.size()), is_reply});
+  };
+  for (const Property& property : test.properties)
+    for (const Clause& clause : property.clauses)
+      if (clause.observed != nullptr) chosen(clause.observed);
+  for (const Topology::Member& member : test.topology.members())
+    for (const Type* type : member.behavior.handled) add_message(type, false);
+  for (const Use use : {Use::sent, Use::reply, Use::received})
+    for (const Type* type : used_types(use)) add_message(type, use == Use::reply);
+  for (const Type* type : used_types(Use::record)) system.records.push_back(chosen(type));
+  for (const Type* type : used_types(Use::observed))
+    if (std::ranges::count(system.facts, chosen(type), &FactSpec::type) == 0)
+      system.facts.push_back({chosen(type), "a value that a node observes"});
+  system.records.insert(system.records.end(), {&type_of<OperationInvoked>(), &type_of<OperationEnded>()});
+}
+
+/// A real server starts clients, although a test has no operations for them.
+struct IdleClient final : ProcessOf<IdleClient, std::variant<Stateless>> {
+  Stateless state;
+  static void on(Context&, NodeId, const Stateless&) {}
+};
+
+ProcessSpec spec_of_node(const Topology& topology, NodeId node) {
+  FaceBox face;
+  make_process(topology, node, false)->show(face);
+  return {&face.type().shape(), &topology.member(node).behavior.initial.type()->shape(), {}};
+}
+
+Parts parts_of_test(const std::shared_ptr<const TestDefinition>& test, const SystemSetup& setup) {
+  Parts parts;
+  parts.server = [test, may_fork = setup.may_fork](NodeId node) {
+    return make_process(test->topology, node, may_fork);
+  };
+  parts.client = [](NodeId) { return std::make_unique<IdleClient>(); };
+  parts.judges = [test] {
+    std::vector<std::unique_ptr<Judge>> checkers;
+    for (const Property& each : test->properties)
+      checkers.push_back(each.model.empty() ? make_lambda_checker(each, test->topology)
+                                            : make_linearizability_checker(each));
+    return checkers;
+  };
+  parts.reliable = test->reliable_nodes();
+  return parts;
+}
+
+}  // namespace
+
+const Property* TestDefinition::property(std::string_view property_id) const {
+  const auto found = std::ranges::find(properties, property_id, &Property::id);
+  return found == properties.end() ? nullptr : &*found;
+}
+
+std::vector<NodeId> TestDefinition::reliable_nodes() const {
+  std::vector<NodeId> nodes;
+  for (const std::string& name : faults.reliable)
+    if (topology.groups().contains(name))
+      nodes.insert(nodes.end(), topology.group(name).begin(), topology.group(name).end());
+    else if (std::ranges::count(topology.names(), name) != 0)
+      nodes.push_back(topology.id(name));
+    else
+      throw tools::BadInput(fmt::format("Faults::reliable: there is no node or group \"{}\"", name));
+  return nodes;
+}
+
+System system_of(const TestDefinition& definition) {
+  if (!definition.errors.empty()) throw tools::BadInput(fmt::format("{}", fmt::join(definition.errors, "\n")));
+  if (definition.topology.names().empty())
+    throw tools::BadInput("the test has no nodes; add them with node() or nodes()");
+  const auto test = std::make_shared<TestDefinition>(definition);
+  test->topology.number_timers();
+  System system;
+  system.name = test->id;
+  system.about = test->title;
+  system.server_names = test->topology.names();
+  system.default_nodes = static_cast<std::uint32_t>(system.server_names.size());
+  for (const auto& [name, nodes] : test->topology.groups())
+    system.servers.push_back(spec_of_node(test->topology, nodes.front()));
+  system.clients = {{&shape_of<Stateless>(), &shape_of<Stateless>(), {}}};
+  system.timers = test->topology.timer_names();
+  declare_types(*test, system);
+  system.showing = showing_of_tests;
+  system.bind = [test](const SystemSetup& setup) { return parts_of_test(test, setup); };
+  return system;
+}
+
+}  // namespace orrery::detail

@@ -1,0 +1,38 @@
+// What an orrery::Test has been given, and its translation into a system and a scenario. From there on a test is run
+// like any other scenario.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "algorithms/process/system.hpp"
+#include "sim/property/checkers.hpp"
+#include "tools/sdk/include/orrery/test.hpp"
+
+namespace orrery::detail {
+
+struct TestDefinition {
+  std::string title;
+  std::string id;  ///< the title as an identifier
+  Topology topology{};
+  std::vector<Property> properties{};
+  Faults faults{};
+  Duration duration = std::chrono::seconds(2);
+  std::vector<std::string> patches{};  ///< JSON
+  std::vector<std::string> errors{};   ///< reported when the test is run
+
+  [[nodiscard]] static const TestDefinition& of(const Test& test) { return *test.definition_; }
+  /// Null if there is none.
+  [[nodiscard]] const Property* property(std::string_view property_id) const;
+  /// Throws BadInput for an unknown name.
+  [[nodiscard]] std::vector<NodeId> reliable_nodes() const;
+};
+
+/// The system keeps its own copy of the definition. Throws BadInput.
+[[nodiscard]] System system_of(const TestDefinition& definition);
+/// The text of a scenario file. Throws BadInput and BadScenario.
+[[nodiscard]] std::string scenario_of(const TestDefinition& definition);
+
+}  // namespace orrery::detail

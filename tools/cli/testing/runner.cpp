@@ -1,0 +1,272 @@
+// A report describes a failure by running its saved file once more, so the steps, the file and the diagram agree.
+#include "tools/cli/testing/runner.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <sstream>
+
+#include <fmt/format.h>
+
+#include "sim/language/words.hpp"
+#include "sim/trace/json_value.hpp"
+#include "sim/trace/run_header.hpp"
+#include "sim/world/event_text.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/base/input/loading.hpp"
+#include "tools/cli/commands/cli.hpp"
+#include "tools/cli/testing/event_list.hpp"
+#include "tools/sdk/include/orrery/main.hpp"
+#include "tools/search/campaign/earlier.hpp"
+#include "tools/search/executor/crash_stack.hpp"
+#include "tools/search/executor/executor.hpp"
+#include "tools/search/executor/outputs.hpp"
+#include "tools/search/executor/start_world.hpp"
+
+namespace orrery::tools {
+namespace {
+
+// A test's runs take milliseconds, so these limits end an endless loop or a message storm early.
+constexpr std::chrono::seconds run_time_max{10};
+constexpr std::uint64_t run_events_max = 5'000'000;
+
+std::string environment_or(const char* name, const char* otherwise) {
+  const char* const value = std::getenv(name);
+  return value == nullptr || *value == '\0' ? otherwise : value;
+}
+
+std::optional<std::uint64_t> seed_from_environment() {
+  const std::string text = environment_or("ORRERY_SEED", "");
+  const std::optional<std::uint64_t> seed = sim::number_in<std::uint64_t>(text);
+  if (!seed && !text.empty())
+    throw BadInput(fmt::format("ORRERY_SEED: expected a number, found \"{}\"", visible(text)));
+  return seed;
+}
+
+std::string indented_lines(std::string_view text) {
+  std::string lines;
+  for (const std::string_view line : sim::parts_of(text, '\n'))
+    if (!line.empty()) lines += fmt::format("  {}\n", visible(line));
+  return lines;
+}
+
+Report with_paths(Report report) {
+  if (!report.diagram.empty()) report.text += fmt::format("diagram: {}\n", report.diagram);
+  if (!report.file.empty()) report.text += fmt::format("saved:   {}\n", report.file);
+  if (report.seed)
+    report.text += fmt::format("rerun:   ORRERY_SEED={} {}\n", *report.seed, shell_word(program_invocation_name));
+  return report;
+}
+
+}  // namespace
+
+TestRunner::TestRunner(const detail::TestDefinition& test)
+    : test_(test),
+      system_(detail::system_of(test)),
+      directory_(std::filesystem::path(environment_or("ORRERY_OUT", "orrery-out")) / test.id),
+      scenario_(directory_ / "scenario.json") {
+  const std::string text = detail::scenario_of(test);
+  std::filesystem::create_directories(directory_);
+  if (read_file(scenario_) != text) write_whole(scenario_, text);
+}
+
+TestRunner::CommandResult TestRunner::command(std::vector<std::string> words) const {
+  std::istringstream input;
+  std::ostringstream output;
+  std::ostringstream errors;
+  Console console{input, output, errors, {&system_}};
+  const int status = run_program(std::move(words), console);
+  if (status == interrupted)
+    std::exit(interrupted);  // the command caught Ctrl-C, which was meant for the whole program
+  if (status == bad_input || status == defect || (status == finding && output.view().empty()))
+    throw BadInput(errors.str().substr(errors.view().starts_with("orrery: ") ? sizeof "orrery:" : 0));
+  return {status, output.str()};
+}
+
+sim::Plan TestRunner::plan_in(const std::string& file, std::optional<std::uint64_t> seed) const {
+  const scenario::Scenario loaded =
+      scenario::load_scenarios(file, read_file(file).value_or(""), std::array{&system_}, extended_file).at(0);
+  sim::Plan plan = seed ? scenario::plan_of(loaded, *seed) : loaded.plan;
+  plan.seed = seed.value_or(plan.seed);
+  return plan;
+}
+
+Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool in_process) const {
+  constexpr std::size_t printed_max = 6'000;
+  EventList events(trace::header_of(plan, {}));
+  RecordOutput records([&](const trace::TraceRecord& record) { events.add(record); },
+                       {.detail = trace::Detail::causes});
+  std::string printed;
+  const auto keep = [&](std::string_view text) {
+    printed += text;
+    if (printed.size() > printed_max) printed.erase(0, printed.size() - printed_max);
+  };
+  RunSpec spec = spec_of(plan);
+  spec.limits.events = run_events_max;
+  const Executor executor({.time = run_time_max,
+                           .captures_stdout = true,
+                           .in_process = in_process,
+                           .allows_slow_runs = true,
+                           .on_output = keep,
+                           .shows_stack = true});
+  const sim::RunResult result = executor.run(plan, spec, {&records}).result;
+
+  Report report;
+  if (result.violation) {
+    const detail::Property* const property = test_.property(result.violation->claim);
+    report.violated = property != nullptr ? property->title : result.violation->claim;
+    report.text = fmt::format("{}: \"{}\" is violated ({})\n{}", test_.title, report.violated, origin,
+                              indented_lines(result.violation->evidence));
+  } else if (result.outcome != sim::RunOutcome::pass) {
+    report.text =
+        fmt::format("{}: the run fails ({})\n{}", test_.title, origin, indented_lines(sim::cause_in(result.failure)));
+  } else {
+    const auto unmet = std::ranges::find(result.expectations, false, &sim::ExpectationReport::ok);
+    report.passed = unmet == result.expectations.end();
+    report.text = report.passed ? fmt::format("{}: passed ({})\n", test_.title, origin)
+                                : fmt::format("{}: {}: expected {}, found {} ({})\n", test_.title, unmet->what,
+                                              unmet->expected, unmet->actual, origin);
+    for (const sim::ClaimReport& each : result.claims)
+      if (each.info.kind == ClaimKind::always && each.checks == 0)
+        report.text += fmt::format("  \"{}\" was never evaluated in this run\n", each.info.about);
+  }
+  if (const std::string steps = events.text(); !steps.empty()) report.text += "steps:\n" + steps;
+  if (!printed.empty()) report.text += "output:\n" + indented_lines(printed);
+  return report;
+}
+
+Report TestRunner::run(std::uint64_t seed) const {
+  const std::optional<std::uint64_t> forced = seed_from_environment();
+  seed = forced.value_or(seed);
+  Report report = replay(plan_in(scenario_, seed), fmt::format("seed {}", seed), forced || is_under_debugger());
+  if (report.passed) return report;
+  report.seed = seed;
+  try {
+    const std::string diagram = directory_ / fmt::format("seed-{}.svg", seed);
+    command({"draw", scenario_, "--seed", std::to_string(seed), "-o", diagram});
+    report.diagram = diagram;
+  } catch (const BadInput& error) {
+    report.text += fmt::format("no diagram: {}", error.what());
+  }
+  return with_paths(std::move(report));
+}
+
+Report TestRunner::fuzz(const FuzzLimits& limits) const {
+  if (seed_from_environment()) return run(limits.first_seed);
+  // Another test with this name may have other code, so its campaign must not be resumed.
+  std::filesystem::remove(directory_ / campaign::journal_name);
+  std::filesystem::remove(directory_ / campaign::report_name);
+  const CommandResult result = command(
+      {"fuzz", "-q", scenario_, "--out", directory_, "--max-failures=1", fmt::format("--seeds={}", limits.seeds),
+       fmt::format("--base={}", limits.first_seed), fmt::format("--seed-time={}s", run_time_max.count()),
+       fmt::format("--seed-events={}", run_events_max), "--shrink-time=10s"});
+  const std::optional<campaign::Report> campaign = campaign::report_in(directory_);
+  if (!campaign) throw BadInput("another test with this name is running; give each test its own name");
+  if (!campaign->groups.empty()) return failure_in(*campaign);
+  if (is_under_debugger()) static_cast<void>(run(limits.first_seed));  // for its breakpoints
+  if (const std::string gaps = gaps_in(*campaign); !gaps.empty()) return {.text = gaps + end_of_run(limits.first_seed)};
+  if (result.status != as_expected) return {.text = result.output};
+  return {true, fmt::format("{}: passed ({}, {})\n", test_.title, counted(campaign->seeds_run(), "seed"),
+                            counted(campaign->events(), "event"))};
+}
+
+Report TestRunner::failure_in(const campaign::Report& campaign) const {
+  const campaign::Group& group = campaign.groups.begin()->second;
+  if (group.failure.claim == campaign::nondeterminism)
+    return {.text = fmt::format("{}: the code is not deterministic (seed {})\n{}", test_.title, group.seed,
+                                indented_lines(group.failure.evidence)),
+            .seed = group.seed};
+  const campaign::Reproduction& saved = group.reproduction;
+  const std::string file = directory_ / saved.file;
+  Report report = replay(plan_in(file), fmt::format("seed {}{}", group.seed, saved.shrunk ? ", minimized" : ""),
+                         is_under_debugger());
+  if (std::exchange(report.passed, false))  // it exceeded a limit that only a campaign has
+    report.text =
+        fmt::format("{}: the run fails (seed {})\n{}", test_.title, group.seed, indented_lines(group.failure.evidence));
+  report.seed = group.seed;
+  report.file = file;
+  if (!saved.diagram.empty()) report.diagram = directory_ / saved.diagram;
+  return with_paths(std::move(report));
+}
+
+std::string TestRunner::gaps_in(const campaign::Report& campaign) const {
+  std::string gaps;
+  for (const auto& [id, tally] : campaign.scenarios.at(0).claims) {
+    const detail::Property* const property = test_.property(id);
+    const bool is_reachability = tally.kind == ClaimKind::sometimes;
+    if (tally.ignored > 0 || (is_reachability ? tally.reached : tally.checks) > 0) continue;
+    gaps += fmt::format("{}: \"{}\" was never {} in {}\n", test_.title, property != nullptr ? property->title : id,
+                        is_reachability ? "true" : "evaluated", counted(campaign.seeds_run(), "seed"));
+  }
+  return gaps;
+}
+
+std::string TestRunner::end_of_run(std::uint64_t seed) const {
+  const sim::Plan plan = plan_in(scenario_, seed);
+  std::string text = fmt::format("at the end of seed {}:\n", seed);
+  const auto work = [&](Channel& parent) {
+    sim::World world = start_world(plan, seed);
+    world.run_until(plan.duration);
+    parent.send('t', detail::nodes_text(world, test_.topology, true));
+  };
+  supervise(
+      work, [&](char, std::string_view nodes) { text += indented_lines(nodes); }, silent_process());
+  return text;
+}
+
+Report TestRunner::explore(const ExploreLimits& limits) const {
+  if (std::ranges::count(test_.properties, ClaimKind::always, &detail::Property::kind) == 0)
+    throw BadInput("explore() checks only always() and linearizable(), and this test has neither");
+  std::vector<std::string> words{"explore",
+                                 "-q",
+                                 "--json",
+                                 scenario_,
+                                 "-o",
+                                 directory_ / "counterexample.json",
+                                 fmt::format("--crashes={}", limits.crashes),
+                                 fmt::format("--duplicates={}", limits.duplicates),
+                                 fmt::format("--timers={}", limits.timers),
+                                 fmt::format("--time={}s", limits.wall_time.count())};
+  if (limits.depth) words.push_back(fmt::format("--depth={}", *limits.depth));
+  for (const detail::Property& each : test_.properties) *each.was_evaluated = false;
+  const trace::Json answer = trace::Json::parse(command(std::move(words)).output);
+  const auto end = answer.at("end").get<std::string>();
+  const auto states = answer.at("states").get<std::uint64_t>();
+  const std::string origin = "model checking, " + counted(states, "state");
+  Report report;
+  if (answer.contains("found")) {
+    const auto file = answer["found"].at("file").get<std::string>();
+    report = replay(plan_in(file), origin, is_under_debugger());
+    report.passed = false;
+    report.file = file;
+    report.diagram = answer["found"].at("picture").get<std::string>();
+  } else if (end == "exhausted" || end == "unchecked" || (end == "depth" && limits.depth)) {
+    for (const detail::Property& each : test_.properties)
+      if (each.kind == ClaimKind::always && !*each.was_evaluated)
+        report.text += fmt::format("{}: \"{}\" was never evaluated ({}); allow more timers or depth\n", test_.title,
+                                   each.title, origin);
+    if (report.text.empty())
+      report = {true, fmt::format("{}: no run within these limits violates an invariant ({})\n", test_.title, origin)};
+  } else {
+    report.text = fmt::format(
+        "{}: undecided: the search reached its {} limit at depth {} ({}); set a smaller depth, or use fewer nodes and "
+        "requests\n",
+        test_.title, end, answer.at("levels").size() - 1, origin);
+  }
+  report.states = states;
+  return with_paths(std::move(report));
+}
+
+Report TestRunner::recheck(const std::string& file) const {
+  const CommandResult result = command({"recheck", "--out", directory_ / "recheck", "--", file});
+  return {result.status == as_expected, result.output};
+}
+
+int TestRunner::main(int argc, char** argv) const {
+  return orrery::main(argc, argv, {&system_}, {.scenario = scenario_});
+}
+
+}  // namespace orrery::tools

@@ -1,0 +1,50 @@
+// Runs a test with the commands of `orrery`, in this process, and turns their results into a Report.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "sim/plan/plan.hpp"
+#include "tools/cli/testing/definition.hpp"
+
+namespace orrery::campaign {
+struct Report;
+}
+
+namespace orrery::tools {
+
+/// Every function throws std::runtime_error for bad input and for nondeterminism.
+class TestRunner {
+ public:
+  /// Writes the test's scenario. `test` outlives the runner.
+  explicit TestRunner(const detail::TestDefinition& test);
+
+  Report run(std::uint64_t seed) const;
+  Report fuzz(const FuzzLimits& limits) const;
+  Report explore(const ExploreLimits& limits) const;
+  Report recheck(const std::string& file) const;
+  [[nodiscard]] int main(int argc, char** argv) const;
+
+ private:
+  struct CommandResult {
+    int status = 0;
+    std::string output;
+  };
+  CommandResult command(std::vector<std::string> words) const;
+  [[nodiscard]] sim::Plan plan_in(const std::string& file, std::optional<std::uint64_t> seed = {}) const;
+  /// Makes one run and describes it. `origin` says where it came from.
+  Report replay(const sim::Plan& plan, const std::string& origin, bool in_process) const;
+  Report failure_in(const campaign::Report& campaign) const;
+  /// Why a campaign without a failing seed does not pass. Empty if it does.
+  [[nodiscard]] std::string gaps_in(const campaign::Report& campaign) const;
+  [[nodiscard]] std::string end_of_run(std::uint64_t seed) const;
+
+  const detail::TestDefinition& test_;
+  System system_;
+  std::filesystem::path directory_;
+  std::string scenario_;
+};
+
+}  // namespace orrery::tools
