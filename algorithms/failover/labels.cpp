@@ -14,8 +14,8 @@
 #include "algorithms/failover/registry.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
-#include "algorithms/raft/labels.hpp"
 #include "algorithms/raft/messages.hpp"
+#include "algorithms/raft/scenario/labels.hpp"
 #include "algorithms/raft/system.hpp"
 
 namespace orrery::failover {

@@ -1,7 +1,7 @@
 // The initial contents of a write-ahead log (a disk label, or Raft's initial records), and the hash that compares logs.
 #include "algorithms/failover/records.hpp"
 
-#include "algorithms/raft/initial.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
 
 namespace orrery::failover {
 

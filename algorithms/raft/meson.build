@@ -1,35 +1,7 @@
-# Raft.
-raft_sources = files(
-  'careless_client.cpp',
-  'claims.cpp',
-  'claims_commit.cpp',
-  'claims_election.cpp',
-  'claims_leading.cpp',
-  'claims_log.cpp',
-  'claims_members.cpp',
-  'claims_rules.cpp',
-  'commands.cpp',
-  'configuration.cpp',
-  'election.cpp',
-  'exploring.cpp',
-  'ghost.cpp',
-  'initial.cpp',
-  'labels.cpp',
-  'membership.cpp',
-  'mutants.cpp',
-  'operators.cpp',
-  'options.cpp',
-  'reads.cpp',
-  'referee.cpp',
-  'referee_journal.cpp',
-  'referee_state.cpp',
-  'reference.cpp',
-  'reference_clients.cpp',
-  'reference_leader.cpp',
-  'reference_requests.cpp',
-  'replication.cpp',
-  'rules.cpp',
-  'server.cpp',
-  'snapshot.cpp',
-  'system.cpp',
-)
+# Raft. The headers in this directory are public.
+raft_sources = []
+subdir('protocol')
+subdir('mutants')
+subdir('reference')
+subdir('invariants')
+subdir('scenario')

@@ -10,7 +10,7 @@
 
 #include "algorithms/raft/claims.hpp"
 #include "algorithms/raft/facts.hpp"
-#include "algorithms/raft/initial.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
 #include "algorithms/raft/server.hpp"
 #include "algorithms/raft/system.hpp"
 #include "algorithms/transactions/claims.hpp"

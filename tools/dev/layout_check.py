@@ -25,6 +25,7 @@ TEXT = CPP | {".py", ".sh", ".build", ".json", ".md", ".txt", ".dot", ".jsonl", 
 IDEA_MIN = 40
 # Their headers stand beside them.
 OTHER_PROJECTS = ("tools/cli/templates/project/", "tests/data/formats/", "tools/teach/labs/kit/")
+TEST_RIG = re.compile(r"algorithms/(?!process/).*/((invariants|mutants|reference|scenario)/|(claims|system)\.hpp)")
 
 LEFT_FOR_LATER = re.compile(r"\b(TOD[O]|FIXM[E]|XX[X]|HAC[K])\b")
 MACHINE_PATH = re.compile(r"(^|[^A-Za-z0-9_.])/(work|root|home)/")
@@ -134,6 +135,8 @@ def check_includes(source, paths):
         if quoted not in paths:
             yield Finding(source.path, line, "include-path", f'no "{quoted}" in the tree: paths start at the root')
             continue
+        if "/protocol/" in source.path and TEST_RIG.match(quoted):
+            yield Finding(source.path, line, "include-edge", f'a protocol must not include its test rig: "{quoted}"')
         target = unit_of(quoted)
         if allowed is not None and allowed != EVERYTHING and target != source.unit and target not in allowed:
             may = ", ".join(sorted(allowed)) or "nothing else of the tree"

@@ -25,7 +25,7 @@
 #include "algorithms/locking/service/session_claims.hpp"
 #include "algorithms/locking/storage.hpp"
 #include "algorithms/raft/claims.hpp"
-#include "algorithms/raft/initial.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
 #include "algorithms/raft/system.hpp"
 
 namespace orrery::locking {

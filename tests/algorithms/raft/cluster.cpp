@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/raft/initial.hpp"
 #include "algorithms/raft/records.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
 
 namespace orrery::raft::test {
 

@@ -14,7 +14,7 @@
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/messages.hpp"
 #include "algorithms/raft/records.hpp"
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 #include "algorithms/raft/system.hpp"
 
 using namespace orrery;

@@ -1,5 +1,5 @@
 // Initial states: the records that a scenario's terms become, and that no impossible ones do.
-#include "algorithms/raft/initial.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
 
 #include <string>
 #include <vector>

@@ -6,7 +6,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 #include "tests/algorithms/raft/stories.hpp"
 
 using namespace orrery;

@@ -11,8 +11,8 @@
 #include <doctest/doctest.h>
 
 #include "algorithms/raft/mutants.hpp"
-#include "algorithms/raft/referee_journal.hpp"
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/referee_journal.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 

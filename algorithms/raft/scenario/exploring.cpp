@@ -1,10 +1,10 @@
 // Model checking support for Raft: when it is independent of clocks, how servers are permuted for symmetry reduction,
 // which replies can never have an effect again, and which checker state is not implied by the servers' states.
-#include "algorithms/raft/exploring.hpp"
+#include "algorithms/raft/scenario/exploring.hpp"
 
 #include <algorithm>
 
-#include "algorithms/raft/judge.hpp"
+#include "algorithms/raft/invariants/judge.hpp"
 
 namespace orrery::raft {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "algorithms/process/claim.hpp"
-#include "algorithms/raft/reference.hpp"
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/reference.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 #include "algorithms/raft/state.hpp"
 
 namespace orrery::raft {

@@ -14,9 +14,9 @@
 
 #include "algorithms/process/claim.hpp"
 #include "algorithms/process/shared.hpp"
-#include "algorithms/raft/referee_journal.hpp"
-#include "algorithms/raft/reference.hpp"
-#include "algorithms/raft/reference_clients.hpp"
+#include "algorithms/raft/reference/referee_journal.hpp"
+#include "algorithms/raft/reference/reference.hpp"
+#include "algorithms/raft/reference/reference_clients.hpp"
 
 namespace orrery::raft {
 

@@ -10,9 +10,9 @@
 #include "algorithms/process/claim.hpp"
 #include "algorithms/raft/claims.hpp"
 #include "algorithms/raft/commands.hpp"
-#include "algorithms/raft/ghost.hpp"
+#include "algorithms/raft/invariants/ghost.hpp"
 #include "algorithms/raft/records.hpp"
-#include "algorithms/raft/referee.hpp"
+#include "algorithms/raft/reference/referee.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {

@@ -7,7 +7,7 @@
 #include <chrono>
 
 #include "algorithms/process/precedence.hpp"
-#include "algorithms/raft/judge.hpp"
+#include "algorithms/raft/invariants/judge.hpp"
 
 namespace orrery::raft {
 

@@ -1,5 +1,5 @@
 // Tracks which records survive a crash, and the state that a server must recover from them.
-#include "algorithms/raft/referee_journal.hpp"
+#include "algorithms/raft/reference/referee_journal.hpp"
 
 namespace orrery::raft {
 namespace {

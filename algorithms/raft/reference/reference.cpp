@@ -1,5 +1,5 @@
 // The deterministic part of Raft's reference model: the log, elections and the follower's rules.
-#include "algorithms/raft/reference.hpp"
+#include "algorithms/raft/reference/reference.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,5 +1,5 @@
 // The rules of the reference model as users see them: name, title, description and source.
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 
 #include <array>
 #include <string_view>

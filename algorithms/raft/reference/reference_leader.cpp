@@ -1,5 +1,5 @@
 // The leader in Raft's reference model: what it learns about its followers, and what it may and must send them.
-#include "algorithms/raft/reference_leader.hpp"
+#include "algorithms/raft/reference/reference_leader.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -8,7 +8,7 @@
 
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/raft/commands.hpp"
-#include "algorithms/raft/reference_leader.hpp"
+#include "algorithms/raft/reference/reference_leader.hpp"
 
 namespace orrery::raft::reference {
 

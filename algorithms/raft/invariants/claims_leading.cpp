@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/raft/commands.hpp"
-#include "algorithms/raft/judge.hpp"
+#include "algorithms/raft/invariants/judge.hpp"
 
 namespace orrery::raft {
 

@@ -1,6 +1,6 @@
 // Labels say what a reader looks for: term, indexes, and whether the answer was yes. Facts that a face shows anyway
 // stay silent.
-#include "algorithms/raft/labels.hpp"
+#include "algorithms/raft/scenario/labels.hpp"
 
 #include <optional>
 #include <string>
@@ -14,7 +14,7 @@
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/messages.hpp"
 #include "algorithms/raft/server.hpp"
-#include "algorithms/raft/votes.hpp"
+#include "algorithms/raft/scenario/votes.hpp"
 
 namespace orrery::raft {
 

@@ -1,5 +1,5 @@
 // The client mutants: a wrapper that alters the replies or the requests of a correct client.
-#include "algorithms/raft/careless_client.hpp"
+#include "algorithms/raft/mutants/careless_client.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 // Look-ups and updates of the ghost state. The common cases (a log that only grew, a session in use) take constant
 // time.
-#include "algorithms/raft/ghost.hpp"
+#include "algorithms/raft/invariants/ghost.hpp"
 
 #include <algorithm>
 

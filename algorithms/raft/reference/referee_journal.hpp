@@ -7,7 +7,7 @@
 
 #include "algorithms/process/effect.hpp"
 #include "algorithms/process/shared.hpp"
-#include "algorithms/raft/reference.hpp"
+#include "algorithms/raft/reference/reference.hpp"
 
 namespace orrery::raft {
 

@@ -12,7 +12,7 @@
 #include "algorithms/process/effect.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/messages.hpp"
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 
 namespace orrery::raft::reference {
 

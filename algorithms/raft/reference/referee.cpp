@@ -1,6 +1,6 @@
 // Checks one step: the reference model handles the event, each actual effect is compared with the model in order, and
 // then any expected effects that are missing are reported. The server's observable state must be the model's too.
-#include "algorithms/raft/referee.hpp"
+#include "algorithms/raft/reference/referee.hpp"
 
 #include <algorithm>
 #include <string>
@@ -10,8 +10,8 @@
 
 #include "algorithms/kv/client.hpp"
 #include "algorithms/raft/claims.hpp"
-#include "algorithms/raft/referee_state.hpp"
-#include "algorithms/raft/reference_leader.hpp"
+#include "algorithms/raft/reference/referee_state.hpp"
+#include "algorithms/raft/reference/reference_leader.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {

@@ -1,5 +1,5 @@
 // The initial state as records: the entries, then the ballot, as a server would have written them.
-#include "algorithms/raft/initial.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -6,7 +6,7 @@
 
 #include "algorithms/kv/client.hpp"
 #include "algorithms/raft/facts.hpp"
-#include "algorithms/raft/judge.hpp"
+#include "algorithms/raft/invariants/judge.hpp"
 
 namespace orrery::raft {
 

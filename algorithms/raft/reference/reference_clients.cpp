@@ -1,5 +1,5 @@
 // The client side of Raft's reference model: sessions, the key-value store, and the rules for clients.
-#include "algorithms/raft/reference_clients.hpp"
+#include "algorithms/raft/reference/reference_clients.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -5,9 +5,9 @@
 
 #include <cstdint>
 
-#include "algorithms/raft/reference.hpp"
-#include "algorithms/raft/reference_clients.hpp"
-#include "algorithms/raft/rules.hpp"
+#include "algorithms/raft/reference/reference.hpp"
+#include "algorithms/raft/reference/reference_clients.hpp"
+#include "algorithms/raft/reference/rules.hpp"
 
 namespace orrery::raft::reference {
 

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/raft/facts.hpp"
-#include "algorithms/raft/judge.hpp"
+#include "algorithms/raft/invariants/judge.hpp"
 
 namespace orrery::raft {
 

@@ -1,5 +1,5 @@
 // Each field is blamed on the rule that governs it. Earlier fields decide the later ones, so they are compared first.
-#include "algorithms/raft/referee_state.hpp"
+#include "algorithms/raft/reference/referee_state.hpp"
 
 #include <string_view>
 

@@ -1,0 +1,5 @@
+# The seeded bugs.
+raft_sources += files(
+  'careless_client.cpp',
+  'mutants.cpp',
+)
