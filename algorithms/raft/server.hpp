@@ -4,12 +4,11 @@
 // entries of the leader's own term are committed by counting; and two configurations that follow each other have no
 // majorities apart.
 //
-// The parts: server.cpp (boot, requests, applying), election.cpp, replication.cpp, membership.cpp, snapshot.cpp,
-// reads.cpp, operators.cpp; the decisions that need no state are in quorum.hpp, configuration.hpp and log.hpp.
+// The handlers are in protocol/: election.cpp and replication.cpp for Figure 2, then server.cpp (boot, requests,
+// applying), membership.cpp, snapshot.cpp, reads.cpp and operators.cpp. Their decisions are the rules of rule_set.hpp.
 #pragma once
 
 #include <memory>
-#include <type_traits>
 
 #include "algorithms/kv/wire.hpp"
 #include "algorithms/process/process.hpp"
@@ -18,6 +17,9 @@
 #include "algorithms/raft/state.hpp"
 
 namespace orrery::raft {
+
+struct RuleSet;
+enum class ElectionEvent : std::uint8_t;
 
 /// Who votes and who belongs to the newest configuration, and what is shown of that.
 void count_members(Membership& membership, const Config& config);
@@ -61,6 +63,8 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   State state;
 
  private:
+  friend struct Actions;
+
   /// A message that several followers get alike, made once.
   struct Batch {
     LogIndex prev{};
@@ -68,12 +72,6 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
     Message message;
   };
 
-  [[nodiscard]] bool mutant(Mutant which) const { return config_->mutants.on(which); }
-  /// What the algorithm says, or `wrong` with the mistake switched on: each stands beside the rule that it breaks.
-  template <class Value>
-  [[nodiscard]] Value rule(Value right, Mutant mistake, std::type_identity_t<Value> wrong) const {
-    return mutant(mistake) ? wrong : right;
-  }
   [[nodiscard]] bool rare(Context& context, Rare path) const { return config_->rare_paths.taken(context, path); }
   [[nodiscard]] std::uint32_t servers() const { return static_cast<std::uint32_t>(config_->servers.size()); }
   [[nodiscard]] const Options& options() const { return config_->options; }
@@ -82,23 +80,18 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   [[nodiscard]] bool replay(const Durable& durable, std::uint64_t count);
   void apply_committed(Context& context);
   void answer(Context& context, const kv::Asker& asker, kv::Status status, Message result = {}) const;
-  void fail_in_flight(Context& context) const;
-  void drop_uncommitted(Context& context, const kv::Request& request);
 
   // election.cpp
-  void save_ballot(Context& context);
   void draw_election_timeout(Context& context);
   void wait_for_leader(Context& context);
-  void stand(Context& context);
+  void update_election_timer(Context& context, ElectionEvent event);
+  void campaign(Context& context, bool is_transfer);
+  void win_campaign(Context& context);
   void become_pre_candidate(Context& context);
   void become_candidate(Context& context, bool transfer = false);
   void count_own_vote(Context& context);
   void become_leader(Context& context);
   void step_down(Context& context, Term term);
-  [[nodiscard]] bool is_behind(Term last_term, LogIndex last_index) const;
-  [[nodiscard]] bool grants(const RequestVote& request) const;
-  [[nodiscard]] bool sticks_to_leader() const { return options().check_quorum || options().reads == Reads::lease; }
-  [[nodiscard]] bool hears_leader(const Context& context) const;
   bool keeps_quorum(Context& context);
 
   // replication.cpp
@@ -112,13 +105,9 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   [[nodiscard]] AppendEntries entries_after(LogIndex prev, std::uint64_t count) const;
   void take_reply(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply);
   void back_up(Context& context, NodeId follower, std::uint32_t rank, const AppendEntriesReply& rejection);
-  void widen(Progress& progress, std::uint64_t taken) const;
-  void narrow(Progress& progress, LogIndex match) const;
   bool advance_commit(Context& context);
   bool follow(Context& context, Term term, NodeId leader);
-  void take_entries(Context& context, const AppendEntries& request);
-  void reject(Context& context, NodeId leader, const AppendEntries& request);
-  [[nodiscard]] LogIndex committed_by(const AppendEntries& request) const;
+  [[nodiscard]] AppendEntriesReply rejection_of(const AppendEntries& request) const;
   /// What the leader knows of whoever answered; null: the answer is not for it.
   Progress* hear_follower(Context& context, std::uint32_t rank, Term term, std::uint64_t round, ReplicaId replica);
 
@@ -127,9 +116,6 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   void drop_configurations(Context& context, LogIndex from);
   void count_members();
   void find_strangers();
-  [[nodiscard]] const ConfigurationAt& configuration_at(LogIndex index) const;
-  [[nodiscard]] bool may_stand() const;
-  [[nodiscard]] bool may_change_members() const;
   void propose(Context& context, Configuration configuration);
   void tend_members(Context& context);
   void tend_joining(Context& context, const Member& member);
@@ -155,10 +141,10 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   void count_rounds(Context& context);
   void serve_reads(Context& context);
   void read_now(Context& context, const kv::Request& request) const;
-  [[nodiscard]] LogIndex read_index() const;
   [[nodiscard]] bool has_lease(const Context& context) const;
 
   std::shared_ptr<const Config> config_;
+  std::shared_ptr<const RuleSet> rules_;
   std::uint32_t rank_;
   std::uint64_t snapshot_size_ = 0;  // caches the size in bytes of state.snapshots->last; 0: not measured yet
 };

@@ -209,6 +209,12 @@ class Includes(unittest.TestCase):
                  "algorithms/raft/a.hpp": HEADER, "sim/b.hpp": HEADER}
         self.assertEqual(check(files), [("algorithms/catalog.hpp", 4, "include-edge")])
 
+    def test_a_protocol_does_not_include_its_test_rig(self):
+        for rig in ("invariants/a.hpp", "mutants/a.hpp", "reference/a.hpp", "scenario/a.hpp", "claims.hpp"):
+            files = {"algorithms/raft/protocol/b.hpp": HEADER + f'#include "algorithms/raft/{rig}"\n',
+                     f"algorithms/raft/{rig}": HEADER}
+            self.assertEqual(check(files), [("algorithms/raft/protocol/b.hpp", 3, "include-edge")])
+
     def test_a_folder_without_a_rule_is_a_finding(self):
         self.assertEqual(check({"algorithms/gossip/a.hpp": HEADER}), [("algorithms/gossip/a.hpp", 0, "include-edge")])
 

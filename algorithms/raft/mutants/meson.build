@@ -2,4 +2,5 @@
 raft_sources += files(
   'careless_client.cpp',
   'mutants.cpp',
+  'mutated_rules.cpp',
 )

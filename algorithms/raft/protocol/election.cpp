@@ -5,14 +5,10 @@
 #include <utility>
 
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
-
-void Server::save_ballot(Context& context) {
-  if (mutant(Mutant::vote_not_durable)) return;
-  state.ballot_lsn = context.append(Message::of(Ballot{state.term, state.voted_for}));
-}
 
 void Server::draw_election_timeout(Context& context) {
   state.election_timeout = context.pick(election_timeout_site, options().election_timeout);
@@ -22,32 +18,52 @@ void Server::draw_election_timeout(Context& context) {
 
 void Server::wait_for_leader(Context& context) { context.set_timer(election_timer, state.election_timeout); }
 
-void Server::stand(Context& context) {
-  const bool may = rule(may_stand(), Mutant::learner_campaigns, true);
-  if (!may) return wait_for_leader(context);
-  if (options().pre_vote)
+void Server::update_election_timer(Context& context, ElectionEvent event) {
+  switch (rules_->election->election_timer_after(event, state.role, options())) {
+    case TimerAction::keep:
+      return;
+    case TimerAction::restart_with_new_timeout:
+      draw_election_timeout(context);
+      [[fallthrough]];
+    case TimerAction::restart:
+      return wait_for_leader(context);
+    case TimerAction::stop:
+      return context.cancel_timer(election_timer);
+  }
+}
+
+/// Figure 2, followers and candidates: the election timeout has elapsed. Or the leader hands over.
+void Server::campaign(Context& context, bool is_transfer) {
+  const Campaign kind = rules_->election->campaign_for(options(), is_transfer);
+  if (kind == Campaign::pre_vote)
     become_pre_candidate(context);
   else
+    become_candidate(context, kind == Campaign::transfer);
+}
+
+void Server::win_campaign(Context& context) {
+  if (state.role == Role::pre_candidate)
     become_candidate(context);
+  else
+    become_leader(context);
 }
 
 void Server::become_pre_candidate(Context& context) {
-  state.role = Role::pre_candidate;
-  if (!mutant(Mutant::leader_id_kept)) state.leader = no_node;
-  if (mutant(Mutant::prevote_clears_vote)) state.voted_for = no_node;
+  rules_->election->begin_pre_vote(state);
   state.votes = {};
   state.votes.add(rank_);
   state.reads.clear();
   context.observe(BecamePreCandidate{state.term});
   draw_election_timeout(context);
   wait_for_leader(context);
-  if (is_quorum(state.membership->voters, state.votes)) return become_candidate(context);
+  if (is_quorum(state.membership->voters, state.votes)) return win_campaign(context);
   const Message question =
       Message::of(PreVote{state.term + 1, context.self(), state.log.last_index(), state.log.last_term()});
   for (std::uint32_t rank = 0; rank < servers(); ++rank)
     if (rank != rank_ && state.membership->voters.all().has(rank)) context.send_now(config_->servers[rank], question);
 }
 
+/// Figure 2, candidates: increment the term, vote for itself, reset the timer and request votes.
 void Server::become_candidate(Context& context, bool transfer) {
   state.role = Role::candidate;
   ++state.term;
@@ -55,26 +71,24 @@ void Server::become_candidate(Context& context, bool transfer) {
   state.leader = no_node;
   state.votes = {};
   state.reads.clear();
-  save_ballot(context);
+  rules_->election->persist_term_and_vote(state, context);
   context.observe(BecameCandidate{state.term});
   draw_election_timeout(context);
-  if (!mutant(Mutant::candidate_waits_forever)) wait_for_leader(context);
-  if (mutant(Mutant::candidate_appends)) append(context, Entry{state.term, EntryKind::noop, {}});
-  context.sync();
-  const Term asked = rule(state.term, Mutant::candidate_asks_ahead, state.term + 1);
-  const Message request =
-      Message::of(RequestVote{asked, context.self(), state.log.last_index(), state.log.last_term(), transfer});
+  update_election_timer(context, ElectionEvent::started_election);
+  const Message request = Message::of(rules_->election->prepare_vote_request({*this, context}, transfer));
   for (std::uint32_t rank = 0; rank < servers(); ++rank)
     if (rank != rank_ && state.membership->voters.all().has(rank)) context.send(config_->servers[rank], request);
   count_own_vote(context);
 }
 
+/// Like any other vote, it counts once it is on disk.
 void Server::count_own_vote(Context& context) {
   if (state.role != Role::candidate || state.ballot_lsn > state.durable || state.votes.has(rank_)) return;
   state.votes.add(rank_);
-  if (is_quorum(state.membership->voters, state.votes)) become_leader(context);
+  if (is_quorum(state.membership->voters, state.votes)) win_campaign(context);
 }
 
+/// Figure 2, leaders. The first AppendEntries carries a no-op, which commits the entries of earlier terms (§8).
 void Server::become_leader(Context& context) {
   state.role = Role::leader;
   state.leader = context.self();
@@ -83,26 +97,20 @@ void Server::become_leader(Context& context) {
   state.heard = context.now();
   state.term_begins = state.log.last_index() + 1;
   context.observe(BecameLeader{state.term});
-  if (!mutant(Mutant::leader_keeps_election_timer)) context.cancel_timer(election_timer);
+  update_election_timer(context, ElectionEvent::won);
   context.set_timer(heartbeat_timer, options().heartbeat);
-  state.match_index.assign(servers(), LogIndex{});
-  Progress begins;
-  begins.next_index = state.log.last_index() + 1;
-  begins.replica = founding_replica;
-  state.progress.assign(servers(), begins);
-  for (const Member& member : configuration().members)
-    state.progress[config_->rank_of(member.server)].replica = member.replica;
-  state.strangers = {};
-  if (mutant(Mutant::snapshot_loses_data) && !state.snapshots->last.empty())
-    state.machine = state.snapshots->last.as<Snapshot>()->machine;
+  rules_->election->initialize_leader(state, *config_);
   append(context, Entry{state.term, EntryKind::noop, {}});
   context.sync();
   replicate_to_all(context);
 }
 
+/// Figure 2, all servers: adopt the term and become a follower. A new term frees the vote.
 void Server::step_down(Context& context, Term term) {
   const Role before = state.role;
-  if (before == Role::leader && mutant(Mutant::fail_reported_but_committed)) fail_in_flight(context);
+  if (before == Role::leader)
+    for (const kv::Asker& client : rules_->clients->failed_by_stepping_down(state))
+      answer(context, client, kv::Status::rejected);
   state.role = Role::follower;
   state.leader = no_node;
   state.votes = {};
@@ -113,128 +121,72 @@ void Server::step_down(Context& context, Term term) {
   if (term != state.term) {
     state.term = term;
     state.voted_for = no_node;
-    save_ballot(context);
+    rules_->election->persist_term_and_vote(state, context);
   }
   if (before == Role::follower) return;
   if (before == Role::leader) context.cancel_timer(heartbeat_timer);
   context.observe(SteppedDown{term});
-  if (before == Role::leader && mutant(Mutant::no_timer_after_leading)) return;
-  if (before != Role::leader && options().keep_timer) return;
-  draw_election_timeout(context);
-  wait_for_leader(context);
-}
-
-bool Server::is_behind(Term last_term, LogIndex last_index) const {
-  return !is_up_to_date(last_term, last_index, state.log.last_term(), state.log.last_index());
-}
-
-// §4.2.3: until the shortest election timeout after its last word, a leader that is heard is not to be disturbed.
-bool Server::hears_leader(const Context& context) const {
-  if (mutant(Mutant::leader_id_kept)) return state.leader != no_node;
-  if (state.role == Role::leader) return true;  // until a quorum is silent
-  // Without a leader it has heard one only in the boot before, whose lease may still run.
-  const bool known = state.leader != no_node || options().reads == Reads::lease;
-  return known && state.heard && context.now() - *state.heard < options().election_timeout.min;
-}
-
-bool Server::grants(const RequestVote& request) const {
-  if (request.term < state.term) return false;
-  bool free = state.voted_for == no_node || state.voted_for == request.candidate;
-  bool behind = is_behind(request.last_log_term, request.last_log_index);
-  if (mutant(Mutant::leader_grants) && state.role != Role::follower) free = true;
-  if (mutant(Mutant::no_uptodate_check)) behind = false;
-  if (mutant(Mutant::learner_refuses_vote) && !configuration().votes(config_->servers[rank_], state.replica))
-    free = false;
-  return free && !behind;
+  update_election_timer(context, before == Role::leader ? ElectionEvent::stopped_leading : ElectionEvent::lost);
 }
 
 void Server::on(Context& context, NodeId from, const RequestVote& request) {
+  const ElectionRules& rules = *rules_->election;
   if (request.term > state.term) {
-    const bool stays =
-        rule(sticks_to_leader() && hears_leader(context) && !request.transfer, Mutant::removed_server_disrupts, false);
-    if (stays) return;
+    if (rules.ignores_candidate(state, options(), context.now(), request)) return;
     step_down(context, request.term);
   }
-  const bool granted = grants(request);
+  const bool granted = rules.may_grant_vote(state, context.self(), request);
   if (granted) {
     if (state.role == Role::pre_candidate) step_down(context, state.term);
     if (state.voted_for != request.candidate) {
       state.voted_for = request.candidate;
-      save_ballot(context);
+      rules.persist_term_and_vote(state, context);
     }
     context.observe(VoteGranted{state.term, request.candidate});
-    if (!mutant(Mutant::no_timer_reset_on_grant)) wait_for_leader(context);
-  } else if (mutant(Mutant::refusal_restarts_timer) && state.role != Role::leader) {
-    wait_for_leader(context);
   }
-  context.send(from, Message::of(RequestVoteReply{state.term, granted, state.replica}));
+  update_election_timer(context, granted ? ElectionEvent::granted_vote : ElectionEvent::refused_vote);
+  context.send(from, RequestVoteReply{state.term, granted, state.replica});  // leaves once the vote is on disk
 }
 
 void Server::on(Context& context, NodeId from, const RequestVoteReply& reply) {
-  if (reply.term > state.term) {
-    if (!mutant(Mutant::reply_term_inverted)) step_down(context, reply.term);
-    return;
-  }
-  const bool current = rule(reply.term == state.term, Mutant::stale_vote_count, true);
-  if (state.role != Role::candidate || !current || !reply.vote_granted) return;
-  if (!configuration().votes(from, reply.replica)) return;
-  std::uint32_t rank = config_->rank_of(from);
-  if (mutant(Mutant::duplicate_vote_count))  // as if votes were counted, not collected: a copy counts as another's
-    while (state.votes.has(rank) && rank != rank_) rank = (rank + 1) % servers();
-  state.votes.add(rank);
-  Voters voters = state.membership->voters;
-  if (mutant(Mutant::union_quorum)) voters = {voters.all(), {}};
-  if (is_quorum(voters, state.votes)) become_leader(context);
+  const ElectionRules& rules = *rules_->election;
+  if (rules.is_outdated_by_reply(state, reply.term)) return step_down(context, reply.term);
+  if (!rules.counts_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
+  rules.record_vote(state, *config_, from);
+  if (rules.has_won(state.membership->voters, state.votes)) win_campaign(context);
 }
 
 void Server::on(Context& context, NodeId from, const PreVote& request) {
-  if (request.term <= state.term && mutant(Mutant::prevote_low_term_ignored)) return;
-  const bool former = rule(state.leader == request.candidate, Mutant::prevote_rejects_old_leader, false);
-  const bool content =
-      rule(hears_leader(context) && !former, Mutant::prevote_despite_leader, state.role == Role::leader);
-  const bool behind =
-      rule(is_behind(request.last_log_term, request.last_log_index), Mutant::prevote_no_log_check, false);
-  const bool granted = request.term > state.term && !content && !behind;
-  if (!granted && content && request.term > state.term) context.observe(PreVoteRefused{request.candidate});
-  if (granted && mutant(Mutant::prevote_resets_contact)) wait_for_leader(context);
-  context.send_now(from, Message::of(PreVoteReply{granted ? request.term : state.term, granted, state.replica}));
+  const ElectionRules& rules = *rules_->election;
+  if (request.term <= state.term) return rules.refuse_stale_pre_vote(state, context, from);
+  const bool has_leader = rules.defends_leader(state, options(), context.now(), request.candidate);
+  const bool granted = !has_leader && rules.is_pre_candidate_up_to_date(state.log, request);
+  if (has_leader) context.observe(PreVoteRefused{request.candidate});
+  if (granted) update_election_timer(context, ElectionEvent::granted_pre_vote);
+  context.send_now(from, PreVoteReply{granted ? request.term : state.term, granted, state.replica});
 }
 
 void Server::on(Context& context, NodeId from, const PreVoteReply& reply) {
-  if (!reply.vote_granted && reply.term > state.term) {
-    if (!mutant(Mutant::prevote_term_not_learnt)) step_down(context, reply.term);
-    return;
-  }
-  if (!reply.vote_granted || !configuration().votes(from, reply.replica)) return;
-  const bool current = rule(reply.term == state.term + 1, Mutant::stale_prevote_count, true);
-  const bool asks = state.role == Role::pre_candidate && current;
-  const bool mistaken =
-      state.role == Role::candidate && reply.term == state.term && mutant(Mutant::prevote_reply_as_vote);
-  if (!asks && !mistaken) return;
+  const ElectionRules& rules = *rules_->election;
+  if (rules.is_outdated_by_refusal(state, reply)) return step_down(context, reply.term);
+  if (!rules.counts_pre_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
   state.votes.add(config_->rank_of(from));
-  if (!is_quorum(state.membership->voters, state.votes)) return;
-  if (mistaken)
-    become_leader(context);
-  else
-    become_candidate(context);
+  if (is_quorum(state.membership->voters, state.votes)) win_campaign(context);
 }
 
 void Server::on(Context& context, NodeId, const TimeoutNow& order) {
-  if (order.term != state.term || state.role != Role::follower || !may_stand()) return;
-  if (mutant(Mutant::transfer_blocked)) return stand(context);
-  become_candidate(context, true);
+  if (order.term == state.term && state.role == Role::follower &&
+      rules_->membership->is_eligible(state, context.self()))
+    campaign(context, true);
 }
 
-/// §6.2: a leader whom no quorum has answered for an election timeout may have been replaced long ago.
+/// Returns false if the leader has stepped down.
 bool Server::keeps_quorum(Context& context) {
-  if (!options().check_quorum || context.now() - *state.heard < options().election_timeout.max) return true;
-  if (mutant(Mutant::check_quorum_ignored)) return true;
-  ServerSet active;
-  if (!mutant(Mutant::quorum_without_itself)) active.add(rank_);
-  for (std::uint32_t rank = 0; rank < servers(); ++rank) {
-    if (std::exchange(state.progress[rank].active, false)) active.add(rank);
-  }
-  if (is_quorum(state.membership->voters, active)) {
+  if (!rules_->election->is_quorum_check_due(state, options(), context.now())) return true;
+  ServerSet answered;
+  for (std::uint32_t rank = 0; rank < servers(); ++rank)
+    if (std::exchange(state.progress[rank].active, false)) answered.add(rank);
+  if (rules_->election->has_active_quorum(state.membership->voters, answered, rank_)) {
     state.heard = context.now();
     return true;
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
@@ -18,11 +19,7 @@ void Server::adopt_configuration(LogIndex index, Configuration configuration) {
 
 void Server::drop_configurations(Context& context, LogIndex from) {
   if (state.membership->configurations.back().index < from) return;
-  auto& all = state.membership.write().configurations;
-  while (all.back().index >= from) {
-    context.observe(ConfigurationRolledBack{all.back().index});
-    all.pop_back();
-  }
+  rules_->membership->roll_back(state.membership.write(), context, from);
   count_members();
 }
 
@@ -54,50 +51,19 @@ void Server::find_strangers() {
   }
 }
 
-const ConfigurationAt& Server::configuration_at(LogIndex index) const {
-  const auto& all = state.membership->configurations;
-  auto at = all.end() - 1;
-  while (at != all.begin() && at->index > index) --at;
-  return *at;
-}
-
-/// Whether a configuration that may be in force lets it vote: one that takes its vote away may yet be undone, and until
-/// it is committed nobody else may be able to lead (§4.2.2).
-bool Server::may_stand() const {
-  const auto& all = state.membership->configurations;
-  for (auto at = all.rbegin(); at != all.rend(); ++at) {
-    if (at->configuration.votes(config_->servers[rank_], state.replica)) return true;
-    const bool committed = rule(at->index <= state.commit_index, Mutant::premature_retirement, true);
-    if (committed) return false;
-  }
-  return false;
-}
-
-bool Server::may_change_members() const {
-  const bool settled_before =
-      rule(configuration_at(state.log.last_index()).index <= state.commit_index, Mutant::two_pending, true);
-  const bool established = rule(state.commit_index >= state.term_begins, Mutant::change_before_noop, true);
-  return state.role == Role::leader && state.duties->transferee == no_node && settled_before && established;
-}
-
 void Server::propose(Context& context, Configuration configuration) {
   append(context, Entry{state.term, EntryKind::configuration, Message::of(std::move(configuration))});
   context.sync();
-  if (mutant(Mutant::leader_removes_itself_early) && !state.membership->voters.all().has(rank_)) {
-    step_down(context, state.term);
-    context.halt("it is no longer a member");
-    return;
-  }
-  replicate_to_all(context);
+  rules_->membership->publish_configuration({*this, context});
 }
 
 void Server::tend_members(Context& context) {
-  if (!may_change_members()) return;
+  if (!rules_->membership->may_change_members(state)) return;
   const ConfigurationAt newest = state.membership->configurations.back();
   const Configuration& configuration = newest.configuration;
   if (configuration.joint()) {
-    if (mutant(Mutant::joint_never_left) && newest.index < state.term_begins) return;
-    return propose(context, settled(configuration));
+    if (rules_->membership->completes_joint_change(state)) propose(context, settled(configuration));
+    return;
   }
   if (!state.membership->voters.incoming.has(rank_)) {
     context.observe(LeaderRemoved{state.term});
@@ -121,8 +87,7 @@ void Server::tend_joining(Context& context, const Member& member) {
   if (state.duties->joining == member.server && state.match_index[rank] < state.duties->catch_up_to) return;
   Duties& duties = state.duties.write();
   const bool begins = duties.joining != member.server;
-  const bool quick = rule(!begins && context.now() - duties.catch_up_from <= options().election_timeout.min,
-                          Mutant::promoted_at_once, true);
+  const bool quick = rules_->membership->has_caught_up(duties, options(), context.now(), member.server);
   if (!quick && (begins || duties.catch_up_rounds < options().catch_up_rounds)) {
     duties.catch_up_rounds = begins ? 1 : duties.catch_up_rounds + 1;
     duties.joining = member.server;

@@ -7,6 +7,7 @@
 
 #include "algorithms/raft/commands.hpp"
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
@@ -90,7 +91,7 @@ void Server::serve_operator(Context& context, const kv::Request& request) {
   }
   const std::optional<Wish> wish = wish_of(request.command, *config_);
   if (!wish) return answer(context, asker, kv::Status::rejected);
-  if (!may_change_members() || configuration().joint()) return;
+  if (!rules_->membership->may_change_members(state) || configuration().joint()) return;
   if (is_fulfilled(*wish, configuration())) return done();
   const ReplicaId replica = state.progress[config_->rank_of(wish->servers.front())].replica;
   Configuration next = towards(*wish, configuration(), replica, options().catch_up_rounds == 0);
@@ -111,7 +112,7 @@ void Server::begin_anew(Context& context, const kv::Request& request, NodeId sur
   if (state.role != Role::leader || configuration() != alone) {
     step_down(context, state.term + 1);
     state.voted_for = survivor;
-    save_ballot(context);
+    rules_->election->persist_term_and_vote(state, context);
     append(context, Entry{state.term, EntryKind::configuration, Message::of(alone)});
     become_leader(context);
   }
@@ -119,7 +120,7 @@ void Server::begin_anew(Context& context, const kv::Request& request, NodeId sur
 }
 
 void Server::begin_transfer(Context& context, NodeId to) {
-  const bool votes = rule(state.membership->voters.incoming.has(config_->rank_of(to)), Mutant::learner_campaigns, true);
+  const bool votes = rules_->membership->may_transfer_to(state.membership->voters, config_->rank_of(to));
   if (!votes || state.duties->transferee != no_node) return;
   Duties& duties = state.duties.write();
   duties.transferee = to;
@@ -132,15 +133,12 @@ void Server::begin_transfer(Context& context, NodeId to) {
 /// one goes on.
 void Server::hand_over(Context& context) {
   const NodeId to = state.duties->transferee;
-  const bool late = rule(context.now() >= state.duties->transfer_until, Mutant::transfer_never_ends, false);
-  if (late) {
+  if (rules_->membership->is_transfer_overdue(*state.duties, context.now())) {
     state.duties.write().transferee = no_node;
     context.observe(TransferAborted{to});
     return;
   }
-  const bool ready =
-      rule(state.match_index[config_->rank_of(to)] == state.log.last_index(), Mutant::transfer_to_who_lags, true);
-  if (!ready) return;
+  if (!rules_->membership->is_ready_to_take_over(state, config_->rank_of(to))) return;
   state.duties.write().handed_over = true;
   context.send_now(to, Message::of(TimeoutNow{state.term}));
 }

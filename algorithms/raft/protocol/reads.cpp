@@ -9,12 +9,12 @@
 
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
 
 void Server::take_read(Context& context, const kv::Request& request) {
-  if (options().reads == Reads::local) return read_now(context, request);
   PendingRead read;
   read.request = Message::of(request);
   if (state.role == Role::leader) return await_quorum(context, std::move(read));
@@ -40,20 +40,13 @@ void Server::on(Context& context, NodeId from, const ReadIndex& question) {
 
 void Server::on(Context& context, NodeId, const ReadIndexReply& answer) {
   for (PendingRead& read : state.reads)
-    if (rule(read.read == answer.read, Mutant::read_index_for_all, true) && !read.request.empty())
-      read.index = answer.index;
+    if (rules_->clients->applies_to(answer, read) && !read.request.empty()) read.index = answer.index;
   serve_reads(context);
-}
-
-/// An entry of its own term must be committed before a leader knows all that is; its no-op stands behind all that was.
-LogIndex Server::read_index() const {
-  if (mutant(Mutant::readindex_before_noop)) return state.commit_index;
-  return std::max(state.commit_index, state.term_begins);
 }
 
 /// REQUIRES: it leads.
 void Server::await_quorum(Context& context, PendingRead read) {
-  read.index = read_index();
+  read.index = rules_->clients->read_index(state);
   const bool leased = options().reads == Reads::lease && has_lease(context);
   if (options().reads == Reads::lease) {
     if (leased)
@@ -94,24 +87,17 @@ void Server::count_rounds(Context& context) {
   Duties& duties = state.duties.write();
   if (options().reads == Reads::lease) {
     const auto passed = static_cast<std::ptrdiff_t>(confirmed - duties.confirmed);
-    duties.lease_from = *(duties.rounds.begin() + passed - 1);
-    if (mutant(Mutant::lease_from_receive)) duties.lease_from = context.now();
+    duties.lease_from = rules_->clients->lease_start(*(duties.rounds.begin() + passed - 1), context.now());
     duties.rounds.erase(duties.rounds.begin(), duties.rounds.begin() + passed);
   }
   duties.confirmed = confirmed;
   if (!state.reads.empty()) serve_reads(context);
 }
 
-/// By its own clock, which may run slow while those of its voters run fast: `drift_bound` is how far apart (§6.4.1).
 bool Server::has_lease(const Context& context) const {
-  const Duties& duties = *state.duties;
-  if (duties.confirmed == 0) return false;
-  const bool careless = mutant(Mutant::lease_from_receive);
-  if (duties.leaves() && !careless) return false;
   const Duration all = config_->election_timeout_min;
   const Duration least = all > Duration::zero() ? all : options().election_timeout.min;
-  const Duration margin(least.count() / 1'000'000 * options().drift_bound.parts_per_billion / 1'000 * 2);
-  return context.now() - duties.lease_from < (careless ? least : least - margin);
+  return rules_->clients->has_lease(*state.duties, least, options().drift_bound, context.now());
 }
 
 /// Answers those that may be answered now, and begins the next round for those that wait for one.
@@ -129,10 +115,7 @@ void Server::serve_reads(Context& context) {
     }
   }
   state.reads = std::move(waiting);
-  const bool next = std::any_of(state.reads.begin(), state.reads.end(),
-                                [&](const PendingRead& read) { return read.round > state.round; });
-  if (state.role != Role::leader || !next || state.round > state.duties->confirmed) return;
-  if (mutant(Mutant::next_round_forgotten)) return;
+  if (!rules_->clients->needs_next_round(state)) return;
   begin_round(context);
   replicate_to_all(context, true);
 }

@@ -5,6 +5,8 @@
 #include <span>
 
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
+#include "algorithms/raft/protocol/tracker.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
@@ -22,19 +24,9 @@ void Server::append(Context& context, Entry entry) {
 void Server::truncate_from(Context& context, LogIndex from) {
   context.append(Message::of(LogTruncated{from}));
   state.log.truncate_from(from);
-  if (!mutant(Mutant::config_not_rolled_back)) drop_configurations(context, from);
-  if (!mutant(Mutant::async_ack_aba)) state.durable_index = std::min(state.durable_index, from - 1);
+  drop_configurations(context, from);
+  state.durable_index = rules_->replication->durable_after_truncation(state.durable_index, from);
 }
-
-namespace {
-
-/// Whether the follower has been sent every entry and the commit index.
-[[gnu::always_inline]] inline bool is_told_all(const State& state, const Progress& progress) {
-  return progress.mode == Progress::Mode::replicate && progress.next_index == state.log.last_index() + 1 &&
-         progress.commit_sent == state.commit_index;
-}
-
-}  // namespace
 
 void Server::replicate_to_all(Context& context, bool heartbeat) {
   Batch batch;
@@ -42,43 +34,33 @@ void Server::replicate_to_all(Context& context, bool heartbeat) {
     if (rank != rank_ && state.membership->members.has(rank)) replicate(context, rank, batch, heartbeat);
 }
 
+/// Figure 2, leaders: send a follower the entries from its next index on, as far as flow control allows.
 void Server::replicate(Context& context, std::uint32_t rank, Batch& batch, bool heartbeat) {
-  Progress& progress = state.progress[rank];
-  if (progress.next_index <= state.log.base_index || progress.mode == Progress::Mode::snapshot) [[unlikely]] {
-    if (mutant(Mutant::snapshot_boundary_ae) && progress.next_index == state.log.base_index) {
-      const LogIndex prev = progress.next_index - 1;
-      return context.send_now(
-          config_->servers[rank],
-          Message::of(AppendEntries{state.term, config_->servers[rank_], prev, {}, {}, {}, state.round}));
-    }
-    return send_snapshot(context, rank, heartbeat);
-  }
-  const bool probing = progress.mode == Progress::Mode::probe;
-  if (probing ? progress.awaiting : !heartbeat && is_told_all(state, progress)) return;
-  const LogIndex match = state.match_index[rank];
-  const std::uint64_t window = progress.room > 0 ? progress.room : options().max_entries_in_flight;
+  const Progress& progress = state.progress[rank];
+  if (progress.next_index <= state.log.base_index || progress.mode == Progress::Mode::snapshot)
+    return rules_->storage->replace_discarded_entries({*this, context}, rank, heartbeat);
+  Tracker follower(state, rank, options());
+  const LogIndex last = state.log.last_index();
+  const bool probing = follower.is_probing();
+  if (probing ? progress.awaiting : !heartbeat && follower.was_sent_everything(last, state.commit_index)) return;
   const bool limited = options().limits_bytes() || options().limits_flight();
   do {
     const LogIndex prev = progress.next_index - 1;
     ENSURE(prev <= state.log.last_index());
-    const std::uint64_t ahead = prev > match ? prev - match : 0;
-    const std::uint64_t room = probing ? window : window - std::min(ahead, window);
     const std::uint64_t most = probing && heartbeat ? 0 : options().max_entries_per_append;
-    std::uint64_t count = std::min(state.log.last_index() - prev, std::min(room, most));
+    std::uint64_t count = std::min(last - prev, std::min(follower.window_left(), most));
     if (count > 1 && rare(context, Rare::small_batch)) count = 1;
     if (limited && count > 0) count = fitting(rank, count);
     // News of a commit goes alone only to a follower that has all it was sent: it must not overtake entries.
-    const bool news = !probing && ahead == 0 && progress.commit_sent < state.commit_index;
+    const bool news = !probing && follower.in_flight() == 0 && progress.commit_sent < state.commit_index;
     if (count == 0 && !news && !heartbeat) return;
     if (batch.message.empty() || batch.prev != prev || batch.count != count)
       batch = {prev, count, Message::of(entries_after(prev, count))};
     context.send_now(config_->servers[rank], batch.message);
     heartbeat = false;
-    progress.commit_sent = state.commit_index;
-    progress.awaiting = probing;
-    if (!probing) progress.next_index = prev + count + 1;
+    follower.on_sent(count, state.commit_index);
     if (limited && count > 0) note_sent(rank, prev, count);
-  } while (!probing && !is_told_all(state, progress));
+  } while (!probing && !follower.was_sent_everything(last, state.commit_index));
 }
 
 /// How many of the next `count` entries for a follower may go out together now, by what they and those on their way
@@ -116,13 +98,13 @@ void Server::note_sent(std::uint32_t rank, LogIndex after, std::uint64_t count) 
 }
 
 AppendEntries Server::entries_after(LogIndex prev, std::uint64_t count) const {
-  AppendEntries request{state.term, config_->servers[rank_], prev,       state.log.term_at(prev),
-                        {},         state.commit_index,      state.round};
-  request.entries.reserve(count);
-  const bool skips = mutant(Mutant::gap_in_batch) && prev + count < state.log.last_index();
-  for (std::uint64_t i = 1; i <= count; ++i)
-    request.entries.push_back(state.log.at(prev + i + (skips && i == count ? 1 : 0)).entry);
-  return request;
+  return {state.term,
+          config_->servers[rank_],
+          prev,
+          state.log.term_at(prev),
+          rules_->replication->batch_after(state.log, prev, count),
+          state.commit_index,
+          state.round};
 }
 
 // While it looks for where the logs agree, a heartbeat brings no entries: the follower may be down (thesis §3.5).
@@ -132,26 +114,23 @@ void Server::send_heartbeats(Context& context) {
   if (options().reads == Reads::lease) begin_round(context);
   if (state.duties->transferee != no_node) hand_over(context);
   Batch batch;
+  const ServerSet receivers = rules_->replication->heartbeat_receivers(*state.membership);
   for (std::uint32_t rank = 0; rank < servers(); ++rank) {
-    if (rank == rank_ || !state.membership->members.has(rank) || rare(context, Rare::skipped_heartbeat)) continue;
-    if (mutant(Mutant::learners_get_no_heartbeat) && !state.membership->voters.all().has(rank)) continue;
-    Progress& progress = state.progress[rank];
-    const bool ahead = progress.mode == Progress::Mode::replicate && progress.next_index > state.match_index[rank] + 1;
-    if (ahead && (progress.unanswered > 0 || rare(context, Rare::needless_resend))) {
-      progress.mode = Progress::Mode::probe;  // what was sent ahead is lost, or so late that it must be sent again
-      progress.next_index = state.match_index[rank] + 1;
-    }
-    if (progress.mode != Progress::Mode::snapshot) progress.awaiting = false;  // a piece knows that it is sent again
-    if (progress.unanswered < 255) ++progress.unanswered;
+    if (rank == rank_ || !receivers.has(rank) || rare(context, Rare::skipped_heartbeat)) continue;
+    Tracker follower(state, rank, options());
+    if (follower.in_flight() > 0 && (state.progress[rank].unanswered > 0 || rare(context, Rare::needless_resend)))
+      follower.on_entries_lost();
+    follower.on_heartbeat();
     replicate(context, rank, batch, true);
   }
   context.set_timer(heartbeat_timer, options().heartbeat);
 }
 
-/// Somebody speaks as the leader of `term`, which is not over. False: this server leads itself, and the claims judge
-/// that.
+/// Figure 2: a message from the current leader converts a candidate to a follower, and resets the election timer.
+/// Returns false if this server leads the same term, which only a bug can cause.
 bool Server::follow(Context& context, Term term, NodeId leader) {
-  if (term > state.term || state.role == Role::candidate || state.role == Role::pre_candidate) step_down(context, term);
+  if (term != state.term || state.role == Role::candidate || state.role == Role::pre_candidate)
+    step_down(context, term);
   if (state.role == Role::leader) [[unlikely]]
     return false;
   if (state.leader != leader) [[unlikely]] {
@@ -164,67 +143,23 @@ bool Server::follow(Context& context, Term term, NodeId leader) {
 }
 
 void Server::on(Context& context, NodeId from, const AppendEntries& request) {
-  if (request.term < state.term) {
-    const bool regresses = mutant(Mutant::proposed_term_regress) && state.role != Role::leader;
-    if (!regresses) {
-      if (!mutant(Mutant::checkquorum_livelock)) reject(context, from, request);
-      return;
-    }
-    step_down(context, request.term);
-  }
-  if (!follow(context, request.term, request.leader)) [[unlikely]]
-    return;
-  if (state.installed_lsn > state.durable) [[unlikely]]
-    return;  // no entry may come to the disk before what it follows
-  bool matches = state.log.matches(request.prev_log_index, request.prev_log_term);
-  if (mutant(Mutant::prev0_append) && request.prev_log_index == LogIndex{}) matches = true;
-  if (!matches) [[unlikely]]
-    return reject(context, from, request);
+  const ReplicationRules& rules = *rules_->replication;
+  if (rules.is_from_old_leader(state, request)) return rules.reject_old_leader(context, from, rejection_of(request));
+  if (!follow(context, request.term, request.leader)) return;
+  if (state.installed_lsn > state.durable) return;  // entries must not reach the disk before their snapshot
+  if (!rules.is_consistent(state.log, request)) return context.send(from, rejection_of(request));
 
-  take_entries(context, request);
-  const LogIndex committed = committed_by(request);
-  state.commit_index = rule(std::max(state.commit_index, committed), Mutant::commit_regress, committed);
-  const bool applies = rule(committed > state.applied_index, Mutant::apply_before_commit, true);
-  if (applies) apply_committed(context);
-  const LogIndex matched =
-      rule(request.prev_log_index + request.entries.size(), Mutant::ack_too_much, state.log.last_index());
-  Message reply = Message::of(
-      AppendEntriesReply{state.term, true, request.prev_log_index, matched, {}, {}, request.round, state.replica});
-  if (mutant(Mutant::ack_before_durable))
-    context.send_now(from, std::move(reply));
-  else
-    context.send(from, std::move(reply));
+  rules.store_entries({*this, context}, request);
+  const LogIndex committed = rules.committed_by(state.log, request);
+  state.commit_index = rules.next_commit_index(state.commit_index, committed);
+  if (rules.has_entries_to_apply(state, committed)) apply_committed(context);
+  const LogIndex matched = rules.index_to_acknowledge(state.log, request);
+  rules.acknowledge(context, from,
+                    {state.term, true, request.prev_log_index, matched, {}, {}, request.round, state.replica});
 }
 
-[[gnu::always_inline]] inline LogIndex Server::committed_by(const AppendEntries& request) const {
-  const LogIndex verified =
-      rule(request.prev_log_index + request.entries.size(), Mutant::commit_past_verified, state.log.last_index());
-  return std::min(request.leader_commit, verified);
-}
-
-[[gnu::always_inline]] inline void Server::take_entries(Context& context, const AppendEntries& request) {
-  LogIndex index = request.prev_log_index;
-  std::vector<Entry> kept;  // only ever filled by the mutant that overwrites in place
-  if (mutant(Mutant::truncate_on_stale_ae) && state.log.last_index() > index) truncate_from(context, index + 1);
-  for (const Entry& entry : request.entries) {
-    ++index;
-    if (index > state.log.base_index && index <= state.log.last_index()) {
-      if (state.log.term_at(index) == entry.term) continue;
-      const LogIndex last = state.log.last_index();
-      context.observe(EntriesTruncated{index, last});
-      if (mutant(Mutant::conflict_in_place))
-        for (LogIndex at = request.prev_log_index + request.entries.size() + 1; at <= last; ++at)
-          kept.push_back(state.log.at(at).entry);
-      truncate_from(context, index);
-    }
-    append(context, entry);
-  }
-  for (Entry& entry : kept) append(context, std::move(entry));
-  if (mutant(Mutant::tail_cut_without_conflict) && index >= state.commit_index && index < state.log.last_index())
-    truncate_from(context, index + 1);
-}
-
-void Server::reject(Context& context, NodeId leader, const AppendEntries& request) {
+/// Its hint lets the leader skip a whole term of conflicting entries (§5.3).
+AppendEntriesReply Server::rejection_of(const AppendEntries& request) const {
   // A round of an older term says nothing to who may lead again by now.
   const std::uint64_t round = request.term == state.term ? request.round : 0;
   const LogIndex next = state.log.last_index() + 1;
@@ -235,16 +170,13 @@ void Server::reject(Context& context, NodeId leader, const AppendEntries& reques
   } else if (request.prev_log_index < state.log.base_index) {
     reply.conflict_index = state.log.base_index + 1;  // all below is committed: the leader has it too
   }
-  context.send(leader, Message::of(reply));
+  return reply;
 }
 
 Progress* Server::hear_follower(Context& context, std::uint32_t rank, Term term, std::uint64_t round,
                                 ReplicaId replica) {
-  if (term > state.term) {
-    if (!mutant(Mutant::reply_term_inverted)) step_down(context, term);
-    return nullptr;
-  }
-  if (state.role != Role::leader || term < state.term || !state.membership->members.has(rank)) [[unlikely]]
+  if (rules_->election->is_outdated_by_reply(state, term)) step_down(context, term);
+  if (state.role != Role::leader || term != state.term || !state.membership->members.has(rank)) [[unlikely]]
     return nullptr;
   Progress& progress = state.progress[rank];
   if (replica != progress.replica) [[unlikely]] {
@@ -274,59 +206,27 @@ void Server::on(Context& context, NodeId from, const AppendEntriesReply& reply) 
     count_rounds(context);
 }
 
-[[gnu::always_inline]] inline void Server::take_reply(Context& context, NodeId from, std::uint32_t rank,
-                                                      const AppendEntriesReply& reply) {
-  Progress& progress = state.progress[rank];
-  LogIndex& match = state.match_index[rank];
+/// Figure 2, leaders: on success, advance the follower's indices; on a rejection, go back and retry.
+void Server::take_reply(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply) {
+  const ReplicationRules& rules = *rules_->replication;
+  const LogIndex match = state.match_index[rank];
   Batch batch;
-  if (progress.mode == Progress::Mode::snapshot) return;  // what was said before it got a snapshot
+  if (state.progress[rank].mode == Progress::Mode::snapshot) return;  // a reply from before the snapshot
   if (!reply.success) {
-    const bool probing = progress.mode == Progress::Mode::probe;
-    const bool stale = rule(probing ? reply.prev_log_index + 1 != progress.next_index
-                                    : reply.prev_log_index <= match || reply.prev_log_index >= progress.next_index,
-                            Mutant::next_index_unclamped, false);
-    if (stale) return;
+    if (rules.is_stale_rejection(state.progress[rank], match, reply.prev_log_index)) return;
     back_up(context, from, rank, reply);
-    replicate(context, rank, batch, mutant(Mutant::empty_retry));
-    return;
+    return replicate(context, rank, batch, !rules.retries_with_entries());
   }
+  Tracker follower(state, rank, options());
   const LogIndex acknowledged = std::min(reply.match_index, state.log.last_index());
-  // While a place where the logs agree is looked for, what was answered to earlier messages does not end the search:
-  // with each end all that follows is sent again.
-  const bool answers =
-      progress.mode != Progress::Mode::probe || acknowledged > match || reply.prev_log_index + 1 == progress.next_index;
-  if (acknowledged > match) widen(progress, acknowledged - match);
-  match = rule(std::max(match, acknowledged), Mutant::match_index_regress, acknowledged);
-  if (answers && acknowledged + 1 >= progress.next_index) {
-    progress.mode = Progress::Mode::replicate;
-    progress.awaiting = false;
-    progress.next_index = match + 1;
-  }
+  follower.on_accepted(reply.prev_log_index, acknowledged, rules.next_match_index(match, acknowledged));
   if (advance_commit(context))
     replicate_to_all(context);
-  else if (!is_told_all(state, progress))
+  else if (!follower.was_sent_everything(state.log.last_index(), state.commit_index))
     replicate(context, rank, batch);
 }
 
-/// Whoever takes what is sent ahead is sent more: twice as much each time that all of it arrives.
-void Server::widen(Progress& progress, std::uint64_t taken) const {
-  if (progress.room == 0) return;
-  const std::uint64_t room = progress.room + taken;
-  progress.room = room < options().max_entries_in_flight ? static_cast<std::uint32_t>(room) : 0;
-}
-
-/// Messages that overtake each other are refused, and sent again with all that follows: half as many ahead, or a slow
-/// network carries nothing else. Some always go ahead, since most of one message at a time would be waiting.
-void Server::narrow(Progress& progress, LogIndex match) const {
-  if (progress.mode != Progress::Mode::replicate) return;
-  const std::uint64_t half = (progress.next_index - 1 - match) / 2;
-  constexpr std::uint64_t least_messages = 8;
-  const std::uint64_t room = std::max(half, least_messages * options().max_entries_per_append);
-  progress.room = static_cast<std::uint32_t>(std::min<std::uint64_t>(room, options().max_entries_in_flight));
-}
-
 void Server::back_up(Context& context, NodeId follower, std::uint32_t rank, const AppendEntriesReply& rejection) {
-  Progress& progress = state.progress[rank];
   const LogIndex from = std::min(rejection.prev_log_index, state.log.last_index());
   LogIndex to = rejection.conflict_index;
   if (rejection.conflict_term > Term{})
@@ -334,32 +234,21 @@ void Server::back_up(Context& context, NodeId follower, std::uint32_t rank, cons
       to = shared + 1;
   // A follower whose snapshot reaches further than what it was asked about is the only one that points ahead.
   if (rejection.conflict_term > Term{} || rejection.conflict_index <= rejection.prev_log_index) to = std::min(to, from);
-  if (!mutant(Mutant::next_index_unclamped)) to = std::max(to, state.match_index[rank] + 1);
+  to = rules_->replication->next_index_after_rejection(state.match_index[rank], to);
   to = std::min(to, state.log.last_index() + 1);
   const auto term_at = [&](LogIndex index) {
     return index >= state.log.base_index && index <= state.log.last_index() ? state.log.term_at(index) : Term{};
   };
   context.observe(ConflictBackup{follower, from, term_at(from), to, term_at(to), rejection.conflict_term});
-  narrow(progress, state.match_index[rank]);
-  // A follower that lost what it had acknowledged rejects the same probe again and again: the next one waits for the
-  // heartbeat.
-  progress.awaiting = progress.mode == Progress::Mode::probe && progress.next_index == to;
-  progress.mode = Progress::Mode::probe;
-  progress.next_index = to;
+  Tracker(state, rank, options()).on_rejected(to);
 }
 
 bool Server::advance_commit(Context& context) {
-  state.match_index[rank_] = rule(state.durable_index, Mutant::ack_before_durable, state.log.last_index());
+  state.match_index[rank_] = rules_->replication->own_match_index(state);
   const std::span<const LogIndex> match(state.match_index);
   const LogIndex reached = std::min(quorum_has(state.membership->voters, match, state.strangers, state.commit_index),
                                     state.log.last_index());
-  if (mutant(Mutant::commit_loop_breaks) && reached > state.commit_index &&
-      state.log.term_at(state.commit_index + 1) != state.term)
-    return false;
-  // Only an entry of the leader's own term is safe by being on a majority (§5.4.2, figure 8); those before it follow.
-  if (reached <= state.commit_index) return false;
-  const bool own_term = rule(state.log.term_at(reached) == state.term, Mutant::commit_old_term, true);
-  if (!own_term) return false;
+  if (reached <= state.commit_index || !rules_->replication->may_commit(state, reached)) return false;
   // Alone there would be no next answer.
   if (state.membership->voters.all().count() > 1 && rare(context, Rare::late_commit)) return false;
   state.commit_index = reached;

@@ -8,11 +8,12 @@
 #include "algorithms/process/boot_id.hpp"
 #include "algorithms/raft/commands.hpp"
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
 
 namespace orrery::raft {
 
 Server::Server(std::shared_ptr<const Config> config, NodeId self)
-    : config_(std::move(config)), rank_(config_->rank_of(self)) {
+    : config_(std::move(config)), rules_(rules_for(*config_)), rank_(config_->rank_of(self)) {
   ENSURE(rank_ < servers() && servers() <= ServerSet::size_max);
   state.machine.state = config_->machine;
   state.machine.sessions_max = options().sessions_max;
@@ -46,7 +47,7 @@ void Server::on_start(Context& context, const Durable& durable) {
   adopt_configuration({}, founding_configuration(config_->founders()));
   const JournalCut cut = inspect(durable);
   if (!cut.broken.empty()) return context.halt(cut.broken);
-  if (!replay(durable, cut.usable) || (cut.torn && mutant(Mutant::torn_tail_halts))) {
+  if (!replay(durable, cut.usable) || (cut.torn && !rules_->storage->tolerates_torn_tail())) {
     context.halt("the records of the journal contradict each other");
     return;
   }
@@ -57,8 +58,7 @@ void Server::on_start(Context& context, const Durable& durable) {
   // What this boot asks is not answered by an answer to the last one.
   if (empty || options().reads == Reads::read_index) state.reads_asked = pick_boot_id(context);
   if (empty) {
-    state.replica = std::max(ReplicaId{state.reads_asked}, founding_replica + 1);
-    if (mutant(Mutant::lost_disk_votes)) state.replica = founding_replica;
+    state.replica = rules_->storage->identity_for_empty_disk(state.reads_asked);
     context.append(Message::of(ReplicaBegun{state.replica}));
     context.observe(DiskFoundEmpty{state.replica});
   }
@@ -85,8 +85,7 @@ bool Server::replay(const Durable& durable, std::uint64_t count) {
       state.voted_for = ballot->voted_for;
     } else if (const auto* appended = record.content.as<EntryAppended>()) {
       if (appended->index != state.log.last_index() + 1) return false;
-      const bool weighs = rule(options().limits_bytes(), Mutant::sizes_forgotten, false);
-      state.log.append(appended->entry, record.lsn, weighs ? size_of(appended->entry) : 0);
+      state.log.append(appended->entry, record.lsn, rules_->storage->recovered_size(options(), appended->entry));
       if (const auto* configuration = appended->entry.command.as<Configuration>())
         adopt_configuration(appended->index, *configuration);
     } else if (const auto* truncated = record.content.as<LogTruncated>()) {
@@ -107,8 +106,10 @@ bool Server::replay(const Durable& durable, std::uint64_t count) {
 void Server::on_timer(Context& context, TimerId timer) {
   if (timer == heartbeat_timer)
     send_heartbeats(context);
+  else if (rules_->membership->campaigns_on_timeout(state, context.self()))
+    campaign(context, false);
   else
-    stand(context);
+    wait_for_leader(context);
 }
 
 void Server::on_durable(Context& context, Lsn upto) {
@@ -120,7 +121,11 @@ void Server::on_durable(Context& context, Lsn upto) {
 
 void Server::on(Context& context, NodeId, const kv::Request& request) {
   const kv::Asker asker{request.session, request.serial};
-  if (request.command.as<kv::Get>() != nullptr && options().reads != Reads::log) return take_read(context, request);
+  if (request.command.as<kv::Get>() != nullptr) {
+    const Reads method = rules_->clients->read_method(state.role, options());
+    if (method == Reads::local) return read_now(context, request);
+    if (method != Reads::log) return take_read(context, request);
+  }
   if (const auto* force = request.command.as<ForceNewCluster>()) [[unlikely]]
     return begin_anew(context, request, config_->server_called(force->server));
   if (state.role != Role::leader) {
@@ -129,45 +134,28 @@ void Server::on(Context& context, NodeId, const kv::Request& request) {
   }
   if (is_operators(request.command)) return serve_operator(context, request);
   if (!state.machine.understands(request.command)) return answer(context, asker, kv::Status::rejected);
-  if (mutant(Mutant::read_without_quorum) && request.command.as<kv::Get>() != nullptr)
-    return read_now(context, request);
   if (state.duties->transferee != no_node) return;  // the next leader is asked again
   const kv::Session* session = state.machine.sessions.find(request.session);
-  const bool repeated = rule(session != nullptr && request.serial <= session->serial, Mutant::duplicate_apply, false);
-  if (repeated) {
+  if (session != nullptr && rules_->clients->was_applied(*session, request)) {
     context.observe(DuplicateSuppressed{request.session, request.serial});
-    if (request.serial < session->serial && !mutant(Mutant::old_request_answered)) return;
-    if (mutant(Mutant::retry_not_answered)) return;
+    if (!rules_->clients->repeats_reply(*session, request)) return;
     if (session->result.empty())
       state.waiting.add(asker);
     else
       answer(context, asker, kv::Status::ok, session->result);
     return;
   }
-  if (mutant(Mutant::leader_replaces_retried)) drop_uncommitted(context, request);
   state.waiting.add(asker);
-  append(context, Entry{state.term, EntryKind::command, Message::of(request)});
+  rules_->clients->append_command({*this, context}, request);
   context.sync();
   replicate_to_all(context);
 }
 
-void Server::drop_uncommitted(Context& context, const kv::Request& request) {
-  LogIndex index = state.commit_index + 1;
-  const auto is_request = [&] {
-    const auto* each = state.log.at(index).entry.command.as<kv::Request>();
-    return each != nullptr && *each == request;
-  };
-  while (index <= state.log.last_index() && !is_request()) ++index;
-  if (index > state.log.last_index()) return;
-  truncate_from(context, index);
-  for (Progress& progress : state.progress) progress.next_index = std::min(progress.next_index, index);
-}
-
+/// Figure 2: all servers apply committed entries in order, and the leader then replies to their clients.
 void Server::apply_committed(Context& context) {
   if (options().snapshot_every > 0) compact(context);
-  const LogIndex limit =
-      rule(std::min(state.commit_index, state.log.last_index()), Mutant::apply_before_commit, state.log.last_index());
-  const auto mode = mutant(Mutant::duplicate_apply) ? kv::Machine::Mode::repeatedly : kv::Machine::Mode::once;
+  const LogIndex limit = rules_->replication->last_index_to_apply(state);
+  const kv::Machine::Mode mode = rules_->clients->apply_mode();
   while (state.applied_index < limit) {
     ++state.applied_index;
     const Entry& entry = state.log.at(state.applied_index).entry;
@@ -192,12 +180,6 @@ void Server::answer(Context& context, const kv::Asker& asker, kv::Status status,
   // At once: what is committed is on a majority's disks, whatever this one's does.
   context.send_now(asker.session.client,
                    Message::of(kv::Reply{asker.session, asker.serial, status, std::move(result), state.leader}));
-}
-
-void Server::fail_in_flight(Context& context) const {
-  for (LogIndex index = state.commit_index + 1; index <= state.log.last_index(); ++index)
-    if (const auto* request = state.log.at(index).entry.command.as<kv::Request>())
-      answer(context, {request->session, request->serial}, kv::Status::rejected);
 }
 
 }  // namespace orrery::raft

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/rule_set.hpp"
+#include "algorithms/raft/protocol/tracker.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
@@ -71,11 +73,7 @@ void Server::compact(Context& context) {
         return progress.mode == Progress::Mode::snapshot && progress.unanswered < patience;
       }))
     return;
-  const ConfigurationAt* configuration = &configuration_at(index);
-  if (mutant(Mutant::uncommitted_config_in_snapshot)) configuration = &state.membership->configurations.back();
-  Snapshot snapshot{index, state.log.term_at(index), state.log.hash_at(index), *configuration, state.machine};
-  if (mutant(Mutant::snapshot_without_sessions)) snapshot.machine.sessions = {};
-  save_snapshot(context, Message::of(std::move(snapshot)), state.log.at(index).lsn);
+  save_snapshot(context, Message::of(rules_->storage->take_snapshot(state)), state.log.at(index).lsn);
   LogIndex base = index - std::min<std::uint64_t>(options().keep_entries, index - state.log.base_index);
   if (options().keep_bytes > 0)
     while (state.log.bytes_to(index) - state.log.bytes_to(base) > options().keep_bytes) ++base;
@@ -142,9 +140,7 @@ void Server::on(Context& context, NodeId from, const InstallSnapshotReply& reply
   progress->received = reply.received;
   Batch batch;
   if (reply.installed) {
-    state.match_index[rank] = std::max(state.match_index[rank], reply.last_index);
-    progress->mode = Progress::Mode::replicate;
-    progress->next_index = state.match_index[rank] + 1;
+    Tracker(state, rank, options()).on_snapshot_installed(reply.last_index);
     if (advance_commit(context)) replicate_to_all(context);
   }
   replicate(context, rank, batch);
@@ -161,8 +157,7 @@ void Server::on(Context& context, NodeId from, const InstallSnapshot& request) {
     return context.send(from,
                         Message::of(InstallSnapshotReply{state.term, request.last_index, false, 0, 0, state.replica}));
   if (!follow(context, request.term, request.leader) || state.installed_lsn > state.durable) return;
-  const bool known = rule(request.last_index <= state.commit_index, Mutant::stale_snapshot_installed, false);
-  if (known) return reply(true, 0);
+  if (rules_->storage->is_obsolete(state, request)) return reply(true, 0);
 
   Snapshots& snapshots = state.snapshots.write();
   if (snapshots.arriving != request.last_index || snapshots.arriving_term != request.last_term) {
@@ -170,9 +165,8 @@ void Server::on(Context& context, NodeId from, const InstallSnapshot& request) {
     snapshots.arriving_term = request.last_term;
     snapshots.arrived.clear();
   }
-  const bool is_next = rule(request.offset == snapshots.arrived.size(), Mutant::piece_taken_twice,
-                            request.offset <= snapshots.arrived.size());
-  if (!is_next) return reply(false, snapshots.arrived.size());
+  if (!rules_->storage->is_next_chunk(snapshots.arrived.size(), request.offset))
+    return reply(false, snapshots.arrived.size());
   // Had the first copy come, this one would not follow.
   if (request.again && request.offset > 0) context.observe(SnapshotResumed{request.last_index, request.offset});
   snapshots.arrived += request.data;
@@ -181,17 +175,14 @@ void Server::on(Context& context, NodeId from, const InstallSnapshot& request) {
   reply(true, 0);
 }
 
-/// §5.3: of its own log it keeps what follows the snapshot's last entry, if it has that one; else nothing.
 void Server::install(Context& context, const InstallSnapshot& last, Snapshot snapshot) {
   const LogIndex index = last.last_index;
-  if (mutant(Mutant::term_from_snapshot)) state.term = last.last_term;
-  const bool follows = state.log.matches(index, last.last_term) && index > state.log.base_index;
+  state.term = rules_->storage->term_after(last);
+  const bool follows = StorageRules::contains_last_entry(state.log, last);
   const bool joint = snapshot.configuration.configuration.joint();
   const Message message = Message::of(std::move(snapshot));
   context.observe(SnapshotInstalled{index, follows, joint});
-  bool keeps = follows;
-  if (mutant(Mutant::conflicting_suffix_kept) && index <= state.log.last_index()) keeps = true;
-  if (keeps) {
+  if (rules_->storage->keeps_later_entries(state.log, last)) {
     save_snapshot(context, message, state.log.at(index).lsn);
     state.machine = message.as<Snapshot>()->machine;
     state.commit_index = state.applied_index = index;

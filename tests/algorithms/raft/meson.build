@@ -8,6 +8,7 @@ runners += {'raft': [files(
   'mutants_test.cpp',
   'paper_test.cpp',
   'reference_test.cpp',
+  'rules_test.cpp',
   'stories.cpp',
   'stories_features.cpp',
   'spoilt_memory_test.cpp',

@@ -32,7 +32,9 @@ SCOPES = {"NAMESPACE", "CLASS_DECL", "STRUCT_DECL", "CLASS_TEMPLATE", "CLASS_TEM
 
 
 def has_algorithm(path: str) -> bool:
-    return path.endswith((".cpp", ".hpp")) and not NO_ALGORITHM.search(path.rsplit("/", 1)[1])
+    directory, name = path.rsplit("/", 1)
+    is_test_rig = directory.endswith(("/invariants", "/mutants", "/scenario"))
+    return name.endswith((".cpp", ".hpp")) and not is_test_rig and not NO_ALGORITHM.search(name)
 
 
 class Finder:

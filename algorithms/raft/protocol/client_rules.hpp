@@ -1,0 +1,59 @@
+// The rules for clients' commands (§8; thesis §6.3) and for reads that bypass the log (thesis §6.4).
+#pragma once
+
+#include <algorithm>
+#include <vector>
+
+#include "algorithms/raft/protocol/actions.hpp"
+
+namespace orrery::raft {
+
+class ClientRules {
+ public:
+  virtual ~ClientRules() = default;
+
+  /// Figure 2, leaders. A leader only appends (Figure 3), even if its log has an earlier copy of the request.
+  virtual void append_command(const Actions& leader, const kv::Request& request) const {
+    leader.append({leader.state.term, EntryKind::command, Message::of(request)});
+  }
+  /// §8: a request that was applied is not logged again, and one that was logged twice is applied once.
+  [[nodiscard]] virtual bool was_applied(const kv::Session& session, const kv::Request& request) const {
+    return request.serial <= session.serial;
+  }
+  [[nodiscard]] virtual kv::Machine::Mode apply_mode() const { return kv::Machine::Mode::once; }
+  /// The reply may have been lost, so it is repeated. But a session has only the result of its latest request.
+  [[nodiscard]] virtual bool repeats_reply(const kv::Session& session, const kv::Request& request) const {
+    return request.serial == session.serial;
+  }
+  /// None: the next leader may still commit any entry of a leader that steps down.
+  [[nodiscard]] virtual std::vector<kv::Asker> failed_by_stepping_down(const State& /*state*/) const { return {}; }
+
+  /// §8: being the leader allows no shortcut, because a leader may have been replaced without knowing.
+  [[nodiscard]] virtual Reads read_method(Role /*role*/, const Options& options) const { return options.reads; }
+  /// Thesis §6.4: a new leader's commit index may lag, but its first entry follows everything that is committed.
+  [[nodiscard]] virtual LogIndex read_index(const State& state) const {
+    return std::max(state.commit_index, state.term_begins);
+  }
+  /// An index that the leader chose before a read began may miss a write that the read must see.
+  [[nodiscard]] virtual bool applies_to(const ReadIndexReply& reply, const PendingRead& read) const {
+    return read.read == reply.read;
+  }
+  /// Thesis §6.4: a read is confirmed by a round of heartbeats that begins after it. Rounds run one at a time.
+  [[nodiscard]] virtual bool needs_next_round(const State& state) const {
+    return state.role == Role::leader && state.round <= state.duties->confirmed &&
+           std::ranges::any_of(state.reads, [&](const PendingRead& read) { return read.round > state.round; });
+  }
+
+  /// Thesis §6.4.1: followers started their timers after the heartbeats were sent, but maybe long before the replies
+  /// came.
+  [[nodiscard]] virtual Monotonic lease_start(Monotonic sent, Monotonic /*answered*/) const { return sent; }
+  /// Thesis §6.4.1: the leader's clock may run slow while the others run fast. A transfer ends the lease, because its
+  /// election is not refused.
+  [[nodiscard]] virtual bool has_lease(const Duties& duties, Duration election_timeout, Ratio drift_bound,
+                                       Monotonic now) const {
+    const Duration margin(election_timeout.count() / 1'000'000 * drift_bound.parts_per_billion / 1'000 * 2);
+    return duties.confirmed > 0 && !duties.leaves() && now - duties.lease_from < election_timeout - margin;
+  }
+};
+
+}  // namespace orrery::raft

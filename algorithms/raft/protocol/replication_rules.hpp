@@ -1,0 +1,116 @@
+// The rules of log replication (§5.3, §5.4.2): first the follower's, in the order of Figure 2, then the leader's.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+#include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/protocol/actions.hpp"
+
+namespace orrery::raft {
+
+/// The last index at which a consistent request shows that the follower's log equals the leader's.
+[[nodiscard]] inline LogIndex last_new_index(const AppendEntries& request) {
+  return request.prev_log_index + request.entries.size();
+}
+
+class ReplicationRules {
+ public:
+  virtual ~ReplicationRules() = default;
+
+  /// Figure 2, AppendEntries receiver, rule 1 (§5.1): a deposed leader must not change any log.
+  [[nodiscard]] virtual bool is_from_old_leader(const State& state, const AppendEntries& request) const {
+    return request.term < state.term;
+  }
+  /// It must get the rejection. With check-quorum, nothing else tells it of this server's higher term.
+  virtual void reject_old_leader(Context& context, NodeId leader, const AppendEntriesReply& rejection) const {
+    context.send(leader, rejection);
+  }
+
+  /// Rule 2, the consistency check (§5.3). By induction, logs that agree at one index agree at all before it.
+  [[nodiscard]] virtual bool is_consistent(const Log& log, const AppendEntries& request) const {
+    return log.matches(request.prev_log_index, request.prev_log_term);
+  }
+
+  /// Rules 3 and 4: delete a conflicting entry and all after it, and append what is new. Nothing is deleted without a
+  /// conflict, because this may be a delayed request, and later entries may have been acknowledged.
+  virtual void store_entries(const Actions& follower, const AppendEntries& request) const {
+    const Log& log = follower.state.log;
+    LogIndex index = request.prev_log_index;
+    for (const Entry& entry : request.entries) {
+      ++index;
+      if (index > log.base_index && index <= log.last_index()) {
+        if (log.term_at(index) == entry.term) continue;
+        follower.context.observe(EntriesTruncated{index, log.last_index()});
+        follower.truncate_from(index);
+      }
+      follower.append(entry);
+    }
+  }
+  /// An entry that replaces a deleted one is not durable just because the deleted one was.
+  [[nodiscard]] virtual LogIndex durable_after_truncation(LogIndex durable, LogIndex first_deleted) const {
+    return std::min(durable, first_deleted - 1);
+  }
+
+  /// Rule 5. Entries after the request's last one were not compared, and may be left over from another leader.
+  [[nodiscard]] virtual LogIndex committed_by(const Log& /*log*/, const AppendEntries& request) const {
+    return std::min(request.leader_commit, last_new_index(request));
+  }
+  /// Figure 2: the commit index never decreases, although a delayed request or a new leader may know less.
+  [[nodiscard]] virtual LogIndex next_commit_index(LogIndex current, LogIndex committed) const {
+    return std::max(current, committed);
+  }
+  /// Figure 2, all servers (§5.3): only committed entries are applied, because others can still be replaced.
+  [[nodiscard]] virtual bool has_entries_to_apply(const State& state, LogIndex committed) const {
+    return committed > state.applied_index;
+  }
+  [[nodiscard]] virtual LogIndex last_index_to_apply(const State& state) const {
+    return std::min(state.commit_index, state.log.last_index());
+  }
+
+  /// The leader counts an acknowledged entry as a copy of its own, so only what was compared is acknowledged.
+  [[nodiscard]] virtual LogIndex index_to_acknowledge(const Log& /*log*/, const AppendEntries& request) const {
+    return last_new_index(request);
+  }
+  /// Figure 2, persistent state: the reply leaves once the entries are on disk.
+  virtual void acknowledge(Context& context, NodeId leader, const AppendEntriesReply& reply) const {
+    context.send(leader, reply);
+  }
+
+  /// Figure 2, leaders (§5.2). Learners get heartbeats too, because those also repair lost messages.
+  [[nodiscard]] virtual ServerSet heartbeat_receivers(const Membership& membership) const { return membership.members; }
+  /// Entries carry no index, so a batch must be contiguous.
+  [[nodiscard]] virtual std::vector<Entry> batch_after(const Log& log, LogIndex prev, std::uint64_t count) const {
+    std::vector<Entry> entries;
+    entries.reserve(count);
+    for (std::uint64_t i = 1; i <= count; ++i) entries.push_back(log.at(prev + i).entry);
+    return entries;
+  }
+
+  /// Figure 2: the match index never decreases, although replies can be reordered.
+  [[nodiscard]] virtual LogIndex next_match_index(LogIndex match, LogIndex acknowledged) const {
+    return std::max(match, acknowledged);
+  }
+  /// A rejection counts only if it answers the current probe, or a request that is still unacknowledged.
+  [[nodiscard]] virtual bool is_stale_rejection(const Progress& progress, LogIndex match, LogIndex rejected) const {
+    if (progress.mode == Progress::Mode::probe) return rejected + 1 != progress.next_index;
+    return rejected <= match || rejected >= progress.next_index;
+  }
+  /// Figure 2, leaders: after a rejection, go back and retry (§5.3), but not to entries that are known to match.
+  [[nodiscard]] virtual LogIndex next_index_after_rejection(LogIndex match, LogIndex hint) const {
+    return std::max(hint, match + 1);
+  }
+  /// The retry carries entries, so that a follower that accepts it makes progress.
+  [[nodiscard]] virtual bool retries_with_entries() const { return true; }
+
+  /// Thesis §10.2.1: the leader sends entries before they are on its disk, so its own copy counts only afterward.
+  [[nodiscard]] virtual LogIndex own_match_index(const State& state) const { return state.durable_index; }
+  /// Figure 2, leaders, last rule (§5.4.2), for an index that a quorum has. An entry of an earlier term can be on a
+  /// majority and still be overwritten (Figure 8). It is committed along with the first one of this term.
+  [[nodiscard]] virtual bool may_commit(const State& state, LogIndex index) const {
+    return state.log.term_at(index) == state.term;
+  }
+};
+
+}  // namespace orrery::raft
