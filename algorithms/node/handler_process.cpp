@@ -28,6 +28,11 @@ class HandlerProcess final : public NodeProcess {
   void on_durable(Context&, Lsn) override {}
 
   [[nodiscard]] const AnyState& state() const override { return state_; }
+  [[nodiscard]] std::vector<std::string> describe_tasks() const override {
+    std::vector<std::string> phrases = runtime_.describe_timers();
+    if (phrases.empty()) phrases.emplace_back("has no timer running");
+    return phrases;
+  }
   [[nodiscard]] std::unique_ptr<Process> clone() const override { return std::make_unique<HandlerProcess>(*this); }
   bool digest(DigestSink& sink) const override {
     state_.type()->encode(state_.value(), sink);

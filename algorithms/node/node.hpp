@@ -165,6 +165,15 @@ class Node {
   detail::AwaitNothing sleep(Duration time, CallSite site = CallSite()) {
     return {scheduler(), WaitKind::time, site, time};
   }
+  /// Waits until another task of this node makes the condition true. Gives false after the time-out.
+  template <std::predicate Condition>
+  detail::AwaitCondition until(Condition condition, Duration timeout = detail::no_timeout, CallSite site = CallSite()) {
+    static_assert(!detail::has_coroutine_bugs || std::is_trivially_destructible_v<Condition>,
+                  "g++ before 12.3 destroys a lambda's captures twice inside co_await: capture by reference");
+    detail::AwaitCondition wait(scheduler(), WaitKind::condition, site, timeout);
+    wait.is_true = std::move(condition);
+    return wait;
+  }
   /// Waits until all records appended so far are durable.
   detail::AwaitNothing sync(CallSite site = CallSite()) { return {scheduler(), WaitKind::disk, site}; }
   /// append(), then sync().

@@ -15,7 +15,7 @@ class NodeProcess : public Process {
  public:
   [[nodiscard]] virtual const AnyState& state() const = 0;
   /// See TaskScheduler::describe().
-  [[nodiscard]] virtual std::vector<std::string> describe_tasks() const { return {}; }
+  [[nodiscard]] virtual std::vector<std::string> describe_tasks() const = 0;
 
   bool show(FaceBox& face) const final;
   bool visit_with(Visitor& visitor) const final;

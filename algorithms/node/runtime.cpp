@@ -86,6 +86,13 @@ bool NodeRuntime::end_operation(Outcome outcome, HistoryValue result) {
   return true;
 }
 
+std::vector<std::string> NodeRuntime::describe_timers() const {
+  std::vector<std::string> phrases;
+  for (const Timer& timer : timers_)
+    if (!timer.value.empty()) phrases.push_back("has the timer " + default_label(timer.value, topology_->names()));
+  return phrases;
+}
+
 void NodeRuntime::digest(DigestSink& sink) const {
   encode(sink, timers_);
   encode(sink, tasks_in_operation_);

@@ -53,6 +53,8 @@ class NodeRuntime final : public Picker {
   /// Returns false if the current task has no open operation.
   bool end_operation(Outcome outcome, HistoryValue result = {});
 
+  /// A phrase for each running timer with a value.
+  [[nodiscard]] std::vector<std::string> describe_timers() const;
   void digest(DigestSink& sink) const;
 
   TaskScheduler* scheduler = nullptr;               ///< null for a handler class

@@ -15,6 +15,10 @@ namespace {
 
 bool accepts(const Wait& wait, const Type& type) { return std::ranges::find(wait.types, &type) != wait.types.end(); }
 
+bool is_condition_met(const Wait& wait) {
+  return wait.kind == Wait::Kind::condition && static_cast<const AwaitCondition&>(wait).is_true();
+}
+
 std::string awaited_text(const Wait& wait, const Topology& topology) {
   switch (wait.kind) {
     case Wait::Kind::message: {
@@ -32,6 +36,8 @@ std::string awaited_text(const Wait& wait, const Topology& topology) {
     }
     case Wait::Kind::time:
       return "the end of a sleep";
+    case Wait::Kind::condition:
+      return "a condition";
     case Wait::Kind::disk:
       break;
   }
@@ -46,7 +52,7 @@ void TaskScheduler::boot(std::uint32_t boot_number, Task<> main) {
   last_call_id_ = std::uint64_t{boot_number} << 33U;
   durable_ = runtime_.context().appended();
   spawn(std::move(main));
-  start_spawned();
+  run_ready_tasks();
 }
 
 bool TaskScheduler::deliver(NodeId from, const Message& message) {
@@ -131,11 +137,16 @@ bool TaskScheduler::begin_wait(Wait& wait) {
     case Wait::Kind::all_replies:
     case Wait::Kind::quorum: {
       const auto& group = static_cast<GroupWait&>(wait);
+      if (group.replies_needed > group.callees.size())
+        throw NodeFailure(
+            fmt::format("waits for a quorum of {} among {} nodes", group.replies_needed, group.callees.size()));
       for (const NodeId callee : group.callees) runtime_.send(callee, wait.outgoing);
       return group.replies_needed > 0;
     }
     case Wait::Kind::time:
       return true;
+    case Wait::Kind::condition:
+      return !is_condition_met(wait);
     case Wait::Kind::disk:
       break;
   }
@@ -175,11 +186,15 @@ void TaskScheduler::discard_unread(const Arrival& arrival) {
 }
 
 void TaskScheduler::wake(SuspendedTask suspended) {
+  end_wait(suspended);
+  run_ready_tasks();
+}
+
+void TaskScheduler::end_wait(SuspendedTask suspended) {
   const Suspended woken = *suspended;
   suspended_.erase(suspended);
   if (woken.timer) runtime_.cancel_timer(*woken.timer);
   resume(woken.task, woken.frame);
-  start_spawned();
 }
 
 void TaskScheduler::resume(std::uint32_t task, std::coroutine_handle<> frame) {
@@ -192,9 +207,15 @@ void TaskScheduler::resume(std::uint32_t task, std::coroutine_handle<> frame) {
   tasks_[task].reset();
 }
 
-void TaskScheduler::start_spawned() {
-  while (!spawned_.empty())
-    for (const std::uint32_t task : std::exchange(spawned_, {})) resume(task, tasks_[task]->frame_);
+void TaskScheduler::run_ready_tasks() {
+  while (true) {
+    while (!spawned_.empty())
+      for (const std::uint32_t task : std::exchange(spawned_, {})) resume(task, tasks_[task]->frame_);
+    const auto ready =
+        std::ranges::find_if(suspended_, [](const Suspended& each) { return is_condition_met(*each.wait); });
+    if (ready == suspended_.end()) return;
+    end_wait(ready);
+  }
 }
 
 /// Newest first, because a task may refer to the variables of the one that spawned it.

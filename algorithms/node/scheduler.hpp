@@ -1,5 +1,5 @@
 // The tasks of one coroutine node. An event resumes the task that has waited longest for it, and then the tasks that
-// were spawned meanwhile. A message that no task waits for stays in the mailbox.
+// were spawned meanwhile or whose condition has become true. A message that no task waits for stays in the mailbox.
 #pragma once
 
 #include <coroutine>
@@ -64,8 +64,9 @@ class TaskScheduler {
   void keep_unread(NodeId from, const Message& message);
   bool deliver_reply(NodeId from, const Message& reply);
   void wake(SuspendedTask suspended);
+  void end_wait(SuspendedTask suspended);
   void resume(std::uint32_t task, std::coroutine_handle<> frame);
-  void start_spawned();
+  void run_ready_tasks();
 
   NodeRuntime& runtime_;
   std::vector<std::optional<Task<>>> tasks_;  // the numbers of finished tasks are reused

@@ -3,6 +3,7 @@
 
 #include <coroutine>
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -28,7 +29,7 @@ struct Arrival {
 };
 
 struct Wait {
-  enum class Kind : std::uint8_t { message, reply, all_replies, quorum, time, disk };
+  enum class Kind : std::uint8_t { message, reply, all_replies, quorum, time, condition, disk };
 
   Wait(TaskScheduler& tasks, Kind what, CallSite where, Duration limit = no_timeout,
        std::span<const Type* const> accepted = {})
@@ -59,6 +60,13 @@ struct GroupWait : Wait {
 struct [[nodiscard]] AwaitNothing : Wait {
   using Wait::Wait;
   void await_resume() const {}
+};
+
+struct [[nodiscard]] AwaitCondition : Wait {
+  using Wait::Wait;
+  bool await_resume() const { return is_true(); }
+
+  std::function<bool()> is_true;
 };
 
 template <class... Messages>

@@ -1,6 +1,7 @@
 // Feeds the operations that nodes report to the incremental linearizability checker.
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -64,6 +65,13 @@ class LinearizabilityChecker final : public sim::LocalChecker {
   void invoke(const Step& step, const OperationInvoked& invoked) {
     if (!model_.knows(invoked.call))
       throw EnsureFailure(fmt::format("the model \"{}\" has no operation {}", model_.name(), name_of(invoked.call)));
+    const bool reads = invoked.call == Call::read || invoked.call == Call::dequeue || invoked.call == Call::acquire;
+    const bool needs_argument =
+        !reads && invoked.call != Call::erase && invoked.call != Call::release && invoked.call != Call::cas;
+    if (needs_argument && invoked.argument.index() == 0)
+      throw EnsureFailure(fmt::format("invoke() of {} needs a value after the key", name_of(invoked.call)));
+    reading_.erase(process_of(step, invoked.task));
+    if (reads) reading_.insert(process_of(step, invoked.task));
     tasks_max_ = std::max(tasks_max_, invoked.task + 1);
     monitor_.invoke(process_of(step, invoked.task),
                     {invoked.call, invoked.key, invoked.argument, invoked.second_argument}, step.now);
@@ -80,7 +88,10 @@ class LinearizabilityChecker final : public sim::LocalChecker {
       throw EnsureFailure(
           "too many operations on one key are concurrent or have an unknown outcome to check linearizability; use more "
           "keys, unique values or fewer operations");
-    if (ended.outcome == Outcome::fail && !decided.broken()) return;  // failures alone check nothing
+    // Failures and plain writes alone are linearizable whatever the system does.
+    const bool learns =
+        ended.outcome == Outcome::ok && (reading_.contains(process_of(step, ended.task)) || ended.result.index() != 0);
+    if (!learns && !decided.broken()) return;
     was_evaluated_ = true;
     verdicts.check(0, !decided.broken(), step.node, [&] {
       const history::Monitor::Broken& broken = *decided.broken();
@@ -94,6 +105,7 @@ class LinearizabilityChecker final : public sim::LocalChecker {
   bool& was_evaluated_;
   const history::Model& model_;
   history::Monitor monitor_;
+  std::set<std::uint32_t> reading_;  // processes for whose last operation even an empty result is an observation
   std::uint32_t tasks_max_ = 0;  // on any one node
   std::uint64_t history_hash_ = 0;
 };

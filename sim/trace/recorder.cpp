@@ -238,11 +238,13 @@ void Recorder::record_log(const sim::World& world, NodeId node) {
 
 void Recorder::on_fact(const sim::World& world, NodeId node, const Message& fact) {
   if (ended_ || (reach_.detail == Detail::turns && !sim::backend_of(*plan_.system).runs_binaries)) return;
-  add(world, node,
-      FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact, plan_.system_setup.names)),
-                   JsonText(std::string(text_of(fact)))});
-  if (showing_.told_operation == nullptr) return;
-  if (const std::optional<ToldOperation> told = showing_.told_operation(fact)) record_told(world, node, *told);
+  const std::optional<ToldOperation> told =
+      showing_.told_operation != nullptr ? showing_.told_operation(fact) : std::nullopt;
+  if (!told || spec_of(plan_.system->facts, fact) != nullptr)  // an undeclared one only carries its operation
+    add(world, node,
+        FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact, plan_.system_setup.names)),
+                     JsonText(std::string(text_of(fact)))});
+  if (told) record_told(world, node, *told);
 }
 
 void Recorder::record_told(const sim::World& world, NodeId node, const ToldOperation& told) {

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 #include "sim/trace/run_header.hpp"
 #include "sim/world/event_text.hpp"
@@ -30,8 +31,12 @@ namespace orrery::tools {
 namespace {
 
 // A test's runs take milliseconds, so these limits end an endless loop or a message storm early.
-constexpr std::chrono::seconds run_time_max{10};
-constexpr std::uint64_t run_events_max = 5'000'000;
+constexpr std::chrono::seconds run_time_max{3};  // of CPU time, for one simulated second
+
+std::uint64_t events_max(Duration duration) {
+  constexpr std::uint64_t per_second = 200'000;
+  return per_second * static_cast<std::uint64_t>(1 + duration / std::chrono::seconds(1));
+}
 
 std::string environment_or(const char* name, const char* otherwise) {
   const char* const value = std::getenv(name);
@@ -51,6 +56,27 @@ std::string indented_lines(std::string_view text) {
   for (const std::string_view line : sim::parts_of(text, '\n'))
     if (!line.empty()) lines += fmt::format("  {}\n", visible(line));
   return lines;
+}
+
+std::string scope_of_search(const ExploreLimits& limits, const detail::TestDefinition& test) {
+  std::string text =
+      fmt::format("  limits for all nodes together: crashes = {}, duplicates = {}, timers = {}{}\n", limits.crashes,
+                  limits.duplicates, limits.timers, limits.depth ? fmt::format(", depth = {}", *limits.depth) : "");
+  for (const detail::Property& each : test.properties)
+    if (each.kind != ClaimKind::always) text += fmt::format("  not checked: \"{}\"\n", each.title);
+  return text;
+}
+
+/// For a file that the model checker saved: limits that include its run, with room for a few more messages and syncs.
+std::optional<ExploreLimits> limits_that_found(const std::string& file) {
+  const trace::Json saved = scenario::guarded_json(read_file(file).value_or(""));
+  const trace::Json::json_pointer strategy("/origin/strategy");
+  if (!saved.contains(strategy) || saved[strategy] != "explore") return std::nullopt;
+  const trace::Json steps = saved.value("steps", trace::Json::array());
+  const auto count = [&](const char* verb) {
+    return static_cast<int>(std::ranges::count_if(steps, [&](const trace::Json& step) { return step.contains(verb); }));
+  };
+  return ExploreLimits{count("crash"), static_cast<int>(steps.size() * 3 / 2), count("duplicate"), count("fire")};
 }
 
 Report with_paths(Report report) {
@@ -105,7 +131,7 @@ Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool
     if (printed.size() > printed_max) printed.erase(0, printed.size() - printed_max);
   };
   RunSpec spec = spec_of(plan);
-  spec.limits.events = run_events_max;
+  spec.limits.events = events_max(plan_in(scenario_).duration);
   const Executor executor({.time = run_time_max,
                            .captures_stdout = true,
                            .in_process = in_process,
@@ -162,7 +188,7 @@ Report TestRunner::fuzz(const FuzzLimits& limits) const {
   const CommandResult result = command(
       {"fuzz", "-q", scenario_, "--out", directory_, "--max-failures=1", fmt::format("--seeds={}", limits.seeds),
        fmt::format("--base={}", limits.first_seed), fmt::format("--seed-time={}s", run_time_max.count()),
-       fmt::format("--seed-events={}", run_events_max), "--shrink-time=10s"});
+       fmt::format("--seed-events={}", events_max(plan_in(scenario_).duration)), "--shrink-time=20s"});
   const std::optional<campaign::Report> campaign = campaign::report_in(directory_);
   if (!campaign) throw BadInput("another test with this name is running; give each test its own name");
   if (!campaign->groups.empty()) return failure_in(*campaign);
@@ -193,13 +219,15 @@ Report TestRunner::failure_in(const campaign::Report& campaign) const {
 }
 
 std::string TestRunner::gaps_in(const campaign::Report& campaign) const {
+  if (campaign.scenarios.at(0).claims.empty()) return test_.title + ": nothing was checked: the test has no property\n";
   std::string gaps;
   for (const auto& [id, tally] : campaign.scenarios.at(0).claims) {
     const detail::Property* const property = test_.property(id);
     const bool is_reachability = tally.kind == ClaimKind::sometimes;
     if (tally.ignored > 0 || (is_reachability ? tally.reached : tally.checks) > 0) continue;
-    gaps += fmt::format("{}: \"{}\" was never {} in {}\n", test_.title, property != nullptr ? property->title : id,
-                        is_reachability ? "true" : "evaluated", counted(campaign.seeds_run(), "seed"));
+    gaps += fmt::format("{}: \"{}\" was never {} in {}{}\n", test_.title, property != nullptr ? property->title : id,
+                        is_reachability ? "true" : "evaluated", counted(campaign.seeds_run(), "seed"),
+                        is_reachability ? "" : "; does a node call observe() or complete a read?");
   }
   return gaps;
 }
@@ -228,11 +256,19 @@ Report TestRunner::explore(const ExploreLimits& limits) const {
                                  directory_ / "counterexample.json",
                                  fmt::format("--crashes={}", limits.crashes),
                                  fmt::format("--duplicates={}", limits.duplicates),
-                                 fmt::format("--timers={}", limits.timers),
-                                 fmt::format("--time={}s", limits.wall_time.count())};
+                                 fmt::format("--timers={}", limits.timers)};
   if (limits.depth) words.push_back(fmt::format("--depth={}", *limits.depth));
   for (const detail::Property& each : test_.properties) *each.was_evaluated = false;
-  const trace::Json answer = trace::Json::parse(command(std::move(words)).output);
+  const auto search = [&](const char* order, int percent_of_time) {
+    std::vector<std::string> all = words;
+    all.insert(all.end(),
+               {"--order", order, fmt::format("--time={}ms", limits.wall_time.count() * 10 * percent_of_time)});
+    return trace::Json::parse(command(std::move(all)).output);
+  };
+  trace::Json answer = search("breadth", 80);
+  // There is no proof in time, but random walks may still find a deep bug.
+  if (answer.at("end") == "time")
+    if (trace::Json walked = search("walks", 20); walked.contains("found")) answer = std::move(walked);
   const auto end = answer.at("end").get<std::string>();
   const auto states = answer.at("states").get<std::uint64_t>();
   const std::string origin = "model checking, " + counted(states, "state");
@@ -243,17 +279,20 @@ Report TestRunner::explore(const ExploreLimits& limits) const {
     report.passed = false;
     report.file = file;
     report.diagram = answer["found"].at("picture").get<std::string>();
+    command({"draw", file, "-o", report.diagram});  // in the same view as a failure from fuzzing
   } else if (end == "exhausted" || end == "unchecked" || (end == "depth" && limits.depth)) {
     for (const detail::Property& each : test_.properties)
       if (each.kind == ClaimKind::always && !*each.was_evaluated)
         report.text += fmt::format("{}: \"{}\" was never evaluated ({}); allow more timers or depth\n", test_.title,
                                    each.title, origin);
-    if (report.text.empty())
-      report = {true, fmt::format("{}: no run within these limits violates an invariant ({})\n", test_.title, origin)};
+    report.passed = report.text.empty();
+    if (report.passed)
+      report.text = fmt::format("{}: no run within these limits violates an invariant ({})\n", test_.title, origin);
+    report.text += scope_of_search(limits, test_);
   } else {
     report.text = fmt::format(
-        "{}: undecided: the search reached its {} limit at depth {} ({}); set a smaller depth, or use fewer nodes and "
-        "requests\n",
+        "{}: undecided: the search reached its {} limit at depth {} ({}); set a depth or fewer timers, use fewer nodes "
+        "and requests, or write servers as handler classes\n",
         test_.title, end, answer.at("levels").size() - 1, origin);
   }
   report.states = states;
@@ -262,7 +301,12 @@ Report TestRunner::explore(const ExploreLimits& limits) const {
 
 Report TestRunner::recheck(const std::string& file) const {
   const CommandResult result = command({"recheck", "--out", directory_ / "recheck", "--", file});
-  return {result.status == as_expected, result.output};
+  // The program `orrery` does not have this test's code.
+  Report report{result.status == as_expected, sim::replaced(result.output, "orrery run ", "")};
+  // A harmless edit can invalidate the steps of a bug that fuzzing rarely finds.
+  if (const std::optional<ExploreLimits> limits = limits_that_found(file); limits && report.passed)
+    return explore(*limits);
+  return report;
 }
 
 int TestRunner::main(int argc, char** argv) const {

@@ -73,10 +73,10 @@ orrery::Test lock_test(bool bug) {
 
 TEST_CASE("fencing stops late writes") {
   CHECK(lock_test(false).fuzz());
-  CHECK(lock_test(false).explore());
+  CHECK(lock_test(false).explore({.timers = 2}));
 }
 
 TEST_CASE("a lease alone does not") {
   CHECK(lock_test(true).fuzz().violated == "no stale write");
-  CHECK(lock_test(true).explore().violated == "no stale write");
+  CHECK(lock_test(true).explore({.timers = 2}).violated == "no stale write");
 }

@@ -11,6 +11,7 @@
 #include <execinfo.h>
 #include <fmt/format.h>
 #include <link.h>
+#include <sys/time.h>
 #include <unistd.h>
 
 #include "sim/language/words.hpp"
@@ -39,12 +40,18 @@ std::string source_of_address(const char* address) {
   return printed.empty() || printed.starts_with("??") ? fmt::format("{}+{:#x}", symbol.dli_fname, offset) : printed;
 }
 
+/// Frames between the event loop and the user's code, which have long names and explain nothing.
+bool is_plumbing(std::string_view frame) {
+  return frame.find("orrery::detail::") != std::string_view::npos ||
+         frame.find("std::function<") != std::string_view::npos;
+}
+
 }  // namespace
 
 void CrashStack::record(int signal) {
   recording_stack->size_ =
       backtrace(recording_stack->frames_.data(), static_cast<int>(recording_stack->frames_.size()));
-  std::raise(signal);
+  if (signal != SIGVTALRM) std::raise(signal);
 }
 
 void CrashStack::record_on_fatal_signal() {
@@ -61,9 +68,19 @@ void CrashStack::record_on_fatal_signal() {
   for (const int fatal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT}) sigaction(fatal, &action, nullptr);
 }
 
+void CrashStack::record_every(std::chrono::nanoseconds interval) {
+  struct sigaction action {};
+  action.sa_handler = record;
+  action.sa_flags = SA_RESTART;
+  sigaction(SIGVTALRM, &action, nullptr);
+  const timeval period{interval.count() / 1'000'000'000, interval.count() % 1'000'000'000 / 1000};
+  const itimerval timer{period, period};
+  setitimer(ITIMER_VIRTUAL, &timer, nullptr);
+}
+
 std::string CrashStack::text() const {
   if (size_ <= signal_handler_frames) return {};
-  std::string text = "stack of the crash:\n";
+  std::string text = "stack:\n";
   const char* previous = nullptr;
   for (int frame = signal_handler_frames; frame < size_; ++frame) {
     const auto* const address = static_cast<const char*>(frames_.at(static_cast<std::size_t>(frame)));
@@ -72,7 +89,8 @@ std::string CrashStack::text() const {
     const std::string source = source_of_address(previous == nullptr ? address : address - 1);
     if (source.find("orrery::sim::World::") != std::string::npos && previous != nullptr) break;
     for (const std::string_view line : sim::parts_of(source, '\n'))
-      if (!line.empty()) text += fmt::format("  {}\n", visible(line.substr(0, line.find(" at ??"))));
+      if (!line.empty() && !is_plumbing(line))
+        text += fmt::format("  {}\n", visible(line.substr(0, line.find(" at ??"))));
     previous = address;
   }
   return text;

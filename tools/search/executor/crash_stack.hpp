@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <string>
 
 namespace orrery::tools {
@@ -11,6 +12,8 @@ class CrashStack {
  public:
   /// Installs handlers that fill this object and then let the signal kill the process.
   void record_on_fatal_signal();
+  /// Also fills it after each `interval` of CPU time, for a process that will be killed because it hangs.
+  static void record_every(std::chrono::nanoseconds interval);
   /// One line for each frame, down to the simulator's event loop; empty if nothing was recorded.
   [[nodiscard]] std::string text() const;
 

@@ -61,7 +61,10 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
   }
   const SharedMemory<CrashStack> stack;
   Child child(limits, [&](ChildChannel& parent) {
-    if (limits.shows_stack && !campaign::has_sanitizer()) stack->record_on_fatal_signal();
+    if (limits.shows_stack && !campaign::has_sanitizer()) {
+      stack->record_on_fatal_signal();
+      CrashStack::record_every(limits.time / 3);
+    }
     parent.begin_task();
     work(parent);
   });
@@ -72,8 +75,10 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
     child.wait(std::chrono::milliseconds(20));
   }
   if (child.thrown() && !child.thrown()->by_code_under_test) rethrow(*child.thrown());
-  if (limits.shows_stack) limits.on_output(stack->text());
-  return child.death();
+  std::optional<Death> death = child.death();
+  if (limits.shows_stack && death && (death->timed_out() || death->how.starts_with("signal")))
+    limits.on_output(stack->text());
+  return death;
 }
 
 }  // namespace orrery::tools

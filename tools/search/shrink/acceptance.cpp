@@ -13,6 +13,7 @@
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/executor/start_world.hpp"
 #include "tools/search/shrink/fault_list.hpp"
+#include "tools/search/shrink/fault_model.hpp"
 #include "tools/search/shrink/story.hpp"
 
 namespace orrery::tools {
@@ -68,7 +69,9 @@ bool may_end_earlier(const Recorded& original) {
 /// Whether the system has no harsher faults to recover from than in the original, and as much time for it. An invariant
 /// of a C++ system must hold at any time, but any check of an unmodified binary may hide a timeout.
 bool keeps_recovery(const Json& file, const Recorded& original) {
-  if (is_list_of_steps(file) || !(original.eventual || original.backend().runs_binaries)) return true;
+  if (is_list_of_steps(file) ||
+      !(original.eventual || original.backend().runs_binaries || has_own_fault_model(original)))
+    return true;
   return have_same(file, original.document, may_end_earlier(original) ? "calm budget" : "calm budget duration") &&
          std::ranges::all_of(faults_in(file), [&](const Json& fault) { return is_original_fault(fault, original); });
 }
@@ -154,7 +157,7 @@ std::optional<Candidate> Acceptance::accept(const Json& file, std::uint64_t seed
   const bool has_control = needs_mutants() || (cause_ == Cause::faults && !is_list_of_steps(file));
   const Json control = has_control ? control_of(file) : Json();
   std::optional<Fell> fell = control == file ? std::nullopt : failure_in(file, seed, limits);
-  if (!fell) return std::nullopt;
+  if (!fell || !is_within_fault_model(file, fell->at, original_)) return std::nullopt;
   if (has_control && (parent == nullptr || parent->seed != seed || control_of(parent->file) != control)) {
     const Outcome outcome = run_file(control, {.seed = seed, .limits = control_limits(*fell)});
     if (outcome.fell || (outcome.failure != sim::Failure() && outcome.failure != other_bug_)) return std::nullopt;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tools/search/shrink/attempt.hpp"
+#include "tools/search/shrink/fault_model.hpp"
 #include "tools/search/shrink/passes.hpp"
 
 namespace orrery::tools {
@@ -149,6 +150,7 @@ std::optional<Candidate> shortest_steps(const Task& task, Method method) {
 
 void offer_steps(Reduction& reduction, const Recorded& recorded, const ShrinkRequest& request, Method method) {
   const Task& outer = reduction.task();
+  if (!fault_model_allows_steps(outer.recorded)) return;
   std::optional<Candidate> steps = shortest_steps({recorded, request, outer.acceptance, outer.out_of_time}, method);
   if (!steps && !reduction.is_over() && !recorded.failure.claim.empty()) {
     Recorded alone = recorded;

@@ -9,6 +9,7 @@ shrink_sources = files(
   'draft.cpp',
   'failing_seed.cpp',
   'fault_list.cpp',
+  'fault_model.cpp',
   'load.cpp',
   'nature.cpp',
   'passes.cpp',

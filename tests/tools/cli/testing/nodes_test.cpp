@@ -35,6 +35,23 @@ TEST_CASE_FIXTURE(Fixture, "nested tasks return values and exceptions, and spawn
   CHECK(seen() == "399996 20 30");
 }
 
+Task<> hold_lock(Node& node, bool& is_held, Duration patience) {
+  const bool is_free = co_await node.until([&] { return !is_held; }, patience);
+  node.observe(Seen{static_cast<int>(node.now() / (is_free ? 1ms : -1ms))});
+  if (!is_free) co_return;
+  is_held = true;
+  co_await node.sleep(10ms);
+  is_held = false;
+}
+
+TEST_CASE_FIXTURE(Fixture, "a condition is still true when its task resumes") {
+  test.node("a", [](Node& node, bool& is_held) {
+    for (const Duration patience : {99ms, 99ms, 15ms}) node.spawn(hold_lock(node, is_held, patience));
+    return hold_lock(node, is_held, 99ms);
+  });
+  CHECK(seen() == "0 10 -15 20");
+}
+
 TEST_CASE_FIXTURE(Fixture, "unread messages wait in their order, and receive selects by type") {
   test.node("a", [](Node& node) -> Task<> {
     node.send(node.id(), Ask{1});

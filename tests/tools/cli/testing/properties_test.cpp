@@ -49,17 +49,43 @@ TEST_CASE_FIXTURE(Fixture, "a failure has its seed, steps and diagram, and stays
   CHECK(fixed.recheck(report.file));
 }
 
+TEST_CASE_FIXTURE(Fixture, "a minimized failure has no delay that the test rules out, so it passes after the fix") {
+  test.node("server", echo).always("answered", [](Seen answered) { return answered.value == 1; });
+  const auto with_timeout = [&](Duration timeout) {
+    return Test(test).node("client", [timeout](Node& node) -> Task<> {
+      const auto answer = co_await node.call<Answer>(node.id("server"), Ask{}, timeout);
+      node.observe(Seen{answer ? 1 : 0});
+    });
+  };
+  const Report report = with_timeout(15ms).fuzz();
+  REQUIRE(report.violated == "answered");
+  CHECK(with_timeout(21ms).recheck(report.file));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a counterexample stays red after an edit that invalidates its steps") {
+  // Without faults, only the model checker lets the time-out come first.
+  test.node("server", echo).always("answered", [](Seen answered) { return answered.value == 1; });
+  const auto with_client = [&](bool logs_first) {
+    return Test(test).node("client", [logs_first](Node& node) -> Task<> {
+      if (logs_first) co_await node.persist(Ask{});
+      const auto answer = co_await node.call<Answer>(node.id("server"), Ask{}, 1s);
+      node.observe(Seen{answer ? 1 : 0});
+    });
+  };
+  CHECK(with_client(true).recheck(with_client(false).explore().file).violated == "answered");
+}
+
 TEST_CASE_FIXTURE(Fixture, "a reliable node crashes in neither search") {
   Test buggy = counter_test(false).always("unique", is_new);
-  CHECK_FALSE(buggy.explore({.crashes = 1}));
-  CHECK(buggy.faults({.reliable = {"server"}}).explore({.crashes = 1}));
+  CHECK_FALSE(buggy.explore({.crashes = 1, .timers = 1}));
+  CHECK(buggy.faults({.reliable = {"server"}}).explore({.crashes = 1, .timers = 1}));
   CHECK(buggy.fuzz({.seeds = 200}));
 }
 
 TEST_CASE_FIXTURE(Fixture, "a lambda's captures are copied with the world") {
   const auto unique = [earlier = std::set<int>()](Seen seen) mutable { return is_new(seen, earlier); };
-  CHECK(counter_test(false).always("unique", unique).explore({.crashes = 1}).violated == "unique");
-  CHECK(counter_test(true).always("unique", unique).explore({.crashes = 1}));
+  CHECK(counter_test(false).always("unique", unique).explore({.crashes = 1, .timers = 1}).violated == "unique");
+  CHECK(counter_test(true).always("unique", unique).explore({.crashes = 1, .timers = 1}));
 }
 
 TEST_CASE_FIXTURE(Fixture, "linearizability catches a lost and a repeated increment") {
@@ -67,7 +93,7 @@ TEST_CASE_FIXTURE(Fixture, "linearizability catches a lost and a repeated increm
     return counter_test(syncs).linearizable("counter").faults({.duplicates = false});
   };
   CHECK(checked(true).fuzz({.seeds = 200}));
-  CHECK(checked(true).explore({.crashes = 1}));
+  CHECK(checked(true).explore({.crashes = 1, .timers = 1}));
   CHECK(checked(false).fuzz().violated == "linearizable");
   CHECK(text_of(checked(true).explore({.duplicates = 1})) == Contains("cannot be linearized"));
 }
@@ -79,6 +105,17 @@ TEST_CASE_FIXTURE(Fixture, "an operation that never ends does not hide a violati
     node.complete(7);
   });
   CHECK(test.linearizable().run().violated == "linearizable");
+}
+
+TEST_CASE_FIXTURE(Fixture, "writes without a completed read check nothing") {
+  test.node("client", [](Node& node) -> Task<> {
+    node.invoke(Call::write, "x", 1);
+    node.complete();
+    node.invoke(Call::read, "x");
+    co_return;
+  });
+  CHECK(text_of(test.fuzz({.seeds = 2})) == Contains("has no property"));
+  CHECK(text_of(test.linearizable().fuzz({.seeds = 2})) == Contains("never evaluated"));
 }
 
 TEST_CASE_FIXTURE(Fixture, "a stuck run shows where each task waits") {

@@ -45,12 +45,12 @@ struct FuzzLimits {
   std::uint64_t first_seed = 1;
 };
 
-/// How often each thing may happen in one run.
+/// How often each thing may happen in one run, on all nodes together.
 struct ExploreLimits {
   int crashes = 0;
   std::optional<int> depth{};  ///< events
   int duplicates = 0;
-  int timers = 2;                      ///< time-outs and sleeps count too
+  int timers = 4;                      ///< time-outs and sleeps count too
   std::chrono::seconds wall_time{60};  ///< of the whole search, which does not pass if it is cut short
 };
 
