@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -69,6 +70,29 @@ class SharedRecords {
     for (std::size_t i = 0; i < bucket_count; ++i) all.insert(all.end(), bucket(i).begin(), bucket(i).end());
     std::sort(all.begin(), all.end(), [](const Record& a, const Record& b) { return a.key.compare(b.key) < 0; });
     return all;
+  }
+  /// Calls `take` with the records whose keys are above `after`, in order, until it returns false. It merges the sorted
+  /// buckets, so the cost depends on how many records are taken, and hardly on how many there are.
+  template <class Take>
+  void for_each_after(std::string_view after, const Take& take) const {
+    using Rest = std::span<const Record>;
+    std::vector<Rest> heap;
+    heap.reserve(bucket_count);
+    for (std::size_t i = 0; i < bucket_count; ++i) {
+      auto first = detail::record_place(bucket(i), after);
+      if (first != bucket(i).end() && first->key == after) ++first;
+      if (first != bucket(i).end()) heap.emplace_back(&*first, static_cast<std::size_t>(bucket(i).end() - first));
+    }
+    const auto starts_later = [](Rest a, Rest b) { return a.front().key.compare(b.front().key) > 0; };
+    std::make_heap(heap.begin(), heap.end(), starts_later);
+    while (!heap.empty() && take(heap.front().front())) {
+      std::pop_heap(heap.begin(), heap.end(), starts_later);
+      heap.back() = heap.back().subspan(1);
+      if (heap.back().empty())
+        heap.pop_back();
+      else
+        std::push_heap(heap.begin(), heap.end(), starts_later);
+    }
   }
   bool operator==(const SharedRecords&) const = default;
 

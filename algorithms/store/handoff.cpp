@@ -40,8 +40,7 @@ void Storage::on(Context& context, NodeId from, const Pull& pull) {
   const Identity taker{from, pull.incarnation};
   const Identity own = identity(context.self());
   HandOff part{pull.epoch, state.incarnation, pull.after, {}, true};
-  for (Entry& entry : state.entries.sorted()) {
-    if (entry.key <= pull.after) continue;
+  state.entries.for_each_after(pull.after, [&](const Entry& entry) {
     const Segment segment = layout_->segment_of(entry.key);
     bool due = layout_->holds(layout_->newest(), segment, taker);
     if (due && !on(Mutant::streams_everything)) {
@@ -49,13 +48,11 @@ void Storage::on(Context& context, NodeId from, const Pull& pull) {
       for (std::uint32_t i = 0; i < layout_->newest() && !due; ++i)
         due = !layout_->unchanged(i, segment) && layout_->holds(i, segment, own);
     }
-    if (!due && !on(Mutant::streams_everything)) continue;
-    if (part.entries.size() == config_->options.batch) {
-      part.last = false;
-      break;
-    }
-    part.entries.push_back(std::move(entry));
-  }
+    if (!due && !on(Mutant::streams_everything)) return true;
+    part.last = part.entries.size() < config_->options.batch;
+    if (part.last) part.entries.push_back(entry);
+    return part.last;
+  });
   context.send(from, Message::of(std::move(part)));
 }
 
