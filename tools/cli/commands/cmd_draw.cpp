@@ -97,7 +97,8 @@ int draw_sweep(const DrawOptions& options, const std::vector<scenario::Scenario>
   return as_expected;
 }
 
-int draw_command(Console& console, const DrawOptions& options) {
+int draw_command(Console& console, DrawOptions options) {
+  if (options.subjects.empty() && !console.default_target.empty()) options.subjects = {console.default_target};
   if (options.as != nullptr && options.sheet) throw BadInput("--as and --sheet cannot be used together");
   if (options.sheet && std::filesystem::path(options.output).extension() != ".html")
     throw BadInput(fmt::format("{}: expected a file name that ends in .html for an exercise sheet", options.output));
