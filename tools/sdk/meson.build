@@ -55,7 +55,7 @@ install_subdir('../../scenarios', install_dir: get_option('datadir') / 'orrery',
 # What the lessons of a site link to (scenarios/courses.json).
 foreach reference : ['failover/reference', 'locking/lease/reference', 'locking/lease/reference_client',
     'locking/service/reference', 'membership/heartbeat_reference', 'membership/reference', 'raft/reference/reference',
-    'store/reference']
+    'store/reference/reference']
   install_data('../../algorithms' / reference + '.hpp', '../../algorithms' / reference + '.cpp',
     install_dir: get_option('datadir') / 'orrery' / 'algorithms' / fs.parent(reference))
 endforeach

@@ -1,5 +1,5 @@
 // The layout says of every key what the rings themselves say.
-#include "algorithms/store/layout.hpp"
+#include "algorithms/store/protocol/layout.hpp"
 
 #include <algorithm>
 #include <vector>

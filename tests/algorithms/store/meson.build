@@ -1,3 +1,3 @@
 runners += {
-  'store' : [ files('chaos_test.cpp', 'layout_test.cpp', 'protocol_test.cpp', 'reference_test.cpp', ), [tools_dep] ]
+  'store' : [ files('chaos_test.cpp', 'layout_test.cpp', 'protocol_test.cpp', 'reference_test.cpp', 'rules_test.cpp', ), [tools_dep] ]
 }

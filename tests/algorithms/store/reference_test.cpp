@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/store/mutants.hpp"
-#include "algorithms/store/reference_judge.hpp"
+#include "algorithms/store/mutants/mutants.hpp"
+#include "algorithms/store/reference/reference_judge.hpp"
 #include "tests/algorithms/store/stories.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/store/coordinator.hpp"
-#include "algorithms/store/router.hpp"
-#include "algorithms/store/storage.hpp"
+#include "algorithms/store/protocol/coordinator.hpp"
+#include "algorithms/store/protocol/router.hpp"
+#include "algorithms/store/protocol/storage.hpp"
 #include "algorithms/store/system.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"

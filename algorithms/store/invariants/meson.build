@@ -1,0 +1,4 @@
+# The checkers.
+store_sources += files(
+  'claims.cpp',
+)

@@ -1,0 +1,5 @@
+# The seeded bugs.
+store_sources += files(
+  'mutants.cpp',
+  'mutated_rules.cpp',
+)

@@ -1,0 +1,50 @@
+// The declaration of the options, and which of their values make no sense together.
+#include "algorithms/store/protocol/options.hpp"
+
+namespace orrery::store {
+
+std::span<const OptionSpec> option_specs() {
+  static const std::vector<OptionSpec> specs{
+      option("replicas", &Options::replicas, "copies of each key, on different nodes", 1, 15),
+      option("vnodes", &Options::vnodes, "virtual nodes (points on the ring) per node of weight 1", 1, 4096),
+      option("hash", &Options::hash, "the hash function for keys and points"),
+      option("weight", &Options::weight,
+             "a node's weight on the ring relative to the others; set it for individual nodes with per_node"),
+      option("heartbeat", &Options::heartbeat, "a storage node sends a heartbeat to the coordinator this often"),
+      option("suspect_after", &Options::suspect_after,
+             "the coordinator removes a node from the ring after this long without a heartbeat"),
+      option("retry", &Options::retry, "routers, and nodes in a handoff, retry after this long without a reply"),
+      option("batch", &Options::batch, "maximum number of entries in one handoff message", 1, 65'536),
+      option("shown_keys", &Options::shown_keys, "number of keys (k0, k1, ...) in the ring diagram", 0, 10'000),
+      option("client_timeout", &Options::client_timeout,
+             "a client gives up on an operation after this long, with an unknown outcome"),
+      option("client_retry", &Options::client_retry, "a client retries after this long without a reply"),
+  };
+  return specs;
+}
+
+void check_options(const Options& options) {
+  const auto above_zero = [](const char* name, Duration value) {
+    if (value <= Duration::zero()) throw OptionError(name, "expected a duration above 0s");
+  };
+  above_zero("heartbeat", options.heartbeat);
+  above_zero("retry", options.retry);
+  above_zero("client_timeout", options.client_timeout);
+  above_zero("client_retry", options.client_retry);
+  if (options.suspect_after <= options.heartbeat)
+    throw OptionError("suspect_after", "expected more than heartbeat: otherwise every node would be suspected");
+  if (options.weight.parts_per_billion <= 0) throw OptionError("weight", "expected a weight above 0");
+}
+
+std::vector<NodeId> Config::storage() const {
+  std::vector<NodeId> all = servers;
+  all.insert(all.end(), spares.begin(), spares.end());
+  return all;
+}
+
+std::string Config::zone_of(NodeId node) const {
+  const std::string& zone = zones[node.value];
+  return zone.empty() ? "of " + names[node.value] : "zone " + zone;
+}
+
+}  // namespace orrery::store
