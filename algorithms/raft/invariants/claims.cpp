@@ -1,12 +1,9 @@
-// The list of claims, and the order in which an event is judged: first who leads, then what was promised, then the log,
-// then what is committed; so the first claim that falls is the one nearest to the cause.
+// The names and descriptions of Raft's properties, in the order of the enum Claim.
 #include "algorithms/raft/claims.hpp"
 
-#include <algorithm>
 #include <array>
 #include <chrono>
 
-#include "algorithms/process/precedence.hpp"
 #include "algorithms/raft/invariants/judge.hpp"
 
 namespace orrery::raft {
@@ -397,99 +394,6 @@ std::span<const ClaimInfo> claims_and_rules() {
     return all;
   }();
   return infos;
-}
-
-std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config) {
-  return std::make_unique<RaftJudge>(std::move(config), Referee());
-}
-
-RaftJudge::RaftJudge(std::shared_ptr<const Config> config, Referee referee)
-    : config_(std::move(config)),
-      claims_(referee.follows() ? claims_and_rules() : claim_infos()),
-      referee_(std::move(referee)) {
-  Ghost& ghost = ghost_.write();
-  ghost.configurations.write().push_back({{}, founding_configuration(config_->founders())});
-  ghost.in_logs.write().push_back({ghost.configurations->front(), 0});
-}
-
-bool RaftJudge::concerns(const Step& step) const {
-  if (step.after.get<Face>() != nullptr) [[likely]]
-    return true;
-  if (step.kind == EventKind::arrival || referee_.follows() || opens_session(step)) return true;
-  return std::any_of(step.effects.begin(), step.effects.end(),
-                     [](const Effect& effect) { return std::holds_alternative<Finish>(effect); });
-}
-
-void RaftJudge::judge(const Step& step, Verdicts& verdicts) {
-  const bool was_broken = verdicts.broken().has_value();
-  const Face* after = step.after.get<Face>();
-  const Server* server = step.process.as<Server>();
-  if (after == nullptr || server == nullptr)
-    judge_client(step, verdicts);
-  else
-    judge_server(step, *server, after, verdicts);
-  if (!referee_.follows()) return;
-  if (verdicts.broken() && !was_broken) [[unlikely]]
-    return look_for_cause(step, server, verdicts);
-  referee_.judge(step, server, verdicts);
-}
-
-void RaftJudge::look_for_cause(const Step& step, const Server* server, Verdicts& verdicts) {
-  Verdicts rules({verdicts.marks().begin(), verdicts.marks().end()});
-  referee_.judge(step, server, rules);
-  const auto& first = verdicts.broken();
-  const auto& later = rules.broken();
-  if (first && later && takes_precedence(claims_[later->claim], claims_[first->claim]))
-    verdicts = std::move(rules);
-  else
-    std::ranges::copy(rules.marks(), verdicts.marks().begin());
-}
-
-void RaftJudge::size_ghost(Ghost& ghost, std::uint32_t nodes) const {
-  ghost.nodes.resize(nodes);
-  ghost.match_index.resize(std::size_t{servers()} * servers());
-  if (config_->options.check_quorum) ghost.heard.resize(ghost.match_index.size());
-}
-
-void RaftJudge::judge_server(const Step& step, const Server& server, const Face* after, Verdicts& verdicts) {
-  Ghost& ghost = ghost_.write();
-  if (ghost.nodes.empty()) [[unlikely]]
-    size_ghost(ghost, step.world.node_count());
-  NodeGhost& node = ghost.nodes[step.node.value];
-  // A follower's sync usually changes nothing that the invariants read.
-  if (step.kind == EventKind::durable && !step.face_changed && step.effects.empty() && after->role != Role::leader &&
-      node.started)
-    return;
-  const bool boots = step.kind == EventKind::start || !node.started;
-  const Face* before = boots ? nullptr : step.before.get<Face>();
-  const Moment moment{step, verdicts, server, before, *after, ghost, node};
-
-  // What an event left as it was keeps what it promised, and is not judged again.
-  const bool changed = step.face_changed || before == nullptr;
-  const auto differs = [&](const auto&... members) {
-    return changed && (before == nullptr || ((before->*members != after->*members) || ...));
-  };
-  const bool moved = differs(&Face::role, &Face::term, &Face::leader);
-  const Term commit_term = node.commit_term;
-  const Term last_term = node.last_term;
-  const bool learned = node.learned;
-  bool rewritten = false;
-  if (before == nullptr) judge_boot(moment);
-  if (moved || differs(&Face::voted_for)) judge_role(moment);
-  judge_message(moment);
-  const bool saved = judge_effects(moment);
-  if (step.kind == EventKind::timer) judge_timeout(moment);
-  if (changed && (before == nullptr || node.last_index != after->last_index || node.hash != after->log.hash))
-    rewritten = judge_log(moment);
-  if (moved || differs(&Face::commit_index, &Face::applied_index, &Face::last_index)) judge_commit(moment);
-  if (saved) judge_snapshots(moment);
-  if (differs(&Face::applied_index)) judge_applied(moment);
-  if (moved) judge_standing(moment);
-  if (after->role == Role::leader) judge_followers(moment);
-
-  const bool progressed = node.commit_term != commit_term || node.last_term != last_term || node.learned != learned;
-  if (moved || differs(&Face::config) || progressed || rewritten || step.kind == EventKind::fault)
-    judge_recovery(step, verdicts, ghost);
 }
 
 }  // namespace orrery::raft

@@ -1,11 +1,17 @@
 # The checkers.
 raft_sources += files(
+  'apply.cpp',
   'claims.cpp',
-  'claims_commit.cpp',
-  'claims_election.cpp',
-  'claims_leading.cpp',
-  'claims_log.cpp',
-  'claims_members.cpp',
-  'claims_rules.cpp',
+  'commits.cpp',
+  'elections.cpp',
   'ghost.cpp',
+  'judge.cpp',
+  'leadership.cpp',
+  'liveness.cpp',
+  'logs.cpp',
+  'membership.cpp',
+  'reachability.cpp',
+  'replication.cpp',
+  'responses.cpp',
+  'votes.cpp',
 )

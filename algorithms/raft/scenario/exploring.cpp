@@ -1,10 +1,11 @@
 // Model checking support for Raft: when it is independent of clocks, how servers are permuted for symmetry reduction,
-// which replies can never have an effect again, and which checker state is not implied by the servers' states.
+// and which replies can never have an effect again.
 #include "algorithms/raft/scenario/exploring.hpp"
 
 #include <algorithm>
 
-#include "algorithms/raft/invariants/judge.hpp"
+#include "algorithms/raft/commands.hpp"
+#include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
 namespace {
@@ -54,40 +55,6 @@ const Exploring& exploring() {
                                .rank_sets = {ServerSet::type_name},
                                .spent = is_spent};
   return facts;
-}
-
-// Omits state that only reachability and liveness properties use, and state that duplicates a server's own as long as
-// no invariant is violated: most of NodeGhost, and the reference model's servers.
-bool RaftJudge::recall(Remembered& memory) const {
-  const Ghost& ghost = *ghost_;
-  const auto note = [&memory](std::uint64_t topic, NodeId who, NodeId whom, auto... numbers) {
-    ((topic = mix(topic, static_cast<std::uint64_t>(as_number(numbers)))), ...);
-    memory.note(topic, who, whom);
-  };
-  const auto fact = [&note](std::uint64_t topic, auto... numbers) { note(topic, no_node, no_node, numbers...); };
-  enum Topic : std::uint8_t { led, gave, promised, heard, lost, entry, committed, applied, asked, failed, followed };
-
-  for (const LeaderOf& each : *ghost.leaders) note(led, each.node, no_node, each.term);
-  for (const GivenVote& vote : *ghost.given)
-    if (vote.term >= ghost.nodes[vote.by.value].term) note(gave, vote.by, vote.to, vote.term);
-  for (std::uint32_t i = 0; i < ghost.nodes.size(); ++i) {
-    const NodeGhost& node = ghost.nodes[i];
-    if (node.promised_term != Term{}) note(promised, {i}, node.promised_to, node.promised_term);
-    if (node.lost != ReplicaId{}) note(lost, {i}, no_node, node.lost);
-    if (node.role != Role::candidate || node.votes_term != node.term) continue;
-    for (std::uint32_t rank = 0; rank < servers(); ++rank)
-      if (node.votes.has(rank)) note(heard, {i}, config_->servers[rank]);
-  }
-  for (std::size_t i = 0; i < ghost.known.size(); ++i) fact(entry, ghost.known[i].hash);
-  for (const OtherEntry& other : *ghost.others) fact(entry, other.hash);
-  fact(committed, ghost.committed_hash(ghost.committed_index()), ghost.answered);
-  for (const CommittedIn& each : *ghost.committed_in) fact(committed, each.term, each.index);
-  if (!ghost.applied.empty()) fact(applied, ghost.applied.back().hash);
-  for (const AskedAfter& each : *ghost.asked)
-    note(asked, each.session.client, no_node, each.serial, each.answered, each.answer.hash());
-  for (const SerialOf& each : *ghost.failed) note(failed, each.session.client, no_node, each.serial);
-  fact(followed, referee_.follows());
-  return true;
 }
 
 }  // namespace orrery::raft

@@ -66,7 +66,7 @@ Parts bind(const SystemSetup& setup) {
   Parts parts;
   parts.judges = [config = servers.begin()->second, referee = Referee(setup.rare_paths)] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(std::make_unique<RaftJudge>(config, referee));
+    judges.push_back(make_judge(config, referee));
     return judges;
   };
   parts.server = [servers](NodeId node) { return std::make_unique<Server>(servers.at(node), node); };

@@ -1,0 +1,121 @@
+// An election is checked against the votes that were delivered, whatever the candidate counted.
+#include "algorithms/raft/invariants/elections.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include <fmt/format.h>
+
+namespace orrery::raft {
+
+void ElectionChecker::check_transition(const ServerEvent& event) {
+  const Face& after = event.after;
+  const Face& before = *event.before;
+  event.check(Claim::monotonic_term, after.term >= before.term, "the server's term decreased to {} from {}", after.term,
+              before.term);
+  const bool allowed = before.role == after.role           ? before.role != Role::leader || before.term == after.term
+                       : after.role == Role::pre_candidate ? before.role != Role::leader
+                       : after.role == Role::candidate     ? before.role != Role::leader
+                       : after.role == Role::leader        ? before.role != Role::follower
+                                                           : true;
+  event.check(Claim::state_transitions, allowed || event.forced(), [&] {
+    return fmt::format("the server went from {} of term {} to {} of term {}, which Raft does not allow",
+                       name_of(before.role), before.term.value, name_of(after.role), after.term.value);
+  });
+  event.check(Claim::vote_once,
+              before.term != after.term || before.voted_for == no_node || before.voted_for == after.voted_for, [&] {
+                const auto whose = [&](NodeId voted_for) {
+                  return voted_for == no_node ? std::string_view("nobody") : event.name(voted_for);
+                };
+                return fmt::format("in term {} the server's vote changed from {} to {}", after.term.value,
+                                   whose(before.voted_for), whose(after.voted_for));
+              });
+}
+
+void ElectionChecker::on_vote_received(const ServerEvent& event, const RequestVoteReply& reply) {
+  if (!reply.vote_granted || reply.term != event.after.term) return;
+  const NodeId voter = event.step.from;
+  Node& node = nodes_[event.step.node];
+  if (node.votes_term != reply.term) node.votes = {};
+  node.votes_term = reply.term;
+  if (event.ghost.configuration_of(event.log()).votes(voter, reply.replica))
+    node.votes.add(event.config.rank_of(voter));
+}
+
+void ElectionChecker::on_elected(const ServerEvent& event) {
+  if (!event.forced()) check_quorum(event);
+  const Term term = event.after.term;
+  Ghost& ghost = event.ghost;
+  const auto by_term = [](const LeaderOf& each, Term wanted) { return each.term < wanted; };
+  const auto at = std::lower_bound(ghost.leaders->begin(), ghost.leaders->end(), term, by_term);
+  const bool taken = at != ghost.leaders->end() && at->term == term;
+  event.check(Claim::election_safety, !taken || at->node == event.step.node, [&] {
+    return fmt::format("term {} has two leaders: {} and {}", term.value, event.name(at->node),
+                       event.name(event.step.node));
+  });
+  if (!taken) {
+    const auto offset = at - ghost.leaders->begin();
+    auto& leaders = ghost.leaders.write();
+    leaders.insert(leaders.begin() + offset, {term, event.step.node});
+  }
+}
+
+void ElectionChecker::check_step_down(const ServerEvent& event) {
+  event.check(Claim::waits_for_leader, event.sets_election_timer(),
+              "the server stepped down without starting its election timer");
+}
+
+void ElectionChecker::check_timeout_now(const ServerEvent& event, const TimeoutNow& order) {
+  if (event.booted() || event.before->role != Role::follower || event.before->term != order.term) return;
+  const Configuration& newest = event.ghost.configuration_of(event.log());
+  if (newest.votes(event.step.node, event.server.state.replica))
+    event.check(Claim::transferee_stands, event.after.role >= Role::candidate,
+                "the server received TimeoutNow but did not start an election");
+}
+
+void ElectionChecker::check_term_received(const ServerEvent& event, Term term) {
+  event.check(Claim::higher_term_adopted, event.after.term >= term, "the server received term {} but stays in term {}",
+              term, event.after.term);
+}
+
+void ElectionChecker::check_term_sent(const ServerEvent& event, Term term) {
+  event.check(Claim::mono_term, term <= event.after.term,
+              "the server sends a message with term {} while its current term is {}", term, event.after.term);
+}
+
+void ElectionChecker::check_reply_to_stale_leader(const ServerEvent& event, Term term) {
+  const auto* append = event.reply<AppendEntriesReply>();
+  const auto* snapshot = event.reply<InstallSnapshotReply>();
+  const bool replied = (append != nullptr && append->term == event.after.term) ||
+                       (snapshot != nullptr && snapshot->term == event.after.term);
+  event.check(
+      Claim::old_terms_answered, replied,
+      "the server receives a request from the stale leader of term {}, but does not reply with its newer term {}", term,
+      event.after.term);
+}
+
+void ElectionChecker::recall(const GhostNotes& notes, const Ghost& ghost, const Config& config) const {
+  for (const LeaderOf& each : *ghost.leaders) notes.add_for(each.node, no_node, GhostNotes::leader, each.term);
+  for (std::uint32_t i = 0; i < ghost.nodes.size(); ++i) {
+    const Node& node = nodes_[{i}];
+    if (ghost.nodes[i].role != Role::candidate || node.votes_term != ghost.nodes[i].term) continue;
+    for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank)
+      if (node.votes.has(rank)) notes.add_for({i}, config.servers[rank], GhostNotes::vote_received);
+  }
+}
+
+void ElectionChecker::check_quorum(const ServerEvent& event) {
+  if (const auto* last = event.received<RequestVoteReply>()) on_vote_received(event, *last);
+  const Node& node = nodes_[event.step.node];
+  ServerSet votes = node.votes_term == event.after.term ? node.votes : ServerSet{};
+  votes.add(event.rank());
+  const Voters voters = event.voters();
+  event.check(Claim::elected_by_quorum, is_quorum(voters, votes), [&] {
+    return fmt::format("the server became leader of term {} with the votes of only {} of {} servers",
+                       event.after.term.value, (voters.all() & votes).count(), voters.all().count());
+  });
+}
+
+}  // namespace orrery::raft

@@ -1,0 +1,157 @@
+// Nothing is required while faults prevent every election, or of a server that cannot reach the leader.
+#include "algorithms/raft/invariants/liveness.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "algorithms/raft/invariants/membership.hpp"
+
+namespace orrery::raft {
+
+namespace {
+
+/// Compares with the committed entries where the leader has compacted its log.
+bool is_prefix_of_leader(const Ghost& ghost, const WorldView& world, NodeId server, const Server& leader) {
+  const Log& log = world.process(server).as<Server>()->state.log;
+  const Log& whole = leader.state.log;
+  const LogIndex end = log.last_index();
+  if (end < whole.base_index) return ghost.agrees(log, end);
+  return end <= whole.last_index() && whole.hash_at(end) == log.last_hash();
+}
+
+/// The live leader with the highest term, or no_node.
+NodeId latest_leader(const Ghost& ghost, const Config& config, const WorldView& world) {
+  NodeId leader = no_node;
+  Term term{};
+  for (const NodeId server : config.servers) {
+    const NodeGhost& node = ghost.nodes[server.value];
+    if (node.started && node.role == Role::leader && node.term >= term && world.up(server)) {
+      leader = server;
+      term = node.term;
+    }
+  }
+  return leader;
+}
+
+/// Whether a quorum of live servers has an entry of the leader's term.
+bool quorum_has_term(const Ghost& ghost, const Config& config, const WorldView& world, const Server& leader,
+                     Term term) {
+  ServerSet having;
+  for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank) {
+    const NodeId server = config.servers[rank];
+    const NodeGhost& node = ghost.nodes[server.value];
+    if (node.started && world.up(server) && node.last_term == term) having.add(rank);
+  }
+  return is_quorum(leader.state.membership->voters, having);
+}
+
+/// Whether a member has committed in the leader's term, is catching up, or waits for a quorum to catch up.
+bool makes_progress(const NodeGhost& node, bool catching_up, Term term, bool has_quorum) {
+  if (node.commit_term == term) return true;
+  return node.term == term && (node.last_term < term ? catching_up : !has_quorum);
+}
+
+/// Whether the faults leave some server a quorum that could elect it.
+bool election_is_possible(const ServerEvent& event) {
+  const WorldView& world = event.step.world;
+  return std::any_of(event.config.servers.begin(), event.config.servers.end(), [&](NodeId candidate) {
+    if (!event.ghost.nodes[candidate.value].started || world.parted(candidate, candidate)) return false;
+    const auto& server = *world.process(candidate).as<Server>();
+    ServerSet reached;
+    for (std::uint32_t rank = 0; rank < event.server_count(); ++rank)
+      if (!world.parted(candidate, event.config.servers[rank])) reached.add(rank);
+    return is_quorum(server.state.membership->voters, reached & able_to_vote(event, server.configuration()));
+  });
+}
+
+}  // namespace
+
+void LivenessChecker::on_boot(const ServerEvent& event) {
+  nodes_.on_boot(event);
+  nodes_[event.step.node] = {};
+}
+
+void LivenessChecker::on_role_change(const ServerEvent& event) {
+  if (event.node.leader != event.after.leader || event.node.term != event.after.term) nodes_[event.step.node] = {};
+}
+
+void LivenessChecker::on_log_change(const ServerEvent& event) {
+  if (event.after.last_index > event.node.last_index) nodes_[event.step.node].catching_up = true;
+}
+
+void LivenessChecker::check(const ServerEvent& event) const {
+  const Ghost& ghost = event.ghost;
+  const Config& config = event.config;
+  const WorldView& world = event.step.world;
+  if (!election_is_possible(event)) {
+    for (const Claim claim :
+         {Claim::leader_elected, Claim::progress, Claim::configuration_settles, Claim::logs_converge})
+      event.verdicts.excuse(claim);
+    return;
+  }
+  const NodeId leader = latest_leader(ghost, config, world);
+  const Term term = leader == no_node ? Term{} : ghost.nodes[leader.value].term;
+  const auto* leads = leader == no_node ? nullptr : world.process(leader).as<Server>();
+  ServerSet following;
+  const bool has_quorum = leads != nullptr && quorum_has_term(ghost, config, world, *leads, term);
+  bool caught_up = leads != nullptr;
+  bool converged = true;
+  for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank) {
+    const NodeId server = config.servers[rank];
+    const NodeGhost& node = ghost.nodes[server.value];
+    if (leads == nullptr || !node.started || !world.up(server)) continue;
+    if (node.leader == leader && node.term == term) following.add(rank);
+    if (world.parted(leader, server)) continue;
+    const bool member = leads->state.membership->members.has(rank);
+    caught_up = caught_up && (!member || makes_progress(node, catching_up(server), term, has_quorum));
+    converged = converged && (!member || is_prefix_of_leader(ghost, world, server, *leads));
+  }
+  event.verdicts.hold(Claim::leader_elected, leads != nullptr && is_quorum(leads->state.membership->voters, following));
+  event.verdicts.hold(Claim::progress, caught_up);
+  event.verdicts.hold(Claim::configuration_settles,
+                      leads != nullptr && leads->state.membership->voters.outgoing.empty());
+  if (leads != nullptr) event.verdicts.hold(Claim::logs_converge, converged);
+}
+
+std::string LivenessChecker::why_not(Claim claim, const Ghost& ghost, const Config& config,
+                                     const WorldView& world) const {
+  const NodeId leader = latest_leader(ghost, config, world);
+  if (leader == no_node) return "there is no leader";
+  const Term term = ghost.nodes[leader.value].term;
+  const auto& leads = *world.process(leader).as<Server>();
+  const bool has_quorum = quorum_has_term(ghost, config, world, leads, term);
+  std::vector<std::string_view> missing;
+  for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank) {
+    const NodeId server = config.servers[rank];
+    const NodeGhost& node = ghost.nodes[server.value];
+    if (!leads.state.membership->members.has(rank)) continue;
+    const bool follows = node.started && world.up(server) && node.leader == leader && node.term == term;
+    const bool runs = node.started && world.up(server) && !world.parted(leader, server);
+    const bool fine = claim == Claim::leader_elected ? follows
+                      : claim == Claim::progress ? !runs || makes_progress(node, catching_up(server), term, has_quorum)
+                      : claim == Claim::logs_converge ? !runs || is_prefix_of_leader(ghost, world, server, leads)
+                                                      : true;
+    if (!fine) missing.push_back(world.name(server));
+  }
+  const std::string leading = fmt::format("{} is the leader of term {}", world.name(leader), term.value);
+  const std::string whom = fmt::format("{}", fmt::join(missing, ", "));
+  switch (claim) {
+    case Claim::leader_elected:
+      return fmt::format("{}, but is not followed by {}", leading, whom);
+    case Claim::progress:
+      return fmt::format("{}, but the commit index of {} has not reached that term", leading, whom);
+    case Claim::logs_converge:
+      return fmt::format("{}, but the log of {} differs from the leader's", leading, whom);
+    case Claim::configuration_settles:
+      return fmt::format("{}, but is still in a joint configuration", leading);
+    default:
+      return {};
+  }
+}
+
+}  // namespace orrery::raft

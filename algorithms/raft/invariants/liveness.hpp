@@ -1,0 +1,30 @@
+// Liveness properties: a leader is elected, entries commit, logs converge, and membership changes complete.
+#pragma once
+
+#include <string>
+
+#include "algorithms/raft/invariants/server_event.hpp"
+
+namespace orrery::raft {
+
+class LivenessChecker {
+ public:
+  void on_boot(const ServerEvent& event);
+  /// REQUIRES: `event.node` does not reflect the change yet. The same goes for on_log_change().
+  void on_role_change(const ServerEvent& event);
+  void on_log_change(const ServerEvent& event);
+  void check(const ServerEvent& event) const;
+  [[nodiscard]] std::string why_not(Claim claim, const Ghost& ghost, const Config& config,
+                                    const WorldView& world) const;
+  /// Whether its log has grown under its current leader.
+  [[nodiscard]] bool catching_up(NodeId server) const { return nodes_[server].catching_up; }
+
+ private:
+  struct Node {
+    bool catching_up = false;
+  };
+
+  PerReplica<Node> nodes_;
+};
+
+}  // namespace orrery::raft

@@ -1,0 +1,80 @@
+// A server's configuration is derived from its log, not taken from what the server believes.
+#include "algorithms/raft/invariants/membership.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include <fmt/format.h>
+
+namespace orrery::raft {
+
+namespace {
+
+/// Whether the server votes in its latest configuration, or in one that it may still fall back to.
+bool may_be_voter(const Ghost& ghost, const Server& server, NodeId node) {
+  for (LogIndex upto = server.state.log.last_index();;) {
+    const ConfigurationAt& each = ghost.configuration_of(server.state.log, upto);
+    if (each.configuration.votes(node, server.state.replica)) return true;
+    if (each.index <= server.state.commit_index) return false;
+    upto = each.index - 1;
+  }
+}
+
+}  // namespace
+
+void check_membership_change(const ServerEvent& event, LogIndex index) {
+  const Log& log = event.log();
+  const LogIndex before = event.ghost.configuration_of(log, index - 1).index;
+  const LogIndex committed = std::clamp(event.after.commit_index, log.base_index, log.last_index());
+  const bool settled_before = before <= committed;
+  const bool established = log.term_at(committed) == event.after.term;
+  event.check(Claim::config_safety, settled_before && established, [&] {
+    return settled_before
+               ? std::string("the server starts a membership change before an entry of its term is committed")
+               : fmt::format("the server starts a membership change before the change at index {} is committed",
+                             before.value);
+  });
+}
+
+void check_configuration_in_use(const ServerEvent& event) {
+  const Membership& own = *event.server.state.membership;
+  const Log& log = event.log();
+  const ConfigurationAt& newest = event.ghost.configuration_of(log, log.last_index());
+  const bool same = own.configurations.back() == newest && own.voters == voters_of(newest.configuration, event.config);
+  event.check(Claim::configuration_of_log, same, [&] {
+    if (own.configurations.back() == newest)
+      return fmt::format(
+          "the server uses a set of {} voters that differs from the latest configuration in its log, at index {}",
+          own.voters.all().count(), newest.index.value);
+    return fmt::format("the server uses the configuration at index {}, but the latest one in its log is at index {}",
+                       own.configurations.back().index.value, newest.index.value);
+  });
+}
+
+void check_candidate_is_voter(const ServerEvent& event) {
+  event.check(Claim::only_voters_stand, may_be_voter(event.ghost, event.server, event.step.node),
+              "the server starts an election for term {} although it is not a voter", event.after.term);
+}
+
+void check_retirement(const ServerEvent& event, std::string_view how) {
+  event.check(Claim::serves_until_replaced, !may_be_voter(event.ghost, event.server, event.step.node),
+              "a server that is being removed {} although its vote may still be needed", how);
+}
+
+ServerSet able_to_vote(const ServerEvent& event, const Configuration& configuration) {
+  ServerSet able;
+  for (std::uint32_t rank = 0; rank < event.server_count(); ++rank) {
+    const NodeId node = event.config.servers[rank];
+    if (!event.ghost.nodes[node.value].started) {
+      able.add(rank);
+      continue;
+    }
+    const auto* server = event.step.world.process(node).as<Server>();
+    if (server != nullptr && configuration.votes(node, server->state.replica)) able.add(rank);
+  }
+  return able;
+}
+
+}  // namespace orrery::raft
