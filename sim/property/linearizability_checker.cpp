@@ -106,7 +106,7 @@ class LinearizabilityChecker final : public sim::LocalChecker {
   const history::Model& model_;
   history::Monitor monitor_;
   std::set<std::uint32_t> reading_;  // processes for whose last operation even an empty result is an observation
-  std::uint32_t tasks_max_ = 0;  // on any one node
+  std::uint32_t tasks_max_ = 0;      // on any one node
   std::uint64_t history_hash_ = 0;
 };
 

@@ -13,8 +13,8 @@
 #include "algorithms/raft/commands.hpp"
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/messages.hpp"
-#include "algorithms/raft/server.hpp"
 #include "algorithms/raft/scenario/votes.hpp"
+#include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
 
