@@ -167,7 +167,7 @@ class Finding(unittest.TestCase):
             self.assertFalse([each for each in found if word in each[1]], word)
 
     def test_judges_are_left_alone(self) -> None:
-        self.assertFalse(has_algorithm("algorithms/raft/invariants/claims_log.cpp"))
+        self.assertFalse(has_algorithm("algorithms/raft/invariants/logs.cpp"))
         self.assertTrue(has_algorithm("algorithms/raft/log.hpp"))
 
 

@@ -168,7 +168,7 @@ void write_violations(Console& console, Paragraph& paragraph, const PlanResult& 
     if (!node.empty()) line += fmt::format(", {}", node);
     if (result.runs > 1) line += fmt::format(", seed {}", seed);
     paragraph.line("violation", line);
-    for (const std::string_view line : sim::parts_of(violation.evidence, '\n')) paragraph.deeper(visible(line));
+    for (const std::string_view part : sim::parts_of(violation.evidence, '\n')) paragraph.deeper(visible(part));
     std::string_view heading = "last lines";
     if (i == 0)
       for (const std::string& printed : last_lines_text(last_lines))
