@@ -8,7 +8,7 @@ every new file that has changed since that commit. --slice adds a slice of the o
 """
 
 import concurrent.futures
-import itertools
+import functools
 import json
 import os
 import pathlib
@@ -16,7 +16,7 @@ import re
 import shlex
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from lint_records import LintRecords
@@ -29,6 +29,8 @@ HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=268
 CPP = (".cpp", ".hpp")
 PAGE = "tools/teach/web/page"
 KIT = "tools/teach/labs/kit/"  # its solutions are built next to the framework
+
+Check = Callable[[], list[list[str]]]  # returns the findings of each file that it covers
 
 
 def output_of(*command: str, check: bool = True) -> str:
@@ -117,31 +119,27 @@ def tidy(unit: Unit) -> dict[str, list[str]]:
     return findings
 
 
-def cpp_findings(paths: list[str], folder: str) -> Iterator[list[str]]:
-    """Yields the findings of each C++ file as soon as its unit is analyzed, and reports progress on stderr."""
+def tidy_and_record(unit: Unit, records: LintRecords) -> list[list[str]]:
+    findings = list(tidy(unit).values())
+    if not any(findings):  # a compile error in one file hides the findings of the others
+        for path in unit.files:
+            records.add(path)
+    print(f"orrery: clang-tidy has checked {unit.files[0]} and {len(unit.files) - 1} more", file=sys.stderr)
+    return findings
+
+
+def cpp_checks(paths: list[str], folder: str) -> list[Check]:
     # Code that is built in other projects includes Orrery's headers by the paths that those projects use.
     others = ("tools/cli/templates/project/", "tests/outside/", "tests/data/")
     sources = [path for path in paths if path.endswith(CPP) and not path.startswith(others)]
     settings = output_of("clang-tidy", "--version") + output_of("cat", ".clang-tidy", "meson.build", __file__)
     records = LintRecords(pathlib.Path(folder, "passed"), settings)
     left = [path for path in sources if not records.has_passed(path)]
-    checked = len(sources) - len(left)
-    if checked:
-        print(f"orrery: {checked} files have passed clang-tidy before, and have not changed", file=sys.stderr)
-    for _ in range(checked):
-        yield []
-    pool = concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1))
-    try:
-        for done in concurrent.futures.as_completed([pool.submit(tidy, unit) for unit in units_of(folder, left)]):
-            is_clean = not any(done.result().values())  # a compile error in one file hides the findings of the others
-            for path, findings in done.result().items():
-                if is_clean:
-                    records.add(path)
-                yield findings
-            checked += len(done.result())
-            print(f"orrery: clang-tidy has checked {checked} of {len(sources)} files", file=sys.stderr)
-    finally:
-        pool.shutdown(cancel_futures=True)
+    unchanged = len(sources) - len(left)
+    if unchanged:
+        print(f"orrery: {unchanged} files have passed clang-tidy before, and have not changed", file=sys.stderr)
+    return [lambda: [[]] * unchanged,
+            *(functools.partial(tidy_and_record, unit, records) for unit in units_of(folder, left))]
 
 
 def findings_of_script(path: str) -> list[str]:
@@ -168,6 +166,20 @@ def format_findings() -> list[str]:
             for path in re.findall(r"^\+\+\+ b/(.*)$", said, re.MULTILINE)]
 
 
+def single(function: Callable[..., list[str]], *arguments: str) -> Check:
+    return lambda: [function(*arguments)]
+
+
+def run_in_parallel(checks: list[Check]) -> Iterator[list[str]]:
+    """Yields the findings of each check as soon as it ends."""
+    pool = concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1))
+    try:
+        for done in concurrent.futures.as_completed([pool.submit(check) for check in checks]):
+            yield from done.result()
+    finally:
+        pool.shutdown(cancel_futures=True)
+
+
 def main() -> int:
     since = sys.argv[2:3]
     for commit in [BASE, *since]:
@@ -177,10 +189,12 @@ def main() -> int:
         also = current_slice(paths) if sys.argv[3:] == ["--slice"] else []
         paths = sorted(set(paths).intersection(changed_files(since[0])).union(also))
     scripts = [path for path in paths if is_script(path, "python") or is_script(path, "bash")]
-    whole_tree = [format_findings(), page_findings("tsc", "--noEmit"), page_findings("eslint", ".")]
+    # The quick checks start first, and findings are printed at once.
+    checks = [single(format_findings), single(page_findings, "tsc", "--noEmit"), single(page_findings, "eslint", "."),
+              lambda: [findings_of_script(path) for path in scripts],  # in turn, because they share mypy's cache
+              *cpp_checks(paths, sys.argv[1])]
     passed = failed = 0
-    # The quick checks come first, and findings are printed at once.
-    for findings in itertools.chain(whole_tree, map(findings_of_script, scripts), cpp_findings(paths, sys.argv[1])):
+    for findings in run_in_parallel(checks):
         if findings:
             print(*findings, sep="\n", flush=True)
             failed += 1
