@@ -15,7 +15,7 @@ class MessagePrinter:
             return "no message"
         # The descriptor is the variable type_record<T>, so its symbol names the type. The value follows the body.
         symbol = gdb.execute(f"info symbol {int(self.body['type'])}", to_string=True)
-        named = re.search(r"type_record<(.*)> in section", symbol)
+        named = re.search(r"type_record<(.*)> in section", symbol or "")
         try:
             kind = gdb.lookup_type(named[1] if named else "")
         except gdb.error:
@@ -33,7 +33,7 @@ class FieldsPrinter:
         return [(field.name, self.value[field]) for field in self.value.type.fields() if hasattr(field, "bitpos")]
 
 
-def printer_for(value: Any) -> MessagePrinter | FieldsPrinter | None:
+def printer_for(value: Any) -> Any:
     kind = value.type.strip_typedefs()
     if kind.tag == "orrery::Message":
         return MessagePrinter(value)
