@@ -17,7 +17,7 @@ using namespace orrery::store;
 namespace {
 
 /// Much of what the swarm does, within the first two seconds.
-sim::Plan small_chaos(const std::string& mutant, std::uint64_t) {
+sim::Plan small_chaos(const std::string& mutant, std::uint64_t seed) {
   const std::string faults = R"json("clock": {"offset": "1s..1h"},
       "workload": [{"id": "kv", "kind": "kv", "clients": 4, "rate": "100/s", "keys": 8, "timeout": "300ms",
                     "until": "2s"}],
@@ -27,7 +27,8 @@ sim::Plan small_chaos(const std::string& mutant, std::uint64_t) {
                  {"at": "700ms", "op": "leave n5", "client": "admin"},
                  {"at": "1200ms", "crash": "coordinator", "for": "20ms"},
                  {"at": "1200ms", "drop": "Heartbeat n1->coordinator", "for": "200ms"}])json";
-  return test::story(mutant.empty() ? faults : fmt::format(R"({}, "mutants": ["{}"])", faults, mutant),
+  const std::string seeded = fmt::format(R"("seed": {}, {})", seed, faults);
+  return test::story(mutant.empty() ? seeded : fmt::format(R"({}, "mutants": ["{}"])", seeded, mutant),
                      R"("batch": 1, "vnodes": 4)", 5, 2);
 }
 
