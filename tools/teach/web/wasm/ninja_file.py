@@ -12,16 +12,16 @@ import sys
 # What the page needs of the repository; the linker leaves out what is not called.
 SOURCES = ["algorithms", "sim", "tools/teach/web/core"]
 SINGLE_SOURCES = ["tools/search/explore/frozen.cpp", "tools/base/input/formatting.cpp"]
-# Fuzzing and minimization are only in the command-line program.
-LEFT_OUT = {"sim/search", "sim/shrink"}
+# Fuzzing and minimization are only in the command-line program, and orrery::Test is only in users' programs.
+LEFT_OUT = {"sim/search", "sim/shrink", "algorithms/node", "sim/property"}
 # These files use third-party libraries, which are not available as WebAssembly. The catalog omits their systems,
 # and the keyspace has no scripts.
 NATIVE_SOURCES = ["algorithms/guest/canonical_*.cpp", "algorithms/guest/memcached_*.cpp",
                   "algorithms/guest/opendht_*.cpp", "algorithms/guest/shared_library.cpp",
                   "algorithms/guest/turn.cpp", "algorithms/keyspace/lua/*.cpp"]
 # Where runs spend their time: compiled with -O2, which takes longer. The rest is -O1.
-HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft", "sim/explore", "sim/faults", "sim/history",
-       "sim/measure", "sim/run", "sim/world"}
+HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft/invariants", "algorithms/raft/protocol",
+       "algorithms/raft/reference", "sim/explore", "sim/faults", "sim/history", "sim/measure", "sim/run", "sim/world"}
 # Library headers. The system's include directory cannot be on the path, because it is for another architecture.
 LIBRARY_HEADERS = ["fmt", "nlohmann", "xxhash.h", "xxh3.h"]
 
