@@ -19,7 +19,7 @@ import sys
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
-from lint_records import LintRecords
+from lint_records import LintRecords, shared_directory
 from new_code import BASE, changed_files, current_slice, new_files
 
 # The static analyzer follows only calls of small functions. Its deep mode takes hours on this tree.
@@ -133,7 +133,9 @@ def cpp_checks(paths: list[str], folder: str) -> list[Check]:
     others = ("tools/cli/templates/project/", "tests/outside/", "tests/data/")
     sources = [path for path in paths if path.endswith(CPP) and not path.startswith(others)]
     settings = output_of("clang-tidy", "--version") + output_of("cat", ".clang-tidy", "meson.build", __file__)
-    records = LintRecords(pathlib.Path(folder, "passed"), settings)
+    dependencies = json.loads(output_of("meson", "introspect", "--dependencies", folder))
+    settings += repr(sorted({(each["name"], each["version"]) for each in dependencies}))
+    records = LintRecords(shared_directory(), settings)
     left = [path for path in sources if not records.has_passed(path)]
     unchanged = len(sources) - len(left)
     if unchanged:

@@ -1,11 +1,17 @@
 """Remembers the C++ files that clang-tidy has passed, so that tools/lint continues where it was stopped.
 
-A record holds until the file, a header of the project that it includes, or the settings change.
+A record holds until the file, a header of the project that it includes, or the settings change. It depends on
+contents alone, so clones and worktrees share their records, as they share ccache's objects.
 """
 
 import hashlib
+import os
 import pathlib
 import re
+
+
+def shared_directory() -> pathlib.Path:
+    return pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache", "orrery-lint")
 
 
 class LintRecords:
@@ -14,7 +20,7 @@ class LintRecords:
         self.directory = directory
         self.settings = settings
         self.digests: dict[str, str] = {}  # as first read, so an edit during the check is not recorded as passed
-        directory.mkdir(exist_ok=True)
+        directory.mkdir(exist_ok=True, parents=True)
 
     def digest(self, path: str) -> str:
         if path not in self.digests:
