@@ -18,7 +18,7 @@ from small_checkout import copy_from_repository, write_script  # noqa: E402
 SETUP = """root=$PWD
 say() { echo "$*" >&2; }
 ensure_packages() { :; }; ensure_packages_without_services() { :; }
-provide_ci_servers() { :; }; provide_actionlint() { :; }
+provide_ci_servers() { :; }; provide_from_conda() { :; }
 """
 
 
@@ -26,7 +26,7 @@ class Base(unittest.TestCase):
     def setUp(self):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         copy_from_repository(self.root, ".ci/run", "tools/dev/ci_base.sh")
-        for name in ("setup", "servers", "cluster_servers", "actionlint"):
+        for name in ("setup", "servers", "cluster_servers", "conda"):
             (self.root / f"tools/dev/{name}.sh").write_text(SETUP)
         for step in ("tools/test", "tools/lint", "tools/web/check_core", "tests/outside/build"):
             write_script(self.root / step, f'echo "{step} $*"; [ "$FAILS" != {step} ]')

@@ -93,7 +93,7 @@ class WithImages(Projects):
                          ["file {ip} '$raw' n", "app /var my-host 1 it's {node}", "keytokentext", "read-only"])
 
     def test_every_name_of_a_service_resolves(self) -> None:
-        hosts = "my-web my_web box alias.test linked pool shop-pool-2 setup clock all".split()
+        hosts = "my-web my_web box alias.test linked pool shop-pool-2 shop-setup-1 setup clock all".split()
         script = f"for host in {' '.join(hosts)}; do wget -qO- $host; done; nslookup -type=a pool"
         self.new_in_image({
             "my-web": {"container_name": "box", "networks": {"default": {"aliases": ["alias.test"]}}},
@@ -102,7 +102,7 @@ class WithImages(Projects):
         })
         self.run_without_faults()
         self.assertEqual(self.printed("e2e")[:len(hosts)],
-                         "my_web_ my_web my_web_ my_web_ my_web pool pool_2 setup_ clock all_".split())
+                         "my_web_ my_web my_web_ my_web_ my_web pool pool_2 setup_ setup_ clock all_".split())
         self.assertLessEqual({"Address: 10.0.0.3", "Address: 10.0.0.4"}, set(self.printed("e2e")))
 
     def test_services_start_in_order_and_share_volumes(self) -> None:
@@ -117,11 +117,27 @@ class WithImages(Projects):
                         depends_on={"schema": COMPLETED}),
             "schema": step("sleep 1; echo schema >> /log/all", depends_on={"db": {"condition": "service_healthy"}}),
             "db": step("sleep 2; echo db >> /log/all; sleep 999", healthcheck={"test": "grep db /log/all"}),
-        })
+        }, volumes={"log": {}})
         self.run_without_faults()
         self.assertEqual(self.printed("audit"), ["db", "schema", "web", "seed", "load", "own"])
         system = self.scenario()["system"]
         self.assertEqual((list(system["drivers"]), list(system["final"])), (["load"], ["audit"]))
+
+    def test_a_health_check_waits_for_a_slow_database(self) -> None:
+        """The check passes at once, as it does on a database's temporary server, but the port opens after 6 s."""
+        slow = [test_images.script("/bin/serve", "echo up > /tmp/index.html; sleep 6; exec httpd -f -h /tmp")]
+        image = self.image(slow, Cmd=["serve"], ExposedPorts={"80/tcp": {}})
+        self.new({"db": {"image": "app", "healthcheck": {"test": "true", "interval": "30s"}},
+                  "e2e": {"image": "app", "command": "wget -qO- db",
+                          "depends_on": {"db": {"condition": "service_healthy"}}}}, f"--image=app={image}")
+        self.run_without_faults()
+        self.assertEqual(self.printed("e2e"), ["up"])
+
+    def test_dev_null_hides_a_file(self) -> None:
+        job = {"command": shell("wc -c < /bin/serve"), "volumes": ["/dev/null:/bin/serve"]}
+        self.new_in_image({"web": {}, "e2e": job}, "--driver", "e2e")
+        self.run_without_faults()
+        self.assertEqual(self.printed("e2e"), ["0"])
 
     def test_a_health_check_may_need_a_dependent(self) -> None:
         first = {"healthcheck": {"test": ["CMD", "wget", "-qO-", "second"]}}
@@ -217,7 +233,7 @@ class WithoutImages(Projects):
                 ({"image": "redis", "volumes": ["data:/data"], "scale": 2}, "would not be shared")):
             for arguments, status in (((), 2), (("--no-images",), 0)):
                 self.assertIn(reason, self.new({"a": service}, *DRIVER, *arguments, status=status,
-                                               secrets={"key": {"file": "Staged"}}))
+                                               secrets={"key": {"file": "Staged"}}, volumes={"data": {}}))
 
     def test_the_report_names_the_fallback(self) -> None:
         printed = self.new({"a": {"image": "debian", "command": "sleep 999"}}, *DRIVER)

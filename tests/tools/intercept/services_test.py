@@ -36,7 +36,7 @@ class Services(ScenarioRuns):
         system = {"nodes": {"n1": 'echo "$(uname -n) $A $B $(getent hosts my-db)"; sleep 1000'},
                   "environment": {"A": "1"}}
         self.passes(system, per_node={"n1": {"hostname": "my-db", "environment": {"B": "$(x) {node}"}}})
-        self.assertEqual(len(self.times("| my-db 1 $(x) {node} 10.0.0.1 my-db")), 1)
+        self.assertEqual(len(self.times("| my-db 1 $(x) n1 10.0.0.1 my-db")), 1)
 
     def test_bad_values_are_refused(self) -> None:
         for option, value in [("aliases", {"n1": "a b"}), ("hostname", "a/b"), ("environment", {"A=": ""}),

@@ -58,9 +58,11 @@ void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
   if (output_.empty() && !config_.options.facts.empty())
     remarks.warnings.emplace_back(
         R"(no program printed anything, so the patterns in "facts" checked nothing; a check that has to finish belongs in "final")");
-  for (const auto& [node, tail] : output_)
-    if (std::vector<std::string> lines = tail.last(node == blamed_ ? lines_of_blamed : lines_of_others); !lines.empty())
-      remarks.last_lines.push_back({std::string(world.name(node)), std::move(lines)});
+  for (const auto& [node, tail] : output_) {
+    std::vector<std::string> lines = tail.last(node == blamed_ ? lines_of_blamed : lines_of_others);
+    if (const auto hint = hints_.find(node); hint != hints_.end()) lines.push_back(hint->second);
+    if (!lines.empty()) remarks.last_lines.push_back({std::string(world.name(node)), std::move(lines)});
+  }
   remarks.signature = signature_;
 }
 

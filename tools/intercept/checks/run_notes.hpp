@@ -24,6 +24,11 @@ class RunNotes {
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);
   void warn(std::string warning) { warnings_.insert(std::move(warning)); }
+  /// A warning that may also explain a failure, so it follows the node's last lines.
+  void hint(NodeId node, const std::string& text) {
+    warn(text);
+    hints_[node] = "orrery: " + text;
+  }
   /// Names the node that violates a property, and the failure's signature. Only the first call counts.
   void blame(NodeId node, std::string signature);
   /// The evidence of a crash that the node has yet to report; empty: it has none.
@@ -40,6 +45,7 @@ class RunNotes {
   std::set<std::pair<NodeId, NodeId>> talked_;  // senders and receivers of data
   std::set<std::string> warnings_;
   std::map<NodeId, std::string> unreported_crashes_;
+  std::map<NodeId, std::string> hints_;
   NodeId blamed_ = no_node;
   std::string signature_;
 };

@@ -34,14 +34,16 @@ std::string visitor_command(const std::vector<Listener>& web_servers) {
 /// Gives neighbors that differ only in their names one entry: `"api1, api2"`.
 std::vector<ProgramNode> with_equal_nodes_merged(const std::vector<ProgramNode>& nodes) {
   const auto settings = [](const ProgramNode& node) {
-    return std::tie(node.command, node.role, node.waits_for, node.image, node.ready, node.aliases, node.options);
+    return std::tie(node.command, node.role, node.waits_for, node.image, node.ready, node.options);
   };
   std::vector<ProgramNode> merged;
   for (const ProgramNode& node : nodes) {
-    if (!merged.empty() && settings(merged.back()) == settings(node))
+    if (!merged.empty() && settings(merged.back()) == settings(node)) {
       merged.back().names += ", " + node.names;
-    else
+      merged.back().aliases.insert(merged.back().aliases.end(), node.aliases.begin(), node.aliases.end());
+    } else {
       merged.push_back(node);
+    }
   }
   return merged;
 }

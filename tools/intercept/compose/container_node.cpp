@@ -3,11 +3,13 @@
 #include "tools/intercept/compose/container_node.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "sim/language/text_values.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/shell_words.hpp"
 
@@ -15,6 +17,8 @@ namespace orrery::tools {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr Duration least_port_timeout = std::chrono::seconds(5);
 
 std::string container_line(const std::vector<std::string>& words) {
   std::string line;
@@ -109,6 +113,9 @@ void configure_container(const Service& service, const ServiceImage& image, cons
   if (service.entrypoint) options["entrypoint"] = container_line(*service.entrypoint);
   if (!service.working_dir.empty()) options["workdir"] = service.working_dir;
   if (!service.user.empty()) options["user"] = service.user;
+  // Compose first runs a check after its interval. Until then, it cannot pass on a database's temporary server.
+  if (!service.port_timeout.empty() && runs_program_of_image(service, config) && !config.tcp_ports.empty())
+    options["port_timeout"] = print_duration(std::max(sim::parse_duration(service.port_timeout), least_port_timeout));
   if (service.has_init) options["init"] = true;
   for (const auto& [name, value] : service.environment) options["environment"][name] = value;
   for (const Mount& mount : service.mounts) {

@@ -37,9 +37,9 @@ void fill_in(JsonValue& value, Variables& variables) {
   for (JsonMember& member : value.members) fill_in(member.value, variables);
 }
 
-JsonValue read_document(const ComposeFile& file, YamlReader read_yaml) {
+std::vector<JsonValue> read_documents(const ComposeFile& file, YamlReader read_yaml) {
   if (const auto foreign = foreign_letter(file.text)) throw BadInput(fmt::format("{}: {}", file.name, *foreign));
-  if (trimmed(file.text).starts_with('{')) return scenario::read_json(file.name, file.text);
+  if (trimmed(file.text).starts_with('{')) return {scenario::read_json(file.name, file.text)};
   if (read_yaml != nullptr) return read_yaml(file.name, file.text);
   throw BadInput(
       fmt::format("{0}: this program was built without libyaml (on Debian: libyaml-dev); convert the file to JSON "
@@ -58,13 +58,12 @@ ComposeFile referenced_file(const JsonValue& reference, const fs::path& folder) 
 /// The variables of `outer` take precedence over those of the project's files.
 Variables project_variables(const ComposeInput& input, const Variables& outer) {
   Variables variables = outer;
+  variables.seal();
   const bool is_default = input.env_files.empty();
   for (const std::string& file : is_default ? std::vector{(input.folder / ".env").string()} : input.env_files) {
     const PlainText plain = read_plain(file);
     if (!plain.why_not.empty() && !is_default) throw BadInput(fmt::format("{}: {}", file, plain.why_not));
-    EnvVariables own = read_env(file, plain.text, variables);
-    std::erase_if(own, [&outer](const auto& each) { return outer.find(each.first).has_value(); });
-    variables.add(own);
+    variables.add(read_env(file, plain.text, variables));
   }
   return variables;
 }
@@ -86,7 +85,9 @@ class ModelLoader {
 
   ComposeModel load() {
     name_project();
-    for (const ComposeFile& file : input_.files) add_file(parse_file(file, input_.folder));
+    for (const ComposeFile& file : input_.files)
+      for (JsonValue& document : read_documents(file, input_.read_yaml))
+        add_file(parse(std::move(document), input_.folder));
     const Variables& variables = model_.scope.variables;
     model_.used_variables.insert(variables.used().begin(), variables.used().end());
     model_.unset_variables.insert(variables.unset().begin(), variables.unset().end());
@@ -104,19 +105,17 @@ class ModelLoader {
   void name_project() {
     Variables& variables = model_.scope.variables;
     std::string name = (fs::absolute(input_.folder) / "").lexically_normal().parent_path().filename().string();
-    for (const ComposeFile& file : input_.files) {
-      JsonValue document = read_document(file, input_.read_yaml);
-      if (JsonValue* const written = document.members.value_of("name")) {
-        fill_in(*written, variables);
-        if (!written->text.empty()) name = written->text;
-      }
-    }
+    for (const ComposeFile& file : input_.files)
+      for (JsonValue& document : read_documents(file, input_.read_yaml))
+        if (JsonValue* const written = document.members.value_of("name")) {
+          fill_in(*written, variables);
+          if (!written->text.empty()) name = written->text;
+        }
     model_.name = normalized_project_name(variables.find("COMPOSE_PROJECT_NAME").value_or(name));
     variables.add({{"COMPOSE_PROJECT_NAME", model_.name}});
   }
 
-  ParsedFile parse_file(const ComposeFile& file, const fs::path& folder) {
-    JsonValue document = read_document(file, input_.read_yaml);
+  ParsedFile parse(JsonValue document, const fs::path& folder) {
     if (!document.is(JsonValue::Kind::object))
       throw BadScenario(document.error("this is not a Compose file", "\"services\""));
     check_mapping(document, "a Compose file", "configs include models name networks secrets services version volumes");
@@ -126,12 +125,30 @@ class ModelLoader {
     return {std::move(document), std::move(tagged), folder};
   }
 
-  void add_file(const ParsedFile& file) {
+  /// Reads a file that `extends` names, with its documents merged.
+  ParsedFile parse_extended(const ComposeFile& file) {
+    ParsedFile whole{{}, {}, fs::path(file.name).parent_path()};
+    for (JsonValue& document : read_documents(file, input_.read_yaml)) {
+      const ParsedFile part = parse(std::move(document), whole.folder);
+      for (const KeyPath& path : part.tagged) erase_at_path(whole.document, path);
+      merge_compose_file(whole.document, part.document);
+      whole.tagged.insert(whole.tagged.end(), part.tagged.begin(), part.tagged.end());
+    }
+    return whole;
+  }
+
+  /// A file can override and extend what it includes. Of two included files, the first takes precedence.
+  void add_file(ParsedFile file) {
+    const JsonValue own = file.document;
+    file.document.members.erase("include");
+    JsonValue included;
+    for (const JsonValue* entry : each_of(scenario::given(own, "include"))) include(*entry, included);
+    for (const KeyPath& path : file.tagged) erase_at_path(included, path);
+    merge_compose_file(included, file.document);
+    file.document = std::move(included);
     JsonValue document = file.document;
     if (JsonValue* const services = document.members.value_of("services"))
       for (JsonMember& service : services->members) service.value = extended_service(file, service, 0);
-    document.members.erase("include");
-    for (const JsonValue* entry : each_of(scenario::given(file.document, "include"))) include(*entry, document);
     for (const KeyPath& path : file.tagged) erase_at_path(model_.document, path);
     merge_compose_file(model_.document, document);
   }
@@ -142,10 +159,8 @@ class ModelLoader {
     check_mapping(*extends, "`extends`", "file service");
     if (depth == reference_depth_max) throw BadScenario(extends->error("services extend each other in a cycle"));
     std::optional<ParsedFile> other;
-    if (const JsonValue* const reference = scenario::given(*extends, "file")) {
-      const ComposeFile text = referenced_file(*reference, file.folder);
-      other = parse_file(text, fs::path(text.name).parent_path());
-    }
+    if (const JsonValue* const reference = scenario::given(*extends, "file"))
+      other = parse_extended(referenced_file(*reference, file.folder));
     const ParsedFile& home = other ? *other : file;
     const std::string name = scalar_in(*extends, "service", "the name of a service");
     JsonValue result = extended_service(home, definition_of(home.document, "service", name, *extends), depth + 1);
@@ -178,11 +193,8 @@ class ModelLoader {
     for (const JsonMember& service : members_in(other.document, "services")) {
       model_.included.emplace(service.key, other.scope_of(service.key));
       const JsonMember* const own = members_in(document, "services").find(service.key);
-      if (own == nullptr) continue;
-      if (scenario::canonical_text(own->value) != scenario::canonical_text(service.value))
-        throw BadScenario(own->error(fmt::format("{} defines this service too", input.files.front().name),
-                                     "another name, or an override file for -f"));
-      erase_at_path(document, KeyPath{"services", service.key});  // two files have included the same one
+      if (own != nullptr && scenario::canonical_text(own->value) == scenario::canonical_text(service.value))
+        erase_at_path(document, KeyPath{"services", service.key});  // two files have included the same one
     }
     merge_compose_file(other.document, document);
     document = std::move(other.document);

@@ -36,12 +36,18 @@ class MountReader {
                 boolean_in(entry.value, "read_only")};
     if (type == "tmpfs" || mount.source == "/dev/shm")
       mount.type = Mount::Type::tmpfs;
+    else if (mount.source == "/dev/null")
+      mask_file(mount);
     else if (type == "bind")
       mount.type = Mount::Type::bind;
     else if (!type.empty() && type != "volume")
       service_.obstacles.push_back(fmt::format("volumes with `type: {}` are not supported", type));
     else if (const JsonMember* const declared = members_in(model_.document, "volumes").find(mount.source))
       apply_declaration(declared->value, mount);
+    else if (!mount.source.empty())
+      throw scenario::BadScenario(entry.value.error(
+          fmt::format("the volume \"{}\" is not declared", scenario::quotable(mount.source)),
+          fmt::format("it under the top-level `volumes`, or ./{} for a path", scenario::quotable(mount.source))));
     if (members_in(entry.value, "volume").find("subpath") != nullptr)
       service_.obstacles.emplace_back("volumes with a `subpath` are not supported; mount the whole volume");
     if (mount.type == Mount::Type::bind && is_host_interface(mount.source))
@@ -77,6 +83,13 @@ class MountReader {
   }
 
  private:
+  /// Mounting /dev/null is the usual way to hide one of an image's configuration files.
+  void mask_file(Mount& mount) {
+    mount.type = Mount::Type::content;
+    mount.source.clear();
+    leave_out(left_out_, "`/dev/null`", service_.name, "an empty file is mounted instead");
+  }
+
   void apply_declaration(const JsonValue& declared, Mount& mount) {
     check_mapping(declared, "a volume", "driver driver_opts external labels name");
     if (std::string name = scalar_in(declared, "name", "a name"); !name.empty()) mount.source = std::move(name);

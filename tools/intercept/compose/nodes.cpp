@@ -118,7 +118,10 @@ class Nodes {
     ProgramNode node{fmt::format("{}", fmt::join(names, ", ")), "", ProgramNode::Role::server, false, service.name};
     std::set<std::string> aliases(service.aliases.begin(), service.aliases.end());
     aliases.insert(service.name);
-    if (names.size() == 1) aliases.erase(names.front());
+    if (names.size() == 1) {
+      if (!service.container_prefix.empty()) aliases.insert(service.container_prefix + "-1");
+      aliases.erase(names.front());
+    }
     if (!aliases.empty()) node.aliases.emplace_back(node.names, fmt::format("{}", fmt::join(aliases, ", ")));
     for (std::size_t i = 0; names.size() > 1 && i < names.size(); ++i)
       node.aliases.emplace_back(names[i], fmt::format("{}-{}", service.container_prefix, i + 1));

@@ -95,6 +95,7 @@ class ServiceReader {
     read_network();
     read_dependencies();
     read_lifecycle();
+    if (given(value_, "container_name") != nullptr && service_.replicas == 1) service_.container_prefix.clear();
     return std::move(service_);
   }
 
@@ -145,14 +146,23 @@ class ServiceReader {
              member.value.is(Kind::null) ? std::nullopt : std::optional(scalar_of(member.value, "a string")));
   }
 
+  /// In order of precedence: the project's variables, the service's `environment`, and its earlier files.
+  [[nodiscard]] Variables variables_for_env_file() const {
+    Variables known = scope_.variables;
+    known.seal();
+    for (const JsonMember& member : members_in(value_, "environment"))
+      if (!member.value.is(Kind::null)) known.add({{member.key, scalar_of(member.value, "a string")}});
+    known.seal();
+    for (const auto& [name, text] : service_.environment) known.add({{name, text}});
+    return known;
+  }
+
   void read_env_file(const JsonValue& value) {
     const std::string file = scalar_in(value, "path", "the path of a file");
     const PlainText plain = read_plain(file);
     if (plain.why_not == "no such file" && !boolean_in(value, "required", true)) return;
     if (!plain.why_not.empty()) fail(value.error(fmt::format("{}: {}", file, plain.why_not)));
-    Variables known = scope_.variables;
-    for (const auto& [name, text] : service_.environment)
-      if (!known.find(name)) known.add({{name, text}});
+    const Variables known = variables_for_env_file();
     const bool is_raw = choice_in(value, "format", "raw") == "raw";
     for (const auto& [name, text] : is_raw ? read_raw_env(plain.text) : read_env(file, plain.text, known))
       assign(service_.environment, name, text);
@@ -230,7 +240,11 @@ class ServiceReader {
     read_restart_policy(deploy);
     for (const JsonValue* count : {given(value_, "scale"), deploy == nullptr ? nullptr : given(*deploy, "replicas")})
       if (count != nullptr) service_.replicas = number_of(*count, scalar_of(*count, "a number"), 0, most_replicas);
-    if (const JsonValue* check = given(value_, "healthcheck")) service_.health_check = health_check_of(*check);
+    if (const JsonValue* check = given(value_, "healthcheck")) {
+      service_.health_check = health_check_of(*check);
+      const JsonValue* const interval = given(*check, "interval");
+      service_.port_timeout = interval == nullptr ? "30s" : scenario_duration(*interval);
+    }
     service_.stop_signal = scalar_in(value_, "stop_signal", "a signal");
     if (const JsonValue* period = given(value_, "stop_grace_period"))
       service_.stop_timeout = scenario_duration(*period);

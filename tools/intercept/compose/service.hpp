@@ -66,10 +66,11 @@ struct Service {
 
   std::vector<Dependency> after;
   std::uint32_t replicas = 1;
-  std::string container_prefix;  ///< Compose names each container with this and a number
-  std::string restart;           ///< like the next two, a value for the scenario's option; empty: its default
+  std::string container_prefix;  ///< Compose names each container with this and a number; empty: it has its own name
+  std::string restart;           ///< like the next three, a value for the scenario's option; empty: its default
   std::string stop_signal;
   std::string stop_timeout;
+  std::string port_timeout;
 
   std::vector<std::string> obstacles;  ///< why it cannot be simulated, even with its image
 

@@ -45,7 +45,7 @@ constexpr std::array service_key_groups = std::to_array<Keys>({
     {"service", "device_cgroup_rules devices gpus models use_api_socket",
      "nothing outside the simulation is available"},
     {"service", "platform", "images are always those for linux/amd64"},
-    {"service", "post_start pre_stop", "hooks are not run; a job for --setup may do the same"},
+    {"service", "post_start pre_start pre_stop", "hooks are not run; a job for --setup may do the same"},
     {"service", "stdin_open tty", "a node has no terminal and no input"},
     {"build",
      "args cache_from cache_to context dockerfile isolation labels no_cache platforms provenance pull sbom tags "

@@ -77,6 +77,7 @@ void Variables::add(const EnvVariables& variables) {
 std::optional<std::string> Variables::find(const std::string& name) const {
   const char* const value = sees_environment_ ? std::getenv(name.c_str()) : nullptr;
   if (value != nullptr) return value;
+  if (const auto sealed = sealed_.find(name); sealed != sealed_.end()) return sealed->second;
   const auto own = own_.find(name);
   return own == own_.end() ? std::nullopt : std::optional(own->second);
 }

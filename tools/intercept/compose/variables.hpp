@@ -22,6 +22,8 @@ class Variables {
   explicit Variables(bool sees_environment = true) : sees_environment_(sees_environment) {}
   /// Adds the variables that have a value. A later definition replaces an earlier one.
   void add(const EnvVariables& variables);
+  /// Gives the variables added so far precedence over all that are added later.
+  void seal() { sealed_.merge(own_); }
   /// Returns nullopt if the variable is not set.
   [[nodiscard]] std::optional<std::string> find(const std::string& name) const;
   /// Expands `$NAME`, `${NAME}` (also with `-`, `:-`, `+`, `:+`, `?` or `:?` and nested references), and `$$` to `$`.
@@ -37,6 +39,7 @@ class Variables {
   std::string value_of(std::string_view inside);
 
   bool sees_environment_;
+  std::map<std::string, std::string> sealed_;
   std::map<std::string, std::string> own_;
   std::set<std::string> unset_;
   std::set<std::string> used_;

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include <fmt/format.h>
@@ -24,6 +25,7 @@ using Kind = JsonValue::Kind;
 
 constexpr unsigned most_depth = 100;
 constexpr std::size_t most_values = 1'000'000;  // nested aliases can expand exponentially
+constexpr std::size_t most_bytes = 50'000'000;
 constexpr std::string_view merge_key = "<<";
 
 scenario::Place place_of(const yaml_mark_t& mark) {
@@ -32,11 +34,32 @@ scenario::Place place_of(const yaml_mark_t& mark) {
 
 std::string text_of(const yaml_char_t* text) { return text == nullptr ? "" : reinterpret_cast<const char*>(text); }
 
-std::size_t size_of(const JsonValue& value) {
-  std::size_t size = 1;
-  for (const JsonValue& item : value.items) size += size_of(item);
-  for (const JsonMember& member : value.members) size += size_of(member.value);
-  return size;
+/// Returns the offset of the first character in an anchor or alias that YAML allows and libyaml does not, such as the
+/// dot in `&app.env`.
+std::optional<std::size_t> first_rejected_anchor_character(std::string_view text) {
+  yaml_parser_t parser{};
+  yaml_parser_initialize(&parser);
+  yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
+  yaml_parser_set_input_string(&parser, reinterpret_cast<const yaml_char_t*>(text.data()), text.size());
+  for (yaml_token_t token{}; yaml_parser_scan(&parser, &token) != 0 && token.type != YAML_NO_TOKEN;)
+    yaml_token_delete(&token);
+  const std::string_view context = parser.context == nullptr ? "" : parser.context;
+  std::size_t characters = parser.problem_mark.index;
+  yaml_parser_delete(&parser);
+  if (context != "while scanning an anchor" && context != "while scanning an alias") return std::nullopt;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const bool continues_character = (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80U;
+    if (continues_character || characters-- > 0) continue;
+    return std::string_view("./+=$").find(text[at]) == std::string_view::npos ? std::nullopt : std::optional(at);
+  }
+  return std::nullopt;
+}
+
+/// Rewrites `&app.env` and `*app.env` as `app-2e-env`. Only libyaml can tell an anchor from the same text in a string.
+std::string with_plain_anchors(std::string text) {
+  while (const std::optional<std::size_t> at = first_rejected_anchor_character(text))
+    text.replace(*at, 1, fmt::format("-{:x}-", static_cast<int>(text[*at])));
+  return text;
 }
 
 bool is_null(std::string_view plain) {
@@ -72,26 +95,29 @@ class Event {
   yaml_event_t event_{};
 };
 
-class Document {
+class YamlStream {
  public:
-  Document(std::string file, std::string_view text)
+  YamlStream(std::string file, std::string_view text)
       : text_(text), file_(std::make_shared<const std::string>(std::move(file))) {
     yaml_parser_initialize(&parser_);
     yaml_parser_set_encoding(&parser_, YAML_UTF8_ENCODING);
     yaml_parser_set_input_string(&parser_, reinterpret_cast<const yaml_char_t*>(text.data()), text.size());
   }
-  Document(const Document&) = delete;
-  Document& operator=(const Document&) = delete;
-  ~Document() { yaml_parser_delete(&parser_); }
+  YamlStream(const YamlStream&) = delete;
+  YamlStream& operator=(const YamlStream&) = delete;
+  ~YamlStream() { yaml_parser_delete(&parser_); }
 
-  JsonValue read() {
+  std::vector<JsonValue> read() {
+    std::vector<JsonValue> documents;
     static_cast<void>(next());  // start of stream
-    if (const Event document = next(); document.is(YAML_STREAM_END_EVENT)) return at(document, "");
-    JsonValue value = this->value(next(), "", 0);
-    static_cast<void>(next());  // end of document
-    if (const Event other = next(); !other.is(YAML_STREAM_END_EVENT))
-      fail(at(other, ""), "a second document begins here", "one document");
-    return value;
+    while (true) {
+      if (const Event start = next(); start.is(YAML_STREAM_END_EVENT)) {
+        if (documents.empty()) documents.push_back(at(start, ""));
+        return documents;
+      }
+      documents.push_back(value(next(), "", 0));
+      static_cast<void>(next());  // end of document
+    }
   }
 
  private:
@@ -110,9 +136,13 @@ class Document {
     return value;
   }
 
-  void count(const JsonValue& where, std::size_t values) {
-    values_ += values;
-    if (values_ > most_values) fail(where, fmt::format("the file has more than {} values", most_values));
+  /// Adds `value` and all below it to the size of the file.
+  void count(const JsonValue& where, const JsonValue& value) {
+    bytes_ += value.text.size() + value.path.size();
+    if (++values_ > most_values) fail(where, fmt::format("the file has more than {} values", most_values));
+    if (bytes_ > most_bytes) fail(where, fmt::format("the file expands to more than {} MB", most_bytes / 1'000'000));
+    for (const JsonValue& item : value.items) count(where, item);
+    for (const JsonMember& member : value.members) count(where, member.value);
   }
 
   JsonValue value(const Event& event, std::string path, unsigned depth) {
@@ -122,10 +152,10 @@ class Document {
       const std::string name = text_of(event->data.alias.anchor);
       const auto anchor = anchors_.find(name);
       if (anchor == anchors_.end()) fail(value, fmt::format("the anchor &{} is not defined before this alias", name));
-      count(value, size_of(anchor->second));
+      count(value, anchor->second);
       return anchor->second;
     }
-    count(value, 1);
+    count(value, value);
     std::string anchor;
     std::string tag;
     if (event.is(YAML_SCALAR_EVENT)) {
@@ -205,9 +235,13 @@ class Document {
   std::shared_ptr<const std::string> file_;
   std::map<std::string, JsonValue> anchors_;
   std::size_t values_ = 0;
+  std::size_t bytes_ = 0;
 };
 
-JsonValue read_yaml(std::string file, std::string_view text) { return Document(std::move(file), text).read(); }
+std::vector<JsonValue> read_yaml(std::string file, std::string_view text) {
+  const std::string plain = with_plain_anchors(std::string(text));
+  return YamlStream(std::move(file), plain).read();
+}
 
 }  // namespace
 

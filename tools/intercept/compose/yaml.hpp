@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/scenario/json_document.hpp"
 
@@ -12,10 +13,10 @@ namespace orrery::tools {
 inline constexpr std::string_view reset_tag = "!reset";
 inline constexpr std::string_view override_tag = "!override";
 
-/// Reads a text with a single document. Unquoted scalars are always strings, so `0022` and `yes` stay as written, and
-/// `True` becomes `true`; only `null`, `~` and an empty value are null. Aliases are copied, and the members of a merge
-/// key (`<<`) are added to its siblings. `file` is used only in messages. Throws BadScenario.
-using YamlReader = scenario::JsonValue (*)(std::string file, std::string_view text);
+/// Returns the documents of a text, at least one. Unquoted scalars are always strings, so `0022` and `yes` stay as
+/// written, and `True` becomes `true`; only `null`, `~` and an empty value are null. Aliases are copied, and the
+/// members of a merge key (`<<`) are added to its siblings. `file` is used only in messages. Throws BadScenario.
+using YamlReader = std::vector<scenario::JsonValue> (*)(std::string file, std::string_view text);
 
 /// Null where this program was built without libyaml.
 [[nodiscard]] YamlReader yaml_reader();

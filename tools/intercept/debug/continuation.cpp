@@ -29,7 +29,7 @@ void Continuation::take_over(NodeId node, bool runs_commands) {
   if (!machine->has_program()) {
     if (!runs_commands) return;
     machine->start_without_command(state.clock.wall(now_));
-    machine->program().set_time_of_day({}, state.clock.wall(now_) + first_day);
+    machine->program().set_time_of_day({}, state.clock.wall(now_) + machine->start_time());
     nodes_[node] = {&machine->program(), -now_};
     return;
   }

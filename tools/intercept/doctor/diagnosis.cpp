@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 #include <string_view>
 #include <utility>
 
@@ -62,14 +61,7 @@ void check_machine(std::vector<Check>& checks) {
   checks.push_back({"architecture", Verdict::ok, machine.machine});
   if (std::string_view(machine.machine) != "x86_64")
     checks.back() = {"architecture", Verdict::no_binaries, machine.machine, {"use an x86-64 machine"}};
-  std::pair version{0, 0};
-  char dot = 0;
-  std::istringstream(machine.release) >> version.first >> dot >> version.second;
   checks.push_back({"kernel", Verdict::ok, fmt::format("Linux {}", machine.release)});
-  if (version < std::pair(5, 19)) {
-    checks.back().verdict = Verdict::no_binaries;
-    checks.back().fixes = {"upgrade to Linux 5.19 or later; in a container, that is the host's kernel"};
-  }
 }
 
 void check_interception(std::vector<Check>& checks) {
@@ -85,6 +77,8 @@ void check_interception(std::vector<Check>& checks) {
                           Verdict::no_binaries, docker_tracing));
   checks.push_back(probed("system_calls", probes::try_recent_system_calls(), "use openat2 and close_range",
                           Verdict::no_binaries, docker_tracing));
+  if (checks.back().verdict != Verdict::ok)
+    checks.back().fixes.emplace_back("upgrade Linux; in a container, that is the host's kernel");
   checks.push_back(probed("cpuid", probes::try_cpuid_faulting(), "intercept the CPUID instruction", Verdict::note,
                           "replay a failure on the same kind of processor that found it"));
 }

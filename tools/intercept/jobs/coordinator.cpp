@@ -48,7 +48,8 @@ Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : c
 void Coordinator::use_container(NodeId node, const Container& container) {
   std::string check = ready_command(config_, node);
   if (config_.plans.at(node).ready.empty()) check = line_for_arguments(container.image->config.health_check);
-  members_.at(node).readiness = Readiness(node, std::move(check), container.will_listen);
+  const Duration port_timeout = container.will_listen ? config_.own.at(node).port_timeout : Duration(0);
+  members_.at(node).readiness = Readiness(node, std::move(check), port_timeout);
 }
 
 void Coordinator::add_test_commands(NodeId node, const Places* in_image) {

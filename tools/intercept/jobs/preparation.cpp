@@ -19,6 +19,7 @@
 #include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/nodes/machine.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -52,7 +53,7 @@ void run_preparation(const Config& config, NodeId node, const Places& places) {
     const Wall wall(now.time_since_epoch());
     machine.on_time(now, wall);
     program.network().advance_to(now);
-    program.run(now, wall + first_day, choices);
+    program.run(now, wall + start_time_of(config, node), choices);
     static_cast<void>(program.network().take_packets());
     for (const std::string& each : program.streams().log().take_texts()) output.add(each);
     now = program.network().take_activity()
@@ -91,7 +92,7 @@ void copy_prepared_files(const Config& config, NodeId node, const std::string& h
   key = mix(mix(key, name_hash(config.plans.at(node).prepare)), static_cast<std::uint64_t>(options.file_system));
   for (const Texts* const texts : {&options.files, &options.environment, &options.volumes})
     for (const auto& [name, text] : *texts) key = mix(mix(key, name_hash(name)), name_hash(text));
-  key = mix(key, name_hash(config.plans.at(node).image));
+  key = mix(mix(key, name_hash(config.plans.at(node).image)), name_hash(options.start_date));
   if (tools::input_log()) key = mix(key, static_cast<std::uint64_t>(getpid()));  // it must run again to be logged
   const std::string entry = fmt::format("{:016x}", key);
   const std::string base = (preparation_cache().create() / entry).string();

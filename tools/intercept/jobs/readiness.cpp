@@ -16,7 +16,6 @@ constexpr Duration check_timeout = std::chrono::seconds(5);
 constexpr Duration time_to_listen = std::chrono::seconds(1);
 /// PostgreSQL, for one, opens its port a moment before it accepts clients.
 constexpr Duration time_to_settle = std::chrono::milliseconds(100);
-constexpr Duration time_to_open_exposed_port = std::chrono::seconds(5);
 
 }  // namespace
 
@@ -40,7 +39,7 @@ void Readiness::become_ready(std::string how, Orders& orders) {
 void Readiness::poll(Duration now, bool listens, Orders& orders) {
   if (is_ready_) return;
   if (will_listen_ && !listens) {
-    if (!port_deadline_) port_deadline_ = now + time_to_open_exposed_port;
+    if (!port_deadline_) port_deadline_ = now + port_timeout_;
     if (now < *port_deadline_) return;
     will_listen_ = false;
   }

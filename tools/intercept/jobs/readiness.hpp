@@ -11,9 +11,10 @@ namespace orrery::programs {
 
 class Readiness {
  public:
-  /// `check` is a command line, or empty. `will_listen`: the server is known to open a port in the end.
-  Readiness(NodeId node, std::string check, bool will_listen = false)
-      : node_(node), check_(std::move(check)), will_listen_(will_listen) {}
+  /// `check` is a command line, or empty. `port_timeout`: how long to wait for a port that the server is known to open
+  /// in the end; 0 if there is none.
+  Readiness(NodeId node, std::string check, Duration port_timeout = {})
+      : node_(node), check_(std::move(check)), port_timeout_(port_timeout), will_listen_(port_timeout > Duration(0)) {}
 
   /// The server's command has started, or started again.
   void restart();
@@ -34,6 +35,7 @@ class Readiness {
 
   NodeId node_;
   std::string check_;
+  Duration port_timeout_;
   bool will_listen_;
   std::optional<Duration> port_deadline_;  // until when the check waits for the port
   bool is_ready_ = false;

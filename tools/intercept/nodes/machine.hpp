@@ -51,6 +51,9 @@ class Machine final : public NodeMachine {
   void start_without_command(Wall wall);
   /// Takes effect at the next start.
   void connect_terminal(UserTerminal terminal) { terminal_ = terminal; }
+  /// The time of day at the start of the run, since the Unix epoch.
+  [[nodiscard]] Duration start_time() const { return start_time_; }
+  void set_start_time(Duration time) { start_time_ = time; }
   [[nodiscard]] bool has_started() const { return last_start_.has_value(); }
   [[nodiscard]] bool has_program() const { return program_ != nullptr; }
   [[nodiscard]] bool is_paused() const { return is_paused_; }
@@ -104,6 +107,7 @@ class Machine final : public NodeMachine {
   Duration uptime_at_start_{};
   std::uint64_t boot_seed_ = 0;
   bool has_power_ = true;
+  Duration start_time_{};
   bool is_paused_ = false;
   bool has_had_fault_ = false;
   int terminations_ = 0;

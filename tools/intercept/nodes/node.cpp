@@ -14,6 +14,7 @@
 
 #include "tools/intercept/linux/net/tcp_socket.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
+#include "tools/intercept/nodes/service_options.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -58,8 +59,9 @@ void Node::start(Context& context) {
   }
   changes_.apply(self, machine_);
   const bool is_first = !std::exchange(started_at_, context.now());
+  machine_.set_start_time(start_time_of(config_, self));
   // Identical clocks would give identical seeds to programs that seed their generator from the time.
-  if (is_first) wall_ahead_ = first_day + Duration(static_cast<std::int64_t>(seed_ % 1'000'000));
+  if (is_first) wall_ahead_ = machine_.start_time() + Duration(static_cast<std::int64_t>(seed_ % 1'000'000));
   const auto boot = static_cast<std::uint32_t>(context.wall().time_since_epoch() / std::chrono::milliseconds(1));
   const Options& options = config_.own.at(self);
   constexpr std::uint32_t usual_depth = 3;

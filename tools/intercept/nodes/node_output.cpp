@@ -28,6 +28,13 @@ std::string program_not_found(std::string_view line) {
   return std::string(line.substr(begin + 2));
 }
 
+/// Knows the messages of OpenSSL (and so of Python, Node.js and curl), Go, Java and rustls.
+bool rejects_new_certificate(std::string_view line) {
+  const auto has = [line](std::string_view text) { return line.find(text) != std::string_view::npos; };
+  return has("NotYetValid") || has("NotValidYet") || has("certificate is not yet valid") ||
+         (has("x509: certificate") && has(" is before "));
+}
+
 }  // namespace
 
 void refuse_missing_program(const std::string& node, int status, const OutputTail& output) {
@@ -103,6 +110,8 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
   if (const std::string program = program_not_found(line); !program.empty() && !config_.talks)
     notes_.warn(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
                             excerpt_of(program, 100)));
+  if (rejects_new_certificate(line))
+    notes_.hint(context.self(), R"(a certificate is newer than the simulated date; set "system.start_date")");
   for (const LinePattern& pattern : patterns_) {
     std::optional<LinePattern::Match> match = pattern.match(line);
     if (!match) continue;

@@ -19,7 +19,15 @@
 namespace orrery::programs {
 namespace {
 
-/// Programs inherit nothing of Orrery's environment.
+/// Leaves `${node}` alone, which is a reference for a shell or a template.
+std::string filled_in_variable(const std::string& value, const Config& config, NodeId self) {
+  const std::size_t reference = value.find("${");
+  if (reference == std::string::npos) return filled_in(value, config, self);
+  return filled_in(value.substr(0, reference), config, self) + "${" +
+         filled_in_variable(value.substr(reference + 2), config, self);
+}
+
+/// Programs inherit nothing of Orrery's environment. A container's variables are literal, as in a Compose file.
 std::vector<std::string> environment_of(const Config& config, NodeId self, const Container* container) {
   std::vector<std::string> variables{"PATH=" + node_search_path(), "LANG=C.UTF-8", "TZ=UTC"};
   if (container != nullptr) variables.clear();
@@ -29,7 +37,8 @@ std::vector<std::string> environment_of(const Config& config, NodeId self, const
   if (container != nullptr)
     for (const std::string& variable : container->environment) set_variable(variables, variable);
   for (const auto& [name, value] : config.own.at(self).environment)
-    set_variable(variables, fmt::format("{}={}", name, value));
+    set_variable(variables,
+                 fmt::format("{}={}", name, container != nullptr ? value : filled_in_variable(value, config, self)));
   for (std::string& variable : variables)  // no signals between threads
     if (variable.starts_with("GODEBUG="))
       variable += variable.ends_with('=') ? "asyncpreemptoff=1" : ",asyncpreemptoff=1";

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <chrono>
 #include <csignal>
 #include <cstring>
 #include <optional>
@@ -12,6 +13,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/cells.hpp"
+#include "tools/intercept/linux/scheduler/clock.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -55,6 +57,26 @@ void check_service_options(const Config& config, NodeId node) {
   if (!options.stop_signal.empty() && !signal_called(options.stop_signal))
     throw OptionError("stop_signal",
                       fmt::format("expected a signal such as SIGINT, found \"{}\"", options.stop_signal));
+  static_cast<void>(start_time_of(config, node));
+}
+
+Duration start_time_of(const Config& config, NodeId node) {
+  constexpr unsigned first_year = 2024;  // the host's files have the time first_day, which must not be in the future
+  constexpr unsigned last_year = 2200;   // 64-bit nanoseconds end in 2262
+  const std::string& text = config.own.at(node).start_date;
+  if (text.empty()) return first_day;
+  const std::vector<std::string_view> parts = sim::parts_of(text, '-');
+  const auto part = [&](std::size_t index, std::size_t digits) {
+    const bool has_form = parts.size() == 3 && parts[index].size() == digits;
+    return has_form ? sim::number_in<unsigned>(parts[index]).value_or(0) : 0;
+  };
+  const unsigned year = part(0, 4);
+  const std::chrono::year_month_day date{std::chrono::year(static_cast<int>(year)), std::chrono::month(part(1, 2)),
+                                         std::chrono::day(part(2, 2))};
+  if (!date.ok() || year < first_year || year > last_year)
+    throw OptionError("start_date", fmt::format("expected a date from {}-01-01 to {}-12-31, found \"{}\"", first_year,
+                                                last_year, text));
+  return std::chrono::sys_days(date).time_since_epoch();
 }
 
 std::vector<HostAlias> host_aliases(const Config& config) {

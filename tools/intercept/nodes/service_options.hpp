@@ -12,6 +12,9 @@ namespace orrery::programs {
 /// Throws OptionError.
 void check_service_options(const Config& config, NodeId node);
 
+/// The node's time of day at the start of a run, since the Unix epoch. Throws OptionError.
+[[nodiscard]] Duration start_time_of(const Config& config, NodeId node);
+
 /// The host names of all nodes besides their own names.
 [[nodiscard]] std::vector<HostAlias> host_aliases(const Config& config);
 

@@ -44,6 +44,8 @@ std::vector<OptionSpec> option_specs() {
              "makes it read-only"),
       option("init", &Options::init, "PID 1 is an init process, not the command of the node's image"),
       option("environment", &Options::environment, "environment variables of the node's commands"),
+      option("start_date", &Options::start_date,
+             "the date at which the run begins, at midnight UTC, such as 2027-01-31; by default 14 November 2023"),
       option("hostname", &Options::hostname, "the node's host name; by default its name"),
       option("aliases", &Options::aliases,
              "for each of these nodes, further host names that resolve to it, separated by commas"),
@@ -60,6 +62,8 @@ std::vector<OptionSpec> option_specs() {
       option("ready", &Options::ready,
              "a command line for each of these nodes that exits with status 0 once the node is ready; by default a "
              "node is ready when it listens on a port, or after a second"),
+      option("port_timeout", &Options::port_timeout,
+             "how long the `ready` command of a node waits for the port that its image exposes"),
       option("waits_for", &Options::waits_for,
              "for each of these nodes, the nodes that must be ready and the jobs that must have ended before it first "
              "starts"),

@@ -36,7 +36,8 @@ std::string command_of(const ProgramNodes& programs, std::string_view names) {
 
 /// That of the node `x`, of a file with this service.
 std::string command_of_x(const std::string& service) {
-  return command_of(without_images({{{"x.json", "{\"services\": {\"x\": " + service + "}}"}}, "."}), "x");
+  return command_of(
+      without_images({{{"x.json", R"({"volumes": {"x": {}}, "services": {"x": )" + service + "}}"}}, "."}), "x");
 }
 
 TEST_CASE("a service becomes a command with its directory, environment and names") {
@@ -56,7 +57,7 @@ TEST_CASE("a service becomes a command with its directory, environment and names
   CHECK(command_of(programs, "prepare") == "exec sh -c 'echo ready'");
   CHECK(command_of(programs, "cache_db") == "exec redis-server --appendonly yes --protected-mode no");
   CHECK(programs.nodes.front().options.at("restart") == "always");
-  CHECK(programs.nodes.back().aliases == Assignments{{"cache_db", "cache-db"}});
+  CHECK(programs.nodes.back().aliases == Assignments{{"cache_db", "cache-db, shop-cache-db-1"}});
   CHECK(is_told(programs.left_out, "paths (web, worker): "));
   CHECK(is_told(programs.left_out, "variables (WHO): "));
   CHECK_FALSE(is_told(programs.left_out, "`environment`"));
@@ -105,7 +106,7 @@ TEST_CASE("volumes are in the node's own directory, and mounted paths stay in pl
 TEST_CASE("unsupported keys are named, at any depth") {
   NEEDS(libyaml());
   const std::string text =
-      "services: {a: {cap_add: [ALL], labels: [a], tty: false, healthcheck: {timeout: 9s}, "
+      "volumes: {v: {}}\nservices: {a: {cap_add: [ALL], labels: [a], tty: false, healthcheck: {timeout: 9s}, "
       "volumes: ['v:/v:nocopy'], deploy: {restart_policy: {max_attempts: 1}}}}";
   const Compose compose = read_compose({{{"x", text}}, "."});
   CHECK(compose.left_out.size() == 4);
@@ -142,12 +143,20 @@ TEST_CASE("errors are reported with their location and a suggestion") {
         {"services: {a: {}, a: {}}", "duplicate key \"a\": first used at 1:12"},
         {"services: {a: *b}", "the anchor &b is not defined before this alias"},
         {"services: {a: {image: !rest x}}", "unknown tag !rest"},
-        {"a: 1\n---\nb: 1", "a second document begins here"},
+        {"services: {a: {}}\n---\n- b", "x:3:1: this is not a Compose file"},
+        {"services: {a: {volumes: ['conf/a:/a']}}", "the volume \"conf/a\" is not declared"},
         {"- a", "this is not a Compose file; expected \"services\""},
         {"", "this is not a Compose file"}}) {
     CHECK_THROWS_WITH_AS(static_cast<void>(read_compose({{{"x", text}}, folder.str()})), doctest::Contains(error),
                          scenario::BadScenario);
   }
+}
+
+TEST_CASE("aliases of a long string do not exhaust memory") {
+  NEEDS(libyaml());
+  std::string text = "x-0: &a0 " + std::string(100'000, 'x') + "\n";
+  for (int i = 1; i < 6; ++i) text += fmt::format("x-{0}: &a{0} [*a{1}, *a{1}, *a{1}, *a{1}, *a{1}]\n", i, i - 1);
+  CHECK_THROWS_WITH(static_cast<void>(read_compose({{{"x", text}}, "."})), doctest::Contains("more than 50 MB"));
 }
 
 TEST_CASE("nested aliases do not exhaust memory") {

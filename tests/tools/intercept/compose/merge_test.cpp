@@ -18,7 +18,9 @@ using Words = std::vector<std::string>;
 need::Need libyaml() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
 Service merged(const std::string& first, const std::string& second) {
-  const auto file = [](const std::string& settings) { return ComposeFile{"x", "services: {a: {" + settings + "}}"}; };
+  const auto file = [](const std::string& settings) {
+    return ComposeFile{"x", "volumes: {x: {}, y: {}}\nservices: {a: {" + settings + "}}"};
+  };
   return read_compose({{file(first), file(second)}, "/project"}).services.at(0);
 }
 
@@ -92,7 +94,7 @@ TEST_CASE("an included project has its own directory and default variables") {
   CHECK(compose.services[0].image == "pg:outer");
   CHECK(compose.services[0].variable("SHOP_DB") == "pg");
   CHECK(mounts_of(compose.services[0]) == Words{folder.at("db") + ":/c"});
-  CHECK_THROWS_WITH(project("include: [db/c.yml]\nservices: {db: {}}"), doctest::Contains("defines this service too"));
+  CHECK(project("include: [db/c.yml]\nservices: {db: {image: own}}").services.at(0).image == "own");
   CHECK_THROWS_WITH(project("include: [loop.yml]"), doctest::Contains("include each other in a cycle"));
   CHECK_THROWS_WITH(project("include: [none.yml]"), doctest::Contains("x:1:11: /include/0: none.yml: no such file"));
 }

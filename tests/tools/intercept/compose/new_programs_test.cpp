@@ -129,7 +129,7 @@ TEST_CASE("an application is driven by its own test, and its database gets no lo
 TEST_CASE("the example applications use the generated faults") {
   const Json generated = generated_for(shop_services);
   const Json shipped = Json::parse(read_file("scenarios/applications/_faults.json").value());
-  for (const char* key : {"duration", "calm", "faults", "check"}) CHECK(generated.at(key) == shipped.at(key));
+  for (const char* key : {"duration", "recovery", "faults", "check"}) CHECK(generated.at(key) == shipped.at(key));
   CHECK_FALSE(generated.contains("network"));
 }
 
