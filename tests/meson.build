@@ -155,6 +155,8 @@ test('questions', python, args: [files('tools/search/campaign/questions_test.py'
 test('names and labels', python, args: [files('tools/search/runs/display_names_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
+test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
+
 test('outputs of one run', python, args: [files('tools/search/runs/run_files_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
@@ -192,9 +194,12 @@ test('minimized_applications', python, args: [files('system/minimized_applicatio
   timeout: test_time)
 # Applications as nodes.
 foreach name : ['assertions', 'compose_projects', 'containers', 'empty_passes', 'fixed_programs', 'jobs',
-  'minimizing', 'services']
+  'minimizing', 'saved_failures', 'services', 'start_date', 'surroundings']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
+# The Compose importer, with `docker-compose config` as the oracle.
+test('compose oracle', python, args: [files('tools/intercept/compose_oracle_test.py'), orrery], suite: 'unit',
+  timeout: test_time)
 # The image cache, and `orrery doctor`.
 foreach name : ['doctor', 'images']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)

@@ -265,6 +265,11 @@ class Form(unittest.TestCase):
         files = {"sim/a.cpp": IDEA, "sim/b.cpp": IDEA, "sim/meson.build": "files('a.cpp')\n"}
         self.assertEqual(check(files), [("sim/b.cpp", 0, "listed")])
 
+    def test_test_scripts_are_listed(self):
+        files = {f"tests/{name}_test.py": "" for name in "abc"}
+        files["tests/meson.build"] = "files('a_test.py')\nforeach name : ['b']\n"
+        self.assertEqual(check(files), [("tests/c_test.py", 0, "listed")])
+
 
 class Marks(unittest.TestCase):
     def test_a_mark_with_a_reason_lifts_its_rule_for_its_line(self):

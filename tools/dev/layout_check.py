@@ -242,6 +242,17 @@ def check_listed(source, root):
     yield Finding(source.path, 0, "listed", "no meson.build lists this file")
 
 
+def check_test_script_listed(source: Source, root: pathlib.Path) -> Iterator[Finding]:
+    """A test script that Meson does not know never runs. A loop may list it by the part before `_test.py`."""
+    if not re.fullmatch(r"tests/(?!data/).*_test\.py", source.path):
+        return
+    name = re.escape(pathlib.PurePosixPath(source.path).name.removesuffix("_test.py"))
+    builds = (root / above / "meson.build" for above in pathlib.PurePosixPath(source.path).parents)
+    text = "".join(build.read_text(encoding="utf-8") for build in builds if build.is_file())
+    if not re.search(rf"'{name}'|['/]{name}_test\.py'", text):
+        yield Finding(source.path, 0, "listed", "no meson.build runs this test")
+
+
 def check_cycles(sources):
     """Yields one finding for each include that closes a cycle of files."""
     edges = {path: [(line, quoted) for line, quoted, _ in source.includes if quoted in sources]
@@ -318,7 +329,7 @@ def check(root):
     sources = {path: Source(root, path) for path in paths if pathlib.PurePosixPath(path).suffix in TEXT}
     findings = [*check_top_level(tracked), *check_cycles(sources)]
     for source in sources.values():
-        findings += [*check_form(source)]
+        findings += [*check_form(source), *check_test_script_listed(source, root)]
         if source.is_cpp:
             findings += [*check_includes(source, set(paths)), *check_json(source), *check_bans(source),
                          *check_run_starts(source), *check_size_members(source), *check_listed(source, root)]
