@@ -75,12 +75,22 @@ def check_serve():
             server.terminate()
 
 
+def check_completion(prefix):
+    script = prefix / "share/bash-completion/completions/orrery"
+    for line, expected in (("run leader-cr", "leader-crash"), ("draw locking/gc-p", "locking/gc-pause"),
+                           ("fuzz --mutant raft.no_upto", "raft.no_uptodate_check")):
+        program = f'. "$0"; COMP_WORDS=(orrery {line}); COMP_CWORD={len(line.split())}; _orrery; echo "${{COMPREPLY[*]}}"'
+        offered = subprocess.run(["bash", "-c", program, script], capture_output=True, text=True, check=True).stdout
+        assert expected in offered.split(), f"orrery {line} is completed to {offered}"
+
+
 def main(prefix):
     os.environ["PATH"] = f"{prefix}/bin:{os.environ['PATH']}"
     shutil.copy(ROOT / "tools/intercept/maelstrom/example/node.py", ".")
     listed = re.findall(r"^  ([a-z]+)  ", subprocess.check_output([prefix / "bin/orrery", "-h"], text=True), re.M)
     commands = [*EXAMPLES, "serve"]
     assert set(listed) == set(commands), f"expected an example of each command: {set(listed) ^ set(commands)}"
+    check_completion(prefix)
     failed = 0
     for command in commands:
         try:

@@ -6,6 +6,7 @@ Usage: manual.py ORRERY DIR     writes orrery.1, orrery-COMMAND.1, orrery (bash)
 
 from __future__ import annotations
 
+import json
 import pathlib
 import re
 import subprocess
@@ -14,6 +15,7 @@ from dataclasses import dataclass, field
 
 ENTRY = re.compile(r"^  (\S.*?)(?:  +(\S.*))?$")
 SECTIONS = {"Positionals:": "ARGUMENTS", "Options:": "OPTIONS"}
+SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
 COMMAND_GROUP = re.compile(r"[A-Z][a-z ]* commands:")
 
 
@@ -51,6 +53,18 @@ class Help:
     usage: str
     lists: dict[str, list[Entry]]
     footer: list[str]
+
+
+@dataclass
+class Names:
+    """What the shells complete besides commands, options and files."""
+
+    scenarios: list[str]
+    mutants: list[str]
+
+
+def takes_scenario(shown: Help) -> bool:
+    return any(entry.names[0].endswith("TARGET") for entry in shown.lists.get("ARGUMENTS", []))
 
 
 def read_help(text: str) -> Help:
@@ -104,11 +118,12 @@ def page(name: str, shown: Help, others: list[str]) -> str:
     return text.replace(".SH NOTES\n.SH", ".SH")
 
 
-def bash(commands: dict[str, Help]) -> str:
+def bash(commands: dict[str, Help], names: Names) -> str:
     """Returns the completion for bash: commands, options, words that an option may be followed by, files."""
     options = "\n".join(f"    {name}) options='{' '.join(long_options(shown))}' ;;" for name, shown in commands.items())
     values = sorted({f"    {name}:{each}) words='{' '.join(entry.choices)}' ;;" for name, shown in commands.items()
                      for entry in shown.lists.get("OPTIONS", []) if entry.choices for each in entry.names})
+    with_scenario = "|".join(name for name, shown in commands.items() if takes_scenario(shown))
     return f"""# Completion of orrery's command line for bash.
 _orrery() {{
   local word=${{COMP_WORDS[COMP_CWORD]}} command=${{COMP_WORDS[1]}} options='' words=''
@@ -118,6 +133,7 @@ _orrery() {{
   fi
   case "$command:${{COMP_WORDS[COMP_CWORD - 1]}}" in
 {chr(10).join(values)}
+    *:--mutant) words='{' '.join(names.mutants)}' ;;
   esac
   if [ -n "$words" ]; then
     mapfile -t COMPREPLY < <(compgen -W "$words" -- "$word")
@@ -129,7 +145,9 @@ _orrery() {{
   if [[ $word == -* ]]; then
     mapfile -t COMPREPLY < <(compgen -W "$options" -- "$word")
   else
-    mapfile -t COMPREPLY < <(compgen -f -- "$word")
+    case "$command" in {with_scenario}) words='{' '.join(names.scenarios)}' ;; esac
+    [ -n "$word" ] || words=''
+    mapfile -t COMPREPLY < <(compgen -f -W "$words" -- "$word")
     compopt -o filenames
   fi
 }}
@@ -147,7 +165,7 @@ def said(entry: Entry) -> str:
     return re.sub(r"[\[\]:'`\"\\]", "", entry.text[0] if entry.text else "")
 
 
-def zsh(commands: dict[str, Help]) -> str:
+def zsh(commands: dict[str, Help], names: Names) -> str:
     """Returns the completion for zsh."""
     listed = "\n".join(f"    '{name}:{re.sub(chr(39), '', shown.about)}'" for name, shown in commands.items())
     cases = []
@@ -155,11 +173,16 @@ def zsh(commands: dict[str, Help]) -> str:
         lines = []
         for entry in shown.lists.get("OPTIONS", []):
             value = f":value:({' '.join(entry.choices)})" if entry.choices else ":value:_files" if entry.value else ""
+            if "--mutant" in entry.names:
+                value = ":mutant:($mutants)"
             lines.append(f"        '*{entry.names[-1]}[{said(entry)}]{value}'")
-        cases.append(f"    {name}) _arguments \\\n" + " \\\n".join(lines) + " \\\n        '*:file:_files' ;;")
+        action = "{_files; compadd -a scenarios}" if takes_scenario(shown) else "_files"
+        cases.append(f"    {name}) _arguments \\\n" + " \\\n".join(lines) + f" \\\n        '*:file:{action}' ;;")
     return f"""#compdef orrery
 # Completion of orrery's command line for zsh.
-local -a commands
+local -a commands mutants scenarios
+mutants=({' '.join(names.mutants)})
+scenarios=({' '.join(names.scenarios)})
 commands=(
 {listed}
 )
@@ -176,9 +199,12 @@ fi
 """
 
 
-def fish(commands: dict[str, Help]) -> str:
+def fish(commands: dict[str, Help], names: Names) -> str:
     """Returns the completion for fish."""
-    lines = ["# Completion of orrery's command line for fish."]
+    with_scenario = " ".join(name for name, shown in commands.items() if takes_scenario(shown))
+    lines = ["# Completion of orrery's command line for fish.",
+             f"complete -c orrery -n '__fish_seen_subcommand_from {with_scenario}' -a '{' '.join(names.scenarios)}'",
+             f"complete -c orrery -l mutant -x -a '{' '.join(names.mutants)}'"]
     for name, shown in commands.items():
         about = re.sub("'", "", shown.about)
         lines.append(f"complete -c orrery -n __fish_use_subcommand -f -a {name} -d '{about}'")
@@ -192,6 +218,15 @@ def fish(commands: dict[str, Help]) -> str:
     return "\n".join(lines) + "\n"
 
 
+def shipped_names(program: str) -> Names:
+    listed = subprocess.run([program, "list", "mutants", "--json"], check=True, capture_output=True, text=True)
+    files = (path.relative_to(SCENARIOS) for path in SCENARIOS.glob("*/**/*.json") if not path.name.startswith("_"))
+    paths = [path.with_suffix("") for path in files]
+    stems = [path.name for path in paths]
+    return Names(sorted({*map(str, paths), *(stem for stem in stems if stems.count(stem) == 1)}),
+                 sorted({term["name"] for term in json.loads(listed.stdout)["terms"]}))
+
+
 def main(program: str, folder: str) -> None:
     def help_of(*command: str) -> Help:
         said_by = subprocess.run([program, *command, "--help"], check=True, capture_output=True, text=True)
@@ -200,8 +235,9 @@ def main(program: str, folder: str) -> None:
     whole = help_of()
     commands = {entry.head: help_of(entry.head) for entry in whole.lists["COMMANDS"]}
     names = ["orrery", *(f"orrery-{command}" for command in commands)]
-    texts = {"orrery.1": page("orrery", whole, names), "orrery": bash(commands), "_orrery": zsh(commands),
-             "orrery.fish": fish(commands)}
+    shipped = shipped_names(program)
+    texts = {"orrery.1": page("orrery", whole, names), "orrery": bash(commands, shipped),
+             "_orrery": zsh(commands, shipped), "orrery.fish": fish(commands, shipped)}
     for command, shown in commands.items():
         texts[f"orrery-{command}.1"] = page(f"orrery-{command}", shown, names)
     for name, text in texts.items():
