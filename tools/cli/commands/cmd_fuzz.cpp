@@ -15,7 +15,6 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/digest.hpp"
-#include "sim/plan/backend.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
@@ -210,7 +209,8 @@ void note_unvaried_scenarios(const Prepared& prepared, Console& console) {
   for (const scenario::Scenario& each : prepared.scenarios)
     if (each.plan.quiet)
       console.err << fmt::format(
-          "note: {} has \"luck\": \"quiet\", so every seed gives the same run; `{} recheck` varies a saved failure\n",
+          "note: {} has \"randomness\": \"quiet\", so every seed gives the same run; `{} recheck` varies a saved "
+          "failure\n",
           label_of(each.plan), program_name());
 }
 
@@ -293,34 +293,6 @@ void run_campaign(const Prepared& prepared, campaign::Report& report, PassingSam
       [&] { progress.show(campaign.standing()); });
   if (journal) journal->end(spent());
   report.wall_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(spent()).count());
-}
-
-/// The failure to print last: among the new ones the most frequent, and then the shortest.
-const campaign::Group* main_failure_group(const campaign::Report& report) {
-  const campaign::Group* telling = nullptr;
-  for (const auto& [id, group] : report.groups) {
-    if (group.known) continue;
-    if (telling == nullptr || group.seeds > telling->seeds ||
-        (group.seeds == telling->seeds && group.failure.events < telling->failure.events))
-      telling = &group;
-  }
-  return telling;
-}
-
-void write_end(const Prepared& prepared, const campaign::Report& report, Console& console) {
-  const campaign::Group* group = main_failure_group(report);
-  if (group == nullptr) return;
-  // The commands and the faults of real servers fill more than a screen, and would push the report off it.
-  std::optional<std::string> shown;
-  if (sim::backend_of(*prepared.scenarios[group->scenario].system).runs_binaries)
-    shown = "";
-  else if (!group->reproduction.file.empty())
-    shown = read_file(fs::path(prepared.options.out) / group->reproduction.file);
-  console.out << '\n'
-              << console.painted(Paint::bad, visible(group->failure.claim))
-              << fmt::format(": {}\n", visible_lines(group->failure.evidence))
-              << (shown ? *shown : scenario_of(prepared.scenarios, *group))
-              << replay_command(report, *group, prepared.options.out) << '\n';
 }
 
 /// The earlier report, if its files can be reused; otherwise null.
@@ -415,7 +387,6 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
   else if (console.verbosity >= 0 || campaign::has_findings(report))
     console.out << plain_summary(campaign::as_far_as_it_went(report), options.out, console.verbosity > 0)
                 << explored_text(report);
-  if (!options.json) write_end(prepared, report, console);
   if (report.interrupted) {
     console.err << fmt::format(
         "interrupted: {} done{}\n", counted(report.seeds_run(), "seed"),

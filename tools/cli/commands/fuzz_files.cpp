@@ -87,11 +87,6 @@ std::optional<JobResult> outside(const WorkerLimits& limits, milliseconds patien
   }
 }
 
-std::string scenario_of(const std::vector<scenario::Scenario>& scenarios, campaign::Group group) {
-  if (group.failure.claim == campaign::nondeterminism) group.outcome = sim::RunOutcome::pass;
-  return pinned_scenario(campaign::failing_scenario(scenarios[group.scenario], group.found), group);
-}
-
 void FailureFiles::write(campaign::Report& report, const campaign::Report* before, const std::function<void()>& written,
                          Console& console) const {
   const std::optional<std::string> web = report.groups.empty() ? std::nullopt : web_page();
@@ -138,7 +133,9 @@ void FailureFiles::write_group(campaign::Group& group, const OriginalScenario& o
   group.reproduction = {};
   group.reproduction.file = group.id + ".json";
   if (group.failure.claim == campaign::nondeterminism) {
-    write_whole(folder / group.reproduction.file, scenario_of(scenarios, group));
+    campaign::Group passing = group;
+    passing.outcome = sim::RunOutcome::pass;
+    write_whole(folder / group.reproduction.file, pinned_scenario(scenarios[group.scenario], passing));
     return;
   }
   std::optional<std::string> shrunk;

@@ -22,9 +22,6 @@ namespace orrery::tools {
 [[nodiscard]] std::optional<JobResult> outside(const WorkerLimits& limits, std::chrono::milliseconds patience,
                                                const std::function<std::string()>& work);
 
-/// The scenario as the seed ran it. For a nondeterministic run it does not expect a failure.
-[[nodiscard]] std::string scenario_of(const std::vector<scenario::Scenario>& scenarios, campaign::Group group);
-
 /// The settings for writing the files of a campaign's failures.
 struct FailureFiles {
   const std::vector<scenario::Scenario>& scenarios;

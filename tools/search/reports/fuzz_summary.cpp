@@ -14,6 +14,7 @@
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/search/reports/markdown.hpp"
 #include "tools/search/reports/program_log.hpp"
+#include "tools/search/reports/saved_steps.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -238,6 +239,10 @@ void write_group(std::string& text, const campaign::Report& report, const campai
     text += fmt::format("  {:<12}{}\n", "seen in", findability(report, group));
   if (!group.reproduction.shrinking.empty())
     text += fmt::format("  {:<12}{}\n", "minimized", group.reproduction.shrinking);
+  heading = "steps";
+  if (group.reproduction.shrunk && !folder.empty())
+    for (const std::string& step : saved_steps(std::filesystem::path(folder) / group.reproduction.file))
+      text += fmt::format("  {:<12}{}\n", std::exchange(heading, ""), visible(step));
   if (!group.reproduction.decided.empty())
     text += fmt::format("  {:<12}{}\n", "why", visible(group.reproduction.decided));
   const auto add_file = [&](std::string_view word, const std::string& file) {

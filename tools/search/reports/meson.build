@@ -11,6 +11,7 @@ reports_sources = files(
   'report_text.cpp',
   'results.cpp',
   'run_story.cpp',
+  'saved_steps.cpp',
   'standard_terms.cpp',
   'story_output.cpp',
   'world_view.cpp',

@@ -67,7 +67,7 @@ TEST_CASE_FIXTURE(ScenarioFile, "memory that outlives a run is the finding, not 
   const std::string kept = out + "/" + group.at("file").get<std::string>();
   CHECK(testbed({&planted::system()}, {"validate", kept}).status == 0);
   const Ran words = fuzz(file, "planted.remember", {"--seeds", "1..60"});
-  CHECK_MESSAGE(words.out.ends_with("orrery fuzz " + file + " --seeds 1..60 --jobs 1 --mutant planted.remember\n"),
+  CHECK_MESSAGE(has(words.out, "orrery fuzz " + file + " --seeds 1..60 --jobs 1 --mutant planted.remember\n"),
                 words.out);
 
   // Reopening the campaign, merging shards and listing the failure as known all give the same report.

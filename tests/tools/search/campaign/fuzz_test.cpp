@@ -183,9 +183,14 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
   CHECK(group.at("failure").at("trail") == Json::array({"waiting -> walking: timer", "timer at walking"}));
   CHECK(has(*read_file(out + "/junit.xml"), "<failure type=\"planted.is_well\""));
   CHECK(has(*read_file(folder.at("summary.md")), "| planted.is_well | "));
-  // The log ends with the claim, the scenario and the command, and the command does what it says.
-  const std::string command = "orrery run " + out + "/" + found + "\n";
-  CHECK(ran.out.ends_with(*read_file(out + "/" + found) + command));
+  // The report has the failure, the diagram and the command once each, and the command does what it says.
+  for (const std::string& part :
+       {std::string("failure: planted.is_well"), out + "/" + group.at("diagram").get<std::string>(),
+        "orrery run " + out + "/" + found + "\n"}) {
+    CHECK(has(ran.out, part));
+    CHECK(ran.out.find(part) == ran.out.rfind(part));
+  }
+  CHECK_FALSE(has(ran.out, "\"system\""));
   const Ran again = orrery({"run", out + "/" + found, "--json"});
   CHECK(again.status == 0);
   const Json result = Json::parse(again.out).at("results").at(0);
