@@ -183,7 +183,8 @@ class ClaimsBinder {
     sim::WrittenClaim claim;
     const JsonValue* id = given(item, "id");
     if (id == nullptr)
-      return read_.fail(item, "a property defined here needs an \"id\" (or use \"claim\" to name one of the system's)");
+      return read_.fail(item,
+                        "a property defined here needs an \"id\" (or use \"property\" to name one of the system's)");
     const auto name = read_.name(*id, "an id");
     if (name && sim::contains(names_, *name))
       read_.fail(*id, fmt::format("the system already has a property or property group named \"{}\"", *name));

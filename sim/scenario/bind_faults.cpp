@@ -371,8 +371,9 @@ class ActionBinder {
     if (plan.duration <= Duration(0) || plan.duration == Duration::max()) return;
     const Duration end = plan.duration - plan.calm;
     if (time < end) return;
-    read_.fail(value, fmt::format("{} is not before the time when all faults end, {}{}", sim::text_of(time),
-                                  sim::text_of(end), plan.calm > Duration(0) ? " (\"duration\" minus \"calm\")" : ""));
+    read_.fail(value,
+               fmt::format("{} is not before the time when all faults end, {}{}", sim::text_of(time), sim::text_of(end),
+                           plan.calm > Duration(0) ? " (\"duration\" minus \"recovery\")" : ""));
   }
 
   void how_long(const sim::FaultKind& spec) {
@@ -388,9 +389,9 @@ class ActionBinder {
     if (const JsonValue* value = at("stays")) {
       action_.stays = read_.flag(*value).value_or(false);
       if (action_.stays && (at_once || lasting != nullptr || until != nullptr))
-        read_.fail(*value,
-                   at_once ? fmt::format("{} is instantaneous, so it cannot have \"stays\"", name_of_verb(spec.verb))
-                           : "a fault with \"stays\" cannot have \"for\" or \"until\"");
+        read_.fail(*value, at_once ? fmt::format("{} is instantaneous, so it cannot have \"permanent\"",
+                                                 name_of_verb(spec.verb))
+                                   : "a fault with \"permanent\" cannot have \"for\" or \"until\"");
     }
     if (lasting != nullptr) {
       action_.lasting = read_.spread(*lasting);
@@ -415,7 +416,7 @@ class ActionBinder {
     const Duration end = plan.duration - plan.calm;
     if (action_.at->first() + action_.lasting->first() <= end) return;
     read_.warn(lasting.error(fmt::format(
-        "this fault ends earlier, at {}, when all faults end (\"duration\" minus \"calm\")", sim::text_of(end))));
+        "this fault ends earlier, at {}, when all faults end (\"duration\" minus \"recovery\")", sim::text_of(end))));
   }
 
   /// That there is time between its earliest begin and its end.

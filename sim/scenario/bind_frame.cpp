@@ -99,7 +99,7 @@ void bind_times(Binding& binding) {
   if (const JsonValue* value = given(root, "calm"))
     if (const auto calm = binding.read.duration(*value)) {
       if (plan.duration > Duration(0) && *calm >= plan.duration)
-        binding.read.fail(*value, fmt::format("the recovery period (\"calm\") must be shorter than the run, {}",
+        binding.read.fail(*value, fmt::format("the recovery period (\"recovery\") must be shorter than the run, {}",
                                               sim::text_of(plan.duration)));
       plan.calm = *calm;
     }

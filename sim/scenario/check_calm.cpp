@@ -52,7 +52,7 @@ void check_faults_end(const Binding& binding) {
       return binding.read.fail(
           *given(given(binding.root, "faults")->items[i], "every"),
           fmt::format("this fault never ends, so {} would never be checked: give the scenario a recovery period "
-                      "(\"calm\"), give the fault \"times\", or remove the property",
+                      "(\"recovery\"), give the fault \"times\", or remove the property",
                       claims.front()));
 }
 
@@ -66,11 +66,11 @@ void caution_of_calm(const Binding& binding, const JsonValue& bound, Duration wi
   const sim::Plan& plan = binding.plan;
   const auto fault = std::ranges::find_if(plan.faults, lasts_until_calm);
   if (plan.calm <= Duration(0) || plan.steps_only || within < plan.calm || fault == plan.faults.end()) return;
-  binding.read.warn(
-      bound.error(fmt::format("this property can never be violated: the fault \"{}\" lasts until the recovery period "
-                              "(\"calm\") begins, and that period, {}, is not longer than the property's time limit. "
-                              "To check the property while the fault is active, give the fault \"stays\": true",
-                              fault->id, sim::text_of(plan.calm))));
+  binding.read.warn(bound.error(
+      fmt::format("this property can never be violated: the fault \"{}\" lasts until the recovery period "
+                  "(\"recovery\") begins, and that period, {}, is not longer than the property's time limit. "
+                  "To check the property while the fault is active, give the fault \"permanent\": true",
+                  fault->id, sim::text_of(plan.calm))));
 }
 
 void check_bounds(const Binding& binding) {
@@ -87,7 +87,7 @@ void check_bounds(const Binding& binding) {
     else if (bound >= plan.duration - quiet)
       binding.read.fail(
           *value, fmt::format("this property can never be violated: the faults end at {} or later and the run ends at "
-                              "{}; expected less than {}, or a longer \"calm\"",
+                              "{}; expected less than {}, or a longer \"recovery\"",
                               sim::text_of(quiet), sim::text_of(plan.duration), sim::text_of(plan.duration - quiet)));
     else
       caution_of_calm(binding, *value, bound);

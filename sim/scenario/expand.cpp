@@ -11,6 +11,7 @@
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/merge.hpp"
+#include "sim/scenario/standard_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -90,7 +91,8 @@ class Expander {
     JsonValue root = merged(file, text);
     add_sweeps(root);
     const JsonValue variants = take(root, "variants");
-    const JsonValue sweep = take(root, "sweep");
+    JsonValue sweep = take(root, "sweep");
+    narrow_to_set_values(sweep);
     std::vector<Document> documents;
     for (Document& document : with_variants(root, variants)) {
       std::vector<Document> points = with_sweep(std::move(document), sweep);
@@ -279,6 +281,14 @@ class Expander {
       axes.members.push_back({path, {}, read_argument(fmt::format("--sweep {}={}", path, values), values)});
       lay_over(root, JsonMember{"sweep", {}, std::move(axes)}, errors_);
     }
+  }
+
+  /// A path that `--set` fixes has only that value, or the runs would be labeled with values that they do not use.
+  void narrow_to_set_values(JsonValue& sweep) const {
+    for (JsonMember& axis : sweep.members)
+      for (const auto& [path, text] : options_.set)
+        if (released_path(path) == released_path(axis.key))
+          axis.value.items = {loose_argument(fmt::format("--set {}={}", path, text), text)};
   }
 
   void apply_arguments(JsonValue& root) {

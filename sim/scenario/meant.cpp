@@ -118,7 +118,7 @@ std::string_view probability_key(std::string_view verb) {
   const auto takes_share = [&](const sim::FaultKind& spec) {
     return orrery::name_of(spec.verb) == verb && has_word(spec.parameters, "share");
   };
-  return std::ranges::any_of(sim::fault_kinds(), takes_share) ? "share" : "chance";
+  return std::ranges::any_of(sim::fault_kinds(), takes_share) ? "probability" : "chance";
 }
 
 /// Collects the parts of an action, whatever they are called.

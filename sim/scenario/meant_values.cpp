@@ -163,12 +163,12 @@ std::optional<std::string> meant_nodes(std::string_view verb, std::string_view t
 
 std::optional<std::string> meant_messages(std::string_view verb, const JsonValue& value) {
   if (value.is(Kind::boolean) && value.boolean) return fmt::format("\"{}\": \"*->*\"", verb);
-  if (value.is(Kind::number)) return fmt::format("\"{}\": \"*->*\", \"share\": {}", verb, value.text);
+  if (value.is(Kind::number)) return fmt::format("\"{}\": \"*->*\", \"probability\": {}", verb, value.text);
   if (!value.is(Kind::string)) return std::nullopt;
   std::string_view rest = sim::trimmed(value.text);
   std::string share;
   if (const std::optional<Percent> percent = percent_in(rest)) {
-    share = ", \"share\": " + percent->share;
+    share = ", \"probability\": " + percent->share;
     rest = percent->rest;
   }
   if (rest.empty() || rest == "*" || rest == "all" || rest == "messages")

@@ -33,6 +33,7 @@ scenario_sources = files(
   'schema.cpp',
   'selectors.cpp',
   'source_text.cpp',
+  'standard_keys.cpp',
   'values.cpp',
   'vocabulary.cpp',
 )

@@ -207,7 +207,7 @@ class Schema {
         return one_of({words({"seed", "off"}), list_of(text())});
       case Value::check: {
         Json claim = Object().add(claim_keys()).closed();
-        claim.update(any_required(std::vector<std::string_view>{"claim", "id"}));
+        claim.update(any_required(std::vector<std::string_view>{"claim", "property", "id"}));
         return list_of(
             one_of({reference("claim"), matching(fmt::format("^!({}|{}.*)$", alternatives(claims_), assertion_prefix)),
                     matching(fmt::format("^!{}", strangers(claims_))), std::move(claim), reference("instead")}));
@@ -370,7 +370,8 @@ class Schema {
   static Json any_verb(Holds&& holds) {
     std::vector<std::string_view> names;
     for (const sim::FaultKind& verb : sim::fault_kinds())
-      if (holds(verb)) names.push_back(name_of(verb));
+      if (holds(verb))
+        for (const std::string_view name : spellings_of(name_of(verb))) names.push_back(name);
     return any_required(names);
   }
   static std::string_view name_of(const sim::FaultKind& verb) { return orrery::name_of(verb.verb); }
@@ -380,15 +381,16 @@ class Schema {
     object.add(action_keys()).add(action_parameters());
     Json dependencies = Json::object();
     for (const Keyword& parameter : action_parameters())
-      dependencies[std::string(parameter.name)] =
-          any_verb([&](const sim::FaultKind& verb) { return has_word(verb.parameters, parameter.name); });
+      for (const std::string_view key : spellings_of(parameter.name))
+        dependencies[std::string(key)] =
+            any_verb([&](const sim::FaultKind& verb) { return has_word(verb.parameters, parameter.name); });
     for (const char* lasting : {"for", "until"})
       dependencies[lasting] = any_verb([](const sim::FaultKind& verb) { return !verb.is(sim::FaultKind::instant); });
     Json one_verb = Json::array();
     for (const sim::FaultKind& verb : sim::fault_kinds()) {
       const std::string_view name = name_of(verb);
       Json here = slot(value_of(verb.target));
-      Json alone = required(name);
+      Json alone = standard_key(name) == name ? required(name) : any_required(spellings_of(name));
       if (const Keyword* also = find_keyword(action_parameters(), name)) {  // a verb, and a parameter of others
         alone["not"] = dependencies[std::string(name)];
         alone["properties"][std::string(name)] = here;
@@ -399,7 +401,7 @@ class Schema {
         if (has_word(verb.parameters, name_of(other)))
           alone["properties"][std::string(name_of(other))] =
               slot(find_keyword(action_parameters(), name_of(other))->value);
-      object.add(name, described(verb.help, std::move(here)));
+      for (const std::string_view key : spellings_of(name)) object.add(key, described(verb.help, here));
       one_verb.push_back(std::move(alone));
       if (!verb.required.empty()) dependencies[std::string(name)] = Json::array({verb.required});
     }
@@ -413,7 +415,8 @@ class Schema {
   static Json step() {
     Object object;
     for (const sim::FaultKind& verb : sim::fault_kinds())
-      object.add(name_of(verb), described(verb.help, slot(value_of(verb.target))));
+      for (const std::string_view key : spellings_of(name_of(verb)))
+        object.add(key, described(verb.help, slot(value_of(verb.target))));
     object.add(action_keys()).add(action_parameters());
     return object.add(step_keys()).add(step_verbs()).add(step_parameters()).closed();
   }

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 
 namespace orrery::scenario::schema {
@@ -76,10 +77,11 @@ class Object {
     for (const Keyword& keyword : keywords) {
       Json own = slot(keyword.value);
       const auto there = properties_.find(std::string(keyword.name));
-      if (there == properties_.end())
-        add(keyword.name, described(keyword.help, std::move(own)));
-      else if (Json& slots = (*there)["anyOf"]; slots.front() != own["anyOf"].front())
+      if (there == properties_.end()) {
+        for (const std::string_view key : spellings_of(keyword.name)) add(key, described(keyword.help, own));
+      } else if (Json& slots = (*there)["anyOf"]; slots.front() != own["anyOf"].front()) {
         slots.insert(slots.begin(), own["anyOf"].front());
+      }
     }
     return *this;
   }

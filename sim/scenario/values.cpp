@@ -89,7 +89,7 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "[[\"n1\", \"n2\"], [\"rest\"]]", "", std::span(sim::partition_shape_names).subspan(1)},
     {Value::lose, "lose",
      "what the disk loses in a crash. With unsynced and torn, the seed decides how much unsynced data is lost, "
-     "possibly none; with \"luck\": \"quiet\" all of it is lost",
+     "possibly none; with \"randomness\": \"quiet\" all of it is lost",
      "", "torn", "", enum_names<sim::Lose>},
     {Value::direction, "direction", "which direction of a node's traffic is blocked", "", "in", "",
      enum_names<sim::Direction>},

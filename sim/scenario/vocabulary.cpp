@@ -269,7 +269,7 @@ constexpr std::array kAction = std::to_array<Keyword>({
     {"for", Value::spread, "how long the fault lasts (a distribution)"},
     {"until", Value::time_or_condition, "the time or condition that ends the fault"},
     {"stays", Value::flag,
-     "the fault continues through the recovery period (`calm`), and liveness is checked while it is active"},
+     "the fault continues through the recovery period (`recovery`), and liveness is checked while it is active"},
     {"stagger", Value::spread, "the action affects its nodes one at a time, at this interval (a distribution)"},
     {"heal_order", Value::heal_order, "the order in which nodes recover: \"same\" or \"shuffled\""},
     {"as", Value::name,
@@ -278,7 +278,8 @@ constexpr std::array kAction = std::to_array<Keyword>({
 constexpr std::array kParameters = std::to_array<Keyword>({
     {"lose", Value::lose,
      "what the disk loses in a crash: nothing, unsynced (writes since the last fsync), torn (the same, and a write may "
-     "be cut short) or all. With unsynced and torn, the seed decides how much is lost; with `luck`: \"quiet\", all "
+     "be cut short) or all. With unsynced and torn, the seed decides how much is lost; with `randomness`: \"quiet\", "
+     "all "
      "unsynced data is"},
     {"factor", Value::number, "the factor by which the fault slows things down"},
     {"share", Value::chance, "the fraction of messages affected, as a probability for each (default: 1)"},

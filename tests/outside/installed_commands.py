@@ -79,7 +79,7 @@ def check_completion(prefix):
     script = prefix / "share/bash-completion/completions/orrery"
     for line, expected in (("run leader-cr", "leader-crash"), ("draw locking/gc-p", "locking/gc-pause"),
                            ("fuzz --mutant raft.no_upto", "raft.no_uptodate_check")):
-        program = f'. "$0"; COMP_WORDS=(orrery {line}); COMP_CWORD={len(line.split())}; _orrery; echo "${{COMPREPLY[*]}}"'
+        program = f'. "$0"; COMP_WORDS=(orrery {line}); COMP_CWORD={len(line.split())}; _orrery; echo ${{COMPREPLY[*]}}'
         offered = subprocess.run(["bash", "-c", program, script], capture_output=True, text=True, check=True).stdout
         assert expected in offered.split(), f"orrery {line} is completed to {offered}"
 

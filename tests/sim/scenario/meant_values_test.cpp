@@ -59,12 +59,12 @@ TEST_CASE("several nodes, and a fraction of them") {
 }
 
 TEST_CASE("a fraction of messages") {
-  CHECK(whom(sim::FaultTarget::messages, "drop", R"("10%")") == R"("drop": "*->*", "share": 0.1)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("10%")") == R"("drop": "*->*", "probability": 0.1)");
   CHECK(whom(sim::FaultTarget::messages, "drop", R"("12.5 % of AppendEntries")") ==
-        R"("drop": "AppendEntries", "share": 0.125)");
-  CHECK(whom(sim::FaultTarget::messages, "drop", R"("n1->n2 5%")") == R"("drop": "n1->n2", "share": 0.05)");
-  CHECK(whom(sim::FaultTarget::messages, "drop", R"("n1|n2 100%")") == R"("drop": "n1<->n2", "share": 1)");
-  CHECK(whom(sim::FaultTarget::messages, "drop", "0.1") == R"("drop": "*->*", "share": 0.1)");
+        R"("drop": "AppendEntries", "probability": 0.125)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("n1->n2 5%")") == R"("drop": "n1->n2", "probability": 0.05)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", R"("n1|n2 100%")") == R"("drop": "n1<->n2", "probability": 1)");
+  CHECK(whom(sim::FaultTarget::messages, "drop", "0.1") == R"("drop": "*->*", "probability": 0.1)");
   CHECK(whom(sim::FaultTarget::messages, "drop", "true") == R"("drop": "*->*")");
   CHECK(whom(sim::FaultTarget::messages, "drop", R"("*")") == R"("drop": "*->*")");
   for (const char* text : {R"("Ping n1->n2")", R"("Ping[round>0")", "false", "[1]"})

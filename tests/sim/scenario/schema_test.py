@@ -36,6 +36,8 @@ GOOD = [
     ('"faults": [{"clock_jump": "n1", "by": "-5ms..5ms"}, {"clock_drift": "n1", "ppm": -7}, {"pin": '
      '"n1.x#1", "to": "1ms"}],'),
     '"faults": [{"at": "1s", "op": "put x 1", "client": "c1"}],',
+    '"faults": [{"flaky": "n1", "probability": 0.1, "permanent": true}, {"erring": "n1", "probability": 0.1}],',
+    '"randomness": "quiet", "buggify": "seed", "check": [{"property": "raft", "within": "1s"}],',
     '"system": {"kind": "another-one", "whatever": [1]}, "check": ["another.claim", "linearizable"],',
     '"system": {"kind": "programs", "nodes": {"a": "", "b": {"pick": ["true", "false"]}}, "image": "redis"},',
     '"variants": {"fewer": {"system": {"nodes": {"b": null}}}},',
@@ -87,6 +89,7 @@ BAD = [
     '"faults": [{"at": "1s"}],',
     '"faults": [{"crash": "n1", "pause": "n2"}],',
     '"faults": [{"crash": "n1", "share": 0.5}],',
+    '"faults": [{"crash": "n1", "probability": 0.5}],',
     '"faults": [{"restart": "n1", "for": "1s"}],',
     '"faults": [{"slow": "n1"}],',
     '"faults": [{"crash": "n1", "lose": "everything"}],',

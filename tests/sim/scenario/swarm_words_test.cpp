@@ -17,6 +17,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/json_document.hpp"
+#include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 
 namespace orrery::scenario::swarm_words_test {
@@ -87,7 +88,8 @@ class Drawn {
   static JsonValue document(const fs::path& path) {
     std::ifstream file(path, std::ios::binary);
     const std::string text(std::istreambuf_iterator<char>(file), {});
-    return read_json(path.string(), text);
+    ErrorList errors;
+    return with_released_keys(read_json(path.string(), text), errors);
   }
   /// Of the file or of the one that it extends.
   static std::string kind_of(const fs::path& path) {

@@ -29,8 +29,8 @@ class Start(ImageRuns):
 
     def test_a_new_certificate_gets_a_hint(self):
         needs.program("openssl")
-        subprocess.run("openssl req -x509 -newkey ed25519 -nodes -subj /CN=n1 -days 99999 -keyout key -out c.pem".split(),
-                       cwd=self.directory, capture_output=True, check=True)
+        command = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=n1 -days 99999 -keyout key -out c.pem"
+        subprocess.run(command.split(), cwd=self.directory, capture_output=True, check=True)
         system = {"nodes": {"n1": "openssl verify -CAfile {cwd}/c.pem {cwd}/c.pem && sleep 99"}}
         self.write(system)
         self.assertIn("system.start_date", self.call("run", "s.json", status=1))

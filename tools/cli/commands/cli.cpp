@@ -96,6 +96,10 @@ std::map<std::string, Action> declare_commands(Program& program, const std::vect
 }
 
 int run_parsed(std::vector<std::string> words, Console& console) {
+  if (!words.empty() && words.front() == "help") {
+    words.erase(words.begin());
+    words.emplace_back("--help");
+  }
   Program program(
       fmt::format("{}: deterministic simulation testing for distributed systems. The same scenario and seed always "
                   "give the same run.",

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/standard_keys.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
@@ -115,6 +116,16 @@ void write_contents(Console& console, const std::vector<Term>& all, const std::s
 /// `lose` of `faults.lose`: keys are asked for without their place too.
 std::string_view last_step(std::string_view path) { return path.substr(path.rfind('.') + 1); }
 
+/// Whether `name` is a key or a fault verb in either spelling, with or without its path.
+bool is_spelling_of_key(std::string_view name, const Term& term) {
+  if (term.kind != "key" && term.kind != "verb") return false;
+  const std::string_view key = last_step(term.name);
+  const std::string parent = term.name.substr(0, term.name.size() - key.size());
+  return std::ranges::any_of(scenario::spellings_of(key), [&](std::string_view spelling) {
+    return name == spelling || name == parent + std::string(spelling);
+  });
+}
+
 int describe_command(Console& console, DescribeOptions options) {
   for (const std::string& word : options.more_words) options.name += " " + word;
   require_system(console, options.name.substr(0, options.name.find('.')));
@@ -125,7 +136,7 @@ int describe_command(Console& console, DescribeOptions options) {
   for (const Term& term : all) {
     names.push_back(term.name);
     const bool exact = term.name == options.name || term.system + "." + term.name == options.name;
-    if (exact || (term.kind == "key" && last_step(term.name) == options.name)) found.push_back(term);
+    if (exact || is_spelling_of_key(options.name, term)) found.push_back(term);
   }
   if (found.empty())  // deep in a process
     for (const Term& term : all)

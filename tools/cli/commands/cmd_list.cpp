@@ -32,14 +32,14 @@ std::string plural(std::string_view kind) { return fmt::format("{}s", kind); }
 std::vector<std::string> kind_names() {
   std::vector<std::string> names;
   for (const std::string_view kind : term_kinds()) names.push_back(plural(kind));
-  names.insert(names.end(), {"scenarios", "properties", "invariants", "liveness", "reachability", "terms"});
+  names.insert(names.end(), {"scenarios", "properties", "invariants", "liveness", "reachability", "buggify", "terms"});
   return names;
 }
 
 /// Whether `list KIND` shows this term. Properties can also be listed by their standard names.
 bool is_listed_under(const Term& term, const std::string& kind) {
   if (kind.empty() || term.kind == kind || plural(term.kind) == kind) return true;
-  if (term.kind != "claim") return false;
+  if (term.kind != "claim") return term.kind == "rare_path" && kind == "buggify";
   const auto has_kind = [&](std::string_view word) {
     return std::ranges::any_of(term.details,
                                [&](const auto& detail) { return detail.first == "kind" && detail.second == word; });

@@ -64,7 +64,7 @@ Json scenario_json(const std::string& name, const System& system) {
                            program_name(), system.name);
   json["seed"] = 1;
   json["duration"] = "5s";
-  json["calm"] = "2s";
+  json["recovery"] = "2s";
   json["system"] = {{"kind", system.name}, {"nodes", system.default_nodes}};
   json["network"] = {{"latency", "1ms..5ms"}, {"//", "uniformly distributed, chosen at random for each message"}};
   json["disk"] = {{"sync", "0.5ms..2ms"}};

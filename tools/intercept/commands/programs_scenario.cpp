@@ -106,7 +106,7 @@ Json random_faults(const ProgramsPlan& plan) {
   // TCP retransmits, so a reply can arrive after its timeout or after a later message. Because only some are lost, a
   // request with several steps can fail at any of them.
   if (!plan.spares_primary)
-    add("replies", {{"drop", "Segment[kind==data,by_opener==false]"}, {"share", 0.5}, {"for", "1s..3s"}});
+    add("replies", {{"drop", "Segment[kind==data,by_opener==false]"}, {"probability", 0.5}, {"for", "1s..3s"}});
   add("pause", {{"pause", victim}, {"for", "100ms..2s"}});
   if (plan.spares_primary || !plan.checks_linearizability || !plan.clients.store.is_volatile) {
     add("kill", {{"crash", victim}, {"lose", "nothing"}, {"for", "100ms..1s"}});
@@ -165,7 +165,7 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   json["name"] = name;
   // An application may have to wait until a lock or lease expires, commonly for 30 seconds. Idle time costs little.
   json["duration"] = plan.loads_store ? "20s" : "60s";
-  json["calm"] = plan.loads_store ? "10s" : "50s";
+  json["recovery"] = plan.loads_store ? "10s" : "50s";
   json["system"] = programs_system(plan);
   for (const ProgramNode& node : plan.nodes) {
     const bool is_list = scenario::names_in(node.names).size() > 1;
@@ -180,7 +180,7 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   if (plan.servers.size() < 3) json["budget"] = {{"nodes", plan.servers.size()}};
   json["check"] = {"programs"};
   if (plan.checks_linearizability) json["check"].push_back("linearizable");
-  if (!plan.loads_store) json["check"].push_back({{"claim", "programs.answers"}, {"within", "45s"}});
+  if (!plan.loads_store) json["check"].push_back({{"property", "programs.answers"}, {"within", "45s"}});
   return formatted(name, trace::line_of(json));
 }
 

@@ -12,6 +12,7 @@
 #include "algorithms/process/visit.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/measure/statistic_names.hpp"
+#include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "tools/base/console/text.hpp"
 
@@ -217,9 +218,15 @@ void add_workloads(Terms& terms, const System& system) {
                      {{"operations", fmt::format("{}", fmt::join(workload.operations, ", "))}}});
 }
 
+void add_standard_key(Term& term, std::string_view released) {
+  if (scenario::standard_key(released) != released)
+    term.details.emplace_back("alias", scenario::standard_key(released));
+}
+
 void add_verbs(Terms& terms) {
   for (const sim::FaultKind& verb : sim::fault_kinds()) {
     Term term{"verb", word_of(verb.verb), "", std::string(verb.help), {}};
+    add_standard_key(term, name_of(verb.verb));
     if (!verb.parameters.empty()) term.details.emplace_back("parameters", verb.parameters);
     if (!verb.required.empty()) term.details.emplace_back("required", verb.required);
     term.details.emplace_back("lasts", !verb.is(sim::FaultKind::instant)
@@ -262,6 +269,7 @@ void add_keys(Terms& terms) {
                 "",
                 std::string(key.help),
                 {{"value", fmt::format("{}: {}", value.name, value.about)}}};
+      add_standard_key(term, key.name);
       add_grammar(term, value);
       if (table.keys.data() == scenario::action_parameters().data())
         term.details.emplace_back("of", verbs_with(key.name));

@@ -107,7 +107,7 @@ void write_claims(Paragraph& paragraph, const PlanResult& result, bool details) 
   tell("not exercised by this run:", not_judged);
   const sim::Plan& plan = *result.plan;
   tell(plan.budget.kind == sim::Budget::Kind::none ? "not checked, because \"budget\" is \"none\":"
-       : plan.calm == Duration(0)                  ? "not checked, because there is no recovery period (\"calm\"):"
+       : plan.calm == Duration(0)                  ? "not checked, because there is no recovery period (\"recovery\"):"
                                                    : "not checked, because the run ended too soon:",
        not_settled);
 }

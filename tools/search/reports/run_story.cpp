@@ -123,7 +123,7 @@ std::vector<RunStory::Line> RunStory::fault_and_leader_lines() const {
     } else if (turn.kind == Turn::Kind::role || goes_down(turn)) {
       if (const std::size_t kept = turn.detail.find(disk_kept); kept != std::string::npos)
         told.push_back(
-            {turn.at, fmt::format("{}'s disk kept {}, chosen at random (with \"luck\": \"quiet\" it keeps none)",
+            {turn.at, fmt::format("{}'s disk kept {}, chosen at random (with \"randomness\": \"quiet\" it keeps none)",
                                   turns_.name(turn.node.value), turn.detail.substr(kept + disk_kept.size()))});
       if (reigning.erase(turn.node) > 0 && reigning.empty()) vacant_since = turn.at;
     }

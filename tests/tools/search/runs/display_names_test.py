@@ -171,8 +171,9 @@ class WordingTest(ScenarioTest):
         self.assertNotIn("holder", summary)
 
     def test_a_probability_is_not_taken_for_a_duration(self):
-        for fault, advice in (({"drop": "AppendEntries"}, '"share": 0.1}'), ({"crash": "S1"}, '"chance": 0.1}')):
-            self.use("split-vote", faults=[{"probability": 0.1} | fault])
+        for fault, advice in (({"drop": "AppendEntries", "likelihood": 0.1}, '"probability": 0.1}'),
+                              ({"crash": "S1", "probability": 0.1}, '"chance": 0.1}')):
+            self.use("split-vote", faults=[fault])
             self.assertIn(advice, self.orrery("validate", "test.json", status=BAD_INPUT))
 
 
