@@ -70,7 +70,7 @@ endif
 #   hot   small libraries: a system of your own, benchmarks
 #   warm  the simulator, algorithms and the system-call layer
 #   cool  the rest; -Og compiles no slower than -O0
-# With sanitizers there is one level for all.
+# With sanitizers, tools/meson.build names the few libraries that are optimized.
 hot = []
 warm = []
 cool = []

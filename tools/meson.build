@@ -89,9 +89,16 @@ components += {
 }
 components += {'labs': components['programs'] + ['labs']}
 
+# Every event of most tests passes through these. With sanitizers, they alone are worth optimizing and checking inline.
+busiest = get_option('b_sanitize') != 'none' and get_option('optimization') == 'g' ? ['sim', 'sim_checks', 'raft', 'trace'] : []
+inline_checks = cpp.get_id() == 'gcc' ? ['--param=asan-instrumentation-with-call-threshold=7000'] : []
+
 libs = {}
 installed_libs = []
 foreach name, library : libraries
+  if name in busiest
+    library += {'level': ['optimization=1'], 'args': library.get('args', []) + inline_checks}
+  endif
   if has_programs or name not in ['linux', 'nodes']
     libs += {name: static_library('orrery_' + name, library['sources'], override_options: library['level'], cpp_pch: pch,
       cpp_args: library.get('args', []), dependencies: [common_dep, library.get('uses', [])])}
