@@ -53,6 +53,7 @@ class Base(unittest.TestCase):
 
     def test_nothing_less_moves_it(self):
         for status, line in [(1, "FAILS=tools/lint bash .ci/run"), (0, "bash .ci/run sanitize"),
+                             (1, "FAILS=tests/outside/build bash .ci/run"),
                              (0, "CI_BASE=HEAD bash .ci/run"), (0, "touch uncommitted; bash .ci/run")]:
             self.assertEqual((self.shell(line).returncode, self.base()), (status, self.first), line)
 
