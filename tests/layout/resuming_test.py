@@ -3,11 +3,13 @@
 
 import contextlib
 import io
+import os
 import pathlib
 import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 
 from unittest_summary import run_and_summarise
 
@@ -15,7 +17,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/dev"))
 from lint_records import LintRecords  # noqa: E402
 from run_tests import resume_all  # noqa: E402
-from testing.checkpoint import Checkpoint, state_of_tree  # noqa: E402
+from testing.checkpoint import Checkpoint, state_of_run, state_of_tree  # noqa: E402
 from testing.results import Result, Skip  # noqa: E402
 from testing.shards import Shard  # noqa: E402
 
@@ -50,6 +52,23 @@ class Resuming(unittest.TestCase):
             (self.root / "file").write_text(text)
             states.append(state_of_tree(self.root))
         self.assertEqual([state == states[0] for state in states], [True, False, True])
+
+    def state_of_clone(self, name, source="same", compiler="g++ 12"):
+        clone = self.root / name
+        subprocess.run(["git", "init", "-q", clone], check=True)
+        (clone / "build").mkdir()
+        for path, text in {"a.cpp": source, ".gitignore": "build", "build/optional-libraries": "",
+                           "build/configured-for": f"{clone}\n{compiler}"}.items():
+            (clone / path).write_text(text)
+        return state_of_run(clone, [str(clone / "build")])
+
+    def test_a_clone_continues_a_run_only_with_the_same_sources_and_settings(self):
+        first = self.state_of_clone("first")
+        self.assertEqual(self.state_of_clone("second"), first)
+        self.assertNotEqual(self.state_of_clone("edited", source="other"), first)
+        self.assertNotEqual(self.state_of_clone("upgraded", compiler="g++ 14"), first)
+        with unittest.mock.patch.dict(os.environ, ASAN_OPTIONS="detect_leaks=0"):
+            self.assertNotEqual(self.state_of_clone("lenient"), first)
 
     def test_a_lint_record_holds_until_a_header_or_a_setting_changes(self):
         for name, text in {"a.cpp": '#include "b.hpp"', "b.hpp": '#include "c.hpp"', "c.hpp": ""}.items():

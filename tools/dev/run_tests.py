@@ -10,7 +10,6 @@ once.
 import argparse
 import concurrent.futures
 import os
-import pathlib
 import signal
 import sys
 import tempfile
@@ -19,7 +18,7 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from testing import durations, expected_skips, process, shards
-from testing.checkpoint import Checkpoint, state_of_tree
+from testing.checkpoint import Checkpoint, checkpoint_file, state_of_run
 from testing.results import Result
 
 EXPECTED_SKIPS = "tests/expected_skips.txt"
@@ -43,7 +42,7 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
                         help="run only this Meson test, or the test sources with this path prefix; repeatable, and "
                              "wildcards are allowed")
     parser.add_argument("--resume", action="store_true",
-                        help="if the last run with this option was stopped, and no source has changed, continue it")
+                        help="if a run of the same sources with this option was stopped, in any clone, continue it")
     parser.add_argument("--times", action="store_true", help=f"list the {SLOWEST_SHOWN} shards that use the most CPU")
     return parser.parse_intermixed_args(arguments)
 
@@ -133,8 +132,8 @@ def main(arguments: Sequence[str]) -> int:
     if not selected:
         errors.append("no test was selected")
     if options.resume and options.ready:
-        file = pathlib.Path(options.ready[0], "test-checkpoint.json")
-        finished = resume_all(selected, Checkpoint(file, state_of_tree(shards.ROOT)))
+        state = state_of_run(shards.ROOT, options.ready)
+        finished = resume_all(selected, Checkpoint(checkpoint_file(state), state))
     else:
         finished = run_all(selected)
     if options.times:

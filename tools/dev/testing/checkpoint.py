@@ -1,10 +1,15 @@
-"""Remembers which shards have passed, so that a run that was stopped can continue while the sources stay the same."""
+"""Remembers which shards have passed, so that a run that was stopped can continue while the sources stay the same.
+
+Like the records of the linter, a checkpoint depends on contents and not on the directory, so any clone can continue it.
+"""
 
 import dataclasses
 import hashlib
 import json
+import os
 import pathlib
 import subprocess
+from collections.abc import Sequence
 
 from testing.results import Result, Skip
 
@@ -20,6 +25,23 @@ def state_of_tree(root: pathlib.Path) -> str:
         if (root / name).is_file():
             digest.update(name.encode() + hashlib.sha256((root / name).read_bytes()).digest())
     return digest.hexdigest()
+
+
+def state_of_run(root: pathlib.Path, builds: Sequence[str]) -> str:
+    """Like state_of_tree(), but also covers the compiler, the libraries and the options of the builds and the tests."""
+    tree = state_of_tree(root)
+    files = [pathlib.Path(build, name) for build in builds for name in ("configured-for", "optional-libraries")]
+    if not tree or not all(file.is_file() for file in files):
+        return ""
+    parts = [tree, *(file.read_text(encoding="utf-8").replace(str(root), "") for file in files),
+             *(os.environ.get(name, "") for name in ("CI", "ASAN_OPTIONS", "UBSAN_OPTIONS"))]
+    return hashlib.sha256("\0".join(parts).encode()).hexdigest()
+
+
+def checkpoint_file(state: str) -> pathlib.Path:
+    directory = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache", "orrery-tests")
+    directory.mkdir(exist_ok=True, parents=True)
+    return directory / f"stopped-{state}.json"
 
 
 class Checkpoint:
