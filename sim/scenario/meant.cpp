@@ -13,6 +13,7 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/action.hpp"
 #include "sim/scenario/error.hpp"
+#include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 
 namespace orrery::scenario {
@@ -113,14 +114,6 @@ std::string time_line(const JsonValue& value) {
   return fmt::format("\"{}{}\"", value.text, whole && *whole >= 100 ? "ms" : "s");
 }
 
-/// A probability applies to each message if the verb allows that, and otherwise to the action as a whole.
-std::string_view probability_key(std::string_view verb) {
-  const auto takes_share = [&](const sim::FaultKind& spec) {
-    return orrery::name_of(spec.verb) == verb && has_word(spec.parameters, "share");
-  };
-  return std::ranges::any_of(sim::fault_kinds(), takes_share) ? "probability" : "chance";
-}
-
 /// Collects the parts of an action, whatever they are called.
 class ActionWords {
  public:
@@ -158,7 +151,8 @@ class ActionWords {
     parts.push_back(fmt::format("\"{}\": {}", of_link ? "cut" : verb_, whom));
     parts.insert(parts.end(), after_.begin(), after_.end());
     if (probability_ != nullptr)
-      parts.push_back(fmt::format("\"{}\": {}", probability_key(verb_), line_of(*probability_)));
+      parts.push_back(
+          fmt::format("\"{}\": {}", takes_probability(verb_) ? "probability" : "chance", line_of(*probability_)));
     return MeantAction{first_, words_, fmt::format("{{{}}}", fmt::join(parts, ", "))};
   }
 

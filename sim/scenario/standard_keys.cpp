@@ -53,15 +53,6 @@ std::string converted_path(std::string_view path, Section& section) {
   return converted;
 }
 
-/// Only the verbs that affect each message apart have a `probability`. For others, the loader suggests `chance`.
-bool takes_probability(const JsonValue& action) {
-  return std::ranges::any_of(sim::fault_kinds(), [&](const sim::FaultKind& kind) {
-    const std::string_view verb = orrery::name_of(kind.verb);
-    return has_word(kind.parameters, "share") &&
-           (action.find(verb) != nullptr || action.find(standard_key(verb)) != nullptr);
-  });
-}
-
 void check_spelled_once(const JsonValue& object, Section section, ErrorList& errors) {
   std::map<std::string, std::string_view> written;
   for (const JsonMember& member : object.members) {
@@ -82,7 +73,8 @@ void convert_keys(JsonValue& value, Section section, bool is_whole, ErrorList& e
     return;
   }
   for (JsonValue& item : value.items) convert_keys(item, section_below(section, ""), true, errors);
-  const bool keeps_probability = section == Section::action && is_whole && !takes_probability(value);
+  const bool keeps_probability = section == Section::action && is_whole &&
+                                 std::ranges::none_of(value.members, takes_probability, &JsonMember::key);
   check_spelled_once(value, section, errors);
   for (JsonMember& member : std::exchange(value.members, {})) {
     Section below = section;
@@ -100,6 +92,13 @@ void convert_keys(JsonValue& value, Section section, bool is_whole, ErrorList& e
 std::string_view standard_key(std::string_view released) {
   const auto* const found = std::ranges::find(key_spellings, released, &Spelling::released);
   return found == key_spellings.end() ? released : found->standard;
+}
+
+bool takes_probability(std::string_view verb) {
+  return std::ranges::any_of(sim::fault_kinds(), [&](const sim::FaultKind& kind) {
+    const std::string_view released = orrery::name_of(kind.verb);
+    return has_word(kind.parameters, "share") && (verb == released || verb == standard_key(released));
+  });
 }
 
 std::vector<std::string_view> spellings_of(std::string_view released) {

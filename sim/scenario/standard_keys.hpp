@@ -1,6 +1,6 @@
 // Some released keys have a second spelling, the field's standard term: `recovery` for `calm`. Both work for ever.
-// A standard key becomes the released one when its file is merged, so the rest of the loader and all output know only
-// the released one.
+// A standard key becomes the released one when its file is merged, so the rest of the loader and JSON output know only
+// the released one. Text for people calls standard_key().
 #pragma once
 
 #include <string>
@@ -17,6 +17,9 @@ namespace orrery::scenario {
 
 /// Returns `released`, and its standard spelling if that differs.
 [[nodiscard]] std::vector<std::string_view> spellings_of(std::string_view released);
+
+/// Whether a verb, in either spelling, affects each message apart. Others have a `chance` instead of a `probability`.
+[[nodiscard]] bool takes_probability(std::string_view verb);
 
 /// Returns a scenario, or a patch of one, with released keys. Names that users choose are left alone, as are
 /// `variants` and `sweep`, which are converted when they are applied. An object with both spellings is an error.

@@ -279,8 +279,7 @@ constexpr std::array kParameters = std::to_array<Keyword>({
     {"lose", Value::lose,
      "what the disk loses in a crash: nothing, unsynced (writes since the last fsync), torn (the same, and a write may "
      "be cut short) or all. With unsynced and torn, the seed decides how much is lost; with `randomness`: \"quiet\", "
-     "all "
-     "unsynced data is"},
+     "all unsynced data is"},
     {"factor", Value::number, "the factor by which the fault slows things down"},
     {"share", Value::chance, "the fraction of messages affected, as a probability for each (default: 1)"},
     {"of", Value::nodes,
