@@ -53,6 +53,8 @@ ACCEPTED = {
 REFUSED = {
     "a path without ./": APP + "    volumes: ['conf/app:/etc/app']",
     "an undeclared volume": APP + "    volumes: [{type: volume, source: data, target: /data}]",
+    "a repeated container name": APP + "    container_name: web\n  other: {image: x, container_name: web}",
+    "a container name with replicas": APP + "    container_name: web\n    scale: 2",
     "an empty second document": APP + "---\n",
     "an undefined anchor": APP + "    environment: *app.env",
 }

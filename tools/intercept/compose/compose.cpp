@@ -2,6 +2,7 @@
 #include "tools/intercept/compose/compose.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -87,6 +88,18 @@ void check_order(const JsonValue& services, Compose waiting) {
 }
 
 /// A link's alias is visible to all nodes, not only to the one that declares it.
+void check_container_names(const JsonValue& services, const Compose& compose) {
+  std::map<std::string, std::string> service_of;
+  for (const Service& service : compose.services) {
+    const JsonValue* const name = services.find(service.name)->find("container_name");
+    if (name == nullptr || name->text.empty()) continue;
+    if (service.replicas > 1)
+      throw BadScenario(name->error("expected no container_name in a service with several replicas"));
+    if (const auto [first, is_new] = service_of.try_emplace(name->text, service.name); !is_new)
+      throw BadScenario(name->error(fmt::format("expected a unique name, but {} has the same one", first->second)));
+  }
+}
+
 void add_link_aliases(Compose& compose) {
   for (const Service& service : compose.services)
     for (const Dependency& link : service.after)
@@ -141,6 +154,7 @@ Compose read_compose(const ComposeInput& input, const ServiceSelection& selectio
     std::erase_if(service.after, [&](const Dependency& other) { return compose.find(other.service) == nullptr; });
   }
   check_order(services, compose);
+  check_container_names(services, compose);
   add_link_aliases(compose);
   add_address_obstacles(compose);
   note_variables(model.unset_variables, "these variables are not set, so they expand to empty strings",

@@ -61,7 +61,7 @@ constexpr std::array service_key_groups = std::to_array<Keys>({
     {"env_file", "format path required"},
     {"healthcheck", "disable test"},
     {"healthcheck", "interval retries start_interval start_period timeout",
-     "a check runs every 100 ms, for at most 5 s, until it succeeds"},
+     "once the port is open or `interval` has passed, a check runs every 100 ms, for at most 5 s, until it succeeds"},
     {"networks", "aliases"},
     {"networks", "driver_opts gw_priority interface_name ipv4_address ipv6_address link_local_ips mac_address priority",
      "each node has one interface, whose address the simulator assigns"},
