@@ -254,6 +254,13 @@ class Files(ImageRuns):
             self.assertEqual(self.printed(), [f"/data:{owner}", "/data/new:5", "/data/seed:0"])
         self.assertFalse((self.directory / "host/new").exists())
 
+    def test_mounted_files_belong_to_the_nodes_user(self) -> None:
+        (self.directory / "data").mkdir()
+        (self.directory / "data/keep").write_text("")
+        (self.directory / "conf").write_text("")
+        self.expect(self.image(), "chmod 700 /data; stat -c %u:%g /data /data/keep /conf /etc",
+                    ["1000:1000"] * 3 + ["0:0"], user="1000:1000", volumes={"/data": "./data", "/conf": "./conf"})
+
     def test_a_link_does_not_lead_a_mount_point_to_the_host(self) -> None:
         outside = self.directory / "outside"
         outside.mkdir()

@@ -72,20 +72,24 @@ bool is_shared_volume(const Config& config, const Volume& volume) {
   return uses > 1 && is_written;
 }
 
-/// Copies a file or a tree, without sockets and devices, and records the owners that the image gives its files.
-void fill_volume(const fs::path& from, const fs::path& to, const ContainerImage& image, SharedOwners& owners) {
+/// Copies a file or a tree, without sockets and devices, and records their owners. The host's belong to the node's
+/// user.
+void fill_volume(const fs::path& from, const fs::path& to, const Places& places) {
   const fs::file_status status = fs::symlink_status(from);
-  if (!is_within(from.native(), image.root)) log_host_file(from);
+  const bool is_from_host = !is_within(from.native(), places.image->root);
+  if (is_from_host) log_host_file(from);
   if (is_directory(status)) {
     fs::create_directory(to);
     for (const fs::directory_entry& entry : fs::directory_iterator(from))
-      fill_volume(entry, to / entry.path().filename(), image, owners);
+      fill_volume(entry, to / entry.path().filename(), places);
     fs::permissions(to, (status.permissions() & ~(fs::perms::set_uid | fs::perms::set_gid)) | fs::perms::owner_all);
   } else if (is_regular_file(status) || is_symlink(status)) {
     fs::copy(from, to, fs::copy_options::copy_symlinks);
   }
   struct stat copy {};
-  if (lstat(to.c_str(), &copy) == 0) owners[{copy.st_dev, copy.st_ino}] = owner_in_image(image, from);
+  if (lstat(to.c_str(), &copy) != 0) return;
+  (*places.shared_owners)[{copy.st_dev, copy.st_ino}] =
+      is_from_host ? places.home_owner : owner_in_image(*places.image, from);
 }
 
 void create_layer(const Place& place) {
@@ -112,7 +116,7 @@ Place place_of_volume(const Config& config, const Volume& volume, const Places& 
   if (initial.empty())
     create_layer(place);
   else if (!fs::exists(place.kept) || (!is_file && fs::is_empty(place.kept)))
-    fill_volume(initial, place.kept, image, *places.shared_owners);
+    fill_volume(initial, place.kept, places);
   return place;
 }
 

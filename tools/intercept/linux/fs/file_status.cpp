@@ -84,7 +84,10 @@ void FileStatus::add_owner(FileId id, const std::string& path) {
     return;
   }
   const bool is_from_first_image = places_.first_image && place != &places_.over.back();
-  FileOwner found = owner_in_image(is_from_first_image ? *places_.first_image : *places_.image, places_.original(path));
+  const ContainerImage& image = is_from_first_image ? *places_.first_image : *places_.image;
+  const bool is_mounted_file = upper && S_ISREG(upper->st_mode) && path == place->seen;
+  const bool is_from_host = is_mounted_file || (!place->lower.empty() && !is_within(place->lower, image.root));
+  FileOwner found = is_from_host ? places_.home_owner : owner_in_image(image, places_.original(path));
   if (is_checked_out(places_, path)) found.permissions = checkout_permissions(places_.original(path));
   // A file that a power failure has restored, or a socket, belongs to the owner of its directory.
   if (upper && path != place->seen && path != "/" && !status_on_host(places_.original(path))) {
