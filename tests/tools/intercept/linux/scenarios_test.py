@@ -130,6 +130,11 @@ class Processes(Case):
         needs.program("cc")
         self.assertEqual(self.passes("spin").printed(), ["done"])
 
+    def test_a_loop_that_counts_is_reported_as_a_limit_of_orrery(self) -> None:
+        self.build(SCENARIOS / "counting.c")
+        run = self.start(scenario_of({"n1": "exec {cwd}/counting"}))
+        self.assertRegex(run.stdout, r"now in wait_and_count \(counting\+0x\w+\). This is a limit of Orrery")
+
     def test_the_search_for_a_spin_loop_does_not_leave_the_trap_flag_set(self) -> None:
         self.build(SCENARIOS / "flags.c")
         self.assertEqual(self.passes(scenario_of({"n1": "exec {cwd}/flags"})).printed(), ["done"])

@@ -45,4 +45,24 @@ std::vector<ElfSymbol> defined_symbols(std::string_view image) {
   return found;
 }
 
+std::string_view function_at(std::string_view file, std::uint64_t offset) {
+  const auto header = elf_record<Elf64_Ehdr>(file, 0);
+  const auto section = [&](std::uint64_t index) {
+    return elf_record<Elf64_Shdr>(file, header.e_shoff + index * sizeof(Elf64_Shdr));
+  };
+  for (std::uint64_t i = 0; i < header.e_shnum; ++i) {
+    const Elf64_Shdr table = section(i);
+    if ((table.sh_type != SHT_SYMTAB && table.sh_type != SHT_DYNSYM) || table.sh_size > file.size()) continue;
+    for (std::uint64_t at = 0; at < table.sh_size; at += sizeof(Elf64_Sym)) {
+      const auto symbol = elf_record<Elf64_Sym>(file, table.sh_offset + at);
+      const Elf64_Shdr code = section(symbol.st_shndx);
+      const std::uint64_t begin = symbol.st_value - code.sh_addr + code.sh_offset;
+      const std::uint64_t name = section(table.sh_link).sh_offset + symbol.st_name;
+      if (ELF64_ST_TYPE(symbol.st_info) == STT_FUNC && offset - begin < symbol.st_size && name < file.size())
+        return file.substr(name, file.find('\0', name) - name);
+    }
+  }
+  return {};
+}
+
 }  // namespace orrery::programs

@@ -1,4 +1,4 @@
-// Reads the dynamic symbol table of a shared object, such as the vDSO or the C library.
+// Reads the symbol tables of programs and shared objects, such as the vDSO or the C library.
 #pragma once
 
 #include <cstdint>
@@ -16,5 +16,8 @@ struct ElfSymbol {
 
 /// The symbols that the object defines. Their names point into `image`. Empty if it is malformed.
 [[nodiscard]] std::vector<ElfSymbol> defined_symbols(std::string_view image);
+
+/// The function whose code is at an offset of the file. Its name points into `file`, and is empty if none is known.
+[[nodiscard]] std::string_view function_at(std::string_view file, std::uint64_t offset);
 
 }  // namespace orrery::programs

@@ -5,6 +5,8 @@
 #include <cerrno>
 #include <chrono>
 #include <csignal>
+#include <fstream>
+#include <sstream>
 #include <string>
 
 #include <fmt/format.h>
@@ -12,6 +14,7 @@
 #include <unistd.h>
 
 #include "algorithms/process/ensure.hpp"
+#include "tools/intercept/linux/sandbox/elf_symbols.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/linux/scheduler/spin.hpp"
@@ -73,10 +76,20 @@ bool sleep_again(Thread& thread) {
   return tracee.stop() == Tracee::Stop::running;
 }
 
+/// `runtime.gcDrain (etcd+0x2a3f1)`, or only the address if the file has no symbol for it.
+std::string function_location(pid_t process, std::uint64_t address) {
+  const std::string location = code_location(process, address);
+  const std::optional<Mapping> mapping = mapping_at(process, address);
+  if (!mapping || !mapping->path.starts_with('/')) return location + " (generated code)";
+  std::ostringstream contents;
+  contents << std::ifstream(fmt::format("/proc/{}/root{}", process, mapping->path), std::ios::binary).rdbuf();
+  const std::string_view name = function_at(contents.view(), address - mapping->begin + mapping->offset);
+  return name.empty() ? location : fmt::format("{} ({})", name, location);
+}
+
 [[noreturn]] void give_up(const Kernel& kernel, Thread& thread, const std::string& what) {
-  const std::string message =
-      fmt::format("{}: thread {} ({}) {}", kernel.surroundings.name, thread.own_id, name_of_thread(thread.id()), what);
-  ensure_failed(message.c_str(), "a program");
+  throw EnsureFailure(
+      fmt::format("{}: thread {} ({}) {}", kernel.surroundings.name, thread.own_id, name_of_thread(thread.id()), what));
 }
 
 }  // namespace
@@ -137,10 +150,12 @@ Watchdog::Outcome Watchdog::supervise(const Kernel& kernel, Thread& thread) cons
     if (stop_in_spin_loop(thread, steps)) return Outcome::spinning;
     if (tracee.stop() != Tracee::Stop::paused) return Outcome::stopped;
     if (used >= computing_max)
-      give_up(kernel, thread,
-              fmt::format("has run for {} s without a system call, now at {}. If it is waiting for another thread, it "
-                          "cannot be preempted, because its state does not repeat",
-                          computing_max.count(), code_location(thread.process->id, tracee.load_registers().rip)));
+      give_up(
+          kernel, thread,
+          fmt::format("has run for {} s without a system call, now in {}. This is a limit of Orrery, and the program "
+                      "may be correct: a loop whose state does not repeat cannot be preempted, even if it waits "
+                      "for another thread",
+                      computing_max.count(), function_location(thread.process->id, tracee.load_registers().rip)));
     next_search = std::min<Duration>(used * search_growth, computing_max);
     steps = std::min(steps * search_growth, search_steps_max);
     if (kernel.log.is_on())
