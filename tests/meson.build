@@ -210,14 +210,14 @@ foreach name : ['driver_kit', 'printed_history', 'printed_records', 'process_end
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The built-in clients, the faults and the shortcuts of unmodified binaries.
-foreach name : ['built_in_clients', 'operator_faults', 'shortcuts', 'syscall_faults']
+foreach name : ['built_in_clients', 'network_choices', 'operator_faults', 'shortcuts', 'syscall_faults']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The network interfaces of a node.
 test('interfaces', python, args: [files('tools/intercept/interfaces_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 # Unmodified binaries, with Linux as the oracle.
-foreach name : ['programs', 'random_calls', 'scenarios']
+foreach name : ['programs', 'random_calls', 'scenarios', 'two_hosts']
   test('linux ' + name, python, args: [files('tools/intercept/linux' / name + '_test.py'), orrery], suite: 'unit',
     timeout: test_time)
 endforeach

@@ -12,6 +12,7 @@ programs_sources = files(
   'checks/client_answers.cpp',
   'checks/error_lines.cpp',
   'checks/exception_watch.cpp',
+  'checks/hangs.cpp',
   'checks/job_checker.cpp',
   'checks/output_tail.cpp',
   'checks/printed_history.cpp',

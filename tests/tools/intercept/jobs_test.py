@@ -67,7 +67,8 @@ class Jobs(ScenarioRuns):
     def test_a_final_check_that_does_not_finish_is_no_pass(self) -> None:
         system = {"nodes": IDLE, "final": {"audit": "echo waiting; sleep 100"}, "final_timeout": "7s"}
         violation = self.violates("programs.jobs_finish", system)
-        self.assertIn("did not finish within 7s: audit is still running. Last output: waiting", violation["evidence"])
+        self.assertIn("did not finish within 7s: audit is still running: it waits in clock_nanosleep, and none of its "
+                      "requests is overdue. Last output: waiting", violation["evidence"])
         self.passes(system, check=["programs", "!programs.jobs_finish"])
 
     def test_a_final_check_that_cannot_start_is_no_pass(self) -> None:

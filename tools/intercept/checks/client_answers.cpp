@@ -49,6 +49,7 @@ bool ClientAnswers::is_disturbed(const WorldView& world, NodeId client) const {
 }
 
 void ClientAnswers::follow(const Step& step) {
+  last_event_ = step.now;
   if (!is_client(step.node)) return;
   if (const auto* const segment = step.message != nullptr ? step.message->as<Segment>() : nullptr)
     if (!segment->by_opener) received(step, *segment);
@@ -95,7 +96,10 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   if (const std::uint64_t end = segment.first + segment.bytes.size();
       !segment.bytes.empty() && end > request.stream_end) {
     asker.has_sent_data = true;
-    request = {.sent = step.now, .stream_end = end, .received_end = request.received_end};
+    request = {.sent = step.now,
+               .stream_end = end,
+               .received_end = request.received_end,
+               .answer_begin = request.received_end};
     asker.last_activity = step.now;
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
@@ -119,13 +123,14 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
       asker.failures = 0;
     }
   }
-  if (!segment.bytes.empty())
-    request.received_end = std::max(request.received_end, segment.first + segment.bytes.size());
-  // A server may also speak first, but the rest of an error page is no answer.
-  if (!segment.bytes.empty() && (std::exchange(request.is_open, false) || segment.first == 0)) {
-    if (is_server_error(segment.bytes)) {
-      fail(step, fmt::format("{} answered \"{}\"", server,
-                             excerpt_of(segment.bytes.substr(0, segment.bytes.find('\r')), 80)));
+  const std::uint64_t end = segment.first + segment.bytes.size();
+  if (!segment.bytes.empty()) request.received_end = std::max(request.received_end, end);
+  // A server may also speak first. The rest of an answer says nothing, and can overtake its beginning.
+  const bool begins_answer = segment.first <= request.answer_begin && request.answer_begin < end;
+  if (begins_answer && (std::exchange(request.is_open, false) || segment.first == 0)) {
+    const std::string_view answer = std::string_view(segment.bytes).substr(request.answer_begin - segment.first);
+    if (is_server_error(answer)) {
+      fail(step, fmt::format("{} answered \"{}\"", server, excerpt_of(answer.substr(0, answer.find('\r')), 80)));
     } else {
       asker.was_answered = true;
       asker.last_failed = false;
@@ -134,7 +139,7 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
     }
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
-  if (segment.ends && request.is_open && segment.first > request.received_end) return;  // FIN has overtaken the answer
+  if (segment.ends && request.is_open && segment.first > request.answer_begin) return;  // FIN has overtaken the answer
   if (request.is_open && !request.is_one_way) {
     const bool is_refusal = request.stream_end == 0;
     fail(step, fmt::format("{} {}", server,
@@ -224,6 +229,16 @@ std::vector<Phases::Outage> ClientAnswers::outages(const WorldView& world) const
     all.push_back({{answers_property, node, std::move(evidence)}, asker.first_failure, asker.last_failure});
   }
   return all;
+}
+
+std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) const {
+  std::vector<LongWait> waits;
+  for (const auto& [node, asker] : askers_)
+    for (const auto& [key, request] : asker.connections)
+      if (is_program(node) && asker.runs && request.is_open && !request.is_one_way &&
+          now - request.sent >= longest_wait)
+        waits.push_back({node, key.first, key.second, request.sent});
+  return waits;
 }
 
 std::vector<std::string> ClientAnswers::warnings(const WorldView& world) const {

@@ -23,6 +23,13 @@ inline constexpr std::string_view answers_property = "programs.answers";
 
 class ClientAnswers {
  public:
+  struct LongWait {
+    NodeId client;
+    NodeId server;
+    std::uint32_t connection = 0;
+    Duration since{};
+  };
+
   /// `config` must outlive it.
   explicit ClientAnswers(const Config& config) : config_(config) {}
 
@@ -42,6 +49,10 @@ class ClientAnswers {
   [[nodiscard]] std::vector<Phases::Outage> outages(const WorldView& world) const;
   /// At the end of a run: the clients that were left without an answer, whether or not that proves a failure.
   [[nodiscard]] std::vector<std::string> warnings(const WorldView& world) const;
+  /// The requests of programs that have had no answer for several seconds.
+  [[nodiscard]] std::vector<LongWait> long_waits(Duration now) const;
+  /// The time of the last event that it has followed.
+  [[nodiscard]] Duration last_event() const { return last_event_; }
 
  private:
   struct Request {
@@ -50,6 +61,7 @@ class ClientAnswers {
     bool is_open = true;                      // it waits for an answer
     bool is_one_way = false;                  // the client closed its side right after sending
     std::uint64_t received_end = 0;           // how much of the server's stream has arrived
+    std::uint64_t answer_begin = 0;           // in that stream
     std::optional<Duration> blocked_since{};  // while a driver does nothing but wait for the answer
   };
   struct Asker {
@@ -87,6 +99,7 @@ class ClientAnswers {
   const Config& config_;
   std::map<NodeId, Asker> askers_;
   std::set<NodeId> listeners_;
+  Duration last_event_{};
 };
 
 }  // namespace orrery::programs

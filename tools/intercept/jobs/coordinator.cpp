@@ -30,7 +30,8 @@ std::string unfinished_driver_text(const WorldView& world, NodeId driver) {
                      world.name(driver));
 }
 
-Coordinator::Coordinator(const Config& config, const ClientAnswers& answers) : config_(config), answers_(answers) {
+Coordinator::Coordinator(const Config& config, const ClientAnswers& answers, RunNotes& notes)
+    : config_(config), answers_(answers), notes_(notes) {
   for (const auto& [node, plan] : config.plans) {
     members_.emplace(node, Member{&plan, Readiness(node, ready_command(config, node))});
     if (plan.image.empty()) add_test_commands(node, nullptr);
@@ -182,12 +183,13 @@ bool Coordinator::run_test(const WorldView& world, const Progress& progress) {
          (progress.time_is_up || (tests_are_done && all_done(NodeKind::driver)));
 }
 
-void Coordinator::begin_recovery(Duration now) {
+void Coordinator::begin_recovery(const WorldView& world, Duration now) {
   deadline_ = now + config_.options.final_timeout;
   for (auto& [node, member] : members_) {
     member.readiness.doubt();
     if (member.plan->kind != NodeKind::driver || member.state == State::ended) continue;
     member.state = State::stopped;
+    member.hang = hang_of(world, node, answers_, now);
     orders_.add(node, {Order::Kind::stop});
   }
 }
@@ -224,13 +226,13 @@ Phases::Requests Coordinator::advance(const WorldView& world, const Progress& pr
     if (const std::optional<Overdue> waiting = answers_.never_answered(world, progress.now);
         waiting && std::ranges::count(unfinished_drivers(), waiting->node) > 0)
       unanswered_ = waiting;
-    begin_recovery(progress.now);
+    begin_recovery(world, progress.now);
   }
   if (phase_ == Phase::recovery && run_recovery(world, progress.now)) phase_ = Phase::final;
   if (phase_ == Phase::final && run_final(world)) phase_ = Phase::over;
   Requests requests{orders_.take_nodes_to_wake()};
   if (phase_ == Phase::setup ? progress.time_is_up : phase_ != Phase::over && progress.now >= deadline_) {
-    requests.overdue = overdue(world);
+    requests.overdue = overdue(world, progress.now);
     phase_ = Phase::over;
   }
   return requests;
@@ -241,7 +243,12 @@ Duration Coordinator::next_time() const {
       {deadline_, next_poll_, phase_ == Phase::test && !tests_.empty() ? tests_.next_time() : Duration::max()});
 }
 
-Phases::Overdue Coordinator::overdue(const WorldView& world) const {
+std::string Coordinator::blame(const WorldView& world, NodeId job, const Hang& hang) {
+  notes_.blame(job, signature_of_line(fmt::format("{} does not end: {}", world.name(job), hang.cause)));
+  return hang.description;
+}
+
+Phases::Overdue Coordinator::overdue(const WorldView& world, Duration now) {
   const std::string what = phase_ == Phase::setup ? std::string(R"(the setup did not finish within "duration")")
                                                   : fmt::format("the final checks did not finish within {}",
                                                                 print_duration(config_.options.final_timeout));
@@ -253,7 +260,11 @@ Phases::Overdue Coordinator::overdue(const WorldView& world) const {
     if (member.state == State::waiting || is_done(node) || (is_server && (phase_ == Phase::final || !world.up(node))))
       continue;
     const Node& program = *world.process(node).as<Node>();
-    std::string reason = is_server ? "is not ready, because " + member.readiness.why_not() : "is still running";
+    std::string reason = "has not started";
+    if (is_server)
+      reason = "is not ready, because " + member.readiness.why_not();
+    else if (!program.wait_of_last_process().empty())
+      reason = "is still running: it " + blame(world, node, hang_of(world, node, answers_, now));
     if (is_server && program.restarts() > 0) reason = fmt::format("is not ready after {} restarts", program.restarts());
     if (!program.deadlock().empty()) reason += fmt::format(" (deadlocked: {})", program.deadlock());
     if (!program.last_lines().empty()) reason += ". Last output: " + program.last_lines();
@@ -266,12 +277,15 @@ Phases::Overdue Coordinator::overdue(const WorldView& world) const {
 }
 
 std::optional<Phases::Overdue> Coordinator::finish(const WorldView& world, Duration now) {
-  if (is_active_ && phase_ != Phase::over && (has_final_ || phase_ == Phase::setup)) return overdue(world);
-  for (const NodeId driver : unfinished_drivers())
-    if (config_.own.at(driver).drivers_must_end)
-      return Overdue{
-          jobs_finish_property, driver,
-          unfinished_driver_text(world, driver) + R"(; if it is meant to go on, set "drivers_must_end" to false)"};
+  if (is_active_ && phase_ != Phase::over && (has_final_ || phase_ == Phase::setup)) return overdue(world, now);
+  for (const NodeId driver : unfinished_drivers()) {
+    if (!config_.own.at(driver).drivers_must_end) continue;
+    const Member& member = members_.at(driver);
+    const Hang hang = member.state == State::stopped ? member.hang : hang_of(world, driver, answers_, now);
+    return Overdue{jobs_finish_property, driver,
+                   fmt::format(R"({}. It {}. If it is meant to go on, set "drivers_must_end" to false)",
+                               unfinished_driver_text(world, driver), blame(world, driver, hang))};
+  }
   return unanswered_ ? unanswered_ : answers_.never_answered(world, now);
 }
 

@@ -17,6 +17,8 @@
 
 #include "algorithms/process/phases.hpp"
 #include "tools/intercept/checks/client_answers.hpp"
+#include "tools/intercept/checks/hangs.hpp"
+#include "tools/intercept/checks/run_notes.hpp"
 #include "tools/intercept/jobs/orders.hpp"
 #include "tools/intercept/jobs/readiness.hpp"
 #include "tools/intercept/jobs/test_commands.hpp"
@@ -30,8 +32,8 @@ inline constexpr std::string_view jobs_finish_property = "programs.jobs_finish";
 
 class Coordinator final : public Phases {
  public:
-  /// Both must outlive it. Throws OptionError.
-  Coordinator(const Config& config, const ClientAnswers& answers);
+  /// The arguments must outlive it. Throws OptionError.
+  Coordinator(const Config& config, const ClientAnswers& answers, RunNotes& notes);
 
   [[nodiscard]] bool is_active() const override { return is_active_; }
   [[nodiscard]] Requests advance(const WorldView& world, const Progress& progress) override;
@@ -81,6 +83,7 @@ class Coordinator final : public Phases {
     const NodePlan* plan;
     Readiness readiness;
     State state = State::waiting;
+    Hang hang{};  // of a driver that was stopped
   };
 
   [[nodiscard]] bool is_done(NodeId node) const;
@@ -91,14 +94,17 @@ class Coordinator final : public Phases {
   void poll_recovering_servers(const WorldView& world, Duration now);
   [[nodiscard]] bool run_setup(const WorldView& world, Duration now);
   [[nodiscard]] bool run_test(const WorldView& world, const Progress& progress);
-  void begin_recovery(Duration now);
+  void begin_recovery(const WorldView& world, Duration now);
   [[nodiscard]] bool run_recovery(const WorldView& world, Duration now);
   [[nodiscard]] bool run_final(const WorldView& world);
   /// What keeps the current phase from ending.
-  [[nodiscard]] Overdue overdue(const WorldView& world) const;
+  [[nodiscard]] Overdue overdue(const WorldView& world, Duration now);
+  /// Makes the hang the failure's signature, and returns its description.
+  [[nodiscard]] std::string blame(const WorldView& world, NodeId job, const Hang& hang);
 
   const Config& config_;
   const ClientAnswers& answers_;
+  RunNotes& notes_;
   std::map<NodeId, Member> members_;
   TestCommands tests_;
   Orders orders_;

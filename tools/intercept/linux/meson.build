@@ -44,6 +44,7 @@ linux_sources = files(
   'net/receive_queue.cpp',
   'net/route_messages.cpp',
   'net/segment.cpp',
+  'net/segmenter.cpp',
   'net/socket.cpp',
   'net/socket_options.cpp',
   'net/tcp.cpp',

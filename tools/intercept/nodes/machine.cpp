@@ -1,5 +1,5 @@
-// A crash that loses no data is `kill -9`: the kernel survives, keeps written data and closes connections. Any other
-// crash is a power failure, which peers are not notified of.
+// A crash that loses no data is `kill -9`: the kernel survives, keeps written data, and closes connections in
+// order. Any other crash is a power failure, which peers are not notified of.
 #include "tools/intercept/nodes/machine.hpp"
 
 #include <algorithm>
@@ -49,17 +49,28 @@ bool Machine::is_impaired() const {
   return is_terminated() || (program_ && program_->has_paused_thread()) || (is_impaired_until_ready && !is_ready());
 }
 
+std::vector<Send> Machine::kill_program() {
+  std::vector<Send> last;
+  if (!program_) return last;
+  program_->kill();
+  Network& network = program_->network();
+  for (Network::Packet& each : network.take_packets()) last.push_back({each.to, std::move(each.message), {}});
+  if (program_->kernel().surroundings.keeps_orphans) orphans_ = network.take_orphans();
+  program_.reset();
+  return last;
+}
+
 std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
   has_power_ = lose == Lose::nothing;
   is_paused_ = false;
   std::vector<Send> last;
-  if (has_power_ && program_) {
-    program_->kill();
-    for (Network::Packet& each : program_->network().take_packets())
-      last.push_back({each.to, std::move(each.message), {}});
+  if (has_power_) {
+    last = kill_program();
+  } else {
+    program_.reset();
+    orphans_.reset();
+    sandbox_.reset();
   }
-  program_.reset();
-  if (!has_power_) sandbox_.reset();
   if (lose == Lose::nothing) {
     disk_.files.end_programs();
   } else if (lose == Lose::all) {
@@ -74,9 +85,10 @@ std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
   return last;
 }
 
-Message Machine::answer(const Message& message) const {
-  if (!has_power_) return {};
-  return rejection_of(message);
+Message Machine::answer(const Message& message) const { return has_power_ ? answer_of_kernel(message) : Message(); }
+
+Message Machine::answer_of_kernel(const Message& message) const {
+  return orphans_ ? orphans_->reply_to(message) : rejection_of(message);
 }
 
 void Machine::start(const Command& command, Surroundings surroundings, Wall wall) {
@@ -99,9 +111,11 @@ void Machine::start(const Command& command, Surroundings surroundings, Wall wall
 
 void Machine::restart(const Command& command, Surroundings surroundings) {
   if (program_) {
-    program_.reset();
+    kill_program();  // it has exited, so its sockets are closed already
     disk_.files.end_programs();
   }
+  if (command.address != sandbox_->command().address) orphans_.reset();
+  if (orphans_ && command.container) orphans_->lingering.clear();  // Docker gives each start a new network namespace
   if (const Command& last = sandbox_->command();
       command.line != last.line || command.address != last.address || command.container != last.container) {
     sandbox_.emplace(command);
@@ -113,7 +127,8 @@ void Machine::restart(const Command& command, Surroundings surroundings) {
   surroundings.terminal = terminal_;
   surroundings.traps = &traps_;
   last_start_.emplace(command, surroundings);
-  program_ = std::make_unique<Program>(std::move(surroundings), uptime_at_start_, *sandbox_, disk_);
+  program_ = std::make_unique<Program>(std::move(surroundings), uptime_at_start_, *sandbox_, disk_,
+                                       std::exchange(orphans_, std::nullopt));
 }
 
 void Machine::replace_image(std::shared_ptr<const ContainerImage> image) {

@@ -28,6 +28,8 @@ class Machine final : public NodeMachine {
   void end(std::uint64_t key) override { disk_.faults.end(key); }
   [[nodiscard]] std::vector<Send> crash(Lose lose, Picker& luck) override;
   [[nodiscard]] Message answer(const Message& message) const override;
+  /// What a running kernel replies while the node has no process; empty if nothing.
+  [[nodiscard]] Message answer_of_kernel(const Message& message) const;
   void set_paused(bool paused) override { is_paused_ = paused; }
   [[nodiscard]] bool handles_events_while_paused() const override { return pause_ == PauseScope::process; }
   void set_terminated(bool terminated) override { terminations_ += terminated ? 1 : -1; }
@@ -89,6 +91,8 @@ class Machine final : public NodeMachine {
 
  private:
   [[nodiscard]] bool writes_back() const;
+  /// Kills the processes, but not the kernel. Returns what closing their sockets sends.
+  std::vector<Send> kill_program();
 
   NodeDisk disk_;
   PauseScope pause_;
@@ -100,6 +104,7 @@ class Machine final : public NodeMachine {
   std::multiset<std::string> unfinished_execs_;
   std::optional<Sandbox> sandbox_;
   std::unique_ptr<Program> program_;  // destroyed before `sandbox_` and `disk_`
+  std::optional<Network::Orphans> orphans_;  // from the end of a program until the next start
   std::optional<std::pair<Command, Surroundings>> last_start_;
   UserTerminal terminal_;
   Monotonic now_{};

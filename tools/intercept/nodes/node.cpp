@@ -20,6 +20,7 @@ namespace orrery::programs {
 namespace {
 
 constexpr Site luck_site{"programs.luck"};
+constexpr Site segments_site{"programs.cuts_segments"};
 constexpr TimerId next_turn = NodeMachine::disk_answers;
 constexpr std::uint32_t connections_a_millisecond = 64;      // upper limit; keeps IDs unique across boots
 constexpr Duration to_wake = std::chrono::microseconds(20);  // the wake-up latency of a thread
@@ -69,6 +70,11 @@ void Node::start(Context& context) {
   surroundings.order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth)
                                              : ThreadOrder(options.threads, usual_depth);
   surroundings.first_connection = boot * connections_a_millisecond;
+  if (config_.options.addressing == Addressing::ordinal) {  // earlier versions saved failures without these
+    surroundings.keeps_orphans = true;
+    surroundings.network_choices.port_seed = mix(seed_, name_hash("ports"));
+    if (context.pick(segments_site, 2) == 1) surroundings.network_choices.segment_seed = mix(seed_, segments_site.id);
+  }
   create_initial_files(config_, self, machine_.places().home.kept);
   const std::string& name = config_.names[self.value];
   const std::string line = config_.containers.contains(self) ? "" : filled_in(options.run, config_, self);
@@ -97,7 +103,7 @@ void Node::stop(Context& context) {
 
 void Node::on_message(Context& context, NodeId from, const Message& message) {
   if (!has_program_) {
-    if (Message rejection = rejection_of(message); !rejection.empty()) context.send_now(from, std::move(rejection));
+    if (Message reply = machine_.answer_of_kernel(message); !reply.empty()) context.send_now(from, std::move(reply));
     return;
   }
   const Monotonic now = context.now();
@@ -184,6 +190,22 @@ bool Node::is_reachable_at(std::uint16_t port) const {
 bool Node::is_blocked_on_connection() const {
   return face_.runs && machine_.has_program() &&
          std::ranges::any_of(machine_.program().kernel().processes.threads(), only_reads_connection);
+}
+
+bool Node::has_connection(const ConnectionId& id) const {
+  return has_program_ && machine_.program().network().tcp().has(id);
+}
+
+bool Node::has_idle_connection(const ConnectionId& id) const {
+  return has_connection(id) && machine_.program().network().tcp().unacknowledged(id) == 0;
+}
+
+std::string Node::wait_of_last_process() const {
+  if (!has_program_) return {};
+  const auto& threads = machine_.program().kernel().processes.threads();
+  const auto last = std::find_if(threads.rbegin(), threads.rend(),
+                                 [](const auto& each) { return each->own_id == each->process->own_id; });
+  return last == threads.rend() ? "" : wait_of(**last);
 }
 
 void Node::tell_facts(Context& context) {

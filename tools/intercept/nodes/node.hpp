@@ -53,6 +53,11 @@ class Node final : public Process {
   [[nodiscard]] bool is_reachable_at(std::uint16_t port) const;
   /// Whether a process with a single thread waits for data on one TCP connection, and on nothing else.
   [[nodiscard]] bool is_blocked_on_connection() const;
+  [[nodiscard]] bool has_connection(const ConnectionId& id) const;
+  /// Whether it has the connection, and all that it has sent on it is acknowledged.
+  [[nodiscard]] bool has_idle_connection(const ConnectionId& id) const;
+  /// What the main thread of its newest process waits for; empty if it has no process.
+  [[nodiscard]] std::string wait_of_last_process() const;
   /// What its threads wait for, if it is deadlocked; otherwise empty.
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
   [[nodiscard]] bool is_inside_record() const {

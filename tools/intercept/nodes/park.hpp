@@ -44,7 +44,7 @@ class Park {
   std::vector<LinePattern> patterns_;
   RunNotes notes_{config_};
   ClientAnswers answers_{config_};
-  Coordinator coordinator_{config_, answers_};
+  Coordinator coordinator_{config_, answers_, notes_};
   RestartChanges changes_{config_, coordinator_};
   Processor processor_;
   Folders folders_;

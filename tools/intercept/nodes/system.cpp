@@ -14,6 +14,7 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "tools/intercept/checks/assertion_checker.hpp"
 #include "tools/intercept/checks/error_lines.hpp"
+#include "tools/intercept/checks/hangs.hpp"
 #include "tools/intercept/checks/job_checker.hpp"
 #include "tools/intercept/checks/printed_history.hpp"
 #include "tools/intercept/clients/client.hpp"
@@ -155,6 +156,12 @@ Parts bind(const SystemSetup& setup) {
     park->notes().remark(world, remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
+    // Another node that hangs may be why a job fails.
+    for (const Hang& hang : half_open_waits(world, park->answers())) {
+      remarks.warnings.push_back(hang.description);
+      if (remarks.signature.find(hang.cause) == std::string::npos)
+        remarks.signature += (remarks.signature.empty() ? "" : "; ") + hang.cause;
+    }
   };
   if (config->options.addressing == Addressing::ordinal)
     parts.flow_of = std::bind_front(&Flows::flow_of, std::make_shared<Flows>());

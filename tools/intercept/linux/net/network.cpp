@@ -15,6 +15,8 @@ namespace {
 
 constexpr std::uint16_t ephemeral_first = 32'768;  // net.ipv4.ip_local_port_range
 constexpr std::uint16_t ephemeral_last = 60'999;
+/// After so many ports, one in TIME_WAIT is taken too. Linux shares such a port between different peers.
+constexpr unsigned time_wait_skips_max = 32;
 
 /// The socket that matches most exactly. SO_REUSEPORT spreads senders over equal ones; without it the newest wins.
 template <class Kind>
@@ -31,6 +33,30 @@ Kind* best_match(std::vector<Kind*> matches, const Endpoint& source) {
 }
 
 }  // namespace
+
+Message Network::Orphans::reply_to(const Message& packet) const {
+  const auto* const segment = packet.as<Segment>();
+  if (segment == nullptr || !tcp.expects_empty(*segment)) return rejection_of(packet);
+  if (!segment->ends && !segment->probe) return {};
+  return Message::of(Segment{.kind = Segment::Kind::data,
+                             .number = segment->number,
+                             .by_opener = !segment->by_opener,
+                             .heard = segment->first + (segment->ends ? 1 : 0)});
+}
+
+void Network::start(Duration uptime, std::optional<Orphans> orphans) {
+  uptime_at_start_ = uptime;
+  now_ = Monotonic(uptime);
+  if (!orphans) return;
+  tcp_ = std::move(orphans->tcp);
+  lingering_ = std::move(orphans->lingering);
+}
+
+Network::Orphans Network::take_orphans() {
+  // A socket can still be open, as in the queue of a Unix socket. Nobody would ever read from it.
+  for (const auto& [connection, socket] : connected_) tcp_.abort(connection, now_);
+  return {tcp_, lingering_};
+}
 
 NodeId Network::owner_of(const IpAddress& ip) const {
   return ip.is_loopback() ? self_ : hosts_.addresses->owner(ip, hosts_.names.size());
@@ -82,15 +108,29 @@ bool Network::is_in_use(const Binding& wanted, const InetSocket& socket) const {
 }
 
 std::uint16_t Network::free_port(int type) {
-  for (int tried = 0; tried <= ephemeral_last - ephemeral_first; ++tried) {
+  constexpr unsigned port_count = ephemeral_last - ephemeral_first + 1;
+  if (choices_.port_seed)
+    last_port_ = static_cast<std::uint16_t>(ephemeral_first + mix(*choices_.port_seed, ++ports_chosen_) % port_count);
+  for (unsigned tried = 0; tried < port_count; ++tried) {
     const bool wraps = last_port_ < ephemeral_first || last_port_ == ephemeral_last;
     last_port_ = wraps ? ephemeral_first : static_cast<std::uint16_t>(last_port_ + 1);
     const auto holds_it = [&](const InetSocket* each) {
       return each->type() == type && each->local().port == last_port_;
     };
-    if (std::ranges::none_of(sockets_, holds_it)) return last_port_;
+    const auto lingers_on_it = [&](const Lingering& each) {
+      return each.binding.endpoint.port == last_port_ && tcp_.occupies_port(each.connection, now_);
+    };
+    if (std::ranges::any_of(sockets_, holds_it)) continue;
+    const bool avoids_time_wait = type == SOCK_STREAM && tried < time_wait_skips_max;
+    if (!avoids_time_wait || std::ranges::none_of(lingering_, lingers_on_it)) return last_port_;
   }
   return 0;
+}
+
+Segmenter Network::segmenter_for(NodeId peer, std::uint16_t service_port) {
+  if (!choices_.segment_seed || peer == self_) return {};
+  const std::uint64_t ordinal = ++connections_made_[{peer, service_port}];
+  return Segmenter(mix(mix(*choices_.segment_seed, peer.value), mix(service_port, ordinal)));
 }
 
 TcpSocket* Network::listener_for(const Endpoint& source, const Endpoint& destination) const {
@@ -187,15 +227,16 @@ void Network::receive(NodeId from, const Message& packet) {
 }
 
 void Network::advance_to(Monotonic now) {
-  now_ = now;
-  tcp_.on_time(now);
+  now_ = now + uptime_at_start_;
+  tcp_.on_time(now_);
   deliver_locally();
-  for (auto due = delayed_.begin(); due != delayed_.end() && due->first <= now; due = delayed_.erase(due))
+  for (auto due = delayed_.begin(); due != delayed_.end() && due->first <= now_; due = delayed_.erase(due))
     deliver_datagram(due->second.source, due->second.destination, {}, due->second.bytes);
 }
 
 Monotonic Network::next_time() const {
-  return std::min(tcp_.next_time(), delayed_.empty() ? Monotonic::max() : delayed_.begin()->first);
+  const Monotonic next = std::min(tcp_.next_time(), delayed_.empty() ? Monotonic::max() : delayed_.begin()->first);
+  return next == Monotonic::max() ? next : next - uptime_at_start_;
 }
 
 void Network::flush_later(const ConnectionId& connection) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -14,12 +15,19 @@
 #include "algorithms/process/message.hpp"
 #include "tools/intercept/linux/net/inet_socket.hpp"
 #include "tools/intercept/linux/net/name_server.hpp"
+#include "tools/intercept/linux/net/segmenter.hpp"
 #include "tools/intercept/linux/net/tcp.hpp"
 
 namespace orrery::programs {
 
 class TcpSocket;
 class UdpSocket;
+
+/// What the seed chooses in a network stack. By default nothing: ports count up, and writes are not cut.
+struct NetworkChoices {
+  std::optional<std::uint64_t> port_seed{};
+  std::optional<std::uint64_t> segment_seed{};
+};
 
 class Network {
  public:
@@ -33,15 +41,29 @@ class Network {
     Endpoint peer;
     ConnectionId connection;
   };
+  /// What the kernel keeps when all processes are gone: connections that still have data or a FIN to deliver, and
+  /// ports in TIME_WAIT.
+  struct Orphans {
+    Tcp tcp;
+    std::deque<Lingering> lingering;
+
+    /// The reply to a packet while the node is down. It changes nothing, so retransmissions wait for the next start.
+    [[nodiscard]] Message reply_to(const Message& packet) const;
+  };
 
   /// `hosts` and `dns_faults` must outlive it.
-  Network(NodeId self, const Hosts& hosts, DnsFaults& dns_faults, std::uint32_t first_connection)
-      : self_(self), hosts_(hosts), dns_faults_(dns_faults), tcp_(self, first_connection) {}
+  Network(NodeId self, const Hosts& hosts, DnsFaults& dns_faults, std::uint32_t first_connection,
+          NetworkChoices choices)
+      : self_(self), hosts_(hosts), dns_faults_(dns_faults), choices_(choices), tcp_(self, first_connection) {}
   Network(const Network&) = delete;
   Network& operator=(const Network&) = delete;
 
   // For the node.
 
+  /// Call before any other function. `uptime`: of the kernel, at what the node calls time 0.
+  void start(Duration uptime, std::optional<Orphans> orphans);
+  /// Call when the node's processes are gone. Only the destructor may follow.
+  [[nodiscard]] Orphans take_orphans();
   /// Sets the time, runs the TCP timers that are due, and delivers delayed DNS responses.
   void advance_to(Monotonic now);
   [[nodiscard]] Monotonic next_time() const;
@@ -59,6 +81,7 @@ class Network {
 
   [[nodiscard]] NodeId self() const { return self_; }
   [[nodiscard]] IpAddress address() const { return hosts_.addresses->of(self_); }
+  /// Since the boot of the kernel.
   [[nodiscard]] Monotonic now() const { return now_; }
   [[nodiscard]] Tcp& tcp() { return tcp_; }
   /// no_node if no node has the address.
@@ -79,6 +102,8 @@ class Network {
   [[nodiscard]] bool is_in_use(const Binding& wanted, const InetSocket& socket) const;
   /// An ephemeral port; 0 if all are taken.
   [[nodiscard]] std::uint16_t free_port(int type);
+  /// For a new connection. `service_port`: the port of the side that listens.
+  [[nodiscard]] Segmenter segmenter_for(NodeId peer, std::uint16_t service_port);
 
   /// Call after any use of tcp(): passes its events to the sockets, and its segments on.
   void deliver_locally();
@@ -106,8 +131,10 @@ class Network {
   NodeId self_;
   const Hosts& hosts_;
   DnsFaults& dns_faults_;
+  NetworkChoices choices_;
   std::multimap<Monotonic, DelayedDatagram> delayed_;
   Tcp tcp_;
+  Duration uptime_at_start_{};
   Monotonic now_{};
   std::vector<InetSocket*> sockets_;
   std::vector<TcpSocket*> listeners_;
@@ -116,6 +143,8 @@ class Network {
   std::vector<ConnectionId> unflushed_;
   std::vector<Packet> packets_;
   std::uint16_t last_port_ = 0;
+  std::uint64_t ports_chosen_ = 0;
+  std::map<std::pair<NodeId, std::uint16_t>, std::uint64_t> connections_made_;  // by peer and service port
   bool has_activity_ = false;
 };
 

@@ -177,6 +177,14 @@ std::size_t Tcp::unacknowledged(const ConnectionId& id) const {
   return found == connections_.end() ? 0 : found->second.send_queue.size();
 }
 
+bool Tcp::expects_empty(const Segment& segment) const {
+  return segment.kind == Segment::Kind::data && segment.bytes.empty() &&
+         std::ranges::any_of(connections_, [&](const auto& each) {
+           return each.first.number == segment.number && each.first.opened_here != segment.by_opener &&
+                  segment.first <= each.second.expected;
+         });
+}
+
 bool Tcp::occupies_port(const ConnectionId& id, Monotonic now) const {
   const auto found = ended_.find(id);
   return found == ended_.end() ? connections_.contains(id) : found->second.is_time_wait && now < found->second.until;

@@ -89,6 +89,9 @@ class Tcp {
 
   /// Bytes that were written and not yet acknowledged.
   [[nodiscard]] std::size_t unacknowledged(const ConnectionId& id) const;
+  [[nodiscard]] bool has(const ConnectionId& id) const { return connections_.contains(id); }
+  /// Whether the segment has no data, and a connection with its number exists. The sender is not compared.
+  [[nodiscard]] bool expects_empty(const Segment& segment) const;
   /// Whether the connection exists or is in TIME_WAIT.
   [[nodiscard]] bool occupies_port(const ConnectionId& id, Monotonic now) const;
 

@@ -108,6 +108,7 @@ int TcpSocket::connect(std::string_view address) {
   state_ = State::connecting;
   reported_ = Reported::in_progress;
   connection_ = network_.tcp().connect(node, destination.port, local_.port, network_.now(), tcp_options());
+  segmenter_ = network_.segmenter_for(node, destination.port);
   network_.attach(connection_, *this);
   network_.deliver_locally();
   return EINPROGRESS;
@@ -169,6 +170,7 @@ void TcpSocket::on_request(NodeId from, const Segment& request, const Endpoint& 
   accepted.state_ = State::established;
   accepted.reported_ = Reported::connected;
   accepted.connection_ = network_.tcp().accept(from, request, network_.now(), tcp_options());
+  accepted.segmenter_ = network_.segmenter_for(from, destination.port);
   network_.attach(accepted.connection_, accepted);
   signal_input();
 }
@@ -227,7 +229,9 @@ int TcpSocket::send(std::string_view bytes, const Envelope& envelope) {
     network_.deliver_locally();
     return 0;
   }
+  if (outbox_.empty()) write_sizes_.clear();
   if (outbox_.empty() && !bytes.empty()) network_.flush_later(connection_);
+  if (!bytes.empty()) write_sizes_.push_back(bytes.size());
   outbox_ += bytes;
   if (!is_writable()) owes_wakeup_ = true;
   if (connection_.peer == network_.self()) flush();
@@ -236,7 +240,10 @@ int TcpSocket::send(std::string_view bytes, const Envelope& envelope) {
 
 void TcpSocket::flush() {
   if (outbox_.empty()) return;
-  network_.tcp().write(connection_, std::exchange(outbox_, {}), network_.now());
+  const std::string bytes = std::exchange(outbox_, {});
+  const std::size_t cut = segmenter_.first_part(write_sizes_);
+  network_.tcp().write(connection_, std::string_view(bytes).substr(0, cut), network_.now());
+  if (cut < bytes.size()) network_.tcp().write(connection_, std::string_view(bytes).substr(cut), network_.now());
   network_.deliver_locally();
 }
 

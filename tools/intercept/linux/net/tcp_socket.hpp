@@ -6,9 +6,11 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "tools/intercept/linux/net/inet_socket.hpp"
 #include "tools/intercept/linux/net/receive_queue.hpp"
+#include "tools/intercept/linux/net/segmenter.hpp"
 #include "tools/intercept/linux/net/tcp.hpp"
 
 namespace orrery::programs {
@@ -50,7 +52,7 @@ class TcpSocket final : public InetSocket {
   /// Of a listener: accepts a SYN, or ignores it if the queue is full.
   void on_request(NodeId from, const Segment& request, const Endpoint& source, const Endpoint& destination);
   void on_event(const TcpEvent& event);
-  /// Hands what was written to TCP. Until then consecutive writes merge into one segment.
+  /// Hands what was written to TCP, in one part or two.
   void flush();
 
  private:
@@ -75,6 +77,8 @@ class TcpSocket final : public InetSocket {
   ConnectionId connection_;  // valid while connecting or established
   ReceiveQueue inbox_;
   std::string outbox_;
+  std::vector<std::size_t> write_sizes_;  // of the writes in `outbox_`, unless that is empty
+  Segmenter segmenter_;
   bool has_sent_fin_ = false;  // a shutdown() before connect() stays in force, but sends none
   bool has_received_fin_ = false;
   bool owes_wakeup_ = false;  // to writers, because it has ceased to be writable

@@ -40,6 +40,8 @@ struct Surroundings {
   std::shared_ptr<DnsFaults> dns_faults = std::make_shared<DnsFaults>();
   SyscallTraps* traps = nullptr;   ///< its machine's, if it has one
   bool logging_takes_time = true;  ///< otherwise an added log line shifts nothing
+  NetworkChoices network_choices{};
+  bool keeps_orphans = false;  ///< whether connections outlive the processes, until the next start
 };
 
 /// A process that has ended with a status other than 0.

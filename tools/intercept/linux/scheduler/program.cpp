@@ -51,9 +51,11 @@ std::string wait_of(const Thread& thread) {
   return fmt::format("waits in {}", call);
 }
 
-Program::Program(Surroundings surroundings, Duration uptime, Sandbox& sandbox, NodeDisk& disk)
+Program::Program(Surroundings surroundings, Duration uptime, Sandbox& sandbox, NodeDisk& disk,
+                 std::optional<Network::Orphans> orphans)
     : kernel_(std::move(surroundings), sandbox, disk), uptime_at_start_(uptime) {
   kernel_.clock.now += uptime;
+  kernel_.network.start(uptime, std::move(orphans));
   if (kernel_.surroundings.runs_command) start_main_process(kernel_);
 }
 

@@ -17,7 +17,8 @@ namespace orrery::programs {
 class Program {
  public:
   /// `uptime`: how long the node's kernel has been running. `sandbox` and `disk` must outlive it. Throws NotAllowed.
-  Program(Surroundings surroundings, Duration uptime, Sandbox& sandbox, NodeDisk& disk);
+  Program(Surroundings surroundings, Duration uptime, Sandbox& sandbox, NodeDisk& disk,
+          std::optional<Network::Orphans> orphans = {});
   Program(const Program&) = delete;
   Program& operator=(const Program&) = delete;
   /// Kills its processes.

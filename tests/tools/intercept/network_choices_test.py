@@ -1,0 +1,87 @@
+#!/usr/bin/env python3
+"""What the seed chooses in a node's network stack, and how hangs are told apart.
+
+Usage: network_choices_test.py ORRERY
+"""
+
+import pathlib
+import re
+import sys
+
+sys.dont_write_bytecode = True
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
+from scenario_runs import ScenarioRuns  # noqa: E402
+from unittest_summary import run_and_summarise  # noqa: E402
+
+MSS = 1448
+# Answers a line of sizes with one write of each size.
+SERVER = """
+import socket
+listener = socket.create_server(("", 7000))
+while True:
+    peer = listener.accept()[0]
+    for line in peer.makefile():
+        for size in line.split():
+            peer.sendall(b"x" * int(size))
+"""
+CONNECT = "import socket, threading\nserver = socket.create_connection(('s', 7000))\n"
+READER = CONNECT + """
+for sizes in [(1448,), (10, 20), (6000,)] * 12:
+    server.send(" ".join(map(str, sizes)).encode() + b"\\n")
+    first = len(server.recv(9999))
+    print("read", first, "of", sum(sizes))
+    if first < sum(sizes):
+        server.recv(sum(sizes) - first, socket.MSG_WAITALL)
+"""
+PORT = "import socket, time\nprint('port', socket.create_server(('', 0)).getsockname()[1])\ntime.sleep(99)"
+
+
+class NetworkChoices(ScenarioRuns):
+    def python(self, name: str, code: str) -> str:
+        (self.directory / f"{name}.py").write_text(code)
+        return f"exec /usr/bin/python3 -S {{cwd}}/{name}.py"
+
+    def pair(self, driver: str) -> dict:
+        return {"nodes": {"s": self.python("s", SERVER)}, "drivers": {"d": self.python("d", driver)}}
+
+    def numbers(self, pattern: str) -> list[int]:
+        return [int(each) for each in re.findall(pattern, (self.directory / "s.log").read_text())]
+
+    def test_a_read_ends_after_a_write_or_a_full_segment(self):
+        seen: dict[int, set[int]] = {1448: set(), 30: set(), 6000: set()}
+        for seed in range(1, 9):
+            self.passes(self.pair(READER), seed=seed)
+            for total, sizes in seen.items():
+                sizes.update(self.numbers(rf"read (\d+) of {total}\n"))
+        self.assertEqual(seen, {1448: {1448}, 30: {10, 30}, 6000: {MSS, 2 * MSS, 3 * MSS, 4 * MSS, 6000}})
+
+    def test_default_choices_cut_nothing(self):
+        self.passes(self.pair(READER), randomness="quiet")
+        self.assertEqual(set(self.numbers(r"read (\d+)")), {1448, 30, 6000})
+
+    def test_port_0_differs_between_starts_and_seeds(self):
+        ports = []
+        for seed in (1, 2):
+            self.passes({"nodes": {"n1": self.python("n1", PORT)}}, seed=seed,
+                        faults=[{"at": "1s", "crash": "n1", "for": "1s"}])
+            ports += self.numbers(r"port (\d+)")
+        self.assertEqual(len(set(ports)), 4, ports)
+        self.assertTrue(all(32768 <= port <= 60999 for port in ports), ports)
+
+    def test_hangs_with_different_causes_are_different_failures(self):
+        # An empty line gets no reply. After a kill the read returns, and the driver hangs for another reason.
+        system = self.pair(CONNECT + "server.send(b'\\n')\nserver.recv(1)\nthreading.Event().wait()")
+        fault = {"at": "1s", "for": "1s"}
+        self.write({**system, "drivers_must_end": True}, check=["programs.jobs_finish"],
+                   faults=[{"pick": [{**fault, "crash": "s"}, {**fault, "crash": "s", "lose": "nothing"},
+                                     {**fault, "pause": "s"}]}])
+        text, _ = self.fuzz("1..12", "--no-shrink", status=1)
+        self.assertCountEqual(re.findall(r"signature +output: d does not end: (.*)", text),
+                              ["a request is not answered", "a request waits on a half-open connection",
+                               "no request is overdue"])
+        self.assertIn("for a reply from s, which has lost the connection", text)
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())
