@@ -44,7 +44,7 @@ def call(host: str, method: str, path: str, body: object = None) -> Any:
 
 
 def numbers(pause: float = 0.2) -> Iterator[int]:
-    """Yields 1, 2, 3 and so on for the 10 seconds in which faults are injected, with random pauses of this mean."""
+    """Yields 1, 2, 3 and so on for the 10 seconds in which most faults begin, with random pauses of this mean."""
     end = time.monotonic() + int(os.environ.get("LOAD_SECONDS", "10"))  # the shrinker lowers it
     number = 1
     while time.monotonic() < end:

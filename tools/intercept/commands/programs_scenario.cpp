@@ -1,8 +1,9 @@
-// Faults are injected for 10 seconds. scenarios/applications/_faults.json has the same ones, and its examples show
-// which bugs they find.
+// Each seed takes a subset of the faults (swarm testing), because one fault can hide what another would show.
+// scenarios/applications/_faults.json has the same ones, and its examples show which bugs they find.
 #include "tools/intercept/commands/programs_scenario.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <tuple>
 #include <utility>
@@ -55,9 +56,16 @@ Json commands_by_name(const ProgramsPlan& plan, ProgramNode::Role role) {
   return commands;
 }
 
+/// A run begins at midnight, so a certificate that was made today is valid only from tomorrow on.
+std::string tomorrow() {
+  const std::chrono::year_month_day date(std::chrono::ceil<std::chrono::days>(std::chrono::system_clock::now()));
+  return fmt::format("{}-{:02}-{:02}", static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
+                     static_cast<unsigned>(date.day()));
+}
+
 Json programs_system(const ProgramsPlan& plan) {
   using Role = ProgramNode::Role;
-  Json system = {{"kind", "programs"}, {"nodes", commands_by_name(plan, Role::server)}};
+  Json system = {{"kind", "programs"}, {"start_date", tomorrow()}, {"nodes", commands_by_name(plan, Role::server)}};
   for (const ProgramNode& node : plan.nodes)
     if (!node.image.empty()) system["images"][node.names] = node.image;
   for (const ProgramNode& node : plan.nodes)
@@ -97,9 +105,13 @@ Json random_faults(const ProgramsPlan& plan) {
   const std::string victim =
       plan.spares_primary ? fmt::format("1 of [{}]", fmt::join(plan.clients.store.replicas, ", ")) : "1 of servers";
   Json faults = Json::array();
+  // These begin within about ten seconds, while a short driver still runs.
   const auto add = [&faults](const char* id, const Json& action) {
-    // Unlike an exponential interval, this one makes every fault occur in every run.
-    faults.push_back({{"id", id}, {"every", "1s..7s"}});
+    faults.push_back({{"id", id}, {"chance", 0.6}, {"every", "1s..5s"}, {"times", 3}});
+    faults.back().update(action);
+  };
+  const auto add_once = [&faults](const char* id, double chance, const Json& action) {
+    faults.push_back({{"id", id}, {"chance", chance}, {"at", "1s..7s"}});
     faults.back().update(action);
   };
   add("partition", {{"isolate", victim}, {"for", "100ms..2s"}});
@@ -113,6 +125,12 @@ Json random_faults(const ProgramsPlan& plan) {
     add("power", {{"crash", victim}, {"for", "100ms..1s"}});
   }
   add("clock", {{"clock_jump", victim}, {"by", "-3s..3s"}});
+  if (plan.loads_store) return faults;  // the others are meant for client libraries, and the built-in clients use none
+  // These outlast the usual timeouts and retry limits.
+  add_once("outage", 0.25, {{"crash", victim}, {"lose", "nothing"}, {"for", "11s..30s"}});
+  add_once("long_partition", 0.15, {{"isolate", victim}, {"for", "11s..30s"}});
+  // A client with a long-lived connection meets this one during the handshake of a reconnect.
+  add_once("reconnect", 0.3, {{"crash", victim}, {"syscall", "accept"}, {"lose", "nothing"}, {"for", "100ms..1s"}});
   return faults;
 }
 
@@ -164,7 +182,7 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   json["orrery"] = 1;
   json["name"] = name;
   // An application may have to wait until a lock or lease expires, commonly for 30 seconds. Idle time costs little.
-  json["duration"] = plan.loads_store ? "20s" : "60s";
+  json["duration"] = plan.loads_store ? "20s" : "90s";
   json["recovery"] = plan.loads_store ? "10s" : "50s";
   json["system"] = programs_system(plan);
   for (const ProgramNode& node : plan.nodes) {

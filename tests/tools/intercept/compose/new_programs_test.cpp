@@ -1,4 +1,5 @@
 // The output of `orrery new --programs` runs unchanged, and nothing is written if it would not run.
+#include <chrono>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -49,7 +50,10 @@ TEST_CASE("the generated faults find that a store keeps its data in memory, and 
   const Ran crashed = orrery({"run", project});
   CHECK(crashed.status == 1);
   CHECK(has(crashed.out, "violates linearizable"));
-  const Ran ran = orrery({"run", project, "--json", "--set", "faults.kill=null", "--set", "faults.power=null"});
+  std::vector<std::string> others{"run", project, "--json", "--set", "faults.kill=null", "--set", "faults.power=null"};
+  for (const std::string fault : {"partition", "replies", "pause", "clock"})
+    others.insert(others.end(), {"--set", "faults." + fault + ".chance=1"});
+  const Ran ran = orrery(others);
   CHECK_MESSAGE(ran.status == 0, ran.err);
   const Json result = Json::parse(ran.out).at("results").at(0);
   CHECK(result.at("stats").at("load.ops.ok") > 50);
@@ -131,6 +135,15 @@ TEST_CASE("the example applications use the generated faults") {
   const Json shipped = Json::parse(read_file("scenarios/applications/_faults.json").value());
   for (const char* key : {"duration", "recovery", "faults", "check"}) CHECK(generated.at(key) == shipped.at(key));
   CHECK_FALSE(generated.contains("network"));
+}
+
+TEST_CASE("a generated scenario starts after the present time, so that a new certificate is valid") {
+  const auto now = std::chrono::system_clock::now();
+  const std::string text = generated_for(shop_services)["system"]["start_date"];
+  const std::chrono::sys_days date =
+      std::chrono::year(std::stoi(text)) / std::stoi(text.substr(5)) / std::stoi(text.substr(8));
+  CHECK(date >= now);
+  CHECK(date < now + std::chrono::days(2));
 }
 
 TEST_CASE("a service that may be a server is not taken for a test") {
