@@ -44,7 +44,7 @@ libraries = {
   'raft': {'level': warm, 'sources': [kv_sources, raft_sources]},
   'trace': {'level': warm, 'sources': trace_sources},
   'hashing': {'level': warm, 'sources': [hashing_sources, placement_sources, store_sources, hash_command_sources]},
-  'locking': {'level': warm, 'sources': [locking_sources, locking_lease_sources, locking_service_sources]},
+  'locking': {'level': warm, 'sources': locking_sources},
   'failover': {'level': warm, 'sources': failover_sources},
   'membership': {'level': warm, 'sources': membership_sources},
   'cluster': {'level': warm, 'sources': [monitoring_sources, balancing_sources, cluster_sources]},

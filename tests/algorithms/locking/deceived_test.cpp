@@ -9,8 +9,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/locking/facts.hpp"
-#include "algorithms/locking/service/lock_facts.hpp"
+#include "algorithms/locking/protocol/facts.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
 using namespace orrery;

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/locking/lease/lease_server.hpp"
+#include "algorithms/locking/protocol/lease/lease_server.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
 using namespace orrery;

@@ -1,6 +1,6 @@
 // What clients of the lock service were told, as a history: its tokens grow in the order of time though holders die,
 // work and writes are no part of it, and a service that forgets its tokens is found out by its answers alone.
-#include "algorithms/locking/history.hpp"
+#include "algorithms/locking/scenario/history.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,6 +1,6 @@
 // The table of keys by itself: order, who is told what, and what goes with a session. Then the recipes, which talk to
 // it without a network between.
-#include "algorithms/locking/service/key_table.hpp"
+#include "algorithms/locking/protocol/service/key_table.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -9,8 +9,10 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/locking/service/lock_facts.hpp"
-#include "algorithms/locking/service/recipe.hpp"
+#include "algorithms/locking/mutants/service_mutants.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/locking/protocol/service/recipe.hpp"
+#include "algorithms/locking/protocol/service/rules.hpp"
 #include "tests/algorithms/locking/table_story.hpp"
 
 using namespace orrery;
@@ -104,7 +106,7 @@ TEST_CASE("keys: once means once for a session") {
 
 TEST_CASE("keys: an owner, a lock-delay after its death, and none after a clean end") {
   KeyStory story(3);
-  story.table.rules.delay = true;
+  story.table.settings.delay = true;
   const Message own = Message::of(Own{"L"});
   const Token first = story.ask(1, own).as<Taken>()->token;
   CHECK(story.ask(1, own).as<Taken>()->token == first);
@@ -126,7 +128,7 @@ TEST_CASE("recipes: each gives the lock to one, in its order, and to the next af
   for (const RecipeKind kind : {RecipeKind::sequence, RecipeKind::revision, RecipeKind::ownership}) {
     CAPTURE(name_of(kind));
     KeyStory story(3);
-    const auto recipe = make_key_recipe(kind, 0);
+    const auto recipe = make_key_recipe(kind, service_rules_with({}));
     Attempt one = attempt_of(1);
     Attempt two = attempt_of(2);
     Attempt three = attempt_of(3, Mode::exclusive, false);
@@ -146,7 +148,7 @@ TEST_CASE("recipes: each gives the lock to one, in its order, and to the next af
 
 TEST_CASE("recipes: a create whose reply was lost is looked for by its mark, and not made twice") {
   KeyStory story(2);
-  const auto recipe = make_key_recipe(RecipeKind::sequence, 0);
+  const auto recipe = make_key_recipe(RecipeKind::sequence, service_rules_with({}));
   Attempt attempt = attempt_of(1);
   const Message create = recipe->begin(attempt);
   story.ask(1, create);
@@ -163,12 +165,12 @@ TEST_CASE("recipes: a create whose reply was lost is looked for by its mark, and
 
 TEST_CASE("recipes: whoever waited looks whether its own key is still there (etcd#11456)") {
   KeyStory story(2);
-  const auto recipe = make_key_recipe(RecipeKind::revision, 0);
+  const auto recipe = make_key_recipe(RecipeKind::revision, service_rules_with({}));
   Attempt one = attempt_of(1);
   Attempt two = attempt_of(2);
   CHECK(talk(story, *recipe, one, recipe->begin(one)) == Turn::Kind::taken);
   CHECK(talk(story, *recipe, two, recipe->begin(two)) == Turn::Kind::later);
   CHECK(recipe->next(two, Message::of(List{"L"}), Message::of(Children{})).kind == Turn::Kind::restart);
-  const auto careless = make_key_recipe(RecipeKind::revision, ~std::uint64_t{0});
+  const auto careless = make_key_recipe(RecipeKind::revision, service_rules_with({.of_recipe = ~std::uint64_t{0}}));
   CHECK(careless->next(two, Message::of(List{"L"}), Message::of(Children{})).kind == Turn::Kind::taken);
 }

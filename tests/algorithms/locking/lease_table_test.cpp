@@ -1,5 +1,5 @@
 // The table of a lease server: taking, freeing, the end of leases, and tokens that only grow.
-#include "algorithms/locking/lease_table.hpp"
+#include "algorithms/locking/protocol/lease_table.hpp"
 
 #include <chrono>
 

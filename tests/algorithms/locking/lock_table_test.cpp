@@ -1,5 +1,5 @@
 // The lock table by itself: each rule in a few commands, each answer where it belongs.
-#include "algorithms/locking/service/lock_table.hpp"
+#include "algorithms/locking/protocol/service/lock_table.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -8,8 +8,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/locking/service/lock_facts.hpp"
-#include "algorithms/locking/service/wait_graph.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/locking/protocol/service/wait_graph.hpp"
 #include "tests/algorithms/locking/table_story.hpp"
 
 using namespace orrery;
@@ -101,7 +101,7 @@ TEST_CASE("semaphores: as many holders as permits, and all must agree on how man
 
 TEST_CASE("a lock that may be taken again is free after as many releases") {
   Story story;
-  story.table.rules.reentrant = true;
+  story.table.settings.reentrant = true;
   story.open(2);
   CHECK(is_token(story.take(1, "L"), 1));
   CHECK(is_token(story.take(1, "L"), 1));
@@ -133,7 +133,7 @@ TEST_CASE("a session that is over leaves its locks and its places; one that was 
 
 TEST_CASE("lock-delay: after a death nobody gets the lock until it is over; after a release at once") {
   Story story;
-  story.table.rules.delay = true;
+  story.table.settings.delay = true;
   story.open(2);
   story.take(1, "L");
   story.take(2, "L");
@@ -170,7 +170,7 @@ TEST_CASE("tokens grow over all locks, and do not begin again when a lock was fr
 
 TEST_CASE("a deadlock is found when it would close, whoever is in it, and its finder is refused") {
   Story story;
-  story.table.rules.deadlock_detection = true;
+  story.table.settings.deadlock_detection = true;
   story.open(3);
   story.take(1, "A");
   story.take(2, "B");

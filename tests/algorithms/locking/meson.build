@@ -12,6 +12,7 @@ runners += {'locking': [files(
   'redlock_test.cpp',
   'reference_test.cpp',
   'restart_test.cpp',
+  'rules_test.cpp',
   'session_claims_test.cpp',
   'session_lock_test.cpp',
 ), [tools_dep]]}

@@ -1,5 +1,5 @@
 // Options of leases that can't be: each is refused where it stands, in words that say what would fit.
-#include "algorithms/locking/lease/options.hpp"
+#include "algorithms/locking/protocol/lease/options.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -7,7 +7,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/locking/service/lock_options.hpp"
+#include "algorithms/locking/protocol/service/lock_options.hpp"
 #include "sim/scenario/error.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
@@ -94,6 +94,6 @@ TEST_CASE("sessions: a preset takes Consul's own values") {
   CHECK(consul.lock_delay == 15s);
   CHECK(consul.ttl == 30s);
   CHECK(consul.renew == 7500ms);
-  CHECK(locking::LockConfig{consul, 0, nullptr, {}, no_node}.believed() == 15s);
+  CHECK(locking::LockConfig{consul, nullptr, nullptr, {}, no_node}.believed() == 15s);
   CHECK(wrong_with("session-lock", R"("preset": "consul-1")").empty());
 }

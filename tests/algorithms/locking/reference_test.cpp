@@ -8,7 +8,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/locking/rules.hpp"
+#include "algorithms/locking/reference/rules.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "algorithms/kv/state_machine.hpp"
-#include "algorithms/locking/service/lock_commands.hpp"
+#include "algorithms/locking/protocol/service/lock_commands.hpp"
 
 namespace orrery::locking::test {
 

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/guest/system.hpp"
-#include "algorithms/locking/service/system_lock.hpp"
+#include "algorithms/locking/system.hpp"
 #include "algorithms/raft/system.hpp"
 
 namespace orrery::bench {

@@ -1,0 +1,7 @@
+# The seeded bugs.
+locking_sources += files(
+  'lease_mutants.cpp',
+  'mutated_lease_rules.cpp',
+  'mutated_service_rules.cpp',
+  'service_mutants.cpp',
+)

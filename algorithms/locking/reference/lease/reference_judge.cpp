@@ -1,0 +1,92 @@
+// Runs a reference model for each node. The model gets the node's inputs, but not its state, `Face` or facts. A
+// server's state is only compared with the model's afterwards.
+#include "algorithms/locking/reference/lease/reference_judge.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/protocol/lease/lease_server.hpp"
+#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/lease/reference.hpp"
+#include "algorithms/locking/reference/lease/reference_client.hpp"
+#include "algorithms/locking/reference/reference_storage.hpp"
+#include "algorithms/process/exploring.hpp"
+
+namespace orrery::locking {
+
+std::span<const Rule> lease_rules(bool independent) {
+  using enum Rule;
+  // Redlock has neither replicas nor tokens, so the last two rules do not apply to it.
+  static constexpr std::array all{
+      grants_what_is_free,   frees_what_is_owned,   expires_on_time,      extends_what_is_held, answers_when_safe,
+      restarts_from_disk,    follows_newest_epoch,  writes_kept,          answer_fits_question, asks_again,
+      taken_by_quorum,       failed_attempt_undone, renews_what_it_holds, belief_ends_on_time,  release_seen_through,
+      writes_under_own_lock, stale_answer,          late_renewal,         replicates_in_order,  fences_older_tokens};
+  return std::span<const Rule>(all).first(all.size() - (independent ? 2 : 0));
+}
+
+void reference::compare(const Lessor& model, const Process& process, Duties& must) {
+  const auto* server = process.as<LeaseServer>();
+  if (server == nullptr) return;
+  const LeaseServerState& state = server->state;
+  const ServerRole role = model.role == Lessor::Role::primary   ? ServerRole::primary
+                          : model.role == Lessor::Role::replica ? ServerRole::replica
+                                                                : ServerRole::shut;
+  if (state.role != role || state.epoch != model.epoch)
+    return must.departs(fmt::format("must be {} in epoch {}, but is {} in epoch {}", name_of(role), model.epoch,
+                                    name_of(state.role), state.epoch));
+  for (const auto& each : model.leases) {
+    const Lease* held = state.table.find(each.first);
+    if (held == nullptr || *held != each.second)
+      return must.departs(fmt::format("must have {} in its table, but has {}", print(each.second),
+                                      held == nullptr ? "no lease on that lock" : print(*held)));
+  }
+  if (state.table.leases.size() == model.leases.size()) return;
+  for (const Lease& held : state.table.leases)
+    if (!model.leases.contains(held.lock))
+      return must.departs(fmt::format("must not have {} in its table, but does", print(held)));
+}
+
+namespace {
+
+class LeaseReferenceJudge final : public Judge {
+ public:
+  explicit LeaseReferenceJudge(std::shared_ptr<const LeaseConfig> config)
+      : config_(std::move(config)),
+        rules_(std::make_shared<const Rules>(rule_infos(), lease_rules(config_->independent))) {}
+  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return rules_->infos(); }
+  [[nodiscard]] bool concerns(const Step& step) const override { return step.kind != EventKind::fault; }
+  [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LeaseReferenceJudge>(*this); }
+  bool recall(Remembered& memory) const override {
+    memory.note_steps();
+    return true;
+  }
+
+  void judge(const Step& step, Verdicts& verdicts) override {
+    const LeaseConfig& config = *config_;
+    if (step.node == config.storage)
+      storage_.judge(step, *rules_, verdicts, !config.independent && config.options.fencing);
+    else if (std::ranges::find(config.servers, step.node) != config.servers.end())
+      servers_.judge(step, *rules_, verdicts, config);
+    else
+      clients_.judge(step, *rules_, verdicts, config);
+  }
+
+ private:
+  std::shared_ptr<const LeaseConfig> config_;
+  std::shared_ptr<const Rules> rules_;
+  Followed<reference::Lessor> servers_;
+  Followed<reference::Lessee> clients_;
+  Followed<reference::Store> storage_;
+};
+
+}  // namespace
+
+std::unique_ptr<Judge> make_lease_reference_judge(std::shared_ptr<const LeaseConfig> config) {
+  return std::make_unique<LeaseReferenceJudge>(std::move(config));
+}
+
+}  // namespace orrery::locking

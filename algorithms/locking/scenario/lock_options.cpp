@@ -1,0 +1,109 @@
+// The options of the replicated lock services as users set them, and which combinations are refused.
+#include "algorithms/locking/protocol/service/lock_options.hpp"
+
+#include <utility>
+
+namespace orrery::locking {
+
+namespace {
+
+/// Consul 1 with the locks of its Go client (api/lock.go, api/session.go). The session's time is 15 s; a server ends it
+/// after twice that (SessionTTLMultiplier in agent/structs/structs.go), and the client, which renews it in half of it,
+/// gives it up after once. The lock-delay is 15 s (SessionCreate in agent/session_endpoint.go). Not told here: a holder
+/// also watches its key by blocking queries, and takes the lock for lost with the first that fails (monitorLock in
+/// api/lock.go, MonitorRetries 0; the command `consul lock` forgives three).
+void take_preset(LockOptions& options, LockPreset preset) {
+  if (preset == LockPreset::none) return;
+  options.recipe = RecipeKind::ownership;
+  options.ttl = std::chrono::seconds(30);
+  options.drift_factor = Ratio{500'000'000};
+  options.renew = std::chrono::milliseconds(7500);
+  options.lock_delay = std::chrono::seconds(15);
+}
+
+std::vector<OptionSpec> make_option_specs(LockService service) {
+  using O = LockOptions;
+  std::vector<OptionSpec> all;
+  if (service == LockService::keys)
+    all.push_back(preset_option("preset", &O::preset,
+                                "use a product's defaults for options that are not set here. consul-1: `recipe` is "
+                                "`ownership`, a session expires after 15s on the client and 30s on the servers, and "
+                                "`lock_delay` is 15s. Without a preset, there is no lock_delay",
+                                take_preset));
+  const std::vector<OptionSpec> common{
+      option("ttl", &O::ttl, "a session expires after this long without a message from its client"),
+      option("renew", &O::renew, "how often a client sends a keepalive"),
+      option("drift_factor", &O::drift_factor,
+             "allowance for clock drift, as a fraction of the session timeout `ttl`; a client considers its session "
+             "that much shorter"),
+      option("grace", &O::grace,
+             "how long a client that no longer knows whether its session is alive (Chubby's jeopardy) waits for "
+             "confirmation before it gives up its locks"),
+      option("checkpoint", &O::checkpoint,
+             "how often the leader logs each session's remaining time for the next leader, at most 16 times per "
+             "session timeout `ttl`; 0: never, and each new leader restarts every session's timeout"),
+      option("lock_delay", &O::lock_delay,
+             service == LockService::table ? "how long a lock cannot be granted after its holder's session expires"
+                                           : "how long a lock cannot be granted after its holder's session expires; "
+                                             "applies only if `recipe` is `ownership`"),
+      option("fencing", &O::fencing,
+             "the storage rejects a write whose fencing token is older than one that it has seen"),
+      option("check_before_write", &O::check_before_write,
+             "a client writes only while it believes that it holds the lock"),
+      option("first_token", &O::first_token, "the first fencing token", 1),
+      option("patience", &O::patience,
+             "how long a client tries before it gives up, unless the operation sets a timeout"),
+  };
+  all.insert(all.end(), common.begin(), common.end());
+  if (service == LockService::table) {
+    all.push_back(option("reentrant", &O::reentrant, "a holder may acquire its lock again"));
+    all.push_back(option("deadlock_detection", &O::deadlock_detection, "refuse a request that would cause a deadlock"));
+  } else {
+    all.push_back(
+        option("recipe", &O::recipe,
+               "the protocol by which clients build a lock from keys: sequentially numbered keys (ZooKeeper), the key "
+               "with the oldest revision (etcd), or ownership of one key (Consul, Chubby)"));
+  }
+  for (const OptionSpec& spec : raft::option_specs()) {
+    if (spec.name == "client_timeout") continue;
+    OptionSpec own = spec;
+    own.store = [store = spec.store](void* options, const OptionValue& value) {
+      store(&static_cast<LockOptions*>(options)->raft, value);
+    };
+    all.push_back(std::move(own));
+  }
+  return all;
+}
+
+}  // namespace
+
+std::span<const OptionSpec> lock_option_specs(LockService service) {
+  static const std::vector<OptionSpec> of_table = make_option_specs(LockService::table);
+  static const std::vector<OptionSpec> of_keys = make_option_specs(LockService::keys);
+  return service == LockService::table ? of_table : of_keys;
+}
+
+void check_options(const LockOptions& options) {
+  constexpr std::int64_t whole = 1'000'000'000;
+  raft::check_options(options.raft);
+  if (options.ttl <= Duration(0)) throw OptionError("ttl", "expected more than 0");
+  if (options.drift_factor.parts_per_billion < 0 || options.drift_factor.parts_per_billion >= whole)
+    throw OptionError(
+        "drift_factor",
+        "expected a fraction of at least 0 and below 1: otherwise nothing would be left of the session timeout `ttl`");
+  if (options.renew <= Duration(0) || options.renew >= options.ttl)
+    throw OptionError("renew",
+                      "expected more than 0 and less than the session timeout `ttl`: otherwise a session would expire "
+                      "before it is renewed");
+  if (options.renew >= believed_of(options))
+    throw OptionError("renew",
+                      "expected less than `ttl` minus the allowance for clock drift: otherwise a client would have to "
+                      "assume that its session may have expired before it renews it");
+  if (options.lock_delay < Duration(0)) throw OptionError("lock_delay", "expected 0 or more");
+  if (options.patience <= Duration(0)) throw OptionError("patience", "expected more than 0");
+  if (options.grace < Duration(0) || options.grace > std::chrono::hours(24))
+    throw OptionError("grace", "expected 0 to 24h");
+  if (options.checkpoint < Duration(0)) throw OptionError("checkpoint", "expected 0 (never) or more");
+}
+
+}  // namespace orrery::locking

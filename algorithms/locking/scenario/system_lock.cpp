@@ -1,0 +1,375 @@
+// Raft's words and claims, and those of locks on top; the two kinds differ in their table and in what clients say to
+// it.
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/commands.hpp"
+#include "algorithms/locking/invariants/claims.hpp"
+#include "algorithms/locking/invariants/service/lock_claims.hpp"
+#include "algorithms/locking/invariants/service/session_claims.hpp"
+#include "algorithms/locking/mutants/service_mutants.hpp"
+#include "algorithms/locking/protocol/facts.hpp"
+#include "algorithms/locking/protocol/records.hpp"
+#include "algorithms/locking/protocol/service/key_commands.hpp"
+#include "algorithms/locking/protocol/service/lock_client.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/locking/protocol/service/lock_options.hpp"
+#include "algorithms/locking/protocol/service/lock_server.hpp"
+#include "algorithms/locking/protocol/service/rules.hpp"
+#include "algorithms/locking/protocol/storage.hpp"
+#include "algorithms/locking/reference/service/reference_judge.hpp"
+#include "algorithms/locking/scenario/history.hpp"
+#include "algorithms/locking/scenario/labels.hpp"
+#include "algorithms/locking/system.hpp"
+#include "algorithms/raft/claims.hpp"
+#include "algorithms/raft/scenario/initial.hpp"
+#include "algorithms/raft/system.hpp"
+
+namespace orrery::locking {
+
+namespace {
+
+bool believes_something(const FaceBox& box) {
+  const auto* face = box.get<LockClientFace>();
+  return face != nullptr && face->held > 0;
+}
+bool table_gives(const LockTable& table, const RoleOf& of, NodeId node) {
+  const LockRecord* lock = table.locks.find(of.word);
+  return lock != nullptr && std::any_of(lock->holders.begin(), lock->holders.end(),
+                                        [&](const LockHolder& holder) { return holder.session.client == node; });
+}
+bool keys_give(const KeyTable& table, const RoleOf& of, NodeId node) {
+  const ParentKey* parent = table.parents.find(of.word);
+  if (parent == nullptr) return false;
+  return (parent->owned != Token{} && parent->owner.client == node) ||
+         std::any_of(parent->children.begin(), parent->children.end(),
+                     [&](const OrderedKey& each) { return each.entitled && each.key.session.client == node; });
+}
+/// By the table of the leader of the newest term.
+bool is_lock_holder(const WorldView& world, NodeId node, const RoleOf& of) {
+  const LockServer* leader = nullptr;
+  raft::Term term{};
+  for (NodeId each{}; each.value < world.node_count(); ++each.value) {
+    const auto* raft = world.up(each) ? world.process(each).as<raft::Server>() : nullptr;
+    if (raft == nullptr || raft->state.role != raft::Role::leader || raft->state.term < term) continue;
+    leader = world.process(each).as<LockServer>();
+    term = raft->state.term;
+  }
+  if (leader == nullptr) return false;
+  const LockTable* locks = leader->lock_table();
+  return locks != nullptr ? table_gives(*locks, of, node) : keys_give(*leader->key_table(), of, node);
+}
+
+constexpr std::array client_claims{Claim::belief_exclusion, Claim::resource_never_goes_back, Claim::progress,
+                                   Claim::hold_lost, Claim::write_fenced};
+constexpr std::array table_claims{
+    TableClaim::server_exclusion, TableClaim::permits,    TableClaim::tokens_grow,    TableClaim::release_frees_own,
+    TableClaim::only_the_living,  TableClaim::fifo,       TableClaim::no_herd,        TableClaim::no_lost_wakeup,
+    TableClaim::reentrancy,       TableClaim::lock_delay, TableClaim::no_deadlock,    TableClaim::taken_in_turn,
+    TableClaim::released,         TableClaim::queued,     TableClaim::session_expired};
+constexpr std::array key_claims{TableClaim::server_exclusion, TableClaim::tokens_grow,    TableClaim::only_the_living,
+                                TableClaim::no_herd,          TableClaim::lock_delay,     TableClaim::taken_in_turn,
+                                TableClaim::released,         TableClaim::no_orphan,      TableClaim::barrier,
+                                TableClaim::queued,           TableClaim::session_expired};
+/// Where keys stand in an order, that order means that a lock has one holder: there is nothing to judge. It knows no
+/// lock-delay.
+constexpr std::array not_of_order{TableClaim::server_exclusion, TableClaim::lock_delay};
+/// All who wait for a key to have no owner are woken, in no order.
+constexpr std::array not_of_ownership{TableClaim::no_herd, TableClaim::no_orphan, TableClaim::barrier,
+                                      TableClaim::queued};
+
+std::span<const TableClaim> claims_of(LockService service) {
+  if (service == LockService::table) return table_claims;
+  return key_claims;
+}
+std::span<const TableClaim> unjudged_of(LockService service, const LockOptions& options) {
+  if (service == LockService::table) return {};
+  if (options.recipe == RecipeKind::ownership) return not_of_ownership;
+  return not_of_order;
+}
+
+kv::AnyStateMachine machine_of(LockService service, const LockOptions& options, const ServiceMutants& mutants) {
+  const Token before = Token{options.first_token} - 1;
+  const bool delay = options.lock_delay > Duration(0);
+  if (service == LockService::keys) {
+    KeyTable table;
+    table.settings = {delay};
+    table.rules = {mutants.of_table, key_table_rules_with(mutants)};
+    table.revision = before;
+    return kv::AnyStateMachine::of(std::move(table));
+  }
+  LockTable table;
+  table.settings = {options.reentrant, options.deadlock_detection, delay};
+  table.rules = {mutants.of_table, lock_table_rules_with(mutants)};
+  table.last = before;
+  return kv::AnyStateMachine::of(std::move(table));
+}
+
+Parts bind_service(LockService service, const SystemSetup& setup) {
+  if (setup.servers.empty() || setup.servers.size() > raft::ServerSet::size_max)
+    throw OptionError("nodes", "expected 1 to 64 servers");
+  auto config = std::make_shared<LockConfig>();
+  const LockOptions options = read_options<LockOptions>(lock_option_specs(service), setup.options);
+  check_options(options);
+  const ServiceMutants mutants = service_mutants(service, setup.mutants);
+  config->options = options;
+  config->rules = service_rules_with(mutants);
+  config->recipe = service == LockService::table ? make_table_recipe() : make_key_recipe(options.recipe, config->rules);
+  config->servers = setup.servers;
+  config->storage = setup.added_called("storage").at(0);
+
+  const kv::AnyStateMachine machine = machine_of(service, options, mutants);
+  const std::vector<const Type*>& types = (service == LockService::table ? lock_system() : session_system()).records;
+  std::map<NodeId, std::shared_ptr<const raft::Config>> servers;
+  for (const NodeId node : setup.servers) {
+    const auto own = read_options<LockOptions>(lock_option_specs(service), setup.options_of(node));
+    check_options(own);
+    servers[node] =
+        std::make_shared<const raft::Config>(raft::Config{own.raft, setup.servers, {}, {}, machine, types, {}});
+  }
+
+  auto judged = std::make_shared<JudgeConfig>();
+  judged->claims.assign(client_claims.begin(), client_claims.end());
+
+  Parts parts;
+  const std::shared_ptr<const LockConfig> shared = config;
+  parts.server = [shared, servers](NodeId node) {
+    return std::make_unique<LockServer>(shared, servers.at(node), node);
+  };
+  parts.founding = raft::founding(setup.servers);
+  parts.client = [shared](NodeId) { return std::make_unique<LockClient>(shared); };
+  parts.added = [shared](NodeId) { return std::make_unique<Storage>(shared->options.fencing, shared->rules); };
+  parts.judges = [shared, service, raft = servers.begin()->second, judge = std::shared_ptr<const JudgeConfig>(judged)] {
+    std::vector<std::unique_ptr<Judge>> judges;
+    judges.push_back(make_table_judge(shared, claims_of(service), unjudged_of(service, shared->options)));
+    judges.push_back(make_judge(judge));
+    judges.push_back(make_session_judge(shared));
+    judges.push_back(raft::make_judge(raft));
+    judges.push_back(make_service_reference_judge(shared, service));
+    return judges;
+  };
+  return parts;
+}
+
+std::string command_text(const Message& command) {
+  if (const auto* take = command.as<Take>()) return "acquire " + take->lock;
+  if (const auto* drop = command.as<Drop>()) return "release " + drop->lock;
+  if (command.as<KeepAlive>() != nullptr) return "keep-alive";
+  if (command.as<Open>() != nullptr) return "open session";
+  if (const auto* create = command.as<Create>()) return "create key in " + create->parent;
+  if (const auto* list = command.as<List>()) return "list " + list->parent;
+  if (const auto* gone = command.as<AwaitGone>()) return fmt::format("watch key {}", gone->created.value);
+  if (const auto* remove = command.as<Remove>()) return fmt::format("delete key {}", remove->created.value);
+  if (const auto* own = command.as<Own>()) return "acquire " + own->parent;
+  if (const auto* disown = command.as<Disown>()) return "release " + disown->parent;
+  if (const auto* raise = command.as<RaiseFlag>()) return "open barrier " + raise->parent;
+  if (const auto* flag = command.as<AwaitFlag>()) return "watch " + flag->parent;
+  if (const auto* change = command.as<AwaitChange>()) return "watch " + change->parent;
+  return {};
+}
+
+std::string_view denial_text(Denial why) {
+  switch (why) {
+    case Denial::expired:
+      return "session expired";
+    case Denial::held:
+      return "lock is held";
+    case Denial::twice:
+      return "not reentrant";
+    case Denial::not_held:
+      return "not the holder";
+    case Denial::deadlock:
+      return "deadlock";
+    case Denial::permits:
+      break;
+  }
+  return "wrong permit count";
+}
+
+/// To Raft, a denied request is a successful command, so its label would be "ok".
+std::string service_reply_label(const Message& message) {
+  const Message& result = message.as<kv::Reply>()->result;
+  if (const auto* denied = result.as<Denied>()) return fmt::format("denied: {}", denial_text(denied->why));
+  if (const auto* busy = result.as<Busy>()) return busy->delayed ? "denied: lock-delay" : "denied: lock is held";
+  if (const auto* created = result.as<Created>()) return fmt::format("created key {}", created->key.created.value);
+  if (const auto* children = result.as<Children>())
+    return fmt::format("{} key{}", children->keys.size(), children->keys.size() == 1 ? "" : "s");
+  if (const auto* taken = result.as<Taken>(); taken != nullptr && taken->token != Token{})
+    return fmt::format("ok, token {}", taken->token.value);
+  return std::ranges::find(raft::system().messages, &type_of<kv::Reply>(), &MessageSpec::type)->label(message);
+}
+
+std::vector<FactSpec> lock_fact_specs() {
+  const auto silent = [](const Message&) { return std::string(); };
+  std::vector<FactSpec> specs{
+      {&type_of<LockGranted>(), "a lock is granted to a client",
+       [](const Message& m) {
+         return fmt::format("grants {}, token {}", m.as<LockGranted>()->lock, m.as<LockGranted>()->token.value);
+       }},
+      {&type_of<LockQueued>(), "a client joins a lock's wait queue", silent},
+      {&type_of<LockLeft>(), "a client leaves the wait queue without the lock", silent},
+      {&type_of<LockKept>(), "a client releases a reentrant lock once and still holds it", silent},
+      {&type_of<LockFreed>(), "a client no longer holds a lock", silent},
+      {&type_of<SessionExpired>(), "a session expires, and its client is presumed dead",
+       [](const Message&) { return std::string("session expired"); }},
+      {&type_of<DelayBegan>(),
+       "a lock-delay starts: the lock cannot be granted for a while after its holder's session has expired", silent},
+      {&type_of<DeadlockFound>(), "a request would have caused a deadlock",
+       [](const Message& m) { return "deadlock on " + m.as<DeadlockFound>()->lock; }},
+  };
+  for (const FactSpec& spec : lease_fact_specs())
+    for (const Type* type :
+         {&type_of<Wanted>(), &type_of<Forgone>(), &type_of<HoldBegan>(), &type_of<HoldEnded>(), &type_of<Released>(),
+          &type_of<HoldLost>(), &type_of<WriteAccepted>(), &type_of<WriteFenced>()})
+      if (spec.type == type) specs.push_back(spec);
+  for (const FactSpec& spec : raft::system().facts) specs.push_back(spec);
+  return specs;
+}
+
+std::vector<MeasureSpec> lock_measures() {
+  using Kind = MeasureSpec::Kind;
+  std::vector<MeasureSpec> specs{
+      titled("lock wait time", {"lock.wait", "how long a client waited for a lock that it acquired", Kind::value,
+                                &type_of<HoldBegan>(), "waited"}),
+      titled("locks acquired",
+             {"lock.taken", "how often a client acquired a lock", Kind::count, &type_of<HoldBegan>()}),
+      titled("abandoned acquisitions",
+             {"lock.forgone", "how often a client gave up on acquiring a lock", Kind::count, &type_of<Forgone>()}),
+      titled("locks lost",
+             {"lock.lost", "how often a client learned that it had lost a lock", Kind::count, &type_of<HoldLost>()}),
+      titled("fenced writes", {"lock.fenced", "writes that were rejected because of a stale fencing token", Kind::count,
+                               &type_of<WriteFenced>()}),
+      titled("clients woken by a release",
+             {"lock.wakeups_per_release", "number of clients that are notified when a lock is released", Kind::value,
+              &type_of<LockFreed>(), "woken"}),
+      titled("expired sessions", {"lock.sessions_expired", "sessions that expired because their client was silent",
+                                  Kind::count, &type_of<SessionExpired>()}),
+  };
+  for (const MeasureSpec& spec : raft::system().measures) specs.push_back(spec);
+  return specs;
+}
+
+/// Families of messages that are not Raft's have numbers, and so colours, of their own.
+constexpr std::uint32_t apart_from_raft = 100;
+
+/// All that the two kinds have in common, and Raft's part.
+System make_service_system(LockService service) {
+  const System& raft = raft::system();
+  System system;
+  system.showing = &lock_showing;
+  const auto specs = lock_option_specs(service);
+  system.options.assign(specs.begin(), specs.end());
+  system.servers = {LockServer::spec()};
+  system.clients = {process_spec<LockClient>()};
+  system.added = {{"storage", "stores the resources that the locks protect", "", 1, 1, {process_spec<Storage>()}, {}}};
+  system.roles = raft.roles;
+  system.roles.push_back({"holder", RoleStyle::active,
+                          "holder(L): a client that holds the lock L according to the leader's table",
+                          believes_something, RoleArgument::word, is_lock_holder});
+  system.rank_field = raft.rank_field;
+  system.rank_letter = raft.rank_letter;
+  system.timers = raft.timers;
+  system.timers.emplace_back("watch");
+  system.client_timers = {"retry", "end", "lapse", "beat"};
+  system.messages = raft.messages;
+  for (MessageSpec& spec : system.messages) {
+    if (spec.type == &type_of<kv::Reply>()) spec.label = service_reply_label;
+    if (spec.type == &type_of<kv::Request>())
+      spec.label = [](const Message& m) { return command_text(m.as<kv::Request>()->command); };
+  }
+  for (const MessageSpec& spec : lease_message_specs())
+    if (spec.type == &type_of<Write>() || spec.type == &type_of<WriteReply>()) {
+      system.messages.push_back(spec);
+      system.messages.back().family += apart_from_raft;
+    }
+  system.facts = lock_fact_specs();
+  system.records = raft.records;
+  for (const Type* type : command_types()) system.records.push_back(type);
+  for (const Type* type : {&type_of<Open>(), &type_of<KeepAlive>(), &type_of<Expire>(), &type_of<Checkpoint>(),
+                           &type_of<EndDelay>(), &type_of<Taken>(), &type_of<Denied>(), &type_of<ResourceKept>()})
+    system.records.push_back(type);
+  BundleSpec bundle{"lock", {}};
+  for (const Claim claim : client_claims)
+    bundle.claims.emplace_back(claim_infos()[static_cast<std::size_t>(claim)].name);
+  for (const TableClaim claim : claims_of(service))
+    bundle.claims.emplace_back(lock_claim_infos()[static_cast<std::size_t>(claim)].name);
+  for (const ClaimInfo& info : session_claim_infos()) bundle.claims.emplace_back(info.name);
+  system.bundles = {std::move(bundle)};
+  add_rules(system, service_rules(service));
+  system.bundles.push_back(bundle_of("raft", raft::claim_infos()));
+  system.mutants = lock_mutant_specs(service);
+  system.operations = operations();
+  for (OperationSpec& spec : election_operations()) system.operations.push_back(std::move(spec));
+  system.workloads = workloads();
+  system.measures = lock_measures();
+  system.history = fenced_history();
+  system.result_text = result_text;
+  system.default_nodes = 3;
+  system.bind = [service](const SystemSetup& setup) { return bind_service(service, setup); };
+  return system;
+}
+
+System make_lock_system() {
+  System system = make_service_system(LockService::table);
+  system.name = "raft-lock";
+  system.about = "a lock service replicated by Raft: sessions, queues, fencing tokens, shared locks, semaphores";
+  for (const Type* type : {&type_of<Take>(), &type_of<Drop>()}) system.records.push_back(type);
+  for (OperationSpec& spec : sharing_operations()) system.operations.push_back(std::move(spec));
+  for (WorkloadSpec& spec : sharing_workloads()) system.workloads.push_back(std::move(spec));
+  return system;
+}
+
+System make_session_system() {
+  System system = make_service_system(LockService::keys);
+  system.name = "session-lock";
+  system.about =
+      "locks that clients build from keys that are bound to sessions, using the locking protocols of ZooKeeper, etcd "
+      "and Consul";
+  for (const Type* type :
+       {&type_of<Create>(), &type_of<List>(), &type_of<AwaitGone>(), &type_of<Remove>(), &type_of<Own>(),
+        &type_of<Disown>(), &type_of<AwaitChange>(), &type_of<RaiseFlag>(), &type_of<AwaitFlag>(), &type_of<Children>(),
+        &type_of<Created>(), &type_of<Busy>(), &type_of<Meet>()})
+    system.records.push_back(type);
+  for (OperationSpec& spec : sharing_operations())
+    if (spec.name == "share") system.operations.push_back(std::move(spec));
+  system.operations.push_back(barrier_operation());
+  system.workloads.push_back(shared_workload());
+  return system;
+}
+
+}  // namespace
+
+const System& lock_system() {
+  static const System the_system = make_lock_system();
+  return the_system;
+}
+
+const System& session_system() {
+  static const System the_system = make_session_system();
+  return the_system;
+}
+
+const Showing& lock_showing() {
+  static const Showing the_showing = [] {
+    Showing showing = locking::showing();
+    for (IntervalSpec& interval : showing.intervals)  // here the table says who holds a lock
+      if (interval.name == "holds") {
+        interval.begins = &type_of<LockGranted>();
+        interval.ends = {&type_of<LockFreed>()};
+      }
+    showing.waits = WaitSpec{
+        {"has", true, &type_of<LockGranted>(), {&type_of<LockFreed>()}, "lock", "client"},
+        {"waits for", true, &type_of<LockQueued>(), {&type_of<LockGranted>(), &type_of<LockLeft>()}, "lock", "client"},
+        "command",
+        &type_of<DeadlockFound>(),
+        "cycle"};
+    return showing;
+  }();
+  return the_showing;
+}
+
+}  // namespace orrery::locking
