@@ -9,6 +9,7 @@
 #include <span>
 #include <vector>
 
+#include "algorithms/locking/invariants/checked_step.hpp"
 #include "algorithms/process/claim.hpp"
 
 namespace orrery::locking {
@@ -32,6 +33,8 @@ enum class Claim : std::uint8_t {
 inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::lease_expired) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
+
+using LockStep = CheckedStep<Claim>;
 
 /// How the judge is to read what it sees.
 struct JudgeConfig {

@@ -8,6 +8,7 @@
 #include <memory>
 #include <span>
 
+#include "algorithms/locking/invariants/checked_step.hpp"
 #include "algorithms/locking/protocol/service/lock_options.hpp"
 #include "algorithms/process/claim.hpp"
 
@@ -36,6 +37,9 @@ enum class TableClaim : std::uint8_t {
 inline constexpr std::size_t table_claim_count = static_cast<std::size_t>(TableClaim::session_expired) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> lock_claim_infos();
+
+using TableStep = CheckedStep<TableClaim>;
+
 /// Lists `claims`, and judges those of them that are not in `unjudged`.
 [[nodiscard]] std::unique_ptr<Judge> make_table_judge(std::shared_ptr<const LockConfig> config,
                                                       std::span<const TableClaim> claims,

@@ -1,0 +1,89 @@
+// Grants are timed in true time, so a server whose clock runs fast is caught when it grants the lock again.
+#include "algorithms/locking/invariants/grants.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/locking/protocol/messages.hpp"
+#include "algorithms/process/exploring.hpp"
+
+namespace orrery::locking {
+
+void GrantChecker::on_granted(const LockStep& step, const Granted& granted) {
+  const NodeId service = service_of(step.node);
+  Grant* before =
+      find_where(grants_, [&](const Grant& grant) { return grant.lock == granted.lock && grant.service == service; });
+  const bool promised = before != nullptr && before->owner != granted.owner && before->until > step.now;
+  step.check(Claim::server_exclusion, !promised, [&] {
+    return fmt::format("{} grants {} to {} while {} holds it", step.name(step.node), granted.lock,
+                       step.name(granted.client), step.name(before->owner.client));
+  });
+  const Duration until = granted.lease > Duration(0) ? step.now + granted.lease : Duration::max();
+  if (before == nullptr)
+    grants_.push_back({granted.lock, service, granted.owner, until, step.node});
+  else
+    *before = {granted.lock, service, granted.owner, until, step.node};
+  if (granted.token == Token{}) return;
+  LastToken* last = find_where(tokens_, [&](const LastToken& each) { return each.lock == granted.lock; });
+  if (last == nullptr) last = &tokens_.emplace_back(LastToken{granted.lock, {}, {}});
+  // A new primary reports the leases that it keeps as grants, with their old tokens.
+  const bool same = granted.token == last->token && granted.owner == last->owner;
+  step.check(Claim::tokens_grow, granted.token > last->token || same, [&] {
+    return fmt::format("{} grants {} with token {} after it was granted with token {}", step.name(step.node),
+                       granted.lock, granted.token.value, last->token.value);
+  });
+  if (granted.token > last->token) *last = {granted.lock, granted.token, granted.owner};
+}
+
+void GrantChecker::on_extended(const LockStep& step, const Extended& extended) {
+  if (replaced(step.node)) return;
+  Grant* grant = find_where(grants_, [&](const Grant& each) {
+    return each.lock == extended.lock && each.service == service_of(step.node) && each.owner == extended.owner;
+  });
+  if (grant != nullptr) grant->until = std::max(grant->until, step.now + extended.lease);
+}
+
+void GrantChecker::on_freed(const LockStep& step, const Freed& freed) {
+  const auto* free = step.received<Free>();
+  const Owner asked = free == nullptr ? freed.asked : free->owner;
+  const Grant* grant = find_where(
+      grants_, [&](const Grant& each) { return each.lock == freed.lock && each.service == service_of(step.node); });
+  const bool anothers = grant != nullptr && grant->by == step.node && grant->until > step.now && grant->owner != asked;
+  step.check(Claim::release_frees_own, freed.owner == asked && !anothers, [&] {
+    return fmt::format("{} releases {} on behalf of {}, but {} holds it", step.name(step.node), freed.lock,
+                       step.name(asked.client), step.name(anothers ? grant->owner.client : freed.client));
+  });
+  // A replaced primary cannot free its successor's grants.
+  if (grant != nullptr && (grant->by == step.node || grant->owner == asked)) end_grant(step.node, freed.lock);
+}
+
+void GrantChecker::on_expired(const LockStep& step, const Expired& expired) {
+  step.reach(Claim::lease_expired, true);
+  if (!replaced(step.node)) return end_grant(step.node, expired.lock);
+  // The grant may live on at the successor, but what this server frees from now on is another lease.
+  for (Grant& grant : grants_)
+    if (grant.by == step.node && grant.lock == expired.lock) grant.by = no_node;
+}
+
+void GrantChecker::on_takeover(NodeId server) {
+  primary_ = server;
+  // As a replica, it may have ended leases without reporting it.
+  for (Grant& grant : grants_)
+    if (grant.by == server) grant.by = no_node;
+}
+
+void GrantChecker::recall(Remembered& memory) const {
+  memory.note_values("primary", primary_);
+  for (const Grant& each : grants_)
+    memory.note_values("grant", each.lock, each.service, each.owner, each.until, each.by);
+  for (const LastToken& each : tokens_) memory.note_values("token", each.lock, each.token, each.owner);
+}
+
+void GrantChecker::end_grant(NodeId server, const std::string& lock) {
+  const NodeId service = service_of(server);
+  std::erase_if(grants_, [&](const Grant& grant) { return grant.lock == lock && grant.service == service; });
+}
+
+}  // namespace orrery::locking

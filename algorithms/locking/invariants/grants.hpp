@@ -1,0 +1,51 @@
+// Invariants about what lease servers grant: one holder at a time, growing tokens, and no release of another client's
+// lock.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "algorithms/locking/invariants/claims.hpp"
+#include "algorithms/locking/protocol/facts.hpp"
+
+namespace orrery::locking {
+
+class GrantChecker {
+ public:
+  /// `independent`: each server is a service of its own, as in Redlock.
+  explicit GrantChecker(bool independent) : independent_(independent) {}
+
+  void on_granted(const LockStep& step, const Granted& granted);
+  void on_extended(const LockStep& step, const Extended& extended);
+  void on_freed(const LockStep& step, const Freed& freed);
+  void on_expired(const LockStep& step, const Expired& expired);
+  void on_takeover(NodeId server);
+  void recall(Remembered& memory) const;
+
+ private:
+  /// A lease that a service has granted and not ended.
+  struct Grant {
+    std::string lock;
+    NodeId service = no_node;  ///< a server; no_node: all servers form one service
+    Owner owner;
+    Duration until{};  ///< in true time; max(): no end
+    NodeId by = no_node;
+  };
+  struct LastToken {
+    std::string lock;
+    Token token{};
+    Owner owner;
+  };
+
+  [[nodiscard]] NodeId service_of(NodeId server) const { return independent_ ? server : no_node; }
+  /// A replaced primary does not know what its successor has granted or ended, so only its new grants count.
+  [[nodiscard]] bool replaced(NodeId server) const { return primary_ != no_node && primary_ != server; }
+  void end_grant(NodeId server, const std::string& lock);
+
+  bool independent_;
+  std::vector<Grant> grants_;
+  std::vector<LastToken> tokens_;
+  NodeId primary_ = no_node;  ///< the server that took over last
+};
+
+}  // namespace orrery::locking

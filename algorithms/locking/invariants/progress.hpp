@@ -1,0 +1,61 @@
+// The liveness property of locks: the lock of the client that has waited longest is eventually held by some client.
+#pragma once
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/invariants/claims.hpp"
+#include "algorithms/locking/invariants/find_where.hpp"
+
+namespace orrery::locking {
+
+class ProgressChecker {
+ public:
+  void on_wanted(NodeId client, const std::string& lock) {
+    waiting_.push_back({client, lock});
+    wanted_ = true;
+  }
+  /// The client has acquired its lock, given up or restarted.
+  void end_wait(NodeId client) {
+    std::erase_if(waiting_, [&](const Waiter& each) { return each.client == client; });
+  }
+  /// The lock that has been waited for longest; empty if nobody waits.
+  [[nodiscard]] std::string awaited_lock(const WorldView& world) const {
+    const Waiter* first = longest_waiting(world);
+    return first == nullptr ? std::string() : first->lock;
+  }
+  /// `is_held`: whether some client has or just got the lock that was awaited before the step's effects.
+  /// No progress is promised while one of the `indispensable` nodes is down.
+  void after_step(const LockStep& step, bool is_held, std::span<const NodeId> indispensable) const {
+    const auto is_up = [&](NodeId node) { return step.world.up(node); };
+    if (wanted_ && std::all_of(indispensable.begin(), indispensable.end(), is_up))
+      step.claims.hold(step.verdicts, Claim::progress, is_held || longest_waiting(step.world) == nullptr);
+    else
+      step.claims.excuse(step.verdicts, Claim::progress);
+  }
+  [[nodiscard]] std::string why_not(const WorldView& world) const {
+    const Waiter* first = longest_waiting(world);
+    if (first == nullptr) return {};
+    return fmt::format("{} is waiting for {}, which no client holds", world.name(first->client), first->lock);
+  }
+
+ private:
+  struct Waiter {
+    NodeId client = no_node;
+    std::string lock;
+  };
+
+  /// Among the clients that are up: one that is down may never come back.
+  [[nodiscard]] const Waiter* longest_waiting(const WorldView& world) const {
+    return find_where(waiting_, [&](const Waiter& each) { return world.up(each.client); });
+  }
+
+  std::vector<Waiter> waiting_;  ///< in the order in which they began to wait
+  bool wanted_ = false;          ///< some client has waited
+};
+
+}  // namespace orrery::locking

@@ -1,0 +1,180 @@
+// Each fact is checked against the rebuilt table first, and then applied to it.
+#include "algorithms/locking/invariants/service/holders.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/invariants/find_where.hpp"
+
+namespace orrery::locking {
+
+namespace {
+
+template <class Records>
+auto* of_session(Records& list, kv::SessionId session) {
+  return find_where(list, [&](const auto& each) { return each.session == session; });
+}
+
+}  // namespace
+
+std::uint64_t HolderChecker::Lock::client_count() const {
+  std::vector<NodeId> clients;
+  for (const Holder& holder : holders)
+    if (std::find(clients.begin(), clients.end(), holder.session.client) == clients.end())
+      clients.push_back(holder.session.client);
+  return clients.size();
+}
+
+bool HolderChecker::Lock::could_grant(Mode mode) const {
+  if (holders.empty()) return true;
+  if (mode == Mode::exclusive || holders.front().mode != mode) return false;
+  return mode == Mode::shared || holders.size() < permits;
+}
+
+bool HolderChecker::Lock::is_held_by(NodeId client, Token token) const {
+  return std::ranges::any_of(holders,
+                             [&](const Holder& each) { return each.session.client == client && each.token == token; });
+}
+
+HolderChecker::Lock& HolderChecker::lock(const std::string& key) {
+  const auto at = std::lower_bound(locks_.begin(), locks_.end(), key, [](const Lock& each, const std::string& wanted) {
+    return each.key.compare(wanted) < 0;
+  });
+  if (at != locks_.end() && at->key == key) return *at;
+  return *locks_.insert(at, Lock{key, 1, {}, {}, 0, {}, {}, false});
+}
+
+const HolderChecker::Holder* HolderChecker::find_holder(const std::string& key, kv::SessionId session) const {
+  const Lock* own = find_where(locks_, [&](const Lock& each) { return each.key == key; });
+  return own == nullptr ? nullptr : of_session(own->holders, session);
+}
+
+void HolderChecker::on_granted(const TableStep& step, const LockGranted& fact) {
+  Lock& own = lock(fact.lock);
+  Holder* again = of_session(own.holders, fact.session);
+  if (again != nullptr && again->token == fact.token) {
+    ++again->count;
+    return;
+  }
+  check_no_orphan(step, fact.lock, fact.session, fact.place);
+  step.check(TableClaim::only_the_living, std::ranges::find(over_, fact.session) == over_.end(), [&] {
+    return fmt::format("{} is granted {} in a session that has ended", step.name(fact.session), fact.lock);
+  });
+  const bool alone = std::none_of(own.holders.begin(), own.holders.end(), [&](const Holder& holder) {
+    return holder.mode == Mode::exclusive || fact.mode == Mode::exclusive || holder.mode != fact.mode;
+  });
+  step.check(TableClaim::server_exclusion, alone, [&] {
+    return fmt::format("{} is granted {} while {} holds it", step.name(fact.session), fact.lock,
+                       step.name(own.holders.front().session));
+  });
+  if (fact.mode != Mode::together || own.holders.empty()) own.permits = fact.permits;
+  step.check(TableClaim::tokens_grow, fact.token > own.last, [&] {
+    return fmt::format("{} is granted with token {} after it was granted with token {}", fact.lock, fact.token.value,
+                       own.last.value);
+  });
+  own.last = std::max(own.last, fact.token);
+  if (own.delayed)
+    step.check(TableClaim::lock_delay, step.now >= own.delay_until, [&] {
+      return fmt::format("{} is granted {} {} ms before the end of its lock-delay", step.name(fact.session), fact.lock,
+                         (own.delay_until - step.now) / std::chrono::milliseconds(1));
+    });
+  own.delayed = false;
+  std::erase_if(own.queue, [&](const Waiter& waiter) { return waiter.session == fact.session; });
+  own.holders.push_back({fact.session, fact.mode, fact.token, 1});
+  if (fact.mode == Mode::together && fact.permits == own.permits) own.most = std::max(own.most, own.client_count());
+}
+
+void HolderChecker::on_queued(const TableStep& step, const LockQueued& fact) {
+  check_no_orphan(step, fact.lock, fact.session, fact.place);
+  lock(fact.lock).queue.push_back({fact.session, fact.mode, fact.place});
+  step.reach(TableClaim::queued, true);
+  if (options_->deadlock_detection)
+    step.check(TableClaim::no_deadlock, !waits_for_itself(fact.session), [&] {
+      return fmt::format("{} waits for {}, which closes a cycle of waiting clients", step.name(fact.session),
+                         fact.lock);
+    });
+}
+
+void HolderChecker::on_left(const LockLeft& fact) {
+  std::erase_if(lock(fact.lock).queue, [&](const Waiter& each) { return each.session == fact.session; });
+}
+
+void HolderChecker::on_kept(const LockKept& fact) {
+  if (Holder* holder = of_session(lock(fact.lock).holders, fact.session)) --holder->count;
+}
+
+void HolderChecker::on_freed(const TableStep& step, const LockFreed& fact) {
+  Lock& own = lock(fact.lock);
+  if (const Duration length = options_->lock_delay; fact.expired && length > Duration(0)) {
+    // A leader's clock may be as fast as the assumption allows.
+    own.delay_until = step.now + length - share_of(length, options_->drift_factor);
+    own.delayed = true;
+  }
+  std::erase_if(own.holders, [&](const Holder& holder) { return holder.session == fact.session; });
+}
+
+void HolderChecker::on_began(const TableStep& step, const HoldBegan& fact) {
+  const NodeId client = step.node;
+  const Lock& own = lock(fact.lock);
+  if (fact.mode == Mode::together) {
+    step.check(TableClaim::barrier, own.most >= own.permits, [&] {
+      return fmt::format("{} passes the barrier {} when only {} of {} clients have arrived", step.name(client),
+                         fact.lock, own.most, own.permits);
+    });
+  }
+  step.check(TableClaim::taken_in_turn, own.is_held_by(client, fact.token), [&] {
+    return fmt::format("{} acquires {} with token {}, which the service has not granted to it or has revoked",
+                       step.name(client), fact.lock, fact.token.value);
+  });
+}
+
+void HolderChecker::on_acquired(const TableStep& step, Token token) const {
+  const bool given = std::ranges::any_of(locks_, [&](const Lock& each) { return each.is_held_by(step.node, token); });
+  step.check(TableClaim::taken_in_turn, given, [&] {
+    return fmt::format(
+        "{} reports holding a lock with token {}, which the service has not granted to it or has revoked",
+        step.name(step.node), token.value);
+  });
+}
+
+void HolderChecker::check_no_lost_wakeup(const TableStep& step) const {
+  for (const Lock& each : locks_) {
+    if (each.queue.empty()) continue;
+    step.check(TableClaim::no_lost_wakeup, each.delayed || !each.could_grant(each.queue.front().mode), [&] {
+      return fmt::format("{} is waiting for {}, which could be granted", step.name(each.queue.front().session),
+                         each.key);
+    });
+  }
+}
+
+void HolderChecker::check_no_orphan(const TableStep& step, const std::string& key, kv::SessionId session,
+                                    std::uint64_t place) {
+  const Lock& own = lock(key);
+  const Waiter* waits = of_session(own.queue, session);
+  const bool another = of_session(own.holders, session) != nullptr || (waits != nullptr && waits->place != place);
+  step.check(TableClaim::no_orphan, !another,
+             [&] { return fmt::format("{} has created two keys to queue for the lock {}", step.name(session), key); });
+}
+
+bool HolderChecker::waits_for_itself(kv::SessionId session) const {
+  std::vector<kv::SessionId> seen{session};
+  for (std::size_t i = 0; i < seen.size(); ++i)
+    for (const Lock& each : locks_) {
+      const auto self = std::find_if(each.queue.begin(), each.queue.end(),
+                                     [&](const Waiter& waiter) { return waiter.session == seen[i]; });
+      if (self == each.queue.end()) continue;
+      std::vector<kv::SessionId> before;
+      for (const Holder& holder : each.holders) before.push_back(holder.session);
+      for (auto waiter = each.queue.begin(); waiter != self; ++waiter) before.push_back(waiter->session);
+      for (const kv::SessionId next : before) {
+        if (next == session) return true;
+        if (std::find(seen.begin(), seen.end(), next) == seen.end()) seen.push_back(next);
+      }
+    }
+  return false;
+}
+
+}  // namespace orrery::locking

@@ -1,0 +1,73 @@
+// Invariants about who holds and who waits for the locks of a replicated table. The checker rebuilds the table from the
+// facts that leaders report, and compares what clients believe with it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "algorithms/locking/invariants/service/lock_claims.hpp"
+#include "algorithms/locking/protocol/facts.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
+
+namespace orrery::locking {
+
+class HolderChecker {
+ public:
+  struct Holder {
+    kv::SessionId session{};
+    Mode mode{};
+    Token token{};
+    std::uint64_t count = 1;
+  };
+
+  /// The checker keeps a pointer to `options`, which must outlive it and its copies.
+  explicit HolderChecker(const LockOptions& options) : options_(&options) {}
+
+  void on_granted(const TableStep& step, const LockGranted& fact);
+  void on_queued(const TableStep& step, const LockQueued& fact);
+  void on_left(const LockLeft& fact);
+  void on_kept(const LockKept& fact);
+  void on_freed(const TableStep& step, const LockFreed& fact);
+  void on_expired(kv::SessionId session) { over_.push_back(session); }
+  void on_began(const TableStep& step, const HoldBegan& fact);
+  /// A client's operation ends with a lock that has this token.
+  void on_acquired(const TableStep& step, Token token) const;
+  /// Call this once all facts of a step are in, since a release and the next grant are separate facts.
+  void check_no_lost_wakeup(const TableStep& step) const;
+
+  /// Null if the session does not hold the lock. Valid until the next fact.
+  [[nodiscard]] const Holder* find_holder(const std::string& key, kv::SessionId session) const;
+
+ private:
+  struct Waiter {
+    kv::SessionId session{};
+    Mode mode{};
+    std::uint64_t place = 0;
+  };
+  struct Lock {
+    std::string key;
+    std::uint32_t permits = 1;
+    std::vector<Holder> holders;
+    std::vector<Waiter> queue;
+    std::uint64_t most = 0;  ///< of a barrier: the most clients that were there at once
+    Token last{};
+    Duration delay_until{};  ///< the true time before which nobody may be granted the lock
+    bool delayed = false;    ///< a delay has begun, and the lock has not been granted since
+
+    [[nodiscard]] std::uint64_t client_count() const;
+    [[nodiscard]] bool could_grant(Mode mode) const;
+    [[nodiscard]] bool is_held_by(NodeId client, Token token) const;
+  };
+
+  /// Adds the lock if it is new.
+  Lock& lock(const std::string& key);
+  void check_no_orphan(const TableStep& step, const std::string& key, kv::SessionId session, std::uint64_t place);
+  [[nodiscard]] bool waits_for_itself(kv::SessionId session) const;
+
+  const LockOptions* options_;
+  std::vector<Lock> locks_;          ///< sorted by key
+  std::vector<kv::SessionId> over_;  ///< expired sessions
+};
+
+}  // namespace orrery::locking

@@ -1,0 +1,84 @@
+// A server first answers a command, then reports its facts, and then answers the waiters that it woke. A client that
+// does not wait at this server gets its answer when it retries.
+#include "algorithms/locking/invariants/service/queues.hpp"
+
+#include <cstdint>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/locking/protocol/service/lock_commands.hpp"
+#include "algorithms/raft/server.hpp"
+
+namespace orrery::locking {
+
+void QueueChecker::before_step(const TableStep& step) {
+  if (const auto* server = step.process.as<raft::Server>()) lines_.read_log(server->state, step.event);
+}
+
+void QueueChecker::on_reply(const TableStep& step, const kv::Reply& reply, std::vector<Asked>& woken) {
+  if (reply.status != kv::Status::ok) return;
+  Asked* last = lines_.find_asked(reply.session);
+  const bool first = last != nullptr && last->serial == reply.serial && !last->answered;
+  if (first && last->event < step.event) {
+    const Asked* other = find_where(woken, [&](const Asked& each) {
+      return each.lock == last->lock && each.session.client != reply.session.client &&
+             (each.mode == Mode::exclusive || last->mode == Mode::exclusive);
+    });
+    step.check(TableClaim::no_herd, other == nullptr, [&] {
+      return fmt::format("{} and {} are waiting for {} and are both woken, but only one can acquire it",
+                         step.name(other->session), step.name(reply.session), last->lock);
+    });
+    woken.push_back(*last);
+  } else {
+    woken.clear();
+  }
+  if (first) last->answered = true;
+  apply_reply(step, reply);
+  if (!first || last->left == 0) return;
+  const auto* denied = reply.result.as<Denied>();
+  step.check(TableClaim::reentrancy, denied == nullptr || denied->why != Denial::not_held, [&] {
+    return fmt::format(
+        "{} is told that it no longer holds {}, but has acquired the lock {} more times than it has released it",
+        step.name(reply.session), last->lock, last->left);
+  });
+}
+
+void QueueChecker::apply_reply(const TableStep& step, const kv::Reply& reply) {
+  const Lines::Found found = lines_.find_waiting(reply.session, reply.serial);
+  if (found.place == nullptr) return;
+  if (reply.result.as<Taken>() == nullptr) return lines_.refuse(found);
+  if (found.place->count == 0) check_grant(step, *found.line, *found.place);
+  found.place->waits = false;
+  ++found.place->count;
+}
+
+void QueueChecker::check_grant(const TableStep& step, const Line& line, const Place& own) {
+  const auto* server = step.process.as<raft::Server>();
+  std::uint64_t sharing = 0;
+  for (const Place& other : line.places) {
+    if (&other == &own) continue;
+    if (other.count == 0) {
+      // One that waits elsewhere may have had its turn, and not know it yet.
+      const bool waits_here = server == nullptr || server->state.waiting.has({other.session, other.serial});
+      step.check(TableClaim::fifo, &other > &own || !waits_here, [&] {
+        return fmt::format("{} is granted {} ahead of {}, which is waiting", step.name(own.session), line.lock,
+                           step.name(other.session));
+      });
+      continue;
+    }
+    ++sharing;
+    if (other.dropped == 0) continue;
+    const bool beside = own.mode != Mode::exclusive && other.mode != Mode::exclusive;
+    step.check(TableClaim::reentrancy, beside, [&] {
+      return fmt::format("{} is granted {}, which {} has acquired {} more times than it has released it",
+                         step.name(own.session), line.lock, step.name(other.session), other.count);
+    });
+  }
+  if (own.mode == Mode::permit)
+    step.check(TableClaim::permits, sharing < own.permits, [&] {
+      return fmt::format("the semaphore {} has {} holders but only {} permits", line.lock, sharing + 1, own.permits);
+    });
+}
+
+}  // namespace orrery::locking

@@ -1,0 +1,61 @@
+// What a storage has accepted follows from the writes that reach it and from its replies, not from its own reports.
+#include "algorithms/locking/invariants/writes.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/process/exploring.hpp"
+
+namespace orrery::locking {
+
+void WriteChecker::on_start(NodeId storage) {
+  std::erase_if(arrived_, [&](const Arrived& each) { return each.at == storage; });
+}
+
+void WriteChecker::on_began(const HoldBegan& began, std::uint64_t number) {
+  if (attempts_.size() == attempts_kept) attempts_.erase(attempts_.begin());
+  attempts_.push_back({began.owner, began.lock, number});
+}
+
+void WriteChecker::on_reply(const LockStep& step, NodeId to, const WriteReply& reply) {
+  const auto at = std::find_if(arrived_.begin(), arrived_.end(), [&](const Arrived& each) {
+    return each.at == step.node && each.from == to && each.write.as<Write>()->round == reply.round;
+  });
+  if (at == arrived_.end()) return;
+  if (reply.accepted) check_accepted(step, *at->write.as<Write>());
+  arrived_.erase(at);
+}
+
+void WriteChecker::check_accepted(const LockStep& step, const Write& write) {
+  const HeldAttempt* attempt =
+      find_where(attempts_, [&](const HeldAttempt& each) { return each.owner == write.owner; });
+  const std::uint64_t number = attempt == nullptr ? 0 : attempt->number;
+  Newest* newest = find_where(writes_, [&](const Newest& each) {
+    return each.resource == write.resource && (attempt == nullptr || each.lock == attempt->lock);
+  });
+  if (newest == nullptr)
+    newest =
+        &writes_.emplace_back(Newest{write.resource, attempt == nullptr ? std::string() : attempt->lock, {}, 0, {}});
+  // Tokens order the holders. If they are equal, the later holder is the one whose hold began later.
+  const bool later = write.token != newest->token ? write.token > newest->token
+                                                  : write.owner == newest->owner || number >= newest->number;
+  step.check(Claim::resource_never_goes_back, later, [&] {
+    return write.token != newest->token ? fmt::format("{} accepts a write with token {} after one with token {}",
+                                                      write.resource, write.token.value, newest->token.value)
+                                        : fmt::format("{} accepts a write from {} after a write from a later holder",
+                                                      write.resource, step.name(write.owner.client));
+  });
+  if (later) newest->owner = write.owner;
+  newest->token = std::max(newest->token, write.token);
+  newest->number = std::max(newest->number, number);
+}
+
+void WriteChecker::recall(Remembered& memory) const {
+  for (const HeldAttempt& each : attempts_) memory.note_values("attempt", each.owner, each.lock, each.number);
+  for (const Newest& each : writes_)
+    memory.note_values("write", each.resource, each.lock, each.token, each.number, each.owner);
+}
+
+}  // namespace orrery::locking

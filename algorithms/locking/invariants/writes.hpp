@@ -1,0 +1,56 @@
+// The invariant that a resource never accepts a write from an earlier holder after one from a later holder.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "algorithms/locking/invariants/claims.hpp"
+#include "algorithms/locking/protocol/facts.hpp"
+#include "algorithms/locking/protocol/messages.hpp"
+
+namespace orrery::locking {
+
+class WriteChecker {
+ public:
+  void on_start(NodeId storage);
+  /// `number`: the position of this hold among all holds, in the order in which they began.
+  void on_began(const HoldBegan& began, std::uint64_t number);
+  /// REQUIRES: the step delivers a Write.
+  void on_write(const LockStep& step) { arrived_.push_back({step.node, step.from, *step.message}); }
+  void on_reply(const LockStep& step, NodeId to, const WriteReply& reply);
+  void recall(Remembered& memory) const;
+
+ private:
+  static constexpr std::size_t attempts_kept = 64;
+
+  /// A write that has reached its storage, which has not replied yet.
+  struct Arrived {
+    NodeId at = no_node;
+    NodeId from = no_node;
+    Message write;
+  };
+  /// The hold that a client's attempt led to.
+  struct HeldAttempt {
+    Owner owner;
+    std::string lock;
+    std::uint64_t number = 0;
+  };
+  /// The newest write that a resource accepted under one lock. Tokens of different locks are not comparable.
+  struct Newest {
+    std::string resource;
+    std::string lock;
+    Token token{};
+    std::uint64_t number = 0;
+    Owner owner;
+  };
+
+  void check_accepted(const LockStep& step, const Write& write);
+
+  std::vector<Arrived> arrived_;
+  std::vector<HeldAttempt> attempts_;  ///< the last few
+  std::vector<Newest> writes_;
+};
+
+}  // namespace orrery::locking
