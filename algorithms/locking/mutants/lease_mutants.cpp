@@ -169,6 +169,7 @@ const std::vector<Row>& redlock_rows() {
 
 std::vector<MutantSpec> specs_of(const std::vector<Row>& rows) {
   std::vector<MutantSpec> specs;
+  specs.reserve(rows.size());
   for (const Row& row : rows) specs.push_back(replacing(row.rule, row.spec));
   return specs;
 }
