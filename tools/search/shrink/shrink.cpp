@@ -69,12 +69,12 @@ std::string describe_fewer_faults(const Reduction& reduction, const Candidate& r
                      trace::line_of(faults_in(other->file)));
 }
 
-/// Drivers send more requests when fewer faults hinder them. If the scenario does not say how to lower their load, a
-/// longer run is the price of removing faults.
+/// Drivers send more requests when fewer faults hinder them, above all without a long outage. Until their load is
+/// lowered, a longer run is the price of removing faults.
 Shrunk::Size largest_result(const Recorded& found) {
   constexpr std::uint64_t growth_max = 4;
-  const bool has_fixed_load = found.document.at("system").contains("drivers") && !found.document.contains("shrink");
-  return {found.fell.size.actions, found.fell.size.events * (has_fixed_load ? growth_max : 1)};
+  const bool has_drivers = found.document.at("system").contains("drivers");
+  return {found.fell.size.actions, found.fell.size.events * (has_drivers ? growth_max : 1)};
 }
 
 std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Recorded& found,
