@@ -17,15 +17,16 @@ from unittest_summary import run_and_summarise  # noqa: E402
 MSS = 1448
 # Answers a line of sizes with one write of each size.
 SERVER = """
-import socket
-listener = socket.create_server(("", 7000))
-while True:
-    peer = listener.accept()[0]
+import socket, threading
+def serve(peer):
     for line in peer.makefile():
         for size in line.split():
             peer.sendall(b"x" * int(size))
+listener = socket.create_server(("", 7000))
+while True:
+    threading.Thread(target=serve, args=listener.accept()[:1]).start()
 """
-CONNECT = "import socket, threading\nserver = socket.create_connection(('s', 7000))\n"
+CONNECT = "import socket, threading, time\nserver = socket.create_connection(('s', 7000))\n"
 READER = CONNECT + """
 for sizes in [(1448,), (10, 20), (6000,)] * 12:
     server.send(" ".join(map(str, sizes)).encode() + b"\\n")
@@ -33,6 +34,14 @@ for sizes in [(1448,), (10, 20), (6000,)] * 12:
     print("read", first, "of", sum(sizes))
     if first < sum(sizes):
         server.recv(sum(sizes) - first, socket.MSG_WAITALL)
+"""
+GIVES_UP = CONNECT + """
+server.send(b"\\n")
+time.sleep(1)
+other = socket.create_connection(("s", 7000))
+other.send(b"1\\n")
+other.recv(1)
+threading.Event().wait()
 """
 PORT = "import socket, time\nprint('port', socket.create_server(('', 0)).getsockname()[1])\ntime.sleep(99)"
 
@@ -68,6 +77,23 @@ class NetworkChoices(ScenarioRuns):
             ports += self.numbers(r"port (\d+)")
         self.assertEqual(len(set(ports)), 4, ports)
         self.assertTrue(all(32768 <= port <= 60999 for port in ports), ports)
+
+    def test_a_slow_reader_gets_all_data_while_the_killed_server_is_down(self):
+        driver = CONNECT + "server.send(b'1500000\\n')\ntime.sleep(2)\nprint('read', len(server.makefile().read()))"
+        self.passes(self.pair(driver), faults=[{"at": "1s", "crash": "s", "lose": "nothing", "permanent": True}])
+        self.assertEqual(self.numbers(r"read (\d+)"), [1_500_000])
+
+    def test_a_missing_answer_is_explained_by_a_half_open_connection(self):
+        driver = CONNECT + "for line in (b'1\\n', b'\\n'):\n    server.send(line)\n    server.recv(1)"
+        violation = self.violates("programs.answers", self.pair(driver), duration="20s", budget={"nodes": 1},
+                                  faults=[{"at": "1s", "crash": "s", "for": "1s"}])
+        self.assertIn("which has lost the connection", violation["evidence"])
+
+    def test_a_request_that_was_given_up_is_not_blamed_for_a_hang(self):
+        system = self.pair(GIVES_UP)
+        violation = self.violates("programs.jobs_finish", {**system, "drivers_must_end": True},
+                                  check=["programs.jobs_finish"])
+        self.assertIn("It waits for the futex", violation["evidence"])
 
     def test_hangs_with_different_causes_are_different_failures(self):
         # An empty line gets no reply. After a kill the read returns, and the driver hangs for another reason.

@@ -135,7 +135,7 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
       asker.was_answered = true;
       asker.last_failed = false;
       asker.failures = 0;
-      asker.last_activity = step.now;
+      asker.last_activity = asker.last_answer = step.now;
     }
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
@@ -237,7 +237,7 @@ std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) con
     for (const auto& [key, request] : asker.connections)
       if (is_program(node) && asker.runs && request.is_open && !request.is_one_way &&
           now - request.sent >= longest_wait)
-        waits.push_back({node, key.first, key.second, request.sent});
+        waits.push_back({node, key.first, key.second, request.sent, asker.last_answer > request.sent});
   return waits;
 }
 

@@ -28,6 +28,7 @@ class ClientAnswers {
     NodeId server;
     std::uint32_t connection = 0;
     Duration since{};
+    bool was_overtaken = false;  ///< by the answer to another request, so the client may have given it up
   };
 
   /// `config` must outlive it.
@@ -77,6 +78,7 @@ class ClientAnswers {
     Duration first_failure{};
     Duration last_failure{};
     Duration last_activity{};
+    Duration last_answer{};
     std::optional<std::uint32_t> reconnects;  // since its last history entry, if that was an `info`
     Duration last_connect{};
     std::string reason;  // of the last failure

@@ -26,30 +26,32 @@ bool is_half_open(const WorldView& world, const ClientAnswers::LongWait& wait) {
 Hang hang_in(const WorldView& world, const ClientAnswers::LongWait& wait) {
   const std::string waiting =
       fmt::format("has been waiting since {} for a reply from {}", print_duration(wait.since), world.name(wait.server));
-  if (!is_half_open(world, wait)) return {"a request is not answered", waiting};
-  return {"a request waits on a half-open connection",
+  if (!is_half_open(world, wait)) return {wait.client, "a request is not answered", waiting};
+  return {wait.client, "a request waits on a half-open connection",
           waiting + ", which has lost the connection; only a timeout or TCP keepalive would end this wait"};
 }
 
 }  // namespace
 
 Hang hang_of(const WorldView& world, NodeId node, const ClientAnswers& answers, Duration now) {
-  std::optional<ClientAnswers::LongWait> latest;
-  for (const ClientAnswers::LongWait& wait : answers.long_waits(now))
-    if (wait.client == node && (!latest || wait.since > latest->since)) latest = wait;
-  if (latest) return hang_in(world, *latest);
   const Node* const program = running_node(world, node);
+  std::optional<ClientAnswers::LongWait> latest;
+  for (const ClientAnswers::LongWait& wait : answers.long_waits(now)) {
+    // A connect() that was given up sends nothing, so only the node knows that it is over.
+    const bool is_pending =
+        wait.client == node && program != nullptr && program->has_connection({wait.server, wait.connection, true});
+    if (is_pending && !wait.was_overtaken && (!latest || wait.since > latest->since)) latest = wait;
+  }
+  if (latest) return hang_in(world, *latest);
   const std::string wait = program == nullptr ? "" : program->wait_of_last_process();
-  return {"no request is overdue", wait.empty() ? "is not running" : wait + ", and none of its requests is overdue"};
+  return {node, "no request is overdue",
+          wait.empty() ? "is not running" : wait + ", and none of its requests is overdue"};
 }
 
-std::vector<Hang> half_open_waits(const WorldView& world, const ClientAnswers& answers) {
+std::vector<Hang> half_open_waits(const WorldView& world, const ClientAnswers& answers, Duration now) {
   std::vector<Hang> hangs;
-  for (const ClientAnswers::LongWait& wait : answers.long_waits(answers.last_event())) {
-    if (!is_half_open(world, wait)) continue;
-    Hang& hang = hangs.emplace_back(hang_in(world, wait));
-    hang.description.insert(0, fmt::format("{} ", world.name(wait.client)));
-  }
+  for (const ClientAnswers::LongWait& wait : answers.long_waits(now))
+    if (is_half_open(world, wait)) hangs.push_back(hang_in(world, wait));
   return hangs;
 }
 

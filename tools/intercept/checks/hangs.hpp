@@ -11,6 +11,7 @@
 namespace orrery::programs {
 
 struct Hang {
+  NodeId node = no_node;
   std::string cause;        ///< without times or names, so it is the same in every seed
   std::string description;  ///< what follows the program's name in a sentence
 };
@@ -19,7 +20,7 @@ struct Hang {
 [[nodiscard]] Hang hang_of(const WorldView& world, NodeId node, const ClientAnswers& answers, Duration now);
 
 /// The requests that will never be answered, because the server no longer has their connection and the client has not
-/// noticed. Each description begins with the client's name.
-[[nodiscard]] std::vector<Hang> half_open_waits(const WorldView& world, const ClientAnswers& answers);
+/// noticed.
+[[nodiscard]] std::vector<Hang> half_open_waits(const WorldView& world, const ClientAnswers& answers, Duration now);
 
 }  // namespace orrery::programs

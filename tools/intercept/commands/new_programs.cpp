@@ -34,7 +34,8 @@ std::string checked_properties_text(const ProgramsPlan& plan) {
   const Store& store = plan.clients.store;
   std::string text =
       "- `programs`: no server exits on its own or prints an uncaught exception, every job exits with status 0, "
-      "clients are\n  answered again after the faults, and every assertion that a program prints holds\n";
+      "clients that\n  keep asking are answered again after the faults, and every assertion that a program prints "
+      "holds\n";
   if (plan.checks_linearizability)
     text += fmt::format(
         "- `linearizable`: what {} return{} to three clients is consistent with a single copy of the data\n",

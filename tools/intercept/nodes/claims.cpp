@@ -16,6 +16,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/demand.hpp"
+#include "tools/intercept/checks/hangs.hpp"
 #include "tools/intercept/clients/protocols.hpp"
 #include "tools/intercept/nodes/node.hpp"
 
@@ -83,6 +84,9 @@ class ProgramsJudge final : public Judge {
     for (const NodeId server : config_->servers)
       if (const Node* const program = program_at(world, server); program != nullptr && !program->deadlock().empty())
         return fmt::format("{} is deadlocked: {}", world.name(server), program->deadlock());
+    if (claim == answers && clients_ != nullptr)
+      if (const std::vector<Hang> hangs = half_open_waits(world, *clients_, now); !hangs.empty())
+        return fmt::format("{} {}", world.name(hangs.front().node), hangs.front().description);
     if (claim == answers)
       return built_in_answered_ == false || clients_ == nullptr ? why_no_answers(world) : clients_->why_not(world, now);
     for (const auto& [node, server] : servers_)

@@ -54,8 +54,8 @@ std::vector<Send> Machine::kill_program() {
   if (!program_) return last;
   program_->kill();
   Network& network = program_->network();
-  for (Network::Packet& each : network.take_packets()) last.push_back({each.to, std::move(each.message), {}});
   if (program_->kernel().surroundings.keeps_orphans) orphans_ = network.take_orphans();
+  for (Network::Packet& each : network.take_packets()) last.push_back({each.to, std::move(each.message), {}});
   program_.reset();
   return last;
 }
@@ -111,7 +111,7 @@ void Machine::start(const Command& command, Surroundings surroundings, Wall wall
 
 void Machine::restart(const Command& command, Surroundings surroundings) {
   if (program_) {
-    kill_program();  // it has exited, so its sockets are closed already
+    kill_program();  // its sockets were closed when it exited, and the next start retransmits
     disk_.files.end_programs();
   }
   if (command.address != sandbox_->command().address) orphans_.reset();

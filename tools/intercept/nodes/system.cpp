@@ -153,15 +153,15 @@ Parts bind(const SystemSetup& setup) {
   parts.phases = {park, &park->coordinator()};
   parts.remark = [park](const WorldView& world, Remarks& remarks) {
     park->warn_of_unfinished_work(world);
+    // Another node that hangs may be why a job fails.
+    const std::vector<Hang> hangs = half_open_waits(world, park->answers(), park->answers().last_event());
+    for (const Hang& hang : hangs)
+      park->notes().hint(hang.node, fmt::format("{} {}", world.name(hang.node), hang.description));
     park->notes().remark(world, remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
-    // Another node that hangs may be why a job fails.
-    for (const Hang& hang : half_open_waits(world, park->answers())) {
-      remarks.warnings.push_back(hang.description);
-      if (remarks.signature.find(hang.cause) == std::string::npos)
-        remarks.signature += (remarks.signature.empty() ? "" : "; ") + hang.cause;
-    }
+    if (!hangs.empty() && remarks.signature.find(hangs.front().cause) == std::string::npos)
+      remarks.signature += (remarks.signature.empty() ? "" : "; ") + hangs.front().cause;
   };
   if (config->options.addressing == Addressing::ordinal)
     parts.flow_of = std::bind_front(&Flows::flow_of, std::make_shared<Flows>());

@@ -54,7 +54,9 @@ void Network::start(Duration uptime, std::optional<Orphans> orphans) {
 
 Network::Orphans Network::take_orphans() {
   // A socket can still be open, as in the queue of a Unix socket. Nobody would ever read from it.
-  for (const auto& [connection, socket] : connected_) tcp_.abort(connection, now_);
+  for (const auto& [connection, socket] : std::exchange(connected_, {})) tcp_.abort(connection, now_);
+  tcp_.send_everything(now_);
+  deliver_locally();
   return {tcp_, lingering_};
 }
 

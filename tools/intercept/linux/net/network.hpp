@@ -62,7 +62,7 @@ class Network {
 
   /// Call before any other function. `uptime`: of the kernel, at what the node calls time 0.
   void start(Duration uptime, std::optional<Orphans> orphans);
-  /// Call when the node's processes are gone. Only the destructor may follow.
+  /// Call when the node's processes are gone. Only take_packets() may follow.
   [[nodiscard]] Orphans take_orphans();
   /// Sets the time, runs the TCP timers that are due, and delivers delayed DNS responses.
   void advance_to(Monotonic now);

@@ -172,6 +172,13 @@ void Tcp::abort(const ConnectionId& id, Monotonic now) {
   end(id, TcpEvent::Kind::reset, now);
 }
 
+void Tcp::send_everything(Monotonic now) {
+  for (auto& [id, connection] : connections_) {
+    connection.peer_window = std::max(connection.peer_window, connection.send_end());
+    send_data(id, connection, connection.next_to_send, now);
+  }
+}
+
 std::size_t Tcp::unacknowledged(const ConnectionId& id) const {
   const auto found = connections_.find(id);
   return found == connections_.end() ? 0 : found->second.send_queue.size();

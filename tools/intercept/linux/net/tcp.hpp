@@ -87,6 +87,10 @@ class Tcp {
   /// Sends a RST.
   void abort(const ConnectionId& id, Monotonic now);
 
+  /// Sends all that was written, also beyond the peers' windows. For a node that cannot act on window updates for a
+  /// while.
+  void send_everything(Monotonic now);
+
   /// Bytes that were written and not yet acknowledged.
   [[nodiscard]] std::size_t unacknowledged(const ConnectionId& id) const;
   [[nodiscard]] bool has(const ConnectionId& id) const { return connections_.contains(id); }
