@@ -103,7 +103,7 @@ class Machine final : public NodeMachine {
   std::vector<MachineFault> execs_;
   std::multiset<std::string> unfinished_execs_;
   std::optional<Sandbox> sandbox_;
-  std::unique_ptr<Program> program_;  // destroyed before `sandbox_` and `disk_`
+  std::unique_ptr<Program> program_;         // destroyed before `sandbox_` and `disk_`
   std::optional<Network::Orphans> orphans_;  // from the end of a program until the next start
   std::optional<std::pair<Command, Surroundings>> last_start_;
   UserTerminal terminal_;
