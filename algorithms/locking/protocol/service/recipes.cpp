@@ -1,5 +1,6 @@
 // The recipes, each in the steps of its source; where a step differs, it says so.
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "algorithms/locking/protocol/service/key_commands.hpp"
@@ -121,7 +122,8 @@ class SequenceRecipe final : public KeyRecipe {
     if (own == keys.end()) return attempt.place == Token{} ? ask(create(attempt)) : own_is_gone(attempt);
     attempt.place = own->created;
     if (attempt.wanted.mode == Mode::together) return meet(attempt, keys);
-    const ChildKey* before = rules().key_to_watch({keys.begin(), own}, attempt.wanted.mode);
+    const std::span<const ChildKey> earlier(keys.data(), static_cast<std::size_t>(own - keys.begin()));
+    const ChildKey* before = rules().key_to_watch(earlier, attempt.wanted.mode);
     if (before == nullptr) return taken(attempt.place);
     if (!attempt.wanted.waits) return ask(remove(attempt));
     return ask(Message::of(AwaitGone{attempt.wanted.lock, before->created}));
