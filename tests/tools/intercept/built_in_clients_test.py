@@ -45,6 +45,13 @@ def parrot(response: str) -> dict:
 
 
 class BuiltInClients(ScenarioRuns):
+    def test_a_run_in_which_every_operation_fails_gets_a_warning(self) -> None:
+        needs.program("redis-server")
+        for command, warns in [(REDIS, False), (REDIS + " --protected-mode yes", True)]:
+            result = self.passes({"nodes": {"n1": command}, "client": "redis"}, duration="2s",
+                                 workload=[{"id": "load", "kind": "kv", "rate": "10/s", "from": "500ms"}])
+            self.assertEqual("no operation of the built-in clients succeeded" in str(result.get("warnings")), warns)
+
     def test_a_scripted_operation_goes_to_its_server(self) -> None:
         needs.program("redis-server")
         workload = script(("put x 1", "n1", "ok"), ("put x 2", "n2", "ok"), ("get x", "n1", "ok 1"))

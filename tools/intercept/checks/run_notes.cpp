@@ -49,6 +49,8 @@ void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
   constexpr std::size_t lines_of_others = 3;
   remarks.warnings.assign(warnings_.begin(), warnings_.end());
   warn_of_silence(world, remarks);
+  if (successes_ == 0 && failures_ > 0 && !talked_.empty())
+    remarks.warnings.emplace_back("no operation of the built-in clients succeeded; --diagram shows the replies");
   std::vector<std::string_view> without_image;
   for (const auto& [node, options] : config_.own)
     if (!options.missing_image.empty()) without_image.push_back(world.name(node));

@@ -1,6 +1,7 @@
 // Collects what the report of a run of programs says besides its verdict: last lines, and reasons to doubt a pass.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -23,6 +24,8 @@ class RunNotes {
   void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);
+  /// An operation of a built-in client has ended.
+  void add_operation(bool has_succeeded) { ++(has_succeeded ? successes_ : failures_); }
   void warn(std::string warning) { warnings_.insert(std::move(warning)); }
   /// A warning that may also explain a failure, so it follows the node's last lines.
   void hint(NodeId node, const std::string& text) {
@@ -46,6 +49,8 @@ class RunNotes {
   std::set<std::string> warnings_;
   std::map<NodeId, std::string> unreported_crashes_;
   std::map<NodeId, std::string> hints_;
+  std::uint64_t successes_ = 0;
+  std::uint64_t failures_ = 0;
   NodeId blamed_ = no_node;
   std::string signature_;
 };

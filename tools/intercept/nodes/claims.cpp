@@ -169,6 +169,7 @@ class ProgramsJudge final : public Judge {
         step, [](const Message&) { return true; },
         [&](Outcome outcome) {
           ends_.add(outcome == Outcome::ok);
+          if (notes_ != nullptr) notes_->add_operation(outcome == Outcome::ok);
           any_answered_ = any_answered_ || outcome == Outcome::ok;
           built_in_answered_ = any_answered_ && ends_.well();
         });
