@@ -44,7 +44,10 @@ struct MachineFault {
     dns_slow,
     dns_fail,
     dns_stale,
-    pause_thread
+    pause_thread,
+    tcp_reset,
+    tcp_truncate,
+    tcp_drop_idle
   };
   Kind kind{};
   std::string id{};             ///< of the action, for messages
@@ -56,10 +59,11 @@ struct MachineFault {
   bool rolling = false;         ///< restart: the next node waits until this one is_ready()
   Spread delay{};               ///< dns_slow
   DnsError error{};             ///< dns_fail
-  std::vector<NodeId> names{};  ///< DNS: the nodes whose names are affected; empty: every name
+  std::vector<NodeId> names{};  ///< DNS and TCP: the nodes whose names or connections are affected; empty: all
   std::string syscall{};        ///< the kinds of system calls at which it starts, such as "fsync, rename"
   /// Only in SystemSetup::machine_faults: the nodes that it acts on; empty if that is not known before the run.
   std::vector<NodeId> targets{};
+  Duration idle{};  ///< tcp_drop_idle
 };
 
 /// Not copyable, so a world that contains one cannot be forked.

@@ -241,6 +241,9 @@ FaultEffect effect_of(Verb verb) {
     case Verb::dns_slow:
     case Verb::dns_fail:
     case Verb::dns_stale:
+    case Verb::tcp_reset:
+    case Verb::tcp_truncate:
+    case Verb::tcp_drop_idle:
       return {[](const Injection& fault) { fault.world.wake_machine(fault.node); }, end_machine_fault};
     case Verb::pause_thread:
       return {nullptr, resume_thread};

@@ -46,6 +46,8 @@ std::string details_of(const MachineFault& fault) {
       return " by " + sim::text_of(fault.delay);
     case MachineFault::Kind::dns_fail:
       return fmt::format(" ({})", name_of(fault.error));
+    case MachineFault::Kind::tcp_drop_idle:
+      return fmt::format(" (idle for {})", print_duration(fault.idle));
     default:
       return {};
   }

@@ -58,6 +58,9 @@ enum class Verb : std::uint8_t {
   dns_fail,
   dns_stale,
   pause_thread,
+  tcp_reset,
+  tcp_truncate,
+  tcp_drop_idle,
 };
 
 /// Whether the verb applies only to unmodified binaries.
@@ -94,7 +97,7 @@ struct Action {
   PartitionShape shape{};     ///< partition
   std::vector<Nodes> groups;  ///< partition into groups
   bool rest = false;          ///< the last group is everybody else
-  std::optional<Nodes> of;    ///< whom a shape divides (absent: the servers); DNS verbs: whose names
+  std::optional<Nodes> of;    ///< whom a shape divides (absent: the servers); DNS and TCP verbs: the peers
   std::string as;             ///< names the nodes it acted on
 
   // parameters

@@ -181,6 +181,21 @@ constexpr std::array fault_table = std::to_array<FaultKind>({
      .traits = FaultKind::holds_thread | FaultKind::random_effect,
      .machine = MachineFault::Kind::pause_thread,
      .help = "pauses one thread of an unmodified binary at a system call, while its other threads go on"},
+    {.verb = Verb::tcp_reset,
+     .parameters = "of",
+     .traits = FaultKind::instant | FaultKind::after_boot | FaultKind::random_effect,
+     .machine = MachineFault::Kind::tcp_reset,
+     .help = "resets one TCP connection of an unmodified binary, at both ends"},
+    {.verb = Verb::tcp_truncate,
+     .parameters = "of",
+     .traits = FaultKind::random_effect,
+     .machine = MachineFault::Kind::tcp_truncate,
+     .help = "delivers only part of the next TCP data that an unmodified binary sends, and resets the connection"},
+    {.verb = Verb::tcp_drop_idle,
+     .parameters = "idle of",
+     .required = "idle",
+     .machine = MachineFault::Kind::tcp_drop_idle,
+     .help = "silently drops the TCP connections of an unmodified binary that become idle, as a NAT does"},
 });
 
 constexpr bool has_row_for_each_verb() {

@@ -65,6 +65,11 @@ std::optional<MachineFault> read_machine_fault(const Binding& binding, const Jso
                      .syscall = text("syscall", "a string such as \"fsync, rename\"")};
   if (const JsonValue* value = parameter("error"))
     fault.error = read.enumerator<DnsError>(*value, "DNS error").value_or(fault.error);
+  if (const JsonValue* value = parameter("idle")) {
+    const std::optional<Duration> idle = read.duration(*value);
+    if (idle == Duration(0)) read.fail_expected(*value, "a duration above 0");
+    fault.idle = idle.value_or(fault.idle);
+  }
   if (fault.rolling && given(element, "for") == nullptr)
     read.fail(*parameter("rolling"), "a rolling restart needs \"for\", the time that each node is stopped");
   if (fault.rolling && action.heal_shuffled)

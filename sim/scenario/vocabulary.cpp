@@ -283,8 +283,8 @@ constexpr std::array kParameters = std::to_array<Keyword>({
     {"factor", Value::number, "the factor by which the fault slows things down"},
     {"share", Value::chance, "the fraction of messages affected, as a probability for each (default: 1)"},
     {"of", Value::nodes,
-     "the nodes to partition (default: the servers); for DNS faults, the nodes whose names are affected (default: "
-     "every name)"},
+     "the nodes to partition (default: the servers); for DNS and TCP faults, the peers whose names or connections "
+     "are affected (default: all)"},
     {"direction", Value::direction, "which direction of traffic is blocked: both, in, out"},
     {"latency", Value::spread, kLatencyHelp},
     {"loss", Value::chance, "probability that a message is lost"},
@@ -315,6 +315,7 @@ constexpr std::array kParameters = std::to_array<Keyword>({
     {"rolling", Value::flag,
      "for unmodified binaries: restarts one node at a time, each once the one before it is ready again"},
     {"error", Value::dns_error, "how lookups fail: servfail (default), nxdomain, or timeout (no response)"},
+    {"idle", Value::duration, "how long a connection may carry no segment before it is dropped"},
     {"syscall", Value::text,
      "for unmodified binaries: the fault starts right after a system call of one of these kinds, such as \"fsync, "
      "rename\""},

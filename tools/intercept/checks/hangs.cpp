@@ -23,9 +23,19 @@ bool is_half_open(const WorldView& world, const ClientAnswers::LongWait& wait) {
          !server->has_connection({wait.client, wait.connection, false});
 }
 
+bool was_dropped(const WorldView& world, const ClientAnswers::LongWait& wait) {
+  const Node* const client = running_node(world, wait.client);
+  const Node* const server = running_node(world, wait.server);
+  return (client != nullptr && client->has_dropped({wait.server, wait.connection, true})) ||
+         (server != nullptr && server->has_dropped({wait.client, wait.connection, false}));
+}
+
 Hang hang_in(const WorldView& world, const ClientAnswers::LongWait& wait) {
   const std::string waiting =
       fmt::format("has been waiting since {} for a reply from {}", print_duration(wait.since), world.name(wait.server));
+  if (was_dropped(world, wait))
+    return {wait.client, "a request waits on a dropped connection",
+            waiting + ", on a connection that tcp_drop_idle has dropped; use a timeout, or keep the connection alive"};
   if (!is_half_open(world, wait)) return {wait.client, "a request is not answered", waiting};
   return {wait.client, "a request waits on a half-open connection",
           waiting + ", which has lost the connection; only a timeout or TCP keepalive would end this wait"};

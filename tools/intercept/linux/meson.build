@@ -37,6 +37,7 @@ linux_sources = files(
   'net/flows.cpp',
   'net/inet_socket.cpp',
   'net/interfaces.cpp',
+  'net/middlebox.cpp',
   'net/name_server.cpp',
   'net/netlink_socket.cpp',
   'net/network.cpp',

@@ -140,5 +140,10 @@ struct DiskLost {
   std::string disk;  ///< for diagrams: `disk n1`
   ORRERY_DESCRIBE(DiskLost, what, disk);
 };
+/// A TCP fault has hit one of the node's connections.
+struct ConnectionBroken {
+  std::string what;  ///< such as `loses a connection with db: reset`
+  ORRERY_DESCRIBE(ConnectionBroken, what);
+};
 
 }  // namespace orrery::programs

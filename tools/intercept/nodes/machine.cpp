@@ -36,11 +36,16 @@ void Machine::begin_fault(const MachineFault& fault) {
       return dns_faults_->begin(fault, addresses_);
     case MachineFault::Kind::pause_thread:
       return traps_.add(fault);
+    case MachineFault::Kind::tcp_reset:
+    case MachineFault::Kind::tcp_truncate:
+    case MachineFault::Kind::tcp_drop_idle:
+      return middlebox_->begin(fault);
   }
 }
 
 void Machine::end_fault(std::uint64_t key) {
   dns_faults_->end(key);
+  middlebox_->end(key);
   traps_.remove(key);
   if (program_) program_->resume_thread(key);
 }
@@ -88,6 +93,8 @@ std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
 Message Machine::answer(const Message& message) const { return has_power_ ? answer_of_kernel(message) : Message(); }
 
 Message Machine::answer_of_kernel(const Message& message) const {
+  const auto* const segment = message.as<Segment>();
+  if (segment != nullptr && middlebox_->may_have_dropped(*segment)) return {};
   return orphans_ ? orphans_->reply_to(message) : rejection_of(message);
 }
 
@@ -123,6 +130,7 @@ void Machine::restart(const Command& command, Surroundings surroundings) {
   }
   execs_.clear();
   surroundings.dns_faults = dns_faults_;
+  surroundings.middlebox = middlebox_;
   surroundings.boot_seed = boot_seed_;
   surroundings.terminal = terminal_;
   surroundings.traps = &traps_;

@@ -67,6 +67,7 @@ class Machine final : public NodeMachine {
   }
   /// REQUIRES: the machine has booted and has not crashed since.
   [[nodiscard]] Program& program() { return *program_; }
+  [[nodiscard]] const Middlebox& middlebox() const { return *middlebox_; }
   [[nodiscard]] const Places& places() const { return disk_.files.places(); }
   /// The addresses on which its program listens now.
   [[nodiscard]] std::vector<Endpoint> listeners() const;
@@ -80,6 +81,7 @@ class Machine final : public NodeMachine {
   [[nodiscard]] Monotonic next_time();
   /// Descriptions of the data that the disk has lost since the last call.
   [[nodiscard]] std::vector<std::string> take_losses() { return std::exchange(losses_, {}); }
+  [[nodiscard]] std::vector<Middlebox::Hit> take_broken_connections() { return middlebox_->take_hits(); }
   [[nodiscard]] std::vector<sim::SyscallReached> take_reached_syscalls() { return traps_.take_reached(); }
   /// The faults since the last call that change how the node starts.
   [[nodiscard]] std::vector<MachineFault> take_restart_changes() { return std::exchange(restart_changes_, {}); }
@@ -99,6 +101,7 @@ class Machine final : public NodeMachine {
   const AddressBook& addresses_;
   SyscallTraps traps_;
   std::shared_ptr<DnsFaults> dns_faults_ = std::make_shared<DnsFaults>();
+  std::shared_ptr<Middlebox> middlebox_ = std::make_shared<Middlebox>();
   std::vector<MachineFault> restart_changes_;
   std::vector<MachineFault> execs_;
   std::multiset<std::string> unfinished_execs_;

@@ -154,6 +154,7 @@ void Node::turn(Context& context) {
   program.run(context.now(), context.wall() + wall_ahead_, random);
   static_cast<void>(program.network().take_activity());  // the program has already seen this activity
   send_pending_packets(context);
+  if (program.network().take_activity()) wake_at_ = context.now() + to_wake;  // a fault has reset what it sent
   tell_facts(context);
   wait(context);
 }
@@ -161,6 +162,9 @@ void Node::turn(Context& context) {
 void Node::send_pending_packets(Context& context) {
   for (Network::Packet& each : machine_.program().network().take_packets())
     context.send_now(each.to, std::move(each.message));
+  for (const Middlebox::Hit& hit : machine_.take_broken_connections())
+    context.observe(
+        ConnectionBroken{fmt::format("loses a connection with {}: {}", config_.names[hit.peer.value], hit.what)});
 }
 
 void Node::wait(Context& context) {

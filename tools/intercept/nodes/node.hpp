@@ -56,6 +56,8 @@ class Node final : public Process {
   [[nodiscard]] bool has_connection(const ConnectionId& id) const;
   /// Whether it has the connection, and all that it has sent on it is acknowledged.
   [[nodiscard]] bool has_idle_connection(const ConnectionId& id) const;
+  /// Whether tcp_drop_idle on this node has dropped the connection.
+  [[nodiscard]] bool has_dropped(const ConnectionId& id) const { return machine_.middlebox().has_dropped(id); }
   /// What the main thread of its newest process waits for; empty if it has no process.
   [[nodiscard]] std::string wait_of_last_process() const;
   /// What its threads wait for, if it is deadlocked; otherwise empty.

@@ -262,6 +262,8 @@ System make_system() {
       {&type_of<Syncing>(), "starts to sync a file", not_drawn},
       {&type_of<sim::SyscallReached>(), "makes the system call that a fault waits for", not_drawn},
       {&type_of<DiskLost>(), "loses data on its disk", label_of_loss},
+      {&type_of<ConnectionBroken>(), "has a connection that a TCP fault hits",
+       [](const Message& fact) { return fact.as<ConnectionBroken>()->what; }},
       {&type_of<UnknownCall>(), "makes an unsupported system call",
        [](const Message& fact) { return "unsupported: " + fact.as<UnknownCall>()->call; }},
       {&type_of<RefusedCall>(), "makes an optional system call that is refused", not_drawn},

@@ -21,10 +21,11 @@ struct Shown {
   std::string_view member;
   std::string_view before;
 };
-constexpr std::array<Shown, 11> shown_facts{{{"Printed", "line", ""},
+constexpr std::array<Shown, 12> shown_facts{{{"Printed", "line", ""},
                                              {"Reported", "body", "reports "},
                                              {"Syncing", "file", "syncs "},
                                              {"DiskLost", "what", "has lost "},
+                                             {"ConnectionBroken", "what", ""},
                                              {"UnknownCall", "call", "makes the unsupported system call "},
                                              {"JobStarted", "job", "starts the job "},
                                              {"JobEnded", "status", "ends a job with status "},

@@ -15,6 +15,11 @@ PARTITION = """table ip partition {
   chain input { type filter hook input priority 0; policy drop; }
   chain output { type filter hook output priority 0; policy drop; }
 }"""
+# Applies a verdict to the first connection's segments in both directions, but lets its own RSTs pass.
+FIREWALL = """table ip firewall {{
+  chain input {{ type filter hook input priority 0; tcp sport 7000 tcp flags & rst == 0 {verdict}; }}
+  chain output {{ type filter hook output priority 0; tcp dport 7000 tcp flags & rst == 0 {verdict}; }}
+}}"""
 
 
 def run(*command: str) -> None:
@@ -65,6 +70,11 @@ class ServerHost:
         self.kill_server()
         self.restart_server()
 
+    def block_connection(self, verdict: str) -> None:
+        run("ip", "link", "set", "lo", "up")  # which carries a RST to this host's own socket
+        run("nft", FIREWALL.format(verdict=verdict))
+        copy_lines(self.server, "done")
+
     def lose_power(self) -> None:
         run("ip", "link", "delete", "near")
         self.kill_server()
@@ -82,6 +92,8 @@ def main() -> None:
         "kill": host.kill,
         "power": host.lose_power,
         "partition": lambda: run("nft", PARTITION),
+        "reset": lambda: host.block_connection("reject with tcp reset"),
+        "forget": lambda: host.block_connection("drop"),
         "heal": lambda: run("nft", "delete table ip partition"),
     }
     for fault in sys.argv[3:]:

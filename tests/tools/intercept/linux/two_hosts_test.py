@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What each end of a connection sees after a kill, a partition or a power failure, on Linux and in Orrery.
+"""What each end of a connection sees after a fault of a host or a firewall, on Linux and in Orrery.
 
 Usage: two_hosts_test.py ORRERY
 """
@@ -22,6 +22,12 @@ PEERS = f"/usr/bin/python3 -Su {oracle.DATA}/two_hosts/peers.py"
 UNSHARE = ["unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--fork", "--kill-child"]
 IN_USE, FREE = "bind EADDRINUSE", "bind None"
 UNNOTICED = ["unnoticed EAGAIN", "send 1", "bytes until EOF ECONNRESET"]
+FIREWALL_FAULTS = {"reset": {"at": "1s", "tcp_reset": "s"},
+                   "forget": {"at": "0s", "tcp_drop_idle": "s", "idle": "1s"}}
+
+
+def watched(error: str) -> list[str]:
+    return 2 * ["poll True", "recv b'early'", f"recv {error}", "recv b''", "send EPIPE"]
 
 
 class Case(NamedTuple):
@@ -40,6 +46,8 @@ CASES = {
     "lost data is sent again": Case("unsent", "partition kill heal", "read", [IN_USE, "bytes until EOF 60000"]),
     "a lost RST is not sent again": Case("abort", "partition kill heal", "send", [FREE, *UNNOTICED]),
     "a power failure sends nothing": Case("idle", "power", "send", [FREE, *UNNOTICED]),
+    "a reset comes after the data that has arrived": Case("watch", "reset", "watch", watched("ECONNRESET")),
+    "keepalive notices a dropped connection": Case("watch", "forget", "watch", watched("ETIMEDOUT")),
 }
 
 
@@ -64,13 +72,20 @@ def check_linux(case: Case) -> None:
     assert (status, results_in(out.splitlines())) == (0, case.results), out + err
 
 
-def check_orrery(case: Case) -> None:
-    needs.seccomp(ORRERY)
-    needs.mounts(ORRERY)
+def faults_of(case: Case) -> list[dict[str, str]]:
+    if case.faults in FIREWALL_FAULTS:
+        return [FIREWALL_FAULTS[case.faults]]
     faults = [{"at": "2s", "crash": "s", "lose": "unsynced" if "power" in case.faults else "nothing", "for": "500ms"}]
     if "partition" in case.faults:
         faults.append({"at": "1s", "isolate": "s", "for": "3s"})
-    scenario = {"orrery": 1, "name": "two hosts", "duration": "60s", "faults": faults, "check": ["programs.runs_on"],
+    return faults
+
+
+def check_orrery(case: Case) -> None:
+    needs.seccomp(ORRERY)
+    needs.mounts(ORRERY)
+    scenario = {"orrery": 1, "name": "two hosts", "duration": "60s", "faults": faults_of(case),
+                "check": ["programs.runs_on"],
                 "system": {"kind": "programs", "nodes": {"s": f"exec {PEERS} server {case.state}"},
                            "drivers": {"c": f"{PEERS} client {case.action}"}}}
     run = oracle.run_scenario(ORRERY, scenario, oracle.DATA)

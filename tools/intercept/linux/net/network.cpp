@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <netinet/tcp.h>
 #include <sys/socket.h>
 
 #include "algorithms/process/choices.hpp"
@@ -165,7 +166,35 @@ void Network::receive_segment(NodeId from, const Segment& segment) {
   tcp_.receive(from, segment, now_);
 }
 
+std::vector<ConnectionId> Network::established_connections() const {
+  std::vector<ConnectionId> established;
+  for (const auto& [connection, socket] : connected_)
+    if (connection.peer != self_ && socket->linux_state() == TCP_ESTABLISHED) established.push_back(connection);
+  return established;
+}
+
+void Network::send_through_middlebox(Tcp::Sent sent, std::vector<ConnectionId>& truncated) {
+  const ConnectionId connection{sent.to, sent.segment.number, sent.segment.by_opener};
+  if (std::ranges::find(truncated, connection) != truncated.end() || !middlebox_.forwards(connection, now_)) return;
+  Segment& segment = sent.segment;
+  const bool has_data = !segment.bytes.empty() && tcp_.has(connection);
+  const std::optional<std::size_t> kept =
+      has_data ? middlebox_.truncates(connection, segment.bytes.size()) : std::nullopt;
+  if (!kept) return packets_.push_back({sent.to, Message::of(std::move(segment))});
+  segment.bytes.resize(*kept);
+  segment.ends = false;
+  const Segment reset{.kind = Segment::Kind::reset,
+                      .number = segment.number,
+                      .by_opener = segment.by_opener,
+                      .first = segment.first + *kept};
+  packets_.push_back({sent.to, Message::of(std::move(segment))});
+  packets_.push_back({sent.to, Message::of(reset)});
+  truncated.push_back(connection);
+  tcp_.abort(connection, now_);
+}
+
 void Network::deliver_locally() {
+  std::vector<ConnectionId> truncated;
   for (bool is_busy = true; is_busy;) {
     is_busy = false;
     for (const TcpEvent& event : tcp_.take_events())
@@ -173,11 +202,12 @@ void Network::deliver_locally() {
         socket->second->on_event(event);
     for (Tcp::Sent& sent : tcp_.take_sent()) {
       if (is_for_former_address(sent)) continue;
-      is_busy = is_busy || sent.to == self_;
-      if (sent.to == self_)
+      const bool is_local = sent.to == self_;
+      if (is_local)
         receive_segment(self_, sent.segment);
       else
-        packets_.push_back({sent.to, Message::of(std::move(sent.segment))});
+        send_through_middlebox(std::move(sent), truncated);
+      is_busy = is_busy || is_local || !truncated.empty();
     }
   }
 }
@@ -216,7 +246,7 @@ void Network::send_datagram(const Endpoint& source, const Endpoint& destination,
 
 void Network::receive(NodeId from, const Message& packet) {
   if (const auto* const segment = packet.as<Segment>()) {
-    receive_segment(from, *segment);
+    if (middlebox_.forwards({from, segment->number, !segment->by_opener}, now_)) receive_segment(from, *segment);
     return deliver_locally();
   }
   const Datagram& datagram = *packet.as<Datagram>();
@@ -230,6 +260,8 @@ void Network::receive(NodeId from, const Message& packet) {
 
 void Network::advance_to(Monotonic now) {
   now_ = now + uptime_at_start_;
+  if (middlebox_.next_time() <= now_)
+    for (const ConnectionId& each : middlebox_.update(established_connections(), tcp_, now_)) tcp_.abort(each, now_);
   tcp_.on_time(now_);
   deliver_locally();
   for (auto due = delayed_.begin(); due != delayed_.end() && due->first <= now_; due = delayed_.erase(due))
@@ -237,7 +269,8 @@ void Network::advance_to(Monotonic now) {
 }
 
 Monotonic Network::next_time() const {
-  const Monotonic next = std::min(tcp_.next_time(), delayed_.empty() ? Monotonic::max() : delayed_.begin()->first);
+  const Monotonic next = std::min({tcp_.next_time(), std::max(middlebox_.next_time(), now_),
+                                   delayed_.empty() ? Monotonic::max() : delayed_.begin()->first});
   return next == Monotonic::max() ? next : next - uptime_at_start_;
 }
 

@@ -14,6 +14,7 @@
 
 #include "algorithms/process/message.hpp"
 #include "tools/intercept/linux/net/inet_socket.hpp"
+#include "tools/intercept/linux/net/middlebox.hpp"
 #include "tools/intercept/linux/net/name_server.hpp"
 #include "tools/intercept/linux/net/segmenter.hpp"
 #include "tools/intercept/linux/net/tcp.hpp"
@@ -51,10 +52,15 @@ class Network {
     [[nodiscard]] Message reply_to(const Message& packet) const;
   };
 
-  /// `hosts` and `dns_faults` must outlive it.
-  Network(NodeId self, const Hosts& hosts, DnsFaults& dns_faults, std::uint32_t first_connection,
+  /// `hosts`, `dns_faults` and `middlebox` must outlive it.
+  Network(NodeId self, const Hosts& hosts, DnsFaults& dns_faults, Middlebox& middlebox, std::uint32_t first_connection,
           NetworkChoices choices)
-      : self_(self), hosts_(hosts), dns_faults_(dns_faults), choices_(choices), tcp_(self, first_connection) {}
+      : self_(self),
+        hosts_(hosts),
+        dns_faults_(dns_faults),
+        middlebox_(middlebox),
+        choices_(choices),
+        tcp_(self, first_connection) {}
   Network(const Network&) = delete;
   Network& operator=(const Network&) = delete;
 
@@ -64,7 +70,7 @@ class Network {
   void start(Duration uptime, std::optional<Orphans> orphans);
   /// Call when the node's processes are gone. Only take_packets() may follow.
   [[nodiscard]] Orphans take_orphans();
-  /// Sets the time, runs the TCP timers that are due, and delivers delayed DNS responses.
+  /// Sets the time, applies TCP faults, runs the TCP timers that are due, and delivers delayed DNS responses.
   void advance_to(Monotonic now);
   [[nodiscard]] Monotonic next_time() const;
   void receive(NodeId from, const Message& packet);
@@ -121,6 +127,10 @@ class Network {
 
   [[nodiscard]] bool is_for_former_address(const Tcp::Sent& sent) const;
   void serve_dns(const Endpoint& client, const Endpoint& server, std::string_view query);
+  /// With other nodes.
+  [[nodiscard]] std::vector<ConnectionId> established_connections() const;
+  /// `truncated`: the connections that tcp_truncate has reset, whose other queued segments are lost. This may add one.
+  void send_through_middlebox(Tcp::Sent sent, std::vector<ConnectionId>& truncated);
   void receive_segment(NodeId from, const Segment& segment);
   /// Returns false if no socket takes it.
   bool deliver_datagram(const Endpoint& source, const Endpoint& destination, IpHeader header, std::string_view bytes);
@@ -131,6 +141,7 @@ class Network {
   NodeId self_;
   const Hosts& hosts_;
   DnsFaults& dns_faults_;
+  Middlebox& middlebox_;
   NetworkChoices choices_;
   std::multimap<Monotonic, DelayedDatagram> delayed_;
   Tcp tcp_;

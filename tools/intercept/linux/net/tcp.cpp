@@ -278,6 +278,10 @@ void Tcp::receive(NodeId from, const Segment& segment, Monotonic now) {
   if (found == nullptr) return receive_stray(id, segment);
   Connection& connection = *found;
   if (segment.kind == Segment::Kind::open) return send_on(id, connection, {Segment::Kind::opened});  // ours was lost
+  if (segment.kind == Segment::Kind::reset && segment.first > connection.expected) {
+    if (connection.is_established) send_ack(id, connection);  // it has overtaken data: RFC 5961 section 3.2
+    return;
+  }
   if (segment.kind == Segment::Kind::reset)
     return end(id, connection.is_established ? TcpEvent::Kind::reset : TcpEvent::Kind::refused, now);
   if (!connection.has_reader && segment.first + segment.bytes.size() > connection.expected && !segment.bytes.empty())

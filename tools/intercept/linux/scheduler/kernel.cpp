@@ -12,8 +12,8 @@ Kernel::Kernel(Surroundings node, Sandbox& node_sandbox, NodeDisk& node_disk)
       sandbox(node_sandbox),
       disk(node_disk),
       streams(sandbox, surroundings.terminal),
-      network(surroundings.self, surroundings.hosts, *surroundings.dns_faults, surroundings.first_connection,
-              surroundings.network_choices),
+      network(surroundings.self, surroundings.hosts, *surroundings.dns_faults, *surroundings.middlebox,
+              surroundings.first_connection, surroundings.network_choices),
       files(sandbox.places().scratch()),
       file_calls(disk),
       scheduler(*this, surroundings.order) {}

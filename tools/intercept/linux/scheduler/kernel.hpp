@@ -38,6 +38,7 @@ struct Surroundings {
   bool runs_command = true;  ///< otherwise it has no process until a further command is started
   std::string host_name = name;
   std::shared_ptr<DnsFaults> dns_faults = std::make_shared<DnsFaults>();
+  std::shared_ptr<Middlebox> middlebox = std::make_shared<Middlebox>();
   SyscallTraps* traps = nullptr;   ///< its machine's, if it has one
   bool logging_takes_time = true;  ///< otherwise an added log line shifts nothing
   NetworkChoices network_choices{};

@@ -243,8 +243,9 @@ class RowBuilder {
     for (const TraceRecord& record : activity_.recording->trace.records) {
       const auto* const fact = std::get_if<FactObserved>(&record.what);
       if (fact == nullptr || !record.node || fact->label.empty()) continue;
-      const bool is_exit = fact->type == "Ended" || fact->type == "Deadlocked";
-      const bool is_shown = is_exit ? follows_fault(record.time) : fact->type == "DiskLost" && ends_shown_fault(record);
+      const bool is_effect = fact->type == "Ended" || fact->type == "Deadlocked" || fact->type == "ConnectionBroken";
+      const bool is_shown =
+          is_effect ? follows_fault(record.time) : fact->type == "DiskLost" && ends_shown_fault(record);
       if (is_shown && count++ < notes_max)
         add_note(*record.node, {record.time, record.event}, traffic::escaped(fact->label));
     }
