@@ -131,6 +131,10 @@ Json random_faults(const ProgramsPlan& plan) {
   add_once("long_partition", 0.15, {{"isolate", victim}, {"for", "11s..30s"}});
   // A client with a long-lived connection meets this one during the handshake of a reconnect.
   add_once("reconnect", 0.3, {{"crash", victim}, {"syscall", "accept"}, {"lose", "nothing"}, {"for", "100ms..1s"}});
+  // Unlike a kill, these leave the server and its other connections alone, so the client can reconnect at once. There
+  // is no tcp_drop_idle: a NAT's timeout is longer than the run, and a shorter one would blame correct keepalives.
+  add("reset", {{"chance", 0.3}, {"tcp_reset", victim}});
+  add("truncate", {{"chance", 0.3}, {"tcp_truncate", victim}, {"for", "1s"}});
   return faults;
 }
 
