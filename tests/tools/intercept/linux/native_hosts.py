@@ -15,10 +15,10 @@ PARTITION = """table ip partition {
   chain input { type filter hook input priority 0; policy drop; }
   chain output { type filter hook output priority 0; policy drop; }
 }"""
-# Applies a verdict to the first connection's segments in both directions, but lets its own RSTs pass.
+# Applies a rule to the first connection's segments in both directions.
 FIREWALL = """table ip firewall {{
-  chain input {{ type filter hook input priority 0; tcp sport 7000 tcp flags & rst == 0 {verdict}; }}
-  chain output {{ type filter hook output priority 0; tcp dport 7000 tcp flags & rst == 0 {verdict}; }}
+  chain input {{ type filter hook input priority 0; tcp sport 7000 {rule}; }}
+  chain output {{ type filter hook output priority 0; tcp dport 7000 {rule}; }}
 }}"""
 
 
@@ -70,9 +70,9 @@ class ServerHost:
         self.kill_server()
         self.restart_server()
 
-    def block_connection(self, verdict: str) -> None:
+    def block_connection(self, rule: str) -> None:
         run("ip", "link", "set", "lo", "up")  # which carries a RST to this host's own socket
-        run("nft", FIREWALL.format(verdict=verdict))
+        run("nft", FIREWALL.format(rule=rule))
         copy_lines(self.server, "done")
 
     def lose_power(self) -> None:
@@ -92,8 +92,8 @@ def main() -> None:
         "kill": host.kill,
         "power": host.lose_power,
         "partition": lambda: run("nft", PARTITION),
-        "reset": lambda: host.block_connection("reject with tcp reset"),
-        "forget": lambda: host.block_connection("drop"),
+        "reset": lambda: host.block_connection("tcp flags & rst == 0 reject with tcp reset"),
+        "forget": lambda: host.block_connection("drop"),  # also the RST of the end that times out first
         "heal": lambda: run("nft", "delete table ip partition"),
     }
     for fault in sys.argv[3:]:
