@@ -2,7 +2,7 @@
 """Writes the ninja file of the WebAssembly build: ninja_file.py ROOT FOLDER [LEVEL]
 
 LEVEL, such as -O0, replaces the optimization levels below.
-Each folder of sources is compiled as one file, as the native build does; objects stay in FOLDER between builds."""
+Sources are joined into a few units, as in the native build; objects stay in FOLDER between builds."""
 
 import os
 import pathlib
@@ -22,6 +22,13 @@ NATIVE_SOURCES = ["algorithms/guest/canonical_*.cpp", "algorithms/guest/memcache
 # Where runs spend their time: compiled with -O2, which takes longer. The rest is -O1.
 HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft/invariants", "algorithms/raft/protocol",
        "algorithms/raft/reference", "sim/explore", "sim/faults", "sim/history", "sim/measure", "sim/run", "sim/world"}
+# A unit costs seconds for its headers alone, so it has a whole system or layer, and these have several. As they share
+# a library in tools/meson.build, their private names do not collide.
+JOINED = {"sim": ["algorithms/process", "sim/faults", "sim/plan", "sim/run", "sim/world"],
+          "sim_checks": ["sim/history", "sim/language", "sim/measure"],
+          "raft": ["algorithms/kv", "algorithms/raft"],
+          "hashing": ["algorithms/hashing", "algorithms/placement", "algorithms/store"],
+          "isolation": ["algorithms/isolation", "algorithms/transactions"]}
 # Library headers. The system's include directory cannot be on the path, because it is for another architecture.
 LIBRARY_HEADERS = ["fmt", "nlohmann", "xxhash.h", "xxh3.h"]
 
@@ -54,19 +61,26 @@ def link_headers(folder: pathlib.Path) -> None:
             link.symlink_to(found)
 
 
+def unit_of(source: pathlib.Path, level: str) -> tuple[str, str]:
+    """Returns the name and the optimization level of the unit for a source, whose path starts at the root."""
+    system = "/".join(source.parent.parts[:2])
+    name = next((name for name, members in JOINED.items() if system in members), system.replace("/", "-"))
+    return name, level or ("-O2" if source.parent.as_posix() in HOT else "-O1")
+
+
 def main() -> None:
     root, folder = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2])
     level = "".join(sys.argv[3:4])
     link_headers(folder / "headers")
-    by_folder: dict[str, list[str]] = {}
+    units: dict[tuple[str, str], list[pathlib.Path]] = {}
     for top in SOURCES:
         for source in sorted((root / top).rglob("*.cpp")):
             place = source.parent.relative_to(root).as_posix()
             native = any(source.relative_to(root).match(pattern) for pattern in NATIVE_SOURCES)
             if place not in LEFT_OUT and not native:
-                by_folder.setdefault(place, []).append(source.relative_to(root).as_posix())
-    for single in SINGLE_SOURCES:
-        by_folder[single.removesuffix(".cpp")] = [single]
+                units.setdefault(unit_of(source.relative_to(root), level), []).append(source.relative_to(root))
+    for single in map(pathlib.Path, SINGLE_SOURCES):
+        units.setdefault(unit_of(single, level), []).append(single)
     flags = " ".join([*COMPILE, "$optimisation", "-isystem headers"])
     compiler = "EM_COMPILER_WRAPPER=ccache em++" if shutil.which("ccache") else "em++"
     up = os.path.relpath(root, folder)  # Ninja runs in FOLDER
@@ -76,11 +90,11 @@ def main() -> None:
              "rule link", f"  command = em++ {level or '-O2'} {' '.join(LINK)} $in -o $out",
              "  description = $out", ""]
     objects = []
-    for place, sources in by_folder.items():
-        name = place.replace("/", "-")
+    for (unit, optimization), sources in units.items():
+        name = unit + optimization
         write_if_new(folder / f"{name}.cpp", "".join(f'#include "{up}/{source}"\n' for source in sources))
         lines.append(f"build objects/{name}.o: compile {name}.cpp")
-        lines.append(f"  optimisation = {level or ('-O2' if place in HOT else '-O1')}")
+        lines.append(f"  optimisation = {optimization}")
         objects.append(f"objects/{name}.o")
     lines += [f"build orrery.js | orrery.wasm: link {' '.join(objects)}", ""]
     write_if_new(folder / "build.ninja", "\n".join(lines))
