@@ -142,6 +142,16 @@ class InACheckout(unittest.TestCase):
         self.assertIn("the compiler broke", done.stderr)
         self.assertIn("= []", self.components.read_text())
 
+    def test_killing_a_command_stops_its_build(self):
+        os.mkfifo(self.root / "build/progress")
+        self.build_with("exec >progress; sleep 60 && echo finished")
+        with subprocess.Popen([self.orrery, "hash", "--list"], stderr=subprocess.PIPE) as command:
+            with open(self.root / "build/progress") as progress:
+                command.terminate()
+                self.assertEqual(progress.read(), "")
+            command.communicate()  # until the script has closed stderr too
+        self.assertIn("= []", self.components.read_text())
+
     def test_a_build_without_an_effect_is_not_repeated(self):
         self.build_with("true")
         self.assertIn("could not build: hashing", run(self.orrery, "hash", "--list").stderr)

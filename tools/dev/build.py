@@ -10,6 +10,7 @@ import fcntl
 import os
 import pathlib
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -74,6 +75,7 @@ def report_until_done(ninja: subprocess.Popen[bytes], progress: Progress, log: p
             print(f"\r{line}\x1b[K" if terminal else f"{line}\n", end="", file=sys.stderr, flush=True)
             pause = 1 if terminal else REPORT_SECONDS
     finally:
+        ninja.terminate()  # if this script was interrupted; Ninja then stops its compilers
         if terminal:
             print("\r\x1b[K", end="", file=sys.stderr, flush=True)
 
@@ -109,6 +111,7 @@ def main() -> int:
     jobs = os.environ.get("JOBS") or str(default_jobs())
     if not jobs.isdecimal():
         parser.error(f'JOBS: expected a number, found "{jobs}"')
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     os.environ["NINJA_STATUS"] = STATUS
     os.environ.setdefault("CCACHE_BASEDIR", str(ROOT))  # so that clones and worktrees share compiled objects
     try:

@@ -42,12 +42,13 @@ std::vector<char*> null_terminated(std::vector<std::string>& words) {
 
 /// Returns whether the script succeeded. It gets neither standard input nor standard output, which are the command's.
 bool run_build_script(std::vector<std::string> words) {
+  words.insert(words.begin(), {"setpriv", "--pdeathsig=TERM"});  // so that killing the command stops the script
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
   posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
   posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
   pid_t script = 0;
-  const int error = posix_spawn(&script, words[0].c_str(), &actions, nullptr, null_terminated(words).data(), environ);
+  const int error = posix_spawnp(&script, words[0].c_str(), &actions, nullptr, null_terminated(words).data(), environ);
   posix_spawn_file_actions_destroy(&actions);
   int status = 0;
   return error == 0 && waitpid(script, &status, 0) == script && status == 0;
