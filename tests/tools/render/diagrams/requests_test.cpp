@@ -176,4 +176,10 @@ TEST_CASE("identifiers are words with digits, then quoted words, then numbers, b
   CHECK(classes == std::vector<Words>{{"t-17"}, {"ann"}, {"310"}});
 }
 
+TEST_CASE("a part of a version, an address or a fraction is not an identifier") {
+  for (const char* text : {"Python/3.12.1", "from 10.0.0.12", "took 12.5"}) CHECK_FALSE(mentions_any(text, {"12"}));
+  for (const char* text : {"paid 12.", "GET /12.json", "orders.12"}) CHECK(mentions_any(text, {"12"}));
+  CHECK(identifier_candidates("the balance is 12.50").back() == Words{"12.50"});
+}
+
 }  // namespace orrery::diagrams::requests

@@ -15,6 +15,11 @@ bool is_ascii_letter(char byte) { return (byte >= 'a' && byte <= 'z') || (byte >
 
 bool is_word_byte(char byte) { return is_decimal_digit(byte) || is_ascii_letter(byte) || byte == '_'; }
 
+/// A hyphen, or the dot of a version, an address or a fraction. REQUIRES: there is a byte on each side of `at`.
+bool joins_neighbors(std::string_view text, std::size_t at) {
+  return text[at] == '-' || (text[at] == '.' && is_decimal_digit(text[at - 1]) && is_decimal_digit(text[at + 1]));
+}
+
 std::size_t offset_in(std::string_view text, std::string_view word) {
   return static_cast<std::size_t>(word.data() - text.data());
 }
@@ -59,7 +64,7 @@ std::vector<std::string_view> words_in(std::string_view text) {
     else if (is_word_byte(text[at])) {
       const std::size_t begin = at;
       const auto continues = [&](std::size_t next) { return next < text.size() && is_word_byte(text[next]); };
-      while (continues(at + 1) || (continues(at + 2) && text[at + 1] == '-')) ++at;
+      while (continues(at + 1) || (continues(at + 2) && joins_neighbors(text, at + 1))) ++at;
       words.push_back(text.substr(begin, at + 1 - begin));
     }
   }
@@ -93,7 +98,7 @@ std::vector<Words> identifier_candidates(std::string_view evidence) {
       classes[0].emplace(word);
     else if (is_quoted && !is_json_key && rest.starts_with(text[begin - 1]))
       classes[1].emplace(word);
-    else if (word.size() > 1 && std::ranges::all_of(word, is_decimal_digit))
+    else if (word.size() > 1 && word.find_first_not_of("0123456789.") == std::string_view::npos)
       classes[2].emplace(word);
   }
   return classes;

@@ -12,7 +12,8 @@ namespace orrery::diagrams::requests {
 
 using Words = std::set<std::string, std::less<>>;
 
-/// The runs of letters, digits and underscores, with the hyphens inside them. The views point into `text`.
+/// The runs of letters, digits and underscores, with the hyphens inside them and the dots between digits. The views
+/// point into `text`.
 [[nodiscard]] std::vector<std::string_view> words_in(std::string_view text);
 
 /// Whether a word has both letters and digits, as most identifiers do: `t17`, `order-003`.
