@@ -161,7 +161,6 @@ void Frontier::take_effect_at_once(Configuration& configuration, Values& values)
       if ((must_[i].earlier & ~configuration.must) != 0) return;
       if (step_of(*model_, configuration.state, must_[i].operation, values) != impossible) configuration.must |= bit(i);
     });
-    if (overdue_ == 0) return;
   }
 }
 
@@ -183,7 +182,7 @@ void Frontier::find_goals(const Configuration& configuration, Values& values) {
     if (asked.what == Asked::What::some) only_goals_ = false;
     if (asked.what == Asked::What::one) goals_.push_back(asked.state);
   });
-  if (!only_goals_ || goals_.empty()) return;
+  if (goals_.empty()) return;
   // What leads from one state to another makes a goal of the first if the second is on the way to one.
   const auto known = [&](State state) { return std::ranges::find(goals_, state) != goals_.end(); };
   for (std::size_t before = 0; before != goals_.size();) {
@@ -237,7 +236,7 @@ bool Frontier::explore(std::uint64_t returning, Effort effort, Values& values) {
   then_.clear();
   level_.clear();
   goals_.clear();
-  only_goals_ = effort == Effort::one_way;
+  only_goals_ = false;
   for (std::size_t i = 0; i < now_.size(); ++i) reach(now_[i], targets);
   each_bit(returning, [&](std::uint32_t slot) {
     if (must_[slot].operation.optional)
@@ -246,7 +245,10 @@ bool Frontier::explore(std::uint64_t returning, Effort effort, Values& values) {
   for (std::size_t i = 0; i < level_.size() && level_.size() + then_.size() <= limit; ++i) {
     if (effort == Effort::one_way && !then_.empty()) break;
     const Configuration configuration = level_[i];
-    if (effort == Effort::asked_for) {
+    if (effort == Effort::one_way) {
+      find_goals(configuration, values);
+      only_goals_ = true;  // this may miss an order, which a complete search then finds
+    } else if (effort == Effort::asked_for) {
       only_goals_ = (configuration.must & returning) == 0;  // what comes after it is not forgotten
       if (only_goals_) find_goals(configuration, values);
     }
@@ -261,13 +263,19 @@ void Frontier::finish(std::uint32_t slot, Values& values) {
   const Operation& operation = must_[slot].operation;
   const bool sparing = !exact_ && open_may_ != MayBits{};
   const bool forgets = sparing && model_->forgets(operation);
-  if (sparing && !forgets && std::popcount(open_must_) <= waiting_most) {
+  const auto has_witness = [&] {
     explore(bit(slot), Effort::one_way, values);
-    if (!then_.empty()) {
-      overdue_ |= bit(slot);
-      return;
-    }
+    return !then_.empty();
+  };
+  if (sparing && !forgets && std::popcount(open_must_) <= waiting_most && has_witness()) {
+    overdue_ |= bit(slot);
+    return;
   }
+  // A waiting operation that overlaps this one may follow it, with any operations of unknown outcome in between. Only
+  // a later result shows which, so it keeps waiting.
+  const std::uint64_t overlapping = overdue_ & ~must_[slot].earlier;
+  const std::uint64_t still_waiting = forgets && overlapping != 0 && has_witness() ? overlapping : 0;
+  overdue_ &= ~still_waiting;
   if (!explore(bit(slot), forgets ? Effort::asked_for : Effort::all, values)) return give_up();
   if (forgets && then_.empty()) explore(bit(slot), Effort::all, values);  // for who asks which states were tried
   if (then_.empty()) {
@@ -275,6 +283,7 @@ void Frontier::finish(std::uint32_t slot, Values& values) {
     return;
   }
   close(overdue_ | bit(slot));
+  overdue_ = still_waiting;
 }
 
 void Frontier::close(std::uint64_t over) {

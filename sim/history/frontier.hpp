@@ -101,7 +101,7 @@ class Frontier {
   void take_effect_at_once(Configuration& configuration, Values& values) const;
   void try_all(const Configuration& configuration, std::uint64_t targets, Values& values);
   enum class Effort : std::uint8_t {
-    one_way,    ///< until one is found, and without operations of unknown outcome
+    one_way,    ///< until one is found, with only those operations of unknown outcome that a result shows
     asked_for,  ///< without what nobody saw
     all,
   };

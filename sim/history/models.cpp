@@ -83,6 +83,8 @@ class ValueModel final : public NamedModel {
       case Call::append:
         return {takes_more(state, values) ? Asked::What::nothing : Asked::What::some};
       case Call::cas:
+        // It fails in this state and in all that appends can make of it.
+        if (refused && !may_grow(state, operation.argument, values)) return {Asked::What::nothing};
         if (succeeded(operation) && (refused || !told)) return {};
         return {Asked::What::one, operation.argument};
       case Call::erase:

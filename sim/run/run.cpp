@@ -47,8 +47,11 @@ void add_written_claims(const Plan& plan, const PlanDirector& director, std::vec
 
 /// Warnings are doubts about a pass, so no other outcome has them.
 void add_remarks(const Plan& plan, const World& world, RunResult& result) {
-  if (!world.setup().parts.remark) return;
-  world.setup().parts.remark(world, result.remarks);
+  if (world.setup().parts.remark) world.setup().parts.remark(world, result.remarks);
+  if (world.monitor() != nullptr && world.monitor()->verdict() == history::Verdict::unknown)
+    result.remarks.warnings.emplace_back(
+        "linearizability is undecided: too many operations on one key overlap or have an unknown outcome; use more "
+        "keys");
   if (const auto named = plan.system_setup.options.find(assertions_option); named != plan.system_setup.options.end())
     for (const ClaimReport& claim : result.claims) {
       if (!is_assertion(claim.info.name) || claim.info.kind != ClaimKind::always || claim.ignored || claim.checks > 0)

@@ -1,7 +1,10 @@
 // The checkers against a judge that tries every order, on small histories of each model: the search, the frontier and
 // the shortcuts give its verdict each time. ORRERY_HISTORY_COUNT=1000000 makes it a million of each.
+#include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <string>
+#include <vector>
 
 #include <doctest/doctest.h>
 
@@ -80,4 +83,60 @@ TEST_CASE("on small histories every checker agrees with trying all orders") {
     CHECK(counts.wrong_by_structure > histories_of_each() / 100);
     CHECK(counts.by_structure - counts.wrong_by_structure > histories_of_each() / 50);
   }
+}
+
+namespace {
+
+/// Overlapping operations on few values, a third of them of unknown outcome. One result in twelve is of a stale value.
+History contended_history(std::uint64_t seed, std::uint32_t size) {
+  using orrery::Call, orrery::Outcome;
+  Dice dice(seed);
+  History history;
+  history.keys = {"x"};
+  Values& values = history.values;
+  const auto letter = [&] { return values.of(std::string(1, static_cast<char>('a' + dice.below(4)))); };
+  std::vector<ValueId> held{Values::nil};
+  for (std::uint32_t i = 0; i < size; ++i) {
+    constexpr std::array calls{Call::read, Call::write, Call::append, Call::append, Call::cas, Call::cas, Call::erase};
+    const ValueId stale = held[i - dice.below(std::min(i + 1, 3U))];
+    const ValueId seen = dice.in(12) ? stale : held.back();
+    orrery::history::Operation own{
+        .call = calls[dice.below(calls.size())], .process = i, .argument = letter(), .second = letter()};
+    if (own.call == Call::cas && stale != Values::nil) own.argument = stale;
+    const bool is_known = !dice.in(3);
+    const bool takes_effect = is_known || dice.in(2);
+    held.push_back(takes_effect ? static_cast<ValueId>(model_named("key-value")->step(held.back(), own, values))
+                                : held.back());
+    own.invoked = (Position{size} + i - dice.below(is_known ? 3 : size)) * 2 * size + i;
+    if (is_known) {
+      own.outcome = Outcome::ok;
+      own.returned = ((Position{size} + i + dice.below(3)) * 2 + 1) * size + i;
+      if (own.call == Call::read) own.result = seen;
+      if (own.call == Call::cas) own.result = Values::flag(seen == own.argument);
+      if (own.call == Call::erase) own.result = Values::flag(seen != Values::nil);
+    }
+    history.processes.push_back(std::to_string(i));
+    if (is_known || own.call != Call::read) history.operations.push_back(own);
+  }
+  std::ranges::sort(history.operations, {}, &orrery::history::Operation::invoked);
+  return history;
+}
+
+}  // namespace
+
+TEST_CASE("with many unknown outcomes, the frontier finds the same first wrong result as the search") {
+  const Model& model = *model_named("key-value");
+  std::uint64_t wrong = 0;
+  for (std::uint64_t seed = 1; seed <= histories_of_each(); ++seed) {
+    History history = contended_history(seed, 6 + static_cast<std::uint32_t>(seed % 12));
+    const Found expected = search(history.operations, model, Values::nil, history.values, 20'000);
+    if (expected.verdict == Verdict::unknown) continue;
+    const Found found = advance(history.operations, model, Values::nil, history.values, 1'000'000);
+    CAPTURE(seed);
+    CAPTURE(listing(history));
+    REQUIRE(found.verdict == expected.verdict);
+    REQUIRE(found.broken_at == expected.broken_at);
+    wrong += found.verdict == Verdict::no ? 1U : 0U;
+  }
+  CHECK(wrong > histories_of_each() / 100);
 }

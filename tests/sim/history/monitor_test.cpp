@@ -168,6 +168,24 @@ TEST_CASE("returns that wait for one that tells more take neither patience nor r
   CHECK(adds.verdict() == Verdict::no);
 }
 
+TEST_CASE("an append that overlaps a write is decided, however many appends have timed out") {
+  for (const auto& [seen, verdict] : {std::pair("w.u7.u3.a.", Verdict::yes), std::pair("w.", Verdict::yes),
+                                      std::pair("w.u7.u7.a.", Verdict::no), std::pair("a.", Verdict::no)}) {
+    Monitor monitor(*model_named("key-value"));
+    for (int i = 0; i < 30; ++i) {
+      monitor.invoke(0, {Call::append, "x", fmt::format("u{}.", i), {}}, Duration(0));
+      monitor.finish(0, Outcome::unknown, {}, Duration(0));
+    }
+    monitor.invoke(0, {Call::append, "x", std::string("a."), {}}, Duration(0));
+    monitor.invoke(1, {Call::write, "x", std::string("w."), {}}, Duration(0));
+    monitor.finish(0, Outcome::ok, {}, Duration(0));
+    monitor.finish(1, Outcome::ok, {}, Duration(0));
+    monitor.invoke(0, {Call::read, "x", {}, {}}, Duration(0));
+    monitor.finish(0, Outcome::ok, std::string(seen), Duration(0));
+    CHECK(monitor.verdict() == verdict);
+  }
+}
+
 TEST_CASE("the states that are told are those before the operation, after all that had returned") {
   Monitor monitor(*model_named("set"));
   const HistoryCall remove{Call::remove, "", std::int64_t{1}, {}};

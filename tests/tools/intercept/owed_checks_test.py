@@ -33,6 +33,12 @@ class OwedChecks(ImageRuns):
         wrapper.chmod(0o755)
         self.orrery = str(wrapper)
 
+    def test_a_history_that_the_checker_gives_up_on_gets_a_warning(self) -> None:
+        for keys, warns in [(1, True), (64, False)]:
+            self.write({"kind": "raft", "client_timeout": "10ms"}, duration="5s", faults=[{"drop": "Reply"}],
+                       workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}], check=["linearizable"])
+            self.assertEqual("linearizability is undecided" in self.call("run", "s.json", status=0), warns)
+
     def test_a_final_check_does_not_excuse_a_driver_that_was_never_answered(self) -> None:
         self.violates("programs.answers", {"nodes": {"n1": SILENT}, "drivers": {"d": ASKS}, "final": {"f": "true"}})
 
