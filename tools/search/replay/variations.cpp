@@ -10,6 +10,7 @@
 #include "sim/language/value_error.hpp"
 #include "sim/plan/backend.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/search/shrink/fault_model.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -60,6 +61,7 @@ std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& save
   trace::Json file = scenario_json(expecting_pass(saved));
   file.erase("luck");
   std::vector<scenario::Scenario> variations{scenario_from(file, saved)};
+  if (has_own_fault_model(saved.plan)) return variations;  // it may rule out faults at other times
   for (const int shift : fault_shifts_ms)
     if (trace::Json shifted = file; shift_faults(shifted, std::chrono::milliseconds(shift)))
       variations.push_back(scenario_from(shifted, saved));

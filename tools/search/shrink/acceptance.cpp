@@ -70,7 +70,7 @@ bool may_end_earlier(const Recorded& original) {
 /// of a C++ system must hold at any time, but any check of an unmodified binary may hide a timeout.
 bool keeps_recovery(const Json& file, const Recorded& original) {
   if (is_list_of_steps(file) ||
-      !(original.eventual || original.backend().runs_binaries || has_own_fault_model(original)))
+      !(original.eventual || original.backend().runs_binaries || has_own_fault_model(original.plan)))
     return true;
   return have_same(file, original.document, may_end_earlier(original) ? "calm budget" : "calm budget duration") &&
          std::ranges::all_of(faults_in(file), [&](const Json& fault) { return is_original_fault(fault, original); });

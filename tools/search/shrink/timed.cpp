@@ -14,6 +14,7 @@
 #include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
 #include "tools/search/shrink/fault_list.hpp"
+#include "tools/search/shrink/fault_model.hpp"
 #include "tools/search/shrink/passes.hpp"
 
 namespace orrery::tools {
@@ -236,7 +237,8 @@ void pass::use_default_choices(Reduction& reduction) {
   for (const char* key : {"network", "rare_paths"}) quiet.erase(key);
   if (const Json order = order_in(reduction.file()); !order.empty()) quiet["network"] = order;
   // Servers get few tries, so they stay as close as possible to the run that failed.
-  if (reduction.runs_are_slow() && reduction.file().contains("network")) quiet["network"] = reduction.file()["network"];
+  const bool keeps_network = reduction.runs_are_slow() || has_own_fault_model(reduction.recorded().plan);
+  if (keeps_network && reduction.file().contains("network")) quiet["network"] = reduction.file()["network"];
   const std::size_t faults = length_of(quiet, "faults");
   const auto shifted = [&](std::size_t i) {
     Json file = quiet;

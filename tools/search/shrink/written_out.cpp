@@ -19,6 +19,7 @@
 #include "sim/scenario/error.hpp"
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/shrink/fault_list.hpp"
+#include "tools/search/shrink/fault_model.hpp"
 #include "tools/search/shrink/passes.hpp"
 #include "tools/search/shrink/schedule.hpp"
 
@@ -79,8 +80,12 @@ void rename_in(Json& value, const std::map<std::string, std::string>& names) {
 /// One variation of a run, with default choices. The same number gives the same variation.
 class Guess {
  public:
-  Guess(std::uint64_t number, const Json& frame, const sim::Plan& plan, bool keeps_workloads)
-      : number_(number), file_(frame), plan_(plan), keeps_workloads_(keeps_workloads) {}
+  Guess(std::uint64_t number, const Json& frame, const sim::Plan& plan, const Recorded& original)
+      : number_(number),
+        file_(frame),
+        plan_(plan),
+        keeps_workloads_(original.eventual),
+        keeps_nodes_(has_own_fault_model(original.plan)) {}
 
   [[nodiscard]] Json near(const Drawn& drawn) && {
     Json lines = drawn.faults;
@@ -90,12 +95,12 @@ class Guess {
     append(lines, operations(drawn));
     for (const Json& line : faults_in(file_))
       if (line.contains("op")) lines.push_back(line);
-    rename(lines);
+    if (!keeps_nodes_) rename(lines);
     sort_by_start(lines);
     file_["faults"] = std::move(lines);
     for (const char* list : {"faults", "workload"})
       if (file_.contains(list) && file_[list].empty()) file_.erase(list);
-    slow_down();
+    if (!keeps_nodes_) slow_down();
     return std::move(file_);
   }
 
@@ -186,12 +191,14 @@ class Guess {
   Json file_;
   const sim::Plan& plan_;
   bool keeps_workloads_;
+  bool keeps_nodes_;  // they run different code, and some must not fail
 };
 
 /// Extends the file's duration, because events may happen at different times than in the original run.
 Json with_extra_duration(Json file, const Task& task) {
   const std::optional<Duration> duration = duration_in(file, "duration");
-  if (duration && !task.recorded.eventual) file["duration"] = rounded(*duration + std::chrono::seconds(1), 2);
+  if (duration && !task.recorded.eventual && !has_own_fault_model(task.recorded.plan))
+    file["duration"] = rounded(*duration + std::chrono::seconds(1), 2);
   return file;
 }
 
@@ -240,8 +247,7 @@ void pass::guess_default_run(Reduction& reduction) {
     for (std::uint64_t number = job * guesses_of_a_job; number < (job + 1) * guesses_of_a_job; ++number) {
       if (reduction.budget().is_out_of_time()) break;
       if (number % guesses_of_a_draw == 1) other = drawn_by(lucky, from.seed + number, task, limits);
-      const Json file =
-          Guess(number, frame, plan, task.recorded.eventual).near(number % 2 == 1 && other ? *other : *failing);
+      const Json file = Guess(number, frame, plan, task.recorded).near(number % 2 == 1 && other ? *other : *failing);
       if (std::optional<Candidate> hit = reduction.attempt(file, {})) return hit;
     }
     return std::nullopt;
