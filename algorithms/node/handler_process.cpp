@@ -19,7 +19,8 @@ class HandlerProcess final : public NodeProcess {
   }
   void on_message(Context& context, NodeId from, const Message& message) override {
     run(context, [&](Node& node) {
-      if (!behavior_.on_message(state_.value(), node, from, message)) no_handler_for(message.type().name);
+      if (!behavior_.on_message(state_.value(), node, from, message))
+        no_handler_for(std::string(message.type().name) + " in the Messages of its class");
     });
   }
   void on_timer(Context& context, TimerId timer) override {

@@ -2,6 +2,7 @@
 #include "tools/cli/testing/event_list.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -21,18 +22,16 @@ std::string status_phrase(const trace::StatusChanged& changed) {
 }  // namespace
 
 void EventList::add(const trace::TraceRecord& record) {
-  constexpr std::size_t lines_max = 60;
-  constexpr std::size_t earlier_faults_max = 12;
+  constexpr std::size_t lines_max = 100'000;
   std::string sentence = sentence_of(record);
   if (sentence.empty()) return;
-  const bool is_fault = std::holds_alternative<trace::FaultPhase>(record.what) ||
+  const bool is_fault = std::holds_alternative<trace::Lost>(record.what) ||
+                        std::holds_alternative<trace::FaultPhase>(record.what) ||
                         std::holds_alternative<trace::StatusChanged>(record.what);
   lines_.push_back({record.time, std::move(sentence), is_fault});
   if (lines_.size() <= lines_max) return;
-  if (lines_.front().is_fault) earlier_faults_.push_back(lines_.front());
-  if (earlier_faults_.size() > earlier_faults_max) earlier_faults_.pop_front();
   lines_.pop_front();
-  ++omitted_;
+  ++discarded_;
 }
 
 std::string EventList::sentence_of(const trace::TraceRecord& record) {
@@ -72,25 +71,45 @@ std::string EventList::sentence_of(const trace::TraceRecord& record) {
   if (fault == nullptr) return {};
   for (const std::string_view listed_by_its_effect : {"crash", "restart", "pause", "drop", "duplicate", "delay"})
     if (fault->verb == listed_by_its_effect) return {};
-  const std::size_t known = turns_.so_far().size();
   turns_.add(record);
-  return turns_.so_far().size() > known ? turns_.sentence_of(turns_.so_far().back()) : "";
+  const trace::Turn& turn = turns_.so_far().back();
+  return turn.ends ? "healed: " + fault->label : turns_.sentence_of(turn);
 }
 
-std::string EventList::text() const {
-  if (omitted_ == 0) return text_of(lines_);
-  return fmt::format("{}  ... after {} in all:\n{}", text_of(earlier_faults_), counted(omitted_, "step"),
-                     text_of(lines_));
+std::string EventList::text() const { return text_of(std::vector<bool>(lines_.size(), true)); }
+
+std::string EventList::excerpt() const {
+  constexpr std::size_t last_lines = 40;
+  constexpr std::size_t earlier_lines = 40;
+  constexpr std::size_t faults_at_each_end = 5;
+  if (lines_.size() <= last_lines + earlier_lines) return text();
+  std::vector<bool> is_shown(lines_.size() - last_lines, false);
+  std::vector<std::size_t> faults;
+  for (std::size_t i = 0; i < is_shown.size(); ++i)
+    if (lines_[i].is_fault) faults.push_back(i);
+  if (faults.size() > 2 * faults_at_each_end)
+    faults.erase(faults.begin() + faults_at_each_end, faults.end() - faults_at_each_end);
+  for (const std::size_t fault : faults)
+    for (std::size_t back = 0; back <= fault && back < earlier_lines / faults.size(); ++back)
+      is_shown[fault - back] = true;
+  is_shown.resize(lines_.size(), true);
+  return text_of(is_shown);
 }
 
-std::string EventList::text_of(const std::deque<Line>& lines) {
+std::string EventList::text_of(const std::vector<bool>& is_shown) const {
   constexpr trace::TraceTime precision = 100'000;
   std::string text;
   std::string previous;
-  for (const auto& [time, sentence, is_fault] : lines) {
-    const std::string shown = print_duration(Duration(time / precision * precision));
-    text += fmt::format("  {:<10}{}\n", shown == previous ? "" : shown, visible(sentence));
-    previous = shown;
+  std::uint64_t omitted = discarded_;
+  for (std::size_t i = 0; i < lines_.size(); ++i) {
+    if (!is_shown[i]) {
+      ++omitted;
+      continue;
+    }
+    if (omitted > 0) text += fmt::format("  ... {} omitted\n", counted(std::exchange(omitted, 0), "step"));
+    const std::string time = print_duration(Duration(lines_[i].time / precision * precision));
+    text += fmt::format("  {:<10}{}\n", time == previous ? "" : time, visible(lines_[i].sentence));
+    previous = time;
   }
   return text;
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "sim/trace/record.hpp"
 #include "sim/trace/turns.hpp"
@@ -17,8 +18,10 @@ class EventList {
   explicit EventList(const trace::TraceHeader& header) : turns_(header) {}
 
   void add(const trace::TraceRecord& record);
-  /// Of a long run, only the end and the last faults before it.
+  /// All steps, unless there are too many for anyone to read.
   [[nodiscard]] std::string text() const;
+  /// Of a long run, only the end, and the first and last faults with the steps that lead to them.
+  [[nodiscard]] std::string excerpt() const;
 
  private:
   struct InFlight {
@@ -29,16 +32,15 @@ class EventList {
     std::string sentence;
     bool is_fault;
   };
-  [[nodiscard]] static std::string text_of(const std::deque<Line>& lines);
+  [[nodiscard]] std::string text_of(const std::vector<bool>& is_shown) const;
   /// Empty if the record is not listed.
   std::string sentence_of(const trace::TraceRecord& record);
 
   trace::Turns turns_;  // words for faults
   std::map<std::uint64_t, InFlight> in_flight_;
   std::set<std::string> booted_;
-  std::deque<Line> earlier_faults_;
   std::deque<Line> lines_;
-  std::uint64_t omitted_ = 0;
+  std::uint64_t discarded_ = 0;  // before lines_
 };
 
 }  // namespace orrery::tools

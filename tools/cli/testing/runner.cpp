@@ -79,11 +79,21 @@ std::optional<ExploreLimits> limits_that_found(const std::string& file) {
   return ExploreLimits{count("crash"), static_cast<int>(steps.size() * 3 / 2), count("duplicate"), count("fire")};
 }
 
+/// If the report has no room for all steps, they are written to `file`.
+std::string steps_section(const EventList& events, const std::string& file) {
+  const std::string all = events.text();
+  const std::string excerpt = events.excerpt();
+  if (excerpt == all) return all.empty() ? "" : "steps:\n" + all;
+  write_whole(file, all);
+  return fmt::format("steps (all are in {}):\n{}", file, excerpt);
+}
+
 Report with_paths(Report report) {
   if (!report.diagram.empty()) report.text += fmt::format("diagram: {}\n", report.diagram);
   if (!report.file.empty()) report.text += fmt::format("saved:   {}\n", report.file);
   if (report.seed)
-    report.text += fmt::format("rerun:   ORRERY_SEED={} {}\n", *report.seed, shell_word(program_invocation_name));
+    report.text += fmt::format("rerun:   ORRERY_SEED={} {}{}\n", *report.seed, shell_word(program_invocation_name),
+                               report.file.empty() ? "" : "  # not minimized");
   return report;
 }
 
@@ -159,7 +169,7 @@ Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool
       if (each.info.kind == ClaimKind::always && each.checks == 0)
         report.text += fmt::format("  \"{}\" was never evaluated in this run\n", each.info.about);
   }
-  if (const std::string steps = events.text(); !steps.empty()) report.text += "steps:\n" + steps;
+  report.text += steps_section(events, directory_ / "steps.txt");
   if (!printed.empty()) report.text += "output:\n" + indented_lines(printed);
   return report;
 }
@@ -188,7 +198,8 @@ Report TestRunner::fuzz(const FuzzLimits& limits) const {
   const CommandResult result = command(
       {"fuzz", "-q", scenario_, "--out", directory_, "--max-failures=1", fmt::format("--seeds={}", limits.seeds),
        fmt::format("--base={}", limits.first_seed), fmt::format("--seed-time={}s", run_time_max.count()),
-       fmt::format("--seed-events={}", events_max(plan_in(scenario_).duration)), "--shrink-time=20s"});
+       fmt::format("--seed-events={}", events_max(plan_in(scenario_).duration)),
+       limits.shrink_time.count() > 0 ? fmt::format("--shrink-time={}s", limits.shrink_time.count()) : "--no-shrink"});
   const std::optional<campaign::Report> campaign = campaign::report_in(directory_);
   if (!campaign) throw BadInput("another test with this name is running; give each test its own name");
   if (!campaign->groups.empty()) return failure_in(*campaign);

@@ -2,6 +2,7 @@
 #include <filesystem>
 
 #include "tests/tools/cli/testing/support.hpp"
+#include "tools/base/input/files.hpp"
 
 namespace orrery::testing::properties {
 namespace {
@@ -60,6 +61,68 @@ TEST_CASE_FIXTURE(Fixture, "a minimized failure has no delay that the test rules
   const Report report = with_timeout(15ms).fuzz();
   REQUIRE(report.violated == "answered");
   CHECK(with_timeout(21ms).recheck(report.file));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a minimized failure has no longer fault than the test allows") {
+  test.node("server", echo).always("answered", [](Seen answered) { return answered.value == 1; });
+  test.scenario(R"({"faults+": [{"at": "0s", "pause": "server", "for": "100ms"}]})");
+  const auto with_timeout = [&](Duration timeout) {
+    return Test(test).node("client", [timeout](Node& node) -> Task<> {
+      const auto answer = co_await node.call<Answer>(node.id("server"), Ask{}, timeout);
+      node.observe(Seen{answer ? 1 : 0});
+    });
+  };
+  const Report report = with_timeout(50ms).fuzz();
+  REQUIRE(text_of(report) == Contains(", minimized)"));
+  CHECK(with_timeout(121ms).recheck(report.file));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a minimized failure does not move a crash to a reliable node") {
+  // The bug needs a crash and a random choice. A crash of peer2 would fail in the same way, and more simply.
+  const auto with_bug = [](bool has_bug) {
+    const auto code = [has_bug](Node& node) -> Task<> {
+      const bool may_repeat = node.index() == 1 || (has_bug && node.random(16) == 5);
+      if (!node.recovered<Ask>().empty() && may_repeat) node.observe(Seen{1});
+      node.observe(Seen{0});
+      co_await node.persist(Ask{});
+    };
+    return Test("boots").nodes("peer", 2, code).faults({.reliable = {"peer2"}}).always("once", [](Seen repeated) {
+      return repeated.value == 0;
+    });
+  };
+  const Report report = with_bug(true).fuzz();
+  REQUIRE(report.violated == "once");
+  CHECK(text_of(report) != Contains("peer2 crashes"));
+  CHECK(with_bug(false).recheck(report.file));
+}
+
+TEST_CASE_FIXTURE(Fixture, "neither minimizing nor rechecking moves a fault from the time that the test gave it") {
+  test.node("server", [](Node& node) -> Task<> {
+    node.observe(Seen{});
+    co_return;
+  });
+  test.scenario(R"({"faults+": [{"at": "1s", "crash": "server", "for": "10ms"}]})");
+  const auto restarts_at = [&](Duration time) {
+    return Test(test).always(
+        "on time", [time](Seen, const Cluster& cluster) { return cluster.now() == 0s || cluster.now() == time; });
+  };
+  const Report report = restarts_at(1s).fuzz();
+  REQUIRE(report.violated == "on time");
+  CHECK(restarts_at(1010ms).recheck(report.file));
+}
+
+TEST_CASE_FIXTURE(Fixture, "the report of a long run shows its early faults and their end, and saves all steps") {
+  test.node("server", echo).node("client", [](Node& node) -> Task<> {
+    for (int i = 0; i < 100; ++i) co_await node.call<Answer>(node.id("server"), Ask{i}, 30ms);
+    node.observe(Seen{});
+  });
+  test.scenario(R"({"faults+": [{"at": "0s", "isolate": "server", "for": "20ms"}]})");
+  const Report report = test.always("unfinished", [](Seen) { return false; }).run();
+  CHECK(text_of(report) == Contains("Ask value=0 from client to server is lost"));
+  CHECK(text_of(report) == Contains("healed: isolate server"));
+  CHECK(text_of(report) == Contains(" steps omitted"));
+  CHECK(text_of(report) != Contains("value=50"));
+  CHECK(tools::read_file(folder.at("sample/steps.txt")).value_or("").find("value=50") != std::string::npos);
 }
 
 TEST_CASE_FIXTURE(Fixture, "a counterexample stays red after an edit that invalidates its steps") {

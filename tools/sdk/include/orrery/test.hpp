@@ -43,6 +43,7 @@ struct Faults {
 struct FuzzLimits {
   std::uint64_t seeds = 1000;
   std::uint64_t first_seed = 1;
+  std::chrono::seconds shrink_time{20};  ///< CPU time for minimizing a failure; 0: it is not minimized
 };
 
 /// How often each thing may happen in one run, on all nodes together.
