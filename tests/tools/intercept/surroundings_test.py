@@ -76,7 +76,7 @@ class Surroundings(ScenarioRuns):
         self.check_one_digest("java", "java -cp {cwd} A", ["javac", "A.java"])
 
     def test_a_chroot_makes_no_difference(self):
-        first = self.passes({"nodes": {"n1": "echo a > f; sync f; cat /proc/uptime; sleep 99"}})
+        first = self.passes({"nodes": {"n1": "echo a > f; sync f; cat /proc/uptime /proc/self/maps; sleep 99"}})
         script = 'mount --rbind / /mnt && exec /usr/sbin/chroot /mnt env -C "$PWD" "$0" run s.json --json'
         printed = subprocess.check_output(["unshare", "-m" if os.geteuid() == 0 else "-Urm", "sh", "-c", script,
                                            self.orrery], cwd=self.directory)

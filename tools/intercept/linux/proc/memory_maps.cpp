@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "tools/intercept/linux/proc/machine_model.hpp"
+#include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -20,7 +21,7 @@ struct MapsLine {
 
 std::vector<MapsLine> filtered_maps_lines(const std::string& real) {
   std::vector<MapsLine> lines;
-  std::istringstream input(real);
+  std::istringstream input(with_node_paths(real));
   for (std::string line; std::getline(input, line);) {
     if (line.find(':') < line.find(' ')) continue;  // a counter of smaps
     std::istringstream words(line);

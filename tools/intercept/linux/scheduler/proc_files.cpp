@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "sim/language/words.hpp"
 #include "tools/intercept/linux/io/descriptor.hpp"
 
 namespace orrery::programs {
@@ -65,6 +66,10 @@ std::string link_target(const std::string& path) {
   return target == outside ? "/" : target.substr(outside.size());
 }
 
+std::string with_node_paths(const std::string& maps) {
+  return chroot_directory().empty() ? maps : sim::replaced(maps, " " + chroot_directory() + "/", " /");
+}
+
 char state_of(pid_t id) {
   const std::string line = content_of(fmt::format("/proc/{}/stat", id));
   const std::size_t name_end = line.rfind(')');  // the name may contain any character
@@ -91,7 +96,7 @@ std::uint64_t ProcStatus::last_number(std::string_view field, int base) const {
 }
 
 std::vector<Mapping> mappings_of(pid_t process) {
-  const std::string text = content_of(fmt::format("/proc/{}/maps", process));
+  const std::string text = with_node_paths(content_of(fmt::format("/proc/{}/maps", process)));
   std::vector<Mapping> mappings;
   for (std::string_view rest = text; !rest.empty();) {
     std::string_view line = take_until(rest, '\n');

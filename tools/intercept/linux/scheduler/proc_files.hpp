@@ -18,6 +18,8 @@ namespace orrery::programs {
 /// If Orrery runs in a chroot, /proc reports a node's paths from the root outside it. After this call for the init
 /// process of any node, link_target() reports them as the node sees them.
 void note_node_root(pid_t init);
+/// Corrects the paths in the text of `maps` or `smaps` in the same way.
+[[nodiscard]] std::string with_node_paths(const std::string& maps);
 
 /// As in ps(1): R running, S in interruptible sleep, t stopped by the tracer, Z zombie; X if the thread is gone.
 [[nodiscard]] char state_of(pid_t id);
