@@ -86,13 +86,23 @@ class SavedFailures(ScenarioRuns):
         self.save()
         self.edit("once.py", 'open("lock", "x")',
                   'open("n", "a").write("."); len(open("n").read()) > 1 and open("lock", "x")')
-        (self.directory / "changed-module.json").unlink()
+        original = self.directory / "changed-module.json"
+        original.write_text(json.dumps({**json.loads(original.read_text()), "faults": []}))
+        self.assertIn("those that found the failure", self.call("recheck", "saved.json", "saved.manifest", status=1))
+        self.assertIn("expected a saved failure", self.call("recheck", original.name, status=2))
+        original.unlink()
         (result,) = self.report("recheck", "saved.json", status=1)["results"]
+        self.assertIn("its copy in the manifest", str(result["warnings"]))
         self.assertEqual(result["stages"][-1]["stage"], "original")
         (self.directory / "saved.manifest").write_text("{")
         self.assertIn("saved.manifest", self.call("recheck", "saved.json", status=2))
         (self.directory / "saved.manifest").unlink()
         self.assertIn("was not found", self.call("recheck", "saved.json", status=4))
+
+    def test_a_seed_that_was_chosen_says_nothing_about_the_failure_rate(self):
+        self.write({"kind": "raft"}, duration="1s", mutants=["raft.vote_not_durable"], check=["raft"])
+        self.fuzz("42..42", "--no-shrink", status=1)
+        self.assertIn("none of 299 seeds", self.call("recheck", "out", "--set", "mutants=[]", status=0))
 
     def test_recheck_does_not_pass_what_it_could_not_check(self):
         self.save()

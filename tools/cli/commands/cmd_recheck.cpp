@@ -45,7 +45,9 @@ RecheckSettings recheck_settings(const RecheckOptions& options) {
 }
 
 /// Unlike `run`, this skips no scenario of a directory: a regression test that cannot run must not pass.
-std::vector<scenario::Scenario> load_saved_failures(const Selection& selection, Console& console) {
+std::vector<scenario::Scenario> load_saved_failures(Selection selection, Console& console) {
+  // `recheck DIR/*` names the manifests too.
+  std::erase_if(selection.targets, [](const std::string& target) { return target.ends_with(".manifest"); });
   std::vector<PassedOver> skipped;
   for (const Target& target : find_targets(selection.targets, &skipped))
     if (is_pack(target.file))
@@ -53,7 +55,13 @@ std::vector<scenario::Scenario> load_saved_failures(const Selection& selection, 
                                  target.file));
   for (const PassedOver& each : skipped)
     if (!each.why.empty()) throw BadInput(fmt::format("{}: {}", each.file, each.why));
-  return load_all(selection, console);
+  std::vector<scenario::Scenario> scenarios = load_all(selection, console);
+  for (const scenario::Scenario& each : scenarios)
+    if (each.document.root.find("origin") == nullptr && each.plan.expect.violates.empty())
+      throw BadInput(fmt::format(
+          R"({}: expected a saved failure, which has "origin" or expects a violation; `{} fuzz` tests other scenarios)",
+          each.file, program_name()));
+  return scenarios;
 }
 
 /// A path in `directory` that is named after the saved file, and replaces no file that this command reads or has

@@ -53,7 +53,7 @@ std::string what_fell(const Shrunk& shrunk) {
 
 /// What to do about it.
 std::string more_time(const std::string& given) {
-  return fmt::format("the limit was {} of CPU time; raise it with --time", given);
+  return fmt::format("--time {} limits both CPU time and simulated events; raise it", given);
 }
 
 Json report_of(const Shrunk& shrunk, const std::string& file, std::uint64_t seed, std::uint64_t wall_ns) {

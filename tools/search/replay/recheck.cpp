@@ -20,8 +20,16 @@ namespace {
 constexpr double assumed_failure_rate = 0.01;
 constexpr std::uint64_t original_seeds_min = 30;  // an edit can make a frequent failure much rarer
 constexpr std::uint64_t original_seeds_max = 100'000'000;
+constexpr std::uint64_t chosen_seeds_max = 20;
 constexpr std::uint64_t varied_runs_of_binaries = 24;
 constexpr std::uint64_t varied_runs = 120;
+
+/// A few seeds that all fail, and are not the first ones, were probably chosen because they fail.
+FailureRate trusted_rate(const OriginalScenario& original) {
+  const FailureRate& rate = original.rate;
+  const bool may_be_chosen = rate.failed == rate.seeds && rate.seeds < chosen_seeds_max && original.seed > rate.seeds;
+  return may_be_chosen ? FailureRate() : rate;
+}
 
 class Rechecker {
  public:
@@ -36,7 +44,8 @@ class Rechecker {
     result_.changed = changes_since(result_.origin);
     const OriginalScenario& original = result_.origin.original;
     const std::optional<scenario::Scenario> whole =
-        original.label.empty() ? expecting_pass(saved_) : load_original(saved_, original, settings_.set, console_);
+        original.label.empty() ? expecting_pass(saved_)
+                               : load_original(saved_, original, settings_.set, console_, result_.warnings);
     if (original.label.empty())
       result_.warnings.insert("this file has no original scenario, so only its own seeds are tried");
     if (whole && original.copy.contains("system") && settings_.set.empty() &&
@@ -74,9 +83,10 @@ class Rechecker {
     const OriginalScenario& original = result_.origin.original;
     const bool has_one_run = whole.plan.quiet && original.strategy.kind == sim::StrategyKind::random;
     const std::uint64_t needed =
-        has_one_run ? 1
-                    : settings_.seeds.value_or(std::max(
-                          original_seeds_min, seeds_to_confirm_fix(original.rate, settings_.confidence_percent)));
+        has_one_run
+            ? 1
+            : settings_.seeds.value_or(std::max(
+                  original_seeds_min, seeds_to_confirm_fix(trusted_rate(original), settings_.confidence_percent)));
     const RecheckStage& stage = result_.stages.emplace_back(RecheckStage{RecheckStage::Kind::original, needed});
     while (stage.passed < needed) {
       if (!search({whole}, original.seed + stage.runs, needed - stage.passed, original.strategy)) return;
@@ -93,7 +103,7 @@ class Rechecker {
   }
 
   [[nodiscard]] std::string evidence_of_fix(std::uint64_t passed) const {
-    const FailureRate rate = result_.origin.original.rate;
+    const FailureRate rate = trusted_rate(result_.origin.original);
     const std::string now = fmt::format("it showed in none of {}", counted(passed, "seed"));
     if (settings_.seeds) return now + ", as many as --seeds asks for";
     if (rate.failed == 0)

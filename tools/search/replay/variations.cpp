@@ -6,9 +6,12 @@
 #include <chrono>
 #include <filesystem>
 
+#include <fmt/format.h>
+
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/scenario/error.hpp"
 #include "tools/base/input/shipped.hpp"
 #include "tools/search/shrink/fault_model.hpp"
 
@@ -48,6 +51,29 @@ std::optional<Target> target_in(const std::string& label) {
   return std::nullopt;
 }
 
+/// Milder faults or less load would hide the bug.
+trace::Json with_original_faults(const scenario::Scenario& current, const OriginalScenario& original,
+                                 std::set<std::string>& warnings) {
+  trace::Json file = scenario_json(current);
+  if (!original.copy.is_object()) return file;
+  trace::Json restored = file;
+  for (const char* const key : {"faults", "budget", "workload", "network", "disk", "clock", "luck", "rare_paths"})
+    if (original.copy.contains(key))
+      restored[key] = original.copy[key];
+    else
+      restored.erase(key);
+  if (restored == file) return file;
+  const std::string change = fmt::format("the faults or the load of {} have changed", original.label);
+  try {
+    static_cast<void>(scenario_from(restored, current));
+  } catch (const scenario::BadScenario&) {
+    warnings.insert(change + ", and the earlier ones no longer fit it, so the bug may be harder to find than it was");
+    return file;
+  }
+  warnings.insert(change + "; those that found the failure were used");
+  return restored;
+}
+
 }  // namespace
 
 scenario::Scenario expecting_pass(const scenario::Scenario& scenario) {
@@ -69,17 +95,23 @@ std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& save
 }
 
 std::optional<scenario::Scenario> load_original(const scenario::Scenario& saved, const OriginalScenario& original,
-                                                const std::vector<std::string>& set, Console& console) {
+                                                const std::vector<std::string>& set, Console& console,
+                                                std::set<std::string>& warnings) {
   // Earlier versions did not record the campaign's overrides, which then survive only in the saved scenario.
   const trace::Json own = scenario_json(saved);
   const bool lacks_overrides = !own.at("origin").contains("original");
   if (lacks_overrides && own.at("origin").contains("campaign")) return expecting_pass(saved);  // it is not minimized
-  trace::Json file = original.copy;
+  trace::Json file;
   if (const std::optional<Target> target = target_in(original.label))
     for (const scenario::Scenario& each : load_target(*target, original.overrides, console))
       if (label_of(each.plan) == original.label && each.system == saved.system &&
           each.document.root.find("origin") == nullptr)
-        file = scenario_json(each);
+        file = with_original_faults(each, original, warnings);
+  if (file.is_null() && original.copy.is_object()) {
+    warnings.insert(
+        fmt::format("{} was not found from this directory, so its copy in the manifest was used", original.label));
+    file = original.copy;
+  }
   if (!file.is_object()) return std::nullopt;
   if (lacks_overrides && sim::backend_of(*saved.system).runs_binaries)
     for (const auto& [key, value] : own.at("system").items())

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "tools/search/replay/origin.hpp"
@@ -16,9 +18,11 @@ namespace orrery::tools {
 [[nodiscard]] std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& saved);
 
 /// The original as its file is now, or else the manifest's copy, with the mutants of `saved` and the settings `set`.
-/// Nothing if there is neither. Throws BadInput and scenario::BadScenario.
+/// Its faults and load are those of the copy, under which the failure rate was measured. Nothing if there is neither.
+/// Throws BadInput and scenario::BadScenario.
 [[nodiscard]] std::optional<scenario::Scenario> load_original(const scenario::Scenario& saved,
                                                               const OriginalScenario& original,
-                                                              const std::vector<std::string>& set, Console& console);
+                                                              const std::vector<std::string>& set, Console& console,
+                                                              std::set<std::string>& warnings);
 
 }  // namespace orrery::tools
