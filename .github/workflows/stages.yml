@@ -28,7 +28,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [sanitize, lint-all, package, wrap, swarms, cpython, clusters, images, databases, clients, site]
+        stage: [sanitize, lint-all, package, wrap, swarms, cpython, clusters, images, machines, databases, clients, site]
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git

@@ -80,10 +80,12 @@ def run(*command, **options):
     return done.stdout
 
 
-def base_layer(work):
+def debian_root(archive, release=None):
+    """Writes a minimal Debian as a tar archive. The default is this machine's release."""
     needs.root()
     needs.program("mmdebstrap")
-    sources = run("apt-get", "indextargets", "--format", "deb $(REPO_URI) $(RELEASE) main", "Origin: Debian",
+    sources = run("apt-get", "indextargets", "--format", f"deb $(REPO_URI) {release or '$(RELEASE)'} main",
+                  "Label: Debian" if release else "Origin: Debian",  # security updates have releases of their own
                   "Created-By: Packages", "Component: main").splitlines()
     needs.that(sources, "Debian's package lists (apt-get update)")
     # The machine's settings for reaching its sources apply to the download, and are removed from the result.
@@ -96,9 +98,13 @@ def base_layer(work):
         '--customize-hook=cd "$1/etc" && rm -f apt/apt.conf.d/99mmdebstrap && '
         "truncate --size 0 apt/sources.list hostname resolv.conf",
         '--customize-hook=printf "#!/bin/sh\\nexit 101\\n" | install /dev/stdin "$1/usr/sbin/policy-rc.d"',
-        "", work / "base.tar", *dict.fromkeys(sources))
-    (work / "dev").mkdir()
-    run("tar", "--append", "--file", "base.tar", "./dev", cwd=work)
+        "", archive, *dict.fromkeys(sources))
+    (archive.parent / "dev").mkdir()
+    run("tar", "--append", "--file", archive, "./dev", cwd=archive.parent)
+
+
+def base_layer(work):
+    debian_root(work / "base.tar")
     return (work / "base.tar").read_bytes()
 
 

@@ -84,7 +84,10 @@ void copy_tree(const std::filesystem::path& from, const std::filesystem::path& t
 
 }  // namespace
 
-void open_preparation_cache() { preparation_cache().create(); }
+void open_preparation_cache(bool has_images) {
+  if (has_images) preparation_cache().expect_images();
+  preparation_cache().create();
+}
 
 void copy_prepared_files(const Config& config, NodeId node, const std::string& home) {
   const Options& options = config.own.at(node);

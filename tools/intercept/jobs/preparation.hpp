@@ -9,7 +9,7 @@ namespace orrery::programs {
 
 /// Creates the cache, so that the processes that are forked from now on share it. It is removed when this process ends,
 /// because a later command may see other source files.
-void open_preparation_cache();
+void open_preparation_cache(bool has_images);
 
 /// Copies the prepared files into the node's directory `home`, after preparing them if no run has done so yet. Throws
 /// tools::BadInput if the command fails.

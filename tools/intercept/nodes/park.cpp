@@ -125,8 +125,11 @@ Park::Park(const SystemSetup& setup, bool talk, const Limits& limits)
     : config_(config_of(setup)), patterns_(patterns_of(config_.options)) {
   config_.talks = talk;
   config_.limits = limits;
+  const bool has_images =
+      std::ranges::any_of(config_.plans, [](const auto& each) { return !each.second.image.empty(); });
+  if (has_images) folders_.expect_images();
   if (std::ranges::any_of(config_.plans, [](const auto& each) { return !each.second.prepare.empty(); }))
-    open_preparation_cache();
+    open_preparation_cache(has_images);
   // Entry points do not sync the configuration that they write once. In production that was long before any crash.
   coordinator_.after_setup = [this] {
     for (auto& [node, machine] : machines_)

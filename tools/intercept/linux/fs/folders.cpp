@@ -11,6 +11,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/file.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "tools/base/input/host.hpp"
@@ -44,6 +45,19 @@ void remove_abandoned(const fs::path& base) {
     const Descriptor folder(open(each.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (folder.is_open() && flock(folder.get(), LOCK_EX | LOCK_NB) == 0) remove_folder(each.path());
   }
+}
+
+bool has_user_attributes(const char* directory) {
+  const Descriptor file(open(directory, O_TMPFILE | O_RDWR | O_CLOEXEC, S_IRUSR | S_IWUSR));
+  return file.is_open() && fsetxattr(file.get(), "user.orrery", "1", 1, 0) == 0;
+}
+
+/// Without root, overlayfs marks a replaced directory with a `user.` attribute. tmpfs has those only since Linux 6.6.
+fs::path base_directory(bool has_images) {
+  constexpr const char* on_disk = "/var/tmp";
+  if (has_images && geteuid() != 0 && !has_user_attributes(in_memory) && has_user_attributes(on_disk)) return on_disk;
+  std::error_code failed;
+  return access(in_memory, W_OK) == 0 ? in_memory : fs::temp_directory_path(failed);
 }
 
 }  // namespace
@@ -97,7 +111,7 @@ Folders::~Folders() {
 const fs::path& Folders::create() {
   std::error_code failed;
   if (all_.empty()) {
-    const fs::path base = access(in_memory, W_OK) == 0 ? in_memory : fs::temp_directory_path(failed);
+    const fs::path base = base_directory(has_images_);
     remove_abandoned(base);
     std::string name = (fs::canonical(base, failed) / world_prefix).string() + "XXXXXX";
     if (mkdtemp(name.data()) == nullptr)

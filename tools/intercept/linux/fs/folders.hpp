@@ -72,11 +72,14 @@ class Folders {
   void clear(const std::string& node);
   /// Creates the temporary directory if needed, and returns it. Only the process that has created it removes it.
   const std::filesystem::path& create();
+  /// Chooses a file system that can hold the writable layer of an image. It has no effect after create().
+  void expect_images() { has_images_ = true; }
 
  private:
   std::filesystem::path all_;
   Descriptor in_use_;
   pid_t creator_ = 0;
+  bool has_images_ = false;
   std::shared_ptr<SharedOwners> shared_owners_ = std::make_shared<SharedOwners>();
 };
 
