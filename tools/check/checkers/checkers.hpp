@@ -29,6 +29,7 @@ struct Findings {
   std::vector<Finding> found{};
   std::string undecided{};  ///< why finding nothing proves nothing; empty if it does
   std::string caveat{};     ///< what a pass leaves open; it has no measured numbers
+  bool has_nothing_to_lose = false;  ///< no write was acknowledged, so other keys may decide instead
 
   void add(std::string anomaly, const Op& op, std::string evidence) {
     found.push_back({std::move(anomaly), &op, std::move(evidence)});

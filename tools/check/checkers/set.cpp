@@ -2,6 +2,8 @@
 // a final read or for the end of the history.
 #include "tools/check/checkers/set.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "tools/check/checkers/checkers.hpp"
@@ -79,6 +81,8 @@ std::map<Json, ElementFate> element_fates(const Ops& ops) {
 Findings check_set(const Ops& ops, const Settings& settings) {
   Findings findings;
   findings.undecided = "no read followed a successful add";
+  findings.has_nothing_to_lose =
+      std::ranges::none_of(ops, [](const Op* op) { return op->name == "add" && op->is_ok(); });
   const Fates fates = element_fates(ops);
   for (const auto& [element, fate] : fates) {
     find_missing(element, fate, settings, findings);

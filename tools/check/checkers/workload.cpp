@@ -39,6 +39,28 @@ std::string with_key(const std::string& key, const std::string& text) {
   return key.empty() || text.empty() ? text : fmt::format("key {}: {}", sim::cut_to(key, 80), text);
 }
 
+bool is_read_step(const Json& step) { return step.front() == "r"; }
+
+bool observes_state(const Workload& workload, const Op& op) {
+  if (!op.is_ok() || !sim::has_word(workload.observers, op.name)) return false;
+  if (op.name == "acquire") return op.result != false;
+  return op.name != "txn" || std::any_of(op.result.begin(), op.result.end(), is_read_step);
+}
+
+bool tries_to_write(const Op& op) {
+  if (op.name == "txn") return !std::all_of(op.value.begin(), op.value.end(), is_read_step);
+  return sim::has_word("add append cas enqueue transfer write", op.name);
+}
+
+/// Without that, a pass says little: a server that rejects every write is consistent too.
+bool reads_after_write(const Workload& workload, std::span<const Op> operations) {
+  const auto first = std::ranges::find_if(
+      operations, [](const Op& op) { return tries_to_write(op) && op.is_ok() && op.result != false; });
+  return first != operations.end() && std::ranges::any_of(operations, [&](const Op& op) {
+           return observes_state(workload, op) && op.ended.order > first->invoked.order;
+         });
+}
+
 std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Finding>& findings,
                                const Settings& settings) {
   std::vector<Anomaly> anomalies;
@@ -98,18 +120,23 @@ const Anomaly* Report::violation() const {
 
 Report check(const Workload& workload, std::span<const Op> operations, const Settings& settings) {
   Report report{workload.name, operations.size()};
-  const auto observes = [&](const Op& op) { return op.is_ok() && sim::has_word(workload.observers, op.name); };
-  if (std::ranges::none_of(operations, observes))
-    report.undecided = fmt::format("no {} succeeded", fmt::join(sim::parts_of(workload.observers, ' '), " or "));
+  if (std::ranges::none_of(operations, [&](const Op& op) { return observes_state(workload, op); }))
+    report.undecided = fmt::format("no {}{} succeeded", fmt::join(sim::parts_of(workload.observers, ' '), " or "),
+                                   workload.observers == "txn" ? " with a read" : "");
+  const bool has_seen_write = reads_after_write(workload, operations);
   std::map<std::string, Ops> parts;
   for (const Op& op : operations) parts[workload.is_per_key ? op.key : ""].push_back(&op);
   std::vector<Finding> all;
   for (const auto& [key, ops] : parts) {
     const Findings findings = workload.checker(ops, settings);
     all.insert(all.end(), findings.found.begin(), findings.found.end());
-    if (report.undecided.empty()) report.undecided = with_key(key, findings.undecided);
+    const bool matters = !findings.has_nothing_to_lose || !has_seen_write;
+    if (report.undecided.empty() && matters) report.undecided = with_key(key, findings.undecided);
     if (report.caveat.empty()) report.caveat = findings.caveat;
   }
+  if (!has_seen_write && std::ranges::any_of(operations, tries_to_write) && report.undecided.empty() &&
+      report.caveat.empty())
+    report.caveat = "no read followed a successful write";
   report.anomalies = summarize(workload, all, settings);
   return report;
 }

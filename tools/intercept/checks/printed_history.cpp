@@ -110,6 +110,7 @@ bool PrintedHistory::take_workload_entry(const Step& step, const Operated& entry
 
 void PrintedHistory::take_plain_entry(const Step& step, const Operated& entry, Verdicts& verdicts) {
   const std::string problem = plain_.take(entry, step.now);
+  plain_types_.insert(entry.type);
   const bool is_violated = plain_.is_violated();
   verdicts.check(plain_history_property, problem.empty() && !is_violated, step.node, [&] {
     return is_violated ? plain_.evidence()
@@ -155,6 +156,9 @@ std::optional<Phases::Overdue> PrintedHistory::conclude() {
   if (plain == history::Verdict::unknown)
     give_up(
         "programs.history gave up on an object with too many concurrent operations; use --history and orrery check");
+  if (!is_ignored_[plain_history_property] && !plain_types_.contains("ok") &&
+      (plain_types_.contains("fail") || plain_types_.contains("info")))
+    give_up("the printed history could not be checked: no operation succeeded");
   settings_.is_complete = true;
   for (const auto& [name, operations] : recorder_.operations()) {
     const std::size_t property = property_of_workload(name);

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -43,6 +44,7 @@ class PrintedHistory {
   ClientHistory plain_;
   std::map<std::string, NodeId> nodes_;                 // by process
   std::map<std::string_view, std::size_t> checked_at_;  // by workload: its number of operations at the last check
+  std::set<std::string> plain_types_;                   // of the entries in plain_
   std::vector<bool> is_ignored_;                        // by property; empty before the first line
 };
 
