@@ -81,10 +81,8 @@ std::string sentence_of(const sim::Plan& plan, const sim::Decision& decision) {
   const std::string event = event_text_of(plan, decision.moments[decision.turning]);
   const unsigned before = percent_of(decision, decision.before);
   if (!is_rise_significant(decision))
-    return fmt::format(
-        "No decisive event was found: with {} reruns from each point, every rise may be noise. "
-        "Raise that number with --futures.",
-        decision.futures);
+    return fmt::format("No decisive event was found: with {} reruns from each point, every rise may be noise.{}",
+                       decision.futures, decision.futures < 10 ? " Try --futures 10." : "");
   if (!has_decisive_event(decision))
     return fmt::format(
         "No single decisive event was found: the failure rate rises from {} % to {} % between {} and {}.", before,
