@@ -70,14 +70,17 @@ class PrintedHistories(ScenarioRuns):
 
     def test_a_history_that_observes_nothing_does_not_pass(self) -> None:
         for workload, script in [("lock", "a acquire > ok false"), ("", "a read > fail"),
+                                 ("set", "a add 1 > ok; a read > ok [1]; a read! > info"),
+                                 ("set", "a add 1 > ok; a read > ok [1]; a add@k 1 > fail; a read@k > fail"),
                                  ("list-append", 'a txn [["append",1,1]] > ok [["append",1,1]]')]:
             with self.subTest(script):
                 self.violates("programs.history_checked", printing(history_of(workload, script)))
 
     def test_a_history_in_which_no_read_follows_a_write_gets_a_warning(self) -> None:
         for script, warns in [("a add 1 > fail; a read > ok 0", True), ("a read > ok 0; a add 1 > ok", True),
-                              ("a add 1 > ok; a read > ok 1", False)]:
+                              ("a add@k 1 > ok; a read > ok 0", True), ("a add 1 > ok; a read > ok 1", False)]:
             self.assertEqual("no read followed" in str(self.passes(printing(history_of("counter", script)))), warns)
+        self.assertIn('no "read"', str(self.passes(printing(history_of("", "a write 1 > ok; a read > fail")))))
 
     def test_a_key_without_an_acknowledged_write_leaves_the_verdict_to_the_others(self) -> None:
         idle = history_of("set", "b add@k 1 > info; c read@k > ok []")

@@ -81,8 +81,10 @@ std::map<Json, ElementFate> element_fates(const Ops& ops) {
 Findings check_set(const Ops& ops, const Settings& settings) {
   Findings findings;
   findings.undecided = "no read followed a successful add";
-  findings.has_nothing_to_lose =
-      std::ranges::none_of(ops, [](const Op* op) { return op->name == "add" && op->is_ok(); });
+  const auto has_succeeded = [&](std::string_view name) {
+    return std::ranges::any_of(ops, [&](const Op* op) { return op->name == name && op->is_ok(); });
+  };
+  findings.has_nothing_to_lose = has_succeeded("read") && !has_succeeded("add");
   const Fates fates = element_fates(ops);
   for (const auto& [element, fate] : fates) {
     find_missing(element, fate, settings, findings);

@@ -53,12 +53,19 @@ bool tries_to_write(const Op& op) {
 }
 
 /// Without that, a pass says little: a server that rejects every write is consistent too.
-bool reads_after_write(const Workload& workload, std::span<const Op> operations) {
-  const auto first = std::ranges::find_if(
-      operations, [](const Op& op) { return tries_to_write(op) && op.is_ok() && op.result != false; });
-  return first != operations.end() && std::ranges::any_of(operations, [&](const Op& op) {
-           return observes_state(workload, op) && op.ended.order > first->invoked.order;
+bool reads_after_write(const Workload& workload, const Ops& ops) {
+  const auto first =
+      std::ranges::find_if(ops, [](const Op* op) { return tries_to_write(*op) && op->is_ok() && op->result != false; });
+  return first != ops.end() && std::ranges::any_of(ops, [&](const Op* op) {
+           return observes_state(workload, *op) && op->ended.order > (*first)->invoked.order;
          });
+}
+
+/// Earlier reads cannot show what the last fault has destroyed.
+bool owes_final_read(const Workload& workload, const Ops& ops) {
+  const auto first = std::ranges::find_if(ops, &Op::is_final);
+  return first != ops.end() &&
+         std::none_of(first, ops.end(), [&](const Op* op) { return observes_state(workload, *op); });
 }
 
 std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Finding>& findings,
@@ -123,15 +130,18 @@ Report check(const Workload& workload, std::span<const Op> operations, const Set
   if (std::ranges::none_of(operations, [&](const Op& op) { return observes_state(workload, op); }))
     report.undecided = fmt::format("no {}{} succeeded", fmt::join(sim::parts_of(workload.observers, ' '), " or "),
                                    workload.observers == "txn" ? " with a read" : "");
-  const bool has_seen_write = reads_after_write(workload, operations);
   std::map<std::string, Ops> parts;
   for (const Op& op : operations) parts[workload.is_per_key ? op.key : ""].push_back(&op);
+  const bool has_seen_write =
+      std::ranges::any_of(parts, [&](const auto& part) { return reads_after_write(workload, part.second); });
   std::vector<Finding> all;
   for (const auto& [key, ops] : parts) {
     const Findings findings = workload.checker(ops, settings);
     all.insert(all.end(), findings.found.begin(), findings.found.end());
     const bool matters = !findings.has_nothing_to_lose || !has_seen_write;
     if (report.undecided.empty() && matters) report.undecided = with_key(key, findings.undecided);
+    if (report.undecided.empty() && owes_final_read(workload, ops))
+      report.undecided = with_key(key, "the final read did not succeed");
     if (report.caveat.empty()) report.caveat = findings.caveat;
   }
   if (!has_seen_write && std::ranges::any_of(operations, tries_to_write) && report.undecided.empty() &&

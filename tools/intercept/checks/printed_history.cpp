@@ -110,7 +110,10 @@ bool PrintedHistory::take_workload_entry(const Step& step, const Operated& entry
 
 void PrintedHistory::take_plain_entry(const Step& step, const Operated& entry, Verdicts& verdicts) {
   const std::string problem = plain_.take(entry, step.now);
-  plain_types_.insert(entry.type);
+  if (entry.type == "invoke")
+    invoked_[entry.process] = entry.op;
+  else
+    has_succeeded_[invoked_[entry.process]] |= entry.type == "ok";
   const bool is_violated = plain_.is_violated();
   verdicts.check(plain_history_property, problem.empty() && !is_violated, step.node, [&] {
     return is_violated ? plain_.evidence()
@@ -156,9 +159,11 @@ std::optional<Phases::Overdue> PrintedHistory::conclude() {
   if (plain == history::Verdict::unknown)
     give_up(
         "programs.history gave up on an object with too many concurrent operations; use --history and orrery check");
-  if (!is_ignored_[plain_history_property] && !plain_types_.contains("ok") &&
-      (plain_types_.contains("fail") || plain_types_.contains("info")))
+  if (!is_ignored_[plain_history_property] && !has_succeeded_.empty() &&
+      std::ranges::none_of(has_succeeded_, [](const auto& each) { return each.second; }))
     give_up("the printed history could not be checked: no operation succeeded");
+  for (const auto& [operation, has_succeeded] : has_succeeded_)
+    if (!has_succeeded) notes_.warn(fmt::format("no {} of the printed history succeeded", checkers::brief(operation)));
   settings_.is_complete = true;
   for (const auto& [name, operations] : recorder_.operations()) {
     const std::size_t property = property_of_workload(name);

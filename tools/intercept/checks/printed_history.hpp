@@ -6,7 +6,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -44,7 +43,8 @@ class PrintedHistory {
   ClientHistory plain_;
   std::map<std::string, NodeId> nodes_;                 // by process
   std::map<std::string_view, std::size_t> checked_at_;  // by workload: its number of operations at the last check
-  std::set<std::string> plain_types_;                   // of the entries in plain_
+  std::map<std::string, std::string> invoked_;          // by process: its last operation in plain_
+  std::map<std::string, bool> has_succeeded_;           // by the name of such an operation, once one has ended
   std::vector<bool> is_ignored_;                        // by property; empty before the first line
 };
 
