@@ -21,6 +21,8 @@ CRASHES = {
     "python3 -S -c 'raise ExceptionGroup(\"tasks\", [OSError()])'": "ExceptionGroup",
     "node -e 'throw new RangeError(\"far\")'": "RangeError",
     "ruby --disable-gems -e 'raise \"no card\"'": "no card",
+    "ruby --disable-gems -e raise": "unhandled exception",
+    "echo '[app] Exception in thread \"main\" java.io.IOException'": "IOException",
     "printf 'loading... '; echo 'panic: no room'; exit 2": "panic: no room",
     "python3 -S -c 'raise OSError(\"long\" + \"\\n.\" * 20)'": "OSError: long",
     "python3 -S -c 'int(\"x\")' 2>&1 | sed 's/^/[app] /'": "ValueError",
@@ -42,6 +44,10 @@ STOP = {"budget": "none", "faults": [{"at": "2s", "terminate": "n1", "for": "1s"
 def once(command: str, delay: int = 2, **options: str) -> dict:
     line = f"[ -e started ] && exec sleep 99; : > started; sleep {delay}; {command}"
     return {"nodes": {"n1": line}, "restart": "always", **options}
+
+
+def worker(code: str, interpreter: str = "python3 -S") -> dict:
+    return {"nodes": {"n1": f"{interpreter} worker & exec sleep 99"}, "files": {"worker": code}}
 
 
 def on_sigterm(code: str) -> dict:
@@ -96,13 +102,55 @@ class ProcessEnds(ScenarioRuns):
 
         self.violates(NO_CRASH, running("int('x')"))
         self.violates(NO_CRASH, running("print('the request timed out')\nint('x')"))
-        self.violates(NO_CRASH, running("print('http: panic serving 10.0.0.2:4711: runtime error: nil map')"))
+        self.violates(NO_CRASH, running("print('http: panic serving 10.0.0.2:4711: assignment to entry in nil map')"))
         self.passes(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')\n"
                             "logging.os.system('false')"))
         for code in ("import socket; socket.create_connection(('127.0.0.1', 1))",
                      "import threading, traceback\nthreading.Timer(99, print).start()\n"
                      "try: int('x')\nexcept ValueError: traceback.print_exc()"):
             self.assertIn("reached the top of a script", str(self.passes(running(code))["warnings"]))
+
+    def test_a_programming_error_counts_if_it_escapes_from_the_user_s_code(self) -> None:
+        serve = ("import io, sys, wsgiref.handlers\ndef app(*_): %s\n"
+                 "wsgiref.handlers.SimpleHandler(None, io.BytesIO(), sys.stderr, {'SERVER_PROTOCOL': ''}).run(app)")
+        group = ("import asyncio\nasync def check(): %s\nasync def work():\n"
+                 "  async with asyncio.TaskGroup() as group: group.create_task(check())\n"
+                 "async def main(): asyncio.create_task(work()); await asyncio.sleep(1)\nasyncio.run(main())")
+        for code in (serve, group):
+            self.assertIn("KeyError", self.violates(NO_CRASH, worker(code % "{}[1]"))["evidence"])
+            self.passes(worker(code % "raise TimeoutError"))
+        self.assertIn("SyntaxError", self.violates(NO_CRASH, worker("def work()"))["evidence"])
+
+    def test_a_failed_assertion_counts_however_it_is_logged(self) -> None:
+        needs.program("node")
+        self.violates(NO_CRASH, worker("import json, traceback\ntry: assert False\n"
+                                       "except Exception: print(json.dumps({'exc_info': traceback.format_exc()}))"))
+        for logged in ("e", "'audit failed:', e", "{e}", "JSON.stringify({err: {stack: e.stack}})"):
+            code = "try { %s } catch (e) { console.error(" + logged + ") }"
+            self.violates(NO_CRASH, worker(code % "require('assert').strictEqual(290, 300)", "node"))
+        self.passes(worker(code % "throw new Error('refused')", "node"))
+
+    def test_a_handled_programming_error_is_a_warning_in_any_log_format(self) -> None:
+        code = "import logging\nlogging.basicConfig(format='%(message)s')\ntry: {}[1]\nexcept KeyError as e: logging."
+        for call in ("exception('skipped')", "error(repr(e))"):
+            self.assertIn("mentions KeyError", str(self.passes(worker(code + call))["warnings"]))
+
+    def test_a_filter_hides_no_crash_of_node(self) -> None:
+        needs.program("node")
+        for command in ("grep .", "sed 's/^/[app] /'"):
+            self.violates(NO_CRASH, once(f"node -e 'throw new Error()' 2>&1 | {command}"))
+
+    def test_an_application_may_handle_an_error_that_its_framework_has_caught(self) -> None:
+        code = ("import logging, sys, unittest\nresult = unittest.TestResult()\n"
+                "result.addError = lambda _, error: logging.%s('no such item', exc_info=error)\n"
+                "unittest.FunctionTestCase(lambda: {}[1]).run(result)")
+        self.passes(worker(code % "warning"))
+        self.violates(NO_CRASH, worker(code % "error"))
+
+    def test_ordinary_log_lines_that_resemble_a_crash(self) -> None:
+        self.passes(worker("print('starting\\nNode.js v20.1.0')"))
+        self.passes(worker("import logging\ndef handle():\n  try: {}[1]\n"
+                           "  except KeyError: logging.exception('Error handling request')\nhandle()"))
 
     def test_the_main_thread_must_not_die_while_others_live(self) -> None:
         needs.that(sys.version_info < (3, 13), "a Python that prints tracebacks in C")

@@ -2,10 +2,12 @@
 #include "tools/intercept/checks/exception_watch.hpp"
 
 #include <algorithm>
+#include <array>
 #include <initializer_list>
 
 #include "sim/language/words.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
+#include "tools/intercept/checks/record_syntax.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -26,11 +28,11 @@ bool has_any_prefix(std::string_view line, std::initializer_list<std::string_vie
 
 bool is_indented(std::string_view line) { return line.starts_with(' ') || line.starts_with('\t'); }
 
-/// The headings of Flask, socketserver, gunicorn, Django, uvicorn and asyncio.
+/// The headings of Flask, socketserver, Django, uvicorn and asyncio.
 bool is_framework_heading(std::string_view line) {
-  return has_any_part(line, {"Exception on /", "Exception occurred during processing of request",
-                             "Error handling request", "Internal Server Error: /", "Exception in ASGI application",
-                             "Task exception was never retrieved", "Exception in callback "});
+  return has_any_part(
+      line, {"Exception on /", "Exception occurred during processing of request", "Internal Server Error: /",
+             "Exception in ASGI application", "Task exception was never retrieved", "Exception in callback "});
 }
 
 /// The headings of threading and multiprocessing.
@@ -39,7 +41,22 @@ bool is_death_heading(std::string_view line) {
 }
 
 /// Python draws a margin beside the traceback of an ExceptionGroup, as asyncio's TaskGroup raises it.
-std::string_view without_group_margin(std::string_view line) { return line.substr(line.starts_with("  | ") ? 4 : 0); }
+std::string_view without_group_margin(std::string_view line) {
+  const std::size_t bar = std::min(line.find_first_not_of(' '), line.size());
+  return bar > 0 && line.substr(bar).starts_with("| ") ? line.substr(bar + 2) : line;
+}
+
+bool begins_member_of_group(std::string_view line) { return is_indented(line) && sim::trimmed(line).starts_with("+-"); }
+
+/// A script that does not compile gets no heading, and its frame names no function.
+bool is_frame_of_syntax_error(std::string_view line) {
+  const std::size_t number = line.rfind("\", line ");
+  return line.starts_with("  File \"") && number < line.size() && !has_any_part(line.substr(number), {" in "});
+}
+
+bool is_library_frame(std::string_view line) {
+  return has_any_part(line, {"/lib/python", "/lib64/python", "-packages/", "File \"<"});
+}
 
 bool is_chain_heading(std::string_view line) {
   return has_any_prefix(line, {"During handling of the above exception", "The above exception was the direct"});
@@ -55,12 +72,36 @@ std::string_view from_column(std::string_view line, std::size_t column) {
   return line.substr(std::min(column, line.size()));
 }
 
+constexpr std::array python_mistakes{"AttributeError", "IndexError", "KeyError",          "NameError",
+                                     "RecursionError", "TypeError",  "UnboundLocalError", "ZeroDivisionError"};
+
 bool is_python_mistake(std::string_view line) {
-  return has_any_prefix(line, {"AttributeError", "IndexError", "KeyError", "NameError", "RecursionError", "TypeError",
-                               "UnboundLocalError", "ZeroDivisionError"});
+  return std::ranges::any_of(python_mistakes, [&](const char* type) { return line.starts_with(type); });
+}
+
+/// The line from the type on, if it has a failed assertion or a programming error of JavaScript; otherwise empty. A
+/// failed fetch() is a TypeError too, so that type alone means nothing.
+std::string_view from_thrown_mistake(std::string_view line) {
+  return from_column(line, std::min({line.find("AssertionError:"), line.find("AssertionError ["),
+                                     line.find("java.lang.AssertionError"), line.find("ReferenceError: "),
+                                     line.find("TypeError: Cannot read prop")}));
 }
 
 }  // namespace
+
+std::string_view programming_error_in(std::string_view line) {
+  if (has_any_part(line, {"ncaught exception", "ncaughtException", "nhandled exception", "nhandledRejection"}))
+    return "an uncaught exception";
+  if (!has_any_part(line, {"Error", "Exception"}) || has_any_part(line, {"fetch failed", "TypeError: terminated"}))
+    return {};
+  for (const char* const type :
+       {"AssertionError", "ClassCastException", "ConcurrentModificationException", "IndexOutOfBoundsException",
+        "NoMethodError", "NullPointerException", "ReferenceError"})
+    if (has_any_part(line, {type})) return type;
+  for (const char* const type : python_mistakes)
+    if (has_any_part(line, {type})) return type;
+  return {};
+}
 
 bool is_programming_error(std::string_view exception) {
   return has_any_prefix(exception, {"AssertionError", "ReferenceError"}) ||
@@ -69,6 +110,7 @@ bool is_programming_error(std::string_view exception) {
 }
 
 void ExceptionWatch::add(std::string_view line, bool follows_in_write, std::uint32_t writes) {
+  add_version_of_node(line);
   if (line.empty()) return;
   if (!is_indented(line)) ++lines_since_top_level_;
   // A line that is not indented may be another thread's, but `python -c` has no source lines to go by.
@@ -78,7 +120,29 @@ void ExceptionWatch::add(std::string_view line, bool follows_in_write, std::uint
   if (decorated_ && !add_decorated(*decorated_, line)) decorated_.reset();
   begin_decorated(line, follows_in_write);
   add_ruby(line);
-  add_javascript_or_java(line);
+  add_javascript_or_java(line, follows_in_write);
+  if (has_any_part(line, {R"(\n  File \")", R"(\n    at )", R"(\n\tat )"})) add_quoted_traces(line);
+}
+
+/// A crash report ends with the stack, an empty line and `Node.js v20.1.0`. Servers also print that when they start.
+void ExceptionWatch::add_version_of_node(std::string_view line) {
+  const bool follows_stack = std::exchange(may_end_stack_, line.empty() || line == "}" || line.starts_with("    at "));
+  const std::size_t start = line.find("Node.js v");
+  if (found_ || std::ranges::count(from_column(line, start), ' ') != 1) return;
+  if (start == 0 && follows_stack) found_ = thrown_.text.empty() ? Exception{previous_, ""} : thrown_;
+  if (start > 0 && !is_indented(line) && sim::trimmed(line.substr(0, start)) == sim::trimmed(previous_))
+    found_ = {excerpt_of(line, exception_size_max), ""};  // every line has a prefix
+}
+
+/// JSON and logfmt loggers put a whole stack trace into one string.
+void ExceptionWatch::add_quoted_traces(std::string_view line) {
+  while (!found_ && !(line = from_column(line, line.find('"'))).empty()) {
+    const std::optional<std::string> text = take_quoted(line);
+    if (!text) return;
+    ExceptionWatch quoted;
+    for (const std::string_view each : sim::words_in(*text, "\n")) quoted.add(each, true, 1);
+    found_ = quoted.take();
+  }
 }
 
 std::optional<ExceptionWatch::Exception> ExceptionWatch::take_last_words() {
@@ -126,7 +190,8 @@ bool ExceptionWatch::add_decorated(Decorated& traceback, std::string_view line) 
 /// Ruby prints ``app.rb:3:in `charge': no such card (KeyError)``.
 void ExceptionWatch::add_ruby(std::string_view line) {
   const std::size_t end = line.find("': ");
-  if (end == std::string_view::npos || is_indented(line) || !line.ends_with(')') ||
+  if (end == std::string_view::npos || is_indented(line) ||
+      !(line.ends_with(')') || line.ends_with("': unhandled exception")) ||
       !has_any_part(line.substr(0, end), {":in `", ":in '"}))
     return;
   top_level_ = {excerpt_of(line.substr(end + 3), exception_size_max),
@@ -137,21 +202,23 @@ void ExceptionWatch::add_ruby(std::string_view line) {
 
 void ExceptionWatch::add_python(std::string_view line, bool follows_in_write) {
   constexpr std::uint32_t heading_lines_max = 2;
-  if (line.ends_with(traceback_heading)) {
+  if (line.ends_with(traceback_heading) || (!is_in_traceback_ && is_frame_of_syntax_error(line))) {
     if (lines_since_catcher_ > heading_lines_max) catcher_ = Catcher::unknown;
     is_in_traceback_ = true;
-    is_top_level_ = is_by_interpreter_ = false;
-    if (!is_chain_heading(previous_)) is_logged_ = follows_in_write && is_error_log(previous_);
+    is_top_level_ = is_by_interpreter_ = has_escaped_to_library_ = false;
+    if (!is_chain_heading(previous_)) {
+      may_be_logged_ = follows_in_write;
+      is_logged_as_harmless_ = follows_in_write && has_any_part(previous_, {"WARNING", "INFO", "DEBUG"});
+      is_logged_ = follows_in_write && is_error_log(previous_);
+    }
     frame_.clear();
+    if (is_frame_of_syntax_error(line)) add_python_frame(line);
   } else if (is_in_traceback_ && line.starts_with("  File \"")) {
-    if (frame_.empty()) is_top_level_ = is_top_level_frame(line);
-    if (is_top_level_ && !is_logged_ && catcher_ == Catcher::unknown)
-      catcher_ = Catcher::framework;  // the interpreter, or the script's outermost handler
-    frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
+    add_python_frame(line);
   } else if (is_in_traceback_) {
     if (!is_indented(line)) end_traceback(line);
-  } else if (is_chain_heading(line)) {
-    if (std::exchange(found_by_last_traceback_, false)) found_.reset();
+  } else if (is_chain_heading(line) || begins_member_of_group(line)) {
+    if (std::exchange(found_by_last_traceback_, false) && is_chain_heading(line)) found_.reset();
     catcher_ = last_catcher_;
     lines_since_catcher_ = 0;
   } else if (is_death_heading(line) || is_framework_heading(line)) {
@@ -160,6 +227,20 @@ void ExceptionWatch::add_python(std::string_view line, bool follows_in_write) {
   } else {
     ++lines_since_catcher_;
   }
+}
+
+/// The first frame is where the exception was caught. A future only keeps it for whoever asks for the result.
+void ExceptionWatch::add_python_frame(std::string_view line) {
+  if (frame_.empty()) {
+    is_top_level_ = is_top_level_frame(line) || is_frame_of_syntax_error(line);
+    is_caught_by_library_ = is_library_frame(line) && !is_top_level_ && !has_any_part(line, {"/concurrent/futures/"});
+  }
+  // gunicorn also raises an error itself, if the application returns the wrong type.
+  const bool is_users = !is_library_frame(line) || has_any_part(line, {"/gunicorn/workers/"});
+  if (is_caught_by_library_ && is_users && !is_logged_as_harmless_) has_escaped_to_library_ = true;
+  if (is_top_level_ && !may_be_logged_ && catcher_ == Catcher::unknown)
+    catcher_ = Catcher::framework;  // the interpreter, or the script's outermost handler
+  frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
 }
 
 void ExceptionWatch::end_traceback(std::string_view line) {
@@ -171,27 +252,31 @@ void ExceptionWatch::end_traceback(std::string_view line) {
   }
   last_catcher_ = std::exchange(catcher_, Catcher::unknown);
   const bool counts = last_catcher_ == Catcher::nobody || line.starts_with("AssertionError") ||
-                      (last_catcher_ == Catcher::framework && is_python_mistake(line));
+                      ((last_catcher_ == Catcher::framework || has_escaped_to_library_) && is_python_mistake(line));
   found_by_last_traceback_ = counts && !is_stop_signal && !found_;
   if (found_by_last_traceback_) found_ = {excerpt_of(line, exception_size_max), frame_};
 }
 
-void ExceptionWatch::add_javascript_or_java(std::string_view line) {
+void ExceptionWatch::add_javascript_or_java(std::string_view line, bool follows_in_write) {
   if (!is_indented(line)) {
     if (found_ || line.starts_with("Emitted 'error' event")) return;
-    if (line.starts_with("Node.js v")) found_ = thrown_.text.empty() ? Exception{previous_, ""} : thrown_;
     previous_ = excerpt_of(line, exception_size_max);
+    // A message may have several lines, as that of assert.strictEqual() does.
+    if (!follows_in_write || has_frame_ || mistake_.empty())
+      mistake_ = excerpt_of(from_thrown_mistake(line), exception_size_max);
     has_frame_ = false;
-    if (line.starts_with("Exception in thread \"")) found_ = thrown_ = {previous_, ""};
+    if (has_any_part(line, {"Exception in thread \""})) found_ = thrown_ = {previous_, ""};
     return;
   }
   const std::string_view frame = sim::trimmed(line, " \t");
+  if (const std::string_view nested = from_thrown_mistake(frame);
+      !nested.empty() && !frame.starts_with("at ") && !found_) {
+    mistake_ = excerpt_of(nested, exception_size_max);  // a member of a logged object, or the cause of an error
+    has_frame_ = false;
+  }
   if (!frame.starts_with("at ") || std::exchange(has_frame_, true)) return;
-  thrown_ = {previous_, excerpt_of(frame.substr(3), exception_size_max)};
-  // As Express and others log them. A failed fetch() is a TypeError too, so that type alone means nothing.
-  const bool is_mistake =
-      has_any_prefix(previous_, {"AssertionError", "ReferenceError: ", "TypeError: Cannot read prop"});
-  if (found_ ? found_->text == thrown_.text : is_mistake) found_ = thrown_;
+  thrown_ = {found_ || mistake_.empty() ? previous_ : mistake_, excerpt_of(frame.substr(3), exception_size_max)};
+  if (found_ ? found_->text == thrown_.text : !mistake_.empty()) found_ = thrown_;
 }
 
 }  // namespace orrery::programs

@@ -15,6 +15,8 @@ namespace orrery::programs {
 
 /// Whether the exception, as in `KeyError: 7`, has a type that no fault explains.
 [[nodiscard]] bool is_programming_error(std::string_view exception);
+/// The name of such a type, wherever the line has it; otherwise empty. That is enough for a warning.
+[[nodiscard]] std::string_view programming_error_in(std::string_view line);
 
 class ExceptionWatch {
  public:
@@ -55,9 +57,12 @@ class ExceptionWatch {
   /// Returns whether the traceback goes on.
   [[nodiscard]] bool add_decorated(Decorated& traceback, std::string_view line);
   void add_python(std::string_view line, bool follows_in_write);
+  void add_python_frame(std::string_view line);
   void end_traceback(std::string_view line);
   void add_ruby(std::string_view line);
-  void add_javascript_or_java(std::string_view line);
+  void add_javascript_or_java(std::string_view line, bool follows_in_write);
+  void add_version_of_node(std::string_view line);
+  void add_quoted_traces(std::string_view line);
 
   std::optional<Exception> found_;
   std::optional<Exception> top_level_;
@@ -65,6 +70,10 @@ class ExceptionWatch {
   std::uint32_t lines_since_top_level_ = 0;
   bool is_top_level_ = false;       // the last traceback
   bool is_logged_ = false;          // likewise: it was written with a log line, as by logging.exception()
+  bool may_be_logged_ = false;      // likewise: it was written with any line, which a pipeline also does
+  bool is_logged_as_harmless_ = false;   // likewise: below the level ERROR
+  bool is_caught_by_library_ = false;    // likewise
+  bool has_escaped_to_library_ = false;  // likewise: it came through the user's own code
   bool is_by_interpreter_ = false;  // likewise: no handler has printed it
   Catcher catcher_ = Catcher::unknown;
   Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback
@@ -73,8 +82,10 @@ class ExceptionWatch {
   bool found_by_last_traceback_ = false;
   std::string frame_;     // the innermost one so far
   std::string previous_;  // the last line that was not indented
+  std::string mistake_;   // a programming error in such a line, or in an earlier line of the same message
   Exception thrown_;      // the last such line that a frame followed
   bool has_frame_ = false;
+  bool may_end_stack_ = false;  // the last line
 };
 
 }  // namespace orrery::programs

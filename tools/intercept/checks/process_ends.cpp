@@ -25,12 +25,13 @@ bool is_panic_line(std::string_view line) {
   return line.starts_with("panic: ") || (line.starts_with(fatal) && line.substr(fatal.size()) >= "a");
 }
 
-/// Recognizes the crash reports of net/http, Rust, the JVM and the sanitizers. The process may survive one, or be the
-/// child of a process that does.
+/// Recognizes the crash reports of net/http, Gin, Echo, Rust, the JVM and the sanitizers. The process may survive one,
+/// or be the child of a process that does.
 bool is_report(std::string_view line) {
   const auto has = [&](std::string_view part) { return line.find(part) != std::string_view::npos; };
-  const std::size_t undefined = line.find(": runtime error: ");  // after FILE:LINE:COLUMN, or the client of net/http
-  return (line.starts_with("thread '") && has(" panicked at ")) ||
+  const std::size_t undefined = line.find(": runtime error: ");  // after FILE:LINE:COLUMN
+  return has(": panic serving ") || (has("[Recovery] ") && has(" panic recovered:")) || has("[PANIC RECOVER] ") ||
+         (line.starts_with("thread '") && has(" panicked at ")) ||
          line.starts_with("# A fatal error has been detected") ||
          (has("Sanitizer: ") && (has("ERROR: ") || has("WARNING: "))) ||
          (undefined > 0 && undefined < line.size() &&
@@ -212,6 +213,8 @@ void ProcessEnds::add_line(const WrittenLine& line, Monotonic now) {
     return report_by(now, {});
   }
   if (config_.talks) return;
+  if (const std::string_view type = programming_error_in(text); !type.empty() && now >= expected_until_)
+    notes_.warn(fmt::format("the output of {} mentions {}, which usually means a bug", name_, type));
   // The exit status of a command that runs beside the node's own is checked elsewhere.
   exceptions_.add(text, line.follows_in_write, line.writer.command == 0 ? line.writes : 1);
   suspicions_.has_exited = suspicions_.has_exited || script_failed_at_ == now;
