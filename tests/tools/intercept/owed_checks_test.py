@@ -3,6 +3,7 @@
 Usage: owed_checks_test.py ORRERY
 """
 
+import json
 import pathlib
 import subprocess
 import sys
@@ -14,8 +15,13 @@ import needs  # noqa: E402
 from image_runs import ImageRuns, test_images  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
 
-SILENT = "exec python3 -S -c 'import socket, time; s = socket.create_server((\"\", 7000)); time.sleep(99)'"
-ASKS = "python3 -S -c 'import socket; s = socket.create_connection((\"n1\", 7000)); s.send(b\"?\"); s.recv(1)'"
+SILENT = "exec python3 -S -c 'import socket, time; s = socket.create_server((\"\", 8000)); time.sleep(99)'"
+ASKS = "python3 -S -c 'import socket; s = socket.create_connection((\"n1\", 8000)); s.send(b\"?\"); s.recv(1)'"
+
+
+def answering(status: int) -> str:
+    loop = f'[(c.recv(999), c.send(b"HTTP/1.0 {status} \\n\\n"), c.close()) for c, _ in iter(s.accept, 0)]'
+    return SILENT.replace("time.sleep(99)", loop)
 
 
 class OwedChecks(ImageRuns):
@@ -44,15 +50,48 @@ class OwedChecks(ImageRuns):
 
     def test_a_driver_that_times_out_is_unanswered_but_one_that_only_sends_is_not(self) -> None:
         def repeating(count: int, step: str) -> dict:
-            code = ("import select, socket, time\ndef connect(): return socket.create_connection(('n1', 7000))\n"
+            code = ("import select, socket, time\ndef connect(): return socket.create_connection(('n1', 8000))\n"
                     f"s = connect()\nfor _ in range({count}): s.send(b'?'); {step}")
             return {"nodes": {"n1": SILENT}, "drivers": {"d": "python3 -S d.py"}, "files": {"d.py": code}}
 
         wait = "select.select([s], [], [], 1)"
         self.violates("programs.answers", repeating(2, f"{wait}; s.close(); s = connect()"))
-        for system in (repeating(1, wait), repeating(5, wait),
+        in_thread = f"time.sleep(0.1); (t := __import__('threading').Thread(target=lambda: {wait})).start(); t.join()"
+        self.violates("programs.answers", repeating(3, f"{in_thread}; s.close(); s = connect()"))
+        for system in (repeating(1, wait), repeating(5, wait), repeating(3, "time.sleep(0.1); s.close(); s = connect()"),
                        repeating(5, "time.sleep(1); select.select([s], [], [], 0.001)")):
             self.assertIn("d sent data, but never got an answer", self.passes(system)["warnings"])
+
+    def test_one_server_s_answers_do_not_hide_the_errors_of_another(self) -> None:
+        needs.program("curl")
+        system = {"nodes": {"n1": answering(200), "n2": answering(500)},
+                  "drivers": {"d": "for i in 1 2 3; do curl -s n2:8000 n1:8000; sleep 1; done"}}
+        self.assertIn("requests of d to n2 all failed", str(self.passes(system)["warnings"]))
+
+    def test_an_interim_response_is_no_answer(self) -> None:
+        needs.program("curl")
+        for code, status in [(200, 0), (500, 1)]:
+            server = answering(code).replace("HTTP/1.0", r"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1")
+            self.result({"nodes": {"n1": server}, "drivers": {"d": "curl -s 'n1:8000/[1-9]'"}}, status)
+
+    def test_faults_that_no_job_can_notice_get_a_warning(self) -> None:
+        crash = {"budget": "none", "faults": [{"at": "4s", "crash": "n1", "for": "1s"}]}
+        for jobs, warns in [({}, True), ({"drivers": {"d": "sleep 5"}}, False), ({"final": {"f": "true"}}, False)]:
+            result = self.passes({"nodes": {"n1": "sleep 99"}, "drivers": {"d": "true"}, **jobs}, **crash)
+            self.assertEqual("drivers ended before" in str(result["warnings"]), warns)
+
+    def test_a_false_assertion_that_the_scenario_does_not_name_gets_a_warning(self) -> None:
+        system = {"nodes": {"n1": "echo assert=always name=x holds=false; sleep 99"}}
+        self.assertIn('"x" failed', str(self.passes(system, check=["programs.runs_on"])["warnings"]))
+        self.assertFalse(self.passes(system, check=["programs", "!assert: x"]).get("warnings"))
+
+    def test_the_generated_driver_waits_for_a_web_server_to_recover(self) -> None:
+        needs.program("curl")
+        self.call("new", "p", "--programs", "n1=python3 -m http.server 8000", status=0)
+        run = ("run", "p", "--set", 'faults=[{"at": "19s", "crash": "n1", "lose": "nothing", "for": "3s"}]', "--set")
+        for code, status in [(404, 0), (500, 1)]:
+            command = f"[ -e started ] && {answering(code)}; touch started; {answering(200)}"
+            self.call(*run, f"system.nodes.n1={json.dumps(command)}", status=status)
 
     def test_a_driver_that_hangs_fails_a_generated_scenario(self) -> None:
         self.call("new", "p", "--programs", "n1=sleep 999", "--driver", "d=sleep 999", status=0)

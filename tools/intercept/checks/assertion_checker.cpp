@@ -64,6 +64,7 @@ class AssertionChecker final : public Judge {
   struct Entry {
     std::size_t claim = 0;
     bool was_printed = false;  // until then its kind is only the scenario's guess
+    bool is_in_scenario = true;
   };
 
   static void pass(std::size_t claim, Verdicts& verdicts) {
@@ -96,7 +97,7 @@ class AssertionChecker final : public Judge {
                    [&] { return fmt::format("{} printed an invalid assertion: {}", node, mistake); });
     if (!mistake.empty()) return;
     if (!entries_.contains(asserted.name)) {
-      add(asserted.name, asserted.kind);
+      add(asserted.name, asserted.kind).is_in_scenario = false;
       verdicts.add_like(0);
     }
     Entry& entry = entries_.at(asserted.name);
@@ -108,6 +109,9 @@ class AssertionChecker final : public Judge {
       if (asserted.kind != Asserted::Kind::always) pass(entry.claim, verdicts);
       return;
     }
+    if (!asserted.holds && !entry.is_in_scenario && verdicts.marks()[entry.claim].ignored)
+      notes_->warn(fmt::format(R"(the assertion "{}" failed, but "check" includes neither it nor {})",
+                               tools::visible(asserted.name), assertions_info.name));
     verdicts.check(entry.claim, asserted.holds, step.node, [&] {
       notes_->blame(step.node, asserted.name);
       return fmt::format("\"{}\" {} on {}{}{}", tools::visible(asserted.name),

@@ -33,7 +33,23 @@ bool is_server_error(std::string_view bytes) {
   return bytes.starts_with("HTTP/1.1 5") || bytes.starts_with("HTTP/1.0 5");
 }
 
+/// The size of `100 Continue` or `103 Early Hints` at the start of the bytes, which the real answer follows; else 0.
+std::size_t interim_response_size(std::string_view bytes) {
+  constexpr std::string_view end = "\r\n\r\n";
+  const bool is_interim = bytes.starts_with("HTTP/1.1 100") || bytes.starts_with("HTTP/1.1 103");
+  return is_interim && bytes.find(end) != std::string_view::npos ? bytes.find(end) + end.size() : 0;
+}
+
 }  // namespace
+
+void ClientAnswers::Failures::add(Duration now) {
+  if (count++ == 0) first = now;
+  last = now;
+}
+
+bool ClientAnswers::Failures::is_outage() const {
+  return count >= failures_to_count && last - first >= shortest_outage;
+}
 
 bool ClientAnswers::is_driver(NodeId node) const {
   return is_program(node) && config_.plans.at(node).kind == NodeKind::driver;
@@ -80,6 +96,8 @@ void ClientAnswers::begin_waits(const Step& step, Asker& asker) const {
   for (auto& [key, request] : asker.connections) {
     const bool is_awaited = is_blocked && request.is_open && request.sent >= asker.last_activity;
     request.blocked_since = is_awaited ? std::optional(request.blocked_since.value_or(step.now)) : std::nullopt;
+    if (is_awaited) request.is_stream = false;
+    if (request.is_unwatched && node != nullptr && node->waits_for_any_file()) request.is_unwatched = false;
   }
 }
 
@@ -96,17 +114,21 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   if (const std::uint64_t end = segment.first + segment.bytes.size();
       !segment.bytes.empty() && end > request.stream_end) {
     asker.has_sent_data = true;
+    const bool goes_on = request.is_open && request.stream_end > 0 && step.now - request.sent >= shortest_timeout;
     request = {.sent = step.now,
                .stream_end = end,
                .received_end = request.received_end,
-               .answer_begin = request.received_end};
+               .answer_begin = request.received_end,
+               .is_stream = is_driver(step.node) && goes_on,
+               .is_unwatched = is_driver(step.node)};
     asker.last_activity = step.now;
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
-  const bool has_waited = step.now - request.sent >= shortest_timeout;
+  const bool only_sends = (request.is_stream || request.is_unwatched) && !asker.answered_by.contains(to);
+  const bool has_waited = step.now - request.sent >= shortest_timeout && !only_sends;
   request.is_one_way = request.is_one_way || (segment.ends && request.is_open && !has_waited);
   if (request.is_one_way) return;  // an answer may still come
-  if (request.is_open && has_waited) fail(step, fmt::format("{} did not answer", step.world.name(to)));
+  if (request.is_open && has_waited) fail(step, to, "did not answer");
   asker.connections.erase(found);
 }
 
@@ -115,26 +137,28 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   const auto found = asker.connections.find({step.from, segment.number});
   if (found == asker.connections.end()) return;
   Request& request = found->second;
-  const std::string_view server = step.world.name(step.from);
   if (segment.kind == Segment::Kind::opened && request.stream_end == 0) {
     request.is_open = false;
     if (std::exchange(asker.was_refused, false)) {  // it may only have been waiting for the port
       asker.last_failed = false;
-      asker.failures = 0;
+      asker.failures = asker.failures_by_server[step.from] = {};
     }
   }
   const std::uint64_t end = segment.first + segment.bytes.size();
   if (!segment.bytes.empty()) request.received_end = std::max(request.received_end, end);
+  if (segment.first == request.answer_begin && end == request.received_end)
+    request.answer_begin += interim_response_size(segment.bytes);
   // A server may also speak first. The rest of an answer says nothing, and can overtake its beginning.
   const bool begins_answer = segment.first <= request.answer_begin && request.answer_begin < end;
   if (begins_answer && (std::exchange(request.is_open, false) || segment.first == 0)) {
     const std::string_view answer = std::string_view(segment.bytes).substr(request.answer_begin - segment.first);
     if (is_server_error(answer)) {
-      fail(step, fmt::format("{} answered \"{}\"", server, excerpt_of(answer.substr(0, answer.find('\r')), 80)));
+      fail(step, step.from, fmt::format("answered \"{}\"", excerpt_of(answer.substr(0, answer.find('\r')), 80)));
     } else {
       asker.was_answered = true;
+      asker.answered_by.insert(step.from);
       asker.last_failed = false;
-      asker.failures = 0;
+      asker.failures = asker.failures_by_server[step.from] = {};
       asker.last_activity = asker.last_answer = step.now;
     }
   }
@@ -142,8 +166,7 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   if (segment.ends && request.is_open && segment.first > request.answer_begin) return;  // FIN has overtaken the answer
   if (request.is_open && !request.is_one_way) {
     const bool is_refusal = request.stream_end == 0;
-    fail(step, fmt::format("{} {}", server,
-                           is_refusal ? "refused the connection" : "closed the connection without an answer"));
+    fail(step, step.from, is_refusal ? "refused the connection" : "closed the connection without an answer");
     asker.was_refused = is_refusal;
   }
   asker.connections.erase(found);
@@ -154,15 +177,15 @@ void ClientAnswers::printed(NodeId node, const Message& fact) {
     askers_[node].reconnects = entry->type == "info" ? std::optional(0U) : std::nullopt;
 }
 
-void ClientAnswers::fail(const Step& step, std::string reason) {
+void ClientAnswers::fail(const Step& step, NodeId server, std::string_view reason) {
   Asker& asker = askers_.at(step.node);
   asker.last_failed = true;
   asker.was_refused = false;
   asker.last_activity = step.now;
-  asker.reason = std::move(reason);
+  asker.reason = fmt::format("{} {}", step.world.name(server), reason);
   if (is_disturbed(step.world, step.node)) return;
-  if (asker.failures++ == 0) asker.first_failure = step.now;
-  asker.last_failure = step.now;
+  asker.failures.add(step.now);
+  asker.failures_by_server[server].add(step.now);
 }
 
 std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const {
@@ -200,13 +223,13 @@ std::string ClientAnswers::why_not(const WorldView& world, Duration now) const {
 std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& world, Duration now) const {
   for (const auto& [node, asker] : askers_) {
     if (asker.was_answered || !is_client(node)) continue;
-    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.first_failure >= shortest_outage &&
+    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.failures.first >= shortest_outage &&
                                                  now - asker.last_activity <= longest_pause);
     const std::uint32_t enough = asker.has_awaited && !asker.was_disturbed ? timeouts_to_count : failures_to_count;
-    if (asker.failures >= enough && kept_asking)
+    if (asker.failures.count >= enough && kept_asking)
       return {{answers_property, node,
                fmt::format("{} never got an answer: {} requests failed while no fault was active; most recently, {}",
-                           world.name(node), asker.failures, asker.reason)}};
+                           world.name(node), asker.failures.count, asker.reason)}};
     if (!is_driver(node) || is_disturbed(world, node)) continue;
     for (const auto& [key, request] : asker.connections)
       if (request.is_open && !request.is_one_way && asker.runs && now - request.sent >= longest_wait)
@@ -220,13 +243,11 @@ std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& wo
 std::vector<Phases::Outage> ClientAnswers::outages(const WorldView& world) const {
   std::vector<Phases::Outage> all;
   for (const auto& [node, asker] : askers_) {
-    if (!asker.was_answered || !is_client(node) || asker.failures < failures_to_count ||
-        asker.last_failure - asker.first_failure < shortest_outage)
-      continue;
+    if (!asker.was_answered || !is_client(node) || !asker.failures.is_outage()) continue;
     std::string evidence = fmt::format("{} got no more answers: {} requests failed from {} to {}; most recently, {}",
-                                       world.name(node), asker.failures, print_duration(asker.first_failure),
-                                       print_duration(asker.last_failure), asker.reason);
-    all.push_back({{answers_property, node, std::move(evidence)}, asker.first_failure, asker.last_failure});
+                                       world.name(node), asker.failures.count, print_duration(asker.failures.first),
+                                       print_duration(asker.failures.last), asker.reason);
+    all.push_back({{answers_property, node, std::move(evidence)}, asker.failures.first, asker.failures.last});
   }
   return all;
 }
@@ -243,12 +264,23 @@ std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) con
 
 std::vector<std::string> ClientAnswers::warnings(const WorldView& world) const {
   std::vector<std::string> all;
-  for (const auto& [node, asker] : askers_)
+  for (const auto& [node, asker] : askers_) {
+    if (!is_client(node)) continue;
     if (is_driver(node) && asker.has_sent_data && !asker.was_answered)
       all.push_back(fmt::format("{} sent data, but never got an answer", world.name(node)));
-  for (const Phases::Outage& outage : outages(world))
-    all.push_back(fmt::format("the last requests of {} all failed, so it never saw the servers recover",
-                              world.name(outage.failure.node)));
+    if (!asker.was_answered) continue;
+    if (is_driver(node) ? asker.failures.count >= failures_to_count : asker.failures.is_outage()) {
+      all.push_back(fmt::format(
+          "the last requests of {} all failed, so it never saw the servers recover; let it go on until one succeeds",
+          world.name(node)));
+      continue;
+    }
+    // This proves no failure, because a standby may refuse requests by design.
+    for (const auto& [server, failures] : asker.failures_by_server)
+      if (is_program(node) && failures.is_outage())
+        all.push_back(fmt::format("the last requests of {} to {} all failed, although other servers answered",
+                                  world.name(node), world.name(server)));
+  }
   return all;
 }
 

@@ -64,19 +64,29 @@ class ClientAnswers {
     std::uint64_t received_end = 0;           // how much of the server's stream has arrived
     std::uint64_t answer_begin = 0;           // in that stream
     std::optional<Duration> blocked_since{};  // while a driver does nothing but wait for the answer
+    bool is_stream = false;                   // a driver went on sending without an answer
+    bool is_unwatched = false;                // a driver has waited for no file since
+  };
+  /// Requests that have failed in a row while no fault was active.
+  struct Failures {
+    std::uint32_t count = 0;
+    Duration first{};
+    Duration last{};
+    void add(Duration now);
+    [[nodiscard]] bool is_outage() const;
   };
   struct Asker {
     std::map<std::pair<NodeId, std::uint32_t>, Request> connections;  // by server and number
     bool was_answered = false;
+    std::set<NodeId> answered_by;
     bool has_sent_data = false;
     bool has_awaited = false;    // it has blocked for an answer, for long enough to be a timeout
     bool was_disturbed = false;  // before its first answer
     bool runs = true;
-    std::uint32_t failures = 0;  // since the last answer, not counting those during faults
+    Failures failures;  // since the last answer
+    std::map<NodeId, Failures> failures_by_server;
     bool last_failed = false;
     bool was_refused = false;  // the last failure was that of a connection attempt
-    Duration first_failure{};
-    Duration last_failure{};
     Duration last_activity{};
     Duration last_answer{};
     std::optional<std::uint32_t> reconnects;  // since its last history entry, if that was an `info`
@@ -94,7 +104,7 @@ class ClientAnswers {
   void sent(const Step& step, NodeId to, const Segment& segment);
   void received(const Step& step, const Segment& segment);
   void printed(NodeId node, const Message& fact);
-  void fail(const Step& step, std::string reason);
+  void fail(const Step& step, NodeId server, std::string_view reason);
   /// What is wrong with the program's requests now; empty if nothing is.
   [[nodiscard]] std::string trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const;
 

@@ -23,13 +23,17 @@ namespace {
 
 using trace::Json;
 
-/// Requests each home page until some time after the faults have ended.
+/// Requests each home page while most faults begin, and then until it is served.
 std::string visitor_command(const std::vector<Listener>& web_servers) {
   std::string calls;
-  for (const Listener& each : web_servers)
-    calls +=
-        fmt::format(" curl -sS -m 1 -o /dev/null -w '{0} %{{http_code}}\\n' http://{0}:{1}/;", each.node, each.port);
-  return fmt::format("for i in $(seq 40); do{} sleep 0.5; done", calls);
+  std::string waits;
+  for (const Listener& each : web_servers) {
+    const std::string call =
+        fmt::format("curl -sS -m 1 -o /dev/null -w '{0} %{{http_code}}\\n' http://{0}:{1}/", each.node, each.port);
+    calls += fmt::format(" {};", call);
+    waits += fmt::format("; until {} | grep ' [1-4]'; do sleep 1; done", call);
+  }
+  return fmt::format("for i in $(seq 40); do{} sleep 0.5; done{}", calls, waits);
 }
 
 /// Gives neighbors that differ only in their names one entry: `"api1, api2"`.

@@ -178,9 +178,18 @@ bool Coordinator::run_test(const WorldView& world, const Progress& progress) {
   else if (has_rolling_restart_)
     poll_servers(world, progress.now);
   start_those_due(NodeKind::driver);
+  if (!has_final_ && !has_seen_outage_) warn_of_late_faults(world);
   const bool tests_are_done = tests_.empty() || (!progress.time_is_up && tests_.drive(world, progress.now, orders_));
   return has_final_ && progress.faults_healed &&
          (progress.time_is_up || (tests_are_done && all_done(NodeKind::driver)));
+}
+
+void Coordinator::warn_of_late_faults(const WorldView& world) {
+  for (const auto& [node, member] : members_)
+    if (member.plan->kind == NodeKind::driver)
+      for (const NodeId server : config_.servers) has_seen_outage_ |= world.parted(node, server);
+  if (has_seen_outage_ && all_done(NodeKind::driver))
+    notes_.warn("the drivers ended before the first crash, pause or partition, and no final check follows");
 }
 
 void Coordinator::begin_recovery(const WorldView& world, Duration now) {

@@ -94,6 +94,7 @@ class Coordinator final : public Phases {
   void poll_recovering_servers(const WorldView& world, Duration now);
   [[nodiscard]] bool run_setup(const WorldView& world, Duration now);
   [[nodiscard]] bool run_test(const WorldView& world, const Progress& progress);
+  void warn_of_late_faults(const WorldView& world);
   void begin_recovery(const WorldView& world, Duration now);
   [[nodiscard]] bool run_recovery(const WorldView& world, Duration now);
   [[nodiscard]] bool run_final(const WorldView& world);
@@ -114,6 +115,7 @@ class Coordinator final : public Phases {
   bool has_final_ = false;
   bool has_rolling_restart_ = false;
   bool has_seed_ = false;
+  bool has_seen_outage_ = false;
   bool awaits_setup_message_ = false;
   Duration deadline_ = Duration::max();   // of the final checks
   Duration next_poll_ = Duration::max();  // of a readiness check

@@ -196,6 +196,13 @@ bool Node::is_blocked_on_connection() const {
          std::ranges::any_of(machine_.program().kernel().processes.threads(), only_reads_connection);
 }
 
+bool Node::waits_for_any_file() const {
+  const auto waits = [](const auto& each) {
+    return each->state == Thread::State::blocked && !each->wait.files.empty();
+  };
+  return machine_.has_program() && std::ranges::any_of(machine_.program().kernel().processes.threads(), waits);
+}
+
 bool Node::has_connection(const ConnectionId& id) const {
   return has_program_ && machine_.program().network().tcp().has(id);
 }
