@@ -87,8 +87,11 @@ class SavedFailures(ScenarioRuns):
         self.edit("once.py", 'open("lock", "x")',
                   'open("n", "a").write("."); len(open("n").read()) > 1 and open("lock", "x")')
         original = self.directory / "changed-module.json"
-        original.write_text(json.dumps({**json.loads(original.read_text()), "faults": []}))
-        self.assertIn("those that found the failure", self.call("recheck", "saved.json", "saved.manifest", status=1))
+        scenario = json.loads(original.read_text())
+        for milder in ({"faults": []}, {"duration": "100ms"}):
+            original.write_text(json.dumps(scenario | milder))
+            printed = self.call("recheck", "saved.json", "saved.manifest", "--seeds", "5", status=1)
+            self.assertIn("with its earlier faults", printed)
         self.assertIn("expected a saved failure", self.call("recheck", original.name, status=2))
         original.unlink()
         (result,) = self.report("recheck", "saved.json", status=1)["results"]
@@ -98,6 +101,16 @@ class SavedFailures(ScenarioRuns):
         self.assertIn("saved.manifest", self.call("recheck", "saved.json", status=2))
         (self.directory / "saved.manifest").unlink()
         self.assertIn("was not found", self.call("recheck", "saved.json", status=4))
+
+    def test_recheck_also_tries_the_faults_that_the_original_has_now(self):
+        system = {"nodes": {"n1": "sh {cwd}/start; mkdir lock && sleep 99"}}
+        crash = {"crash": "n1", "lose": "nothing", "for": "100ms"}
+        (self.directory / "start").write_text("sleep 1")
+        self.write(system, duration="20s", budget="none", faults=[crash | {"at": "2s"}])
+        self.fuzz("1", "--no-shrink", status=1)
+        (self.directory / "start").write_text("sleep 7")
+        self.write(system, duration="20s", budget="none", faults=[crash | {"at": "8s"}])
+        self.assertRegex(self.call("recheck", "out", status=1), "the original scenario, s.json: 0 of")
 
     def test_a_seed_that_was_chosen_says_nothing_about_the_failure_rate(self):
         self.write({"kind": "raft"}, duration="1s", mutants=["raft.vote_not_durable"], check=["raft"])

@@ -43,21 +43,21 @@ class Rechecker {
     }
     result_.changed = changes_since(result_.origin);
     const OriginalScenario& original = result_.origin.original;
-    const std::optional<scenario::Scenario> whole =
-        original.label.empty() ? expecting_pass(saved_)
-                               : load_original(saved_, original, settings_.set, console_, result_.warnings);
+    const std::vector<scenario::Scenario> versions =
+        original.label.empty() ? std::vector{expecting_pass(saved_)}
+                               : load_originals(saved_, original, settings_.set, console_, result_.warnings);
     if (original.label.empty())
       result_.warnings.insert("this file has no original scenario, so only its own seeds are tried");
-    if (whole && original.copy.contains("system") && settings_.set.empty() &&
-        scenario_json(*whole).at("system") != original.copy.at("system"))
+    if (!versions.empty() && original.copy.contains("system") && settings_.set.empty() &&
+        scenario_json(versions.front()).at("system") != original.copy.at("system"))
       result_.warnings.insert(fmt::format(
           R"("system" has changed in {}; if that is the fix, the saved file needs it too)", original.label));
     if (!replay() || !vary()) return std::move(result_);
-    if (whole)
-      fuzz(*whole);
-    else
+    if (versions.empty())
       result_.reason = fmt::format("its original scenario, {}, was not found, and neither was {}", original.label,
                                    manifest_path(saved_.file).string());
+    else if (std::ranges::all_of(versions, [this](const scenario::Scenario& each) { return fuzz(each); }))
+      conclude(versions.back());
     return std::move(result_);
   }
 
@@ -79,27 +79,38 @@ class Rechecker {
     return search(variations, saved_.plan.seed, seeds, {});
   }
 
-  void fuzz(const scenario::Scenario& whole) {
+  [[nodiscard]] bool has_one_run(const scenario::Scenario& whole) const {
+    return whole.plan.quiet && result_.origin.original.strategy.kind == sim::StrategyKind::random;
+  }
+
+  bool fuzz(const scenario::Scenario& whole) {
     const OriginalScenario& original = result_.origin.original;
-    const bool has_one_run = whole.plan.quiet && original.strategy.kind == sim::StrategyKind::random;
     const std::uint64_t needed =
-        has_one_run
+        has_one_run(whole)
             ? 1
             : settings_.seeds.value_or(std::max(
                   original_seeds_min, seeds_to_confirm_fix(trusted_rate(original), settings_.confidence_percent)));
     const RecheckStage& stage = result_.stages.emplace_back(RecheckStage{RecheckStage::Kind::original, needed});
     while (stage.passed < needed) {
-      if (!search({whole}, original.seed + stage.runs, needed - stage.passed, original.strategy)) return;
+      if (!search({whole}, original.seed + stage.runs, needed - stage.passed, original.strategy)) return false;
       if (stage.runs - stage.passed < needed) continue;
       result_.reason = "most seeds of the original scenario fail in another way, which may hide this failure";
-      return;
+      return false;
     }
-    if (!has_checked_property_ && (is_check_expected_ || original.rate.checked_in_passes)) {
-      result_.reason = "no seed of the original scenario evaluated the property that was violated";
+    return true;
+  }
+
+  /// Call when every stage has passed.
+  void conclude(const scenario::Scenario& whole) {
+    if (!has_checked_property_ && (is_check_expected_ || result_.origin.original.rate.checked_in_passes)) {
+      result_.reason =
+          "no seed of the original scenario evaluated the property that was violated; if you have renamed it, rename "
+          "it in the saved file too";
       return;
     }
     result_.verdict = Recheck::Verdict::gone;
-    result_.reason = has_one_run ? "the original scenario passes, and has only one run" : evidence_of_fix(needed);
+    result_.reason = has_one_run(whole) ? "the original scenario passes, and has only one run"
+                                        : evidence_of_fix(result_.stages.back().planned);
   }
 
   [[nodiscard]] std::string evidence_of_fix(std::uint64_t passed) const {

@@ -24,8 +24,11 @@ std::string recheck_stage_line(const Recheck& result, const RecheckStage& stage)
   const std::string& original = result.origin.original.label;
   const std::array<std::string, 3> names{"the saved run", "its faults with other timing",
                                          original.empty() ? "other seeds" : "the original scenario, " + original};
-  std::string line = fmt::format("{}: {} of {} passed", names.at(static_cast<std::size_t>(stage.kind)),
-                                 grouped(stage.passed), counted(stage.runs, "run"));
+  const bool is_second = &*std::ranges::find(result.stages, stage.kind, &RecheckStage::kind) != &stage;
+  std::string line = fmt::format(
+      "{}: {} of {} passed",
+      is_second ? "the same with its earlier faults and duration" : names.at(static_cast<std::size_t>(stage.kind)),
+      grouped(stage.passed), counted(stage.runs, "run"));
   if (stage.runs < stage.planned && !result.failing)
     line += fmt::format(", of {} that are needed", grouped(stage.planned));
   for (const auto& [claim, runs] : stage.other_failures)

@@ -5,6 +5,7 @@
 #include <array>
 #include <chrono>
 #include <filesystem>
+#include <optional>
 
 #include <fmt/format.h>
 
@@ -51,27 +52,15 @@ std::optional<Target> target_in(const std::string& label) {
   return std::nullopt;
 }
 
-/// Milder faults or less load would hide the bug.
-trace::Json with_original_faults(const scenario::Scenario& current, const OriginalScenario& original,
-                                 std::set<std::string>& warnings) {
-  trace::Json file = scenario_json(current);
-  if (!original.copy.is_object()) return file;
-  trace::Json restored = file;
-  for (const char* const key : {"faults", "budget", "workload", "network", "disk", "clock", "luck", "rare_paths"})
-    if (original.copy.contains(key))
-      restored[key] = original.copy[key];
+/// The file with the faults, the load and the duration of its earlier copy.
+trace::Json with_earlier_faults(trace::Json file, const trace::Json& copy) {
+  for (const char* const key :
+       {"faults", "budget", "workload", "duration", "calm", "stop", "network", "disk", "clock", "luck", "rare_paths"})
+    if (copy.contains(key))
+      file[key] = copy[key];
     else
-      restored.erase(key);
-  if (restored == file) return file;
-  const std::string change = fmt::format("the faults or the load of {} have changed", original.label);
-  try {
-    static_cast<void>(scenario_from(restored, current));
-  } catch (const scenario::BadScenario&) {
-    warnings.insert(change + ", and the earlier ones no longer fit it, so the bug may be harder to find than it was");
-    return file;
-  }
-  warnings.insert(change + "; those that found the failure were used");
-  return restored;
+      file.erase(key);
+  return file;
 }
 
 }  // namespace
@@ -94,31 +83,43 @@ std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& save
   return variations;
 }
 
-std::optional<scenario::Scenario> load_original(const scenario::Scenario& saved, const OriginalScenario& original,
-                                                const std::vector<std::string>& set, Console& console,
-                                                std::set<std::string>& warnings) {
+std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved, const OriginalScenario& original,
+                                               const std::vector<std::string>& set, Console& console,
+                                               std::set<std::string>& warnings) {
   // Earlier versions did not record the campaign's overrides, which then survive only in the saved scenario.
   const trace::Json own = scenario_json(saved);
   const bool lacks_overrides = !own.at("origin").contains("original");
-  if (lacks_overrides && own.at("origin").contains("campaign")) return expecting_pass(saved);  // it is not minimized
+  if (lacks_overrides && own.at("origin").contains("campaign")) return {expecting_pass(saved)};  // it is not minimized
   trace::Json file;
   if (const std::optional<Target> target = target_in(original.label))
     for (const scenario::Scenario& each : load_target(*target, original.overrides, console))
       if (label_of(each.plan) == original.label && each.system == saved.system &&
           each.document.root.find("origin") == nullptr)
-        file = with_original_faults(each, original, warnings);
+        file = scenario_json(each);
   if (file.is_null() && original.copy.is_object()) {
     warnings.insert(
-        fmt::format("{} was not found from this directory, so its copy in the manifest was used", original.label));
+        fmt::format("{} is missing from this directory or has other variants, so its copy in the manifest was used",
+                    original.label));
     file = original.copy;
   }
-  if (!file.is_object()) return std::nullopt;
+  if (!file.is_object()) return {};
   if (lacks_overrides && sim::backend_of(*saved.system).runs_binaries)
     for (const auto& [key, value] : own.at("system").items())
       if (key == "environment" || !file["system"].contains(key)) file["system"][key] = value;
   file["mutants"] = saved.plan.mutants;
   if (saved.plan.mutants.empty()) file.erase("mutants");
-  return expecting_pass(scenario_from(file, saved, load_options({}, {set, {}, {}, {}, {}})));
+  const auto load = [&](const trace::Json& json) {
+    return expecting_pass(scenario_from(json, saved, load_options({}, {set, {}, {}, {}, {}})));
+  };
+  std::vector<scenario::Scenario> versions{load(file)};
+  const trace::Json earlier = original.copy.is_object() ? with_earlier_faults(file, original.copy) : file;
+  try {
+    if (earlier != file) versions.push_back(load(earlier));
+  } catch (const scenario::BadScenario&) {
+    warnings.insert(fmt::format("the faults that found the failure no longer fit {}, so the bug may be harder to find",
+                                original.label));
+  }
+  return versions;
 }
 
 }  // namespace orrery::tools

@@ -1,7 +1,6 @@
 // The scenarios in which `orrery recheck` looks for a saved failure. Each of them expects to pass.
 #pragma once
 
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -18,11 +17,11 @@ namespace orrery::tools {
 [[nodiscard]] std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& saved);
 
 /// The original as its file is now, or else the manifest's copy, with the mutants of `saved` and the settings `set`.
-/// Its faults and load are those of the copy, under which the failure rate was measured. Nothing if there is neither.
-/// Throws BadInput and scenario::BadScenario.
-[[nodiscard]] std::optional<scenario::Scenario> load_original(const scenario::Scenario& saved,
-                                                              const OriginalScenario& original,
-                                                              const std::vector<std::string>& set, Console& console,
-                                                              std::set<std::string>& warnings);
+/// Empty if there is neither. Milder faults would hide the bug, so if they have changed, a second version has those of
+/// the copy. Throws BadInput and scenario::BadScenario.
+[[nodiscard]] std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved,
+                                                             const OriginalScenario& original,
+                                                             const std::vector<std::string>& set, Console& console,
+                                                             std::set<std::string>& warnings);
 
 }  // namespace orrery::tools
