@@ -19,7 +19,7 @@ from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SOURCES = ("scenarios/applications", "tests/data/replay/rare")
-FIX = ("--set", 'system.environment={"FIXED": "1"}')
+FIX = ("--set", 'system.environment.FIXED="1"')
 # Each edit inserts its second text before the first, in the code that all drivers share.
 EDITS = {
     "log line": ("    connection = http", '    print("sending", method, path)\n'),
@@ -54,16 +54,17 @@ def edited(name: str) -> Iterator[None]:
 
 def verdict(saved: str, *options: str) -> str:
     (result,) = report("recheck", saved, *options)["results"]
-    return f"{result['verdict']} ({result['stages'][-1]['stage']}, {result['stages'][-1]['runs']} runs)"
+    stages = ", ".join(f"{stage['stage']} {stage['passed']}/{stage['runs']}" for stage in result["stages"])
+    return f"{result['verdict']} (passed: {stages})"
 
 
 def score(path: pathlib.Path) -> dict[str, object]:
     target = f"{path}#buggy" if "variants" in json.loads(path.read_text(encoding="utf-8")) else str(path)
     fuzz = ("fuzz", target, "--expect", "pass", "--seeds")
-    found = report(*fuzz, "1..400", "--max-failures", "4", "--shrink-time", "10s", "--out", path.stem)
+    found = report(*fuzz, "1..400", "--max-failures", "4", "--out", path.stem)
     seeds = [each["seed"] for each in found["failures"]]
     saved = f"{path.stem}/{found['groups'][0]['id']}.json"
-    row: dict[str, object] = {"name": path.stem, "failing seeds": seeds}
+    row: dict[str, object] = {"name": path.stem, "failure": found["groups"][0]["id"], "failing seeds": seeds}
     with edited("log line"):
         row["kept with a log line"] = len(report(*fuzz, ",".join(f"{each}..{each}" for each in seeds))["failures"])
     for name in EDITS:
