@@ -58,7 +58,8 @@ class OwedChecks(ImageRuns):
         self.violates("programs.answers", repeating(2, f"{wait}; s.close(); s = connect()"))
         in_thread = f"time.sleep(0.1); (t := __import__('threading').Thread(target=lambda: {wait})).start(); t.join()"
         self.violates("programs.answers", repeating(3, f"{in_thread}; s.close(); s = connect()"))
-        for system in (repeating(1, wait), repeating(5, wait), repeating(3, "time.sleep(0.1); s.close(); s = connect()"),
+        for system in (repeating(1, wait), repeating(5, wait),
+                       repeating(3, "time.sleep(0.1); s.close(); s = connect()"),
                        repeating(5, "time.sleep(1); select.select([s], [], [], 0.001)")):
             self.assertIn("d sent data, but never got an answer", self.passes(system)["warnings"])
 

@@ -52,7 +52,7 @@ bool tries_to_write(const Op& op) {
   return sim::has_word("add append cas enqueue transfer write", op.name);
 }
 
-/// Without that, a pass says little: a server that rejects every write is consistent too.
+/// A pass says little unless this is true: a server that rejects every write is consistent too.
 bool reads_after_write(const Workload& workload, const Ops& ops) {
   const auto first =
       std::ranges::find_if(ops, [](const Op* op) { return tries_to_write(*op) && op->is_ok() && op->result != false; });
@@ -63,7 +63,7 @@ bool reads_after_write(const Workload& workload, const Ops& ops) {
 
 /// Earlier reads cannot show what the last fault has destroyed.
 bool owes_final_read(const Workload& workload, const Ops& ops) {
-  const auto first = std::ranges::find_if(ops, &Op::is_final);
+  const auto first = std::ranges::find_if(ops, [](const Op* op) { return op->is_final && !tries_to_write(*op); });
   return first != ops.end() &&
          std::none_of(first, ops.end(), [&](const Op* op) { return observes_state(workload, *op); });
 }

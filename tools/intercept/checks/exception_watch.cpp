@@ -72,16 +72,16 @@ std::string_view from_column(std::string_view line, std::size_t column) {
   return line.substr(std::min(column, line.size()));
 }
 
-constexpr std::array python_mistakes{"AttributeError", "IndexError", "KeyError",          "NameError",
-                                     "RecursionError", "TypeError",  "UnboundLocalError", "ZeroDivisionError"};
+constexpr std::array python_bug_types{"AttributeError", "IndexError", "KeyError",          "NameError",
+                                      "RecursionError", "TypeError",  "UnboundLocalError", "ZeroDivisionError"};
 
-bool is_python_mistake(std::string_view line) {
-  return std::ranges::any_of(python_mistakes, [&](const char* type) { return line.starts_with(type); });
+bool is_python_bug(std::string_view line) {
+  return std::ranges::any_of(python_bug_types, [&](const char* type) { return line.starts_with(type); });
 }
 
 /// The line from the type on, if it has a failed assertion or a programming error of JavaScript; otherwise empty. A
 /// failed fetch() is a TypeError too, so that type alone means nothing.
-std::string_view from_thrown_mistake(std::string_view line) {
+std::string_view from_thrown_bug(std::string_view line) {
   return from_column(line, std::min({line.find("AssertionError:"), line.find("AssertionError ["),
                                      line.find("java.lang.AssertionError"), line.find("ReferenceError: "),
                                      line.find("TypeError: Cannot read prop")}));
@@ -98,7 +98,7 @@ std::string_view programming_error_in(std::string_view line) {
        {"AssertionError", "ClassCastException", "ConcurrentModificationException", "IndexOutOfBoundsException",
         "NoMethodError", "NullPointerException", "ReferenceError"})
     if (has_any_part(line, {type})) return type;
-  for (const char* const type : python_mistakes)
+  for (const char* const type : python_bug_types)
     if (has_any_part(line, {type})) return type;
   return {};
 }
@@ -106,7 +106,7 @@ std::string_view programming_error_in(std::string_view line) {
 bool is_programming_error(std::string_view exception) {
   return has_any_prefix(exception, {"AssertionError", "ReferenceError"}) ||
          has_any_part(exception, {".NullPointerException"}) ||
-         (is_python_mistake(exception) && exception != "TypeError: fetch failed");
+         (is_python_bug(exception) && exception != "TypeError: fetch failed");
 }
 
 void ExceptionWatch::add(std::string_view line, bool follows_in_write, std::uint32_t writes) {
@@ -140,6 +140,7 @@ void ExceptionWatch::add_quoted_traces(std::string_view line) {
     const std::optional<std::string> text = take_quoted(line);
     if (!text) return;
     ExceptionWatch quoted;
+    quoted.previous_ = previous_;  // the start of this line, with its level
     for (const std::string_view each : sim::words_in(*text, "\n")) quoted.add(each, true, 1);
     found_ = quoted.take();
   }
@@ -252,7 +253,7 @@ void ExceptionWatch::end_traceback(std::string_view line) {
   }
   last_catcher_ = std::exchange(catcher_, Catcher::unknown);
   const bool counts = last_catcher_ == Catcher::nobody || line.starts_with("AssertionError") ||
-                      ((last_catcher_ == Catcher::framework || has_escaped_to_library_) && is_python_mistake(line));
+                      ((last_catcher_ == Catcher::framework || has_escaped_to_library_) && is_python_bug(line));
   found_by_last_traceback_ = counts && !is_stop_signal && !found_;
   if (found_by_last_traceback_) found_ = {excerpt_of(line, exception_size_max), frame_};
 }
@@ -262,21 +263,19 @@ void ExceptionWatch::add_javascript_or_java(std::string_view line, bool follows_
     if (found_ || line.starts_with("Emitted 'error' event")) return;
     previous_ = excerpt_of(line, exception_size_max);
     // A message may have several lines, as that of assert.strictEqual() does.
-    if (!follows_in_write || has_frame_ || mistake_.empty())
-      mistake_ = excerpt_of(from_thrown_mistake(line), exception_size_max);
+    if (!follows_in_write || has_frame_ || bug_.empty()) bug_ = excerpt_of(from_thrown_bug(line), exception_size_max);
     has_frame_ = false;
     if (has_any_part(line, {"Exception in thread \""})) found_ = thrown_ = {previous_, ""};
     return;
   }
   const std::string_view frame = sim::trimmed(line, " \t");
-  if (const std::string_view nested = from_thrown_mistake(frame);
-      !nested.empty() && !frame.starts_with("at ") && !found_) {
-    mistake_ = excerpt_of(nested, exception_size_max);  // a member of a logged object, or the cause of an error
+  if (const std::string_view nested = from_thrown_bug(frame); !nested.empty() && !frame.starts_with("at ") && !found_) {
+    bug_ = excerpt_of(nested, exception_size_max);  // a member of a logged object, or the cause of an error
     has_frame_ = false;
   }
   if (!frame.starts_with("at ") || std::exchange(has_frame_, true)) return;
-  thrown_ = {found_ || mistake_.empty() ? previous_ : mistake_, excerpt_of(frame.substr(3), exception_size_max)};
-  if (found_ ? found_->text == thrown_.text : !mistake_.empty()) found_ = thrown_;
+  thrown_ = {found_ || bug_.empty() ? previous_ : bug_, excerpt_of(frame.substr(3), exception_size_max)};
+  if (found_ ? found_->text == thrown_.text : !bug_.empty()) found_ = thrown_;
 }
 
 }  // namespace orrery::programs

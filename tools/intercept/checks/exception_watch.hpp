@@ -68,13 +68,13 @@ class ExceptionWatch {
   std::optional<Exception> top_level_;
   std::optional<Decorated> decorated_;
   std::uint32_t lines_since_top_level_ = 0;
-  bool is_top_level_ = false;       // the last traceback
-  bool is_logged_ = false;          // likewise: it was written with a log line, as by logging.exception()
-  bool may_be_logged_ = false;      // likewise: it was written with any line, which a pipeline also does
+  bool is_top_level_ = false;            // the last traceback
+  bool is_logged_ = false;               // likewise: it was written with a log line, as by logging.exception()
+  bool may_be_logged_ = false;           // likewise: it was written with any line, which a pipeline also does
   bool is_logged_as_harmless_ = false;   // likewise: below the level ERROR
   bool is_caught_by_library_ = false;    // likewise
   bool has_escaped_to_library_ = false;  // likewise: it came through the user's own code
-  bool is_by_interpreter_ = false;  // likewise: no handler has printed it
+  bool is_by_interpreter_ = false;       // likewise: no handler has printed it
   Catcher catcher_ = Catcher::unknown;
   Catcher last_catcher_ = Catcher::unknown;  // of the previous traceback
   std::uint32_t lines_since_catcher_ = 0;
@@ -82,7 +82,7 @@ class ExceptionWatch {
   bool found_by_last_traceback_ = false;
   std::string frame_;     // the innermost one so far
   std::string previous_;  // the last line that was not indented
-  std::string mistake_;   // a programming error in such a line, or in an earlier line of the same message
+  std::string bug_;       // a programming error in such a line, or in an earlier line of the same message
   Exception thrown_;      // the last such line that a frame followed
   bool has_frame_ = false;
   bool may_end_stack_ = false;  // the last line
