@@ -359,8 +359,10 @@ void FailoverJudge::judge_acknowledged(const Step& step, Ghost& ghost, const Ack
                        fact.by == shard.holder ? " without that write" : "");
   });
   check(verdicts, step, Claim::fenced_writes_nothing, fact.epoch >= node.fenced, [&] {
-    return fmt::format("{} acknowledges a write in epoch {}, but was fenced for epoch {}", text(step, fact.by),
-                       fact.epoch.value, node.fenced.value);
+    const bool is_leased = config_->options.fencing == Fencing::lease;
+    const std::string how = " by waiting for its lease of " + print_duration(config_->options.lease);
+    return fmt::format("{} acknowledges a write in epoch {}, but was fenced for epoch {}{}", text(step, fact.by),
+                       fact.epoch.value, node.fenced.value, is_leased ? how : "");
   });
   shard.acknowledged = std::max(shard.acknowledged, {fact.epoch, fact.index});
   if (node.acknowledged.empty() || node.acknowledged.back().first < fact.index)

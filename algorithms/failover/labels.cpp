@@ -31,8 +31,10 @@ std::string silent(const Message&) { return {}; }
 std::string label_ship(const Message& m) {
   const auto& ship = *m.as<Ship>();
   if (ship.entries.empty()) return "heartbeat";
-  return fmt::format("{} {} from {}", ship.entries.size(), ship.entries.size() == 1 ? "entry" : "entries",
-                     ship.prev_index.value + 1);
+  const std::uint64_t first = ship.prev_index.value + 1;
+  if (ship.entries.size() > 1) return fmt::format("entries {} to {}", first, first + ship.entries.size() - 1);
+  const auto* request = ship.entries.front().request.as<kv::Request>();
+  return fmt::format("entry {}{}", first, request == nullptr ? "" : ": " + kv::command_text(request->command));
 }
 std::string label_ship_reply(const Message& m) {
   const auto& reply = *m.as<ShipReply>();
@@ -85,7 +87,7 @@ std::string label_elected(const Message& m) {
 }
 std::string label_fencing(const Message&) { return "starts fencing"; }
 std::string label_fenced(const Message& m) { return m.as<FencingEnded>()->done ? "fenced" : "fence failed"; }
-std::string label_catching_up(const Message&) { return "catches up"; }
+std::string label_catching_up(const Message&) { return "promoted"; }
 std::string label_took_over(const Message& m) {
   return fmt::format("primary of epoch {}", m.as<TookOver>()->epoch.value);
 }
@@ -94,12 +96,15 @@ std::string label_abdicated(const Message& m) {
 }
 std::string label_discarded(const Message& m) {
   const auto& cut = *m.as<Discarded>();
-  return fmt::format("truncates {}..{}, {} acknowledged", cut.from.value, cut.upto.value, cut.acknowledged);
+  return fmt::format("truncates log: {} acknowledged write{} lost", cut.acknowledged, cut.acknowledged == 1 ? "" : "s");
+}
+std::string label_in_sync(const Message& m) {
+  return fmt::format("in-sync set now has {}", m.as<InSyncChanged>()->count);
 }
 std::string label_lost_disk(const Message&) { return "lost its disk"; }
 std::string label_regained(const Message&) { return "caught up"; }
 std::string label_blocked(const Message&) { return "reply blocked"; }
-std::string label_recovery(const Message&) { return "failover delayed"; }
+std::string label_recovery(const Message&) { return "waits: the last failover is too recent"; }
 std::string label_failed_back(const Message&) { return "failback"; }
 std::string label_transferred(const Message&) { return "planned failover"; }
 
@@ -192,7 +197,7 @@ std::vector<FactSpec> fact_specs() {
       {&type_of<Discarded>(), "a node truncates its log where it diverges from the primary's", label_discarded},
       {&type_of<LostDisk>(), "a node finds that its disk is empty and its data is lost", label_lost_disk},
       {&type_of<RegainedAll>(), "a node that lost its disk has caught up again", label_regained},
-      {&type_of<InSyncChanged>(), "the set of in-sync replicas of a shard changes", silent},
+      {&type_of<InSyncChanged>(), "the set of in-sync replicas of a shard changes", label_in_sync},
       {&type_of<FailedBack>(), "a shard's original primary is primary again (failback)", label_failed_back},
       {&type_of<Transferred>(), "a node is primary because an operator asked for it", label_transferred},
       {&type_of<PortFenced>(), "a fencing controller starts to block a node's responses from older epochs", silent},

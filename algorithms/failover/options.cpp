@@ -71,7 +71,8 @@ std::vector<OptionSpec> make_option_specs(const CastWords& words) {
       option("drop_after", &Options::drop_after,
              "with synchronous replication: a replica that lags for this long is removed from the set of in-sync "
              "replicas"),
-      option("ship_every", &Options::ship_every, "how often log entries are shipped to replicas; 0s: immediately"),
+      option("ship_every", &Options::ship_every,
+             "how often log entries are shipped to replicas, in addition to each heartbeat; 0s: immediately"),
       option("heartbeat", &Options::heartbeat, help("how often {node}s send heartbeats to the {monitor}s")),
       option("suspect_after", &Options::suspect_after,
              help("how long a {node} may send no heartbeat before a {monitor} suspects that it has failed")),

@@ -77,7 +77,7 @@ System make_system() {
   system.rank_field = "epoch";
   system.rank_letter = "E";
   system.messages = message_specs();
-  system.messages.push_back({&type_of<TransferDone>(), 5, true, [](const Message&) { return std::string(); },
+  system.messages.push_back({&type_of<TransferDone>(), 5, true, [](const Message&) { return std::string("switched"); },
                              "a monitor tells the operator that the node is primary"});
   system.facts = fact_specs();
   system.timers = {"beat", "ship", "lease", "promotion", "service"};

@@ -181,9 +181,9 @@ void HeartbeatJudge::judge_patience(const Step& step, const Heartbeat& heartbeat
   // Its clock may be a little off.
   if (silence <= longest + longest / 50 + std::chrono::milliseconds(1)) return;
   verdicts.check(HeartbeatClaim::outage_not_learned, came.patience <= before.patience, step.node, [&] {
-    return fmt::format("{} tolerated {} ns of silence from {}, but tolerates {} ns after an outage of {} ns",
-                       step.world.name(step.node), before.patience.count(), step.world.name(step.from),
-                       came.patience.count(), silence.count());
+    return fmt::format("{} tolerated {} of silence from {}, but tolerates {} after an outage of {}",
+                       step.world.name(step.node), print_duration(before.patience), step.world.name(step.from),
+                       print_duration(came.patience), print_duration(silence));
   });
 }
 

@@ -97,6 +97,19 @@ std::uint64_t points_of(const Options& options, const NodeOf& member) {
   return hashing::ring_point_count(options.vnodes, billionths(member));
 }
 
+/// What is special about a position. `points`: the hashes and owners that the ring should have, sorted.
+std::string position_text(const std::vector<std::pair<std::uint64_t, std::string>>& points, std::uint64_t hash,
+                          const hashing::Ring& ring) {
+  const auto next = std::lower_bound(points.begin(), points.end(), std::pair(hash, std::string()));
+  if (next == points.end())
+    return fmt::format("it lies past the last point, which belongs to {}", points.back().second);
+  if (next + 1 != points.end() && next[1].first == next->first)
+    return fmt::format("{} has a point with the same hash, and the smaller name should win", next[1].second);
+  for (const hashing::RingPoint& point : ring.points())
+    if (point.hash == next->first) return fmt::format("its hash is {:x}, and the point's is {:x}", hash, next->first);
+  return fmt::format("the ring lacks that point, whose position is a hash of the name {}", next->second);
+}
+
 /// How often a placement that is right may break the bounds of balance.
 constexpr double balance_risk = 1e-12;
 
@@ -246,11 +259,9 @@ void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring)
   const Options& options = config_->options;
   // The definition, by other means: all points in one sorted list, and a search in it.
   std::vector<std::pair<std::uint64_t, std::string>> points;
-  std::map<std::string, std::uint64_t> counts;
   for (const NodeOf& member : moment.members) {
     const std::string& name = config_->names[member.node.value];
     const std::uint64_t count = points_of(options, member);
-    counts[name] = count;
     for (std::uint64_t i = 0; i < count; ++i)
       points.emplace_back(
           hashing::circle_hash(options.hash, moment.directory.state.seed, fmt::format("{}-{}", name, i)), name);
@@ -259,9 +270,13 @@ void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring)
   std::map<std::string, std::uint64_t> has;
   for (const hashing::RingPoint& point : ring.points())
     if (ring.members().holds(point.slot)) ++has[ring.members()[point.slot].name];
-  for (const auto& due : counts)
-    moment.check(Claim::weights, has[due.first] == due.second,
-                 [&] { return fmt::format("{} has {} points, expected {}", due.first, has[due.first], due.second); });
+  for (const NodeOf& member : moment.members) {
+    const std::string& name = config_->names[member.node.value];
+    moment.check(Claim::weights, has[name] == points_of(options, member), [&] {
+      return fmt::format("{} has {} points, expected {} for its weight of {} and {} vnodes", name, has[name],
+                         points_of(options, member), static_cast<double>(billionths(member)) / 1e9, options.vnodes);
+    });
+  }
   bool tie = false;
   for (std::size_t i = 1; i < points.size(); ++i)
     tie = tie || (points[i].first == points[i - 1].first && points[i].second != points[i - 1].second);
@@ -275,8 +290,8 @@ void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring)
     const hashing::Slot slot = ring.lookup_hash(hash);
     const bool holds = ring.members().holds(slot);
     moment.check(Claim::first_point, holds && ring.members()[slot].name == owner(hash), [&] {
-      return fmt::format("{} belongs to {}, but the first point at or after it belongs to {}", what(),
-                         holds ? ring.members()[slot].name : "nobody", owner(hash));
+      return fmt::format("{} belongs to {}, but the first point at or after it belongs to {}; {}", what(),
+                         holds ? ring.members()[slot].name : "nobody", owner(hash), position_text(points, hash, ring));
     });
   };
   for (std::uint32_t i = 0; i < options.keys; ++i) {
@@ -477,8 +492,8 @@ void PlacementJudge::judge_cap(const Moment& moment) const {
   for (const NodeOf& member : moment.members) {
     const std::uint64_t cap = hashing::load_cap(options.bounded_load, billionths(member), weights, options.keys);
     moment.check(Claim::cap, loads[member.node] <= cap, [&] {
-      return fmt::format("{} has {} of {} keys, but its capacity is {}", moment.name(member.node), loads[member.node],
-                         options.keys, cap);
+      return fmt::format("{} has {} of {} keys, but its capacity is {} with {} members", moment.name(member.node),
+                         loads[member.node], options.keys, cap, moment.members.size());
     });
   }
 }

@@ -219,6 +219,8 @@ void Directory::tell(Context& context, const Cow<std::vector<NodeId>>& before, c
     shown.point = "vnode";
     shown.about = fmt::format("{} nodes x {} vnodes, {} keys, {}", state.members.size(), config_->options.vnodes, keys,
                               name_of(config_->options.hash));
+    if (bounded() != nullptr)
+      shown.about += fmt::format(", load bound {} %", config_->options.bounded_load.parts_per_billion / 10'000'000);
     std::vector<NodeId> nodes;
     for (hashing::Slot slot = 0; slot < ring->members().slots(); ++slot) nodes.push_back(node_at(slot));
     shown.arcs = hashing::arcs_of(*ring, nodes, config_->names);

@@ -127,6 +127,12 @@ std::string parameters_text(const Plan& plan, const FaultInstance& instance) {
       break;
     case Verb::load:
       label += " " + action.workload;
+      if (action.interval > Duration(0)) {
+        const auto clients =
+            std::ranges::count_if(plan.streams, [&](const auto& each) { return each.workload == action.workload; });
+        label +=
+            fmt::format(" {:g}/s", 1e9 * static_cast<double>(clients) / static_cast<double>(action.interval.count()));
+      }
       break;
     case Verb::op:
       label += " " + plan.scripts[action.script].operations.front().text;

@@ -331,8 +331,10 @@ void MonitorJudge::judge_suppression(const Step& step, SeenNode& node, const Sup
   const double penalty = penalty_now(node, step.now);
   check(verdicts, step, Claim::damped, !node.suppressed && damping.suppress > 0 && penalty > 0.98 * damping.suppress,
         [&] {
-          return fmt::format("the monitor takes {} out of service for flapping, but its flap penalty is {:.0f}",
-                             step.world.name(fact.node), penalty);
+          return fmt::format(
+              "the monitor takes {} out of service for flapping, but its flap penalty, after decay, is {:.0f} and the "
+              "limit is {}",
+              step.world.name(fact.node), penalty, damping.suppress);
         });
   node.suppressed = true;
   reach(verdicts, Claim::suppression);
@@ -375,11 +377,13 @@ void MonitorJudge::judge_sight(const Step& step, const SeenNode& node, NodeId wh
     const SeenMetric& seen = node.metrics[place_of(metric)];
     const std::optional<Duration>& alarm = node.alarms[place_of(metric)];
     check(verdicts, step, Claim::hysteresis, alarm.has_value() == seen.high, [&] {
+      const Thresholds& at = config_->options.of(metric);
       return fmt::format(
-          "the monitor has {} alarm open for the metric {} of {}, although the metric {} the threshold that opens an "
-          "alarm and {} below the threshold that closes it since then",
+          "the monitor has {} alarm open for the metric {} of {}, although its average {} the threshold that opens an "
+          "alarm ({}) and {} below the threshold that closes it ({}) since then",
           alarm ? "an" : "no", name_of(metric), step.world.name(whom), seen.high ? "reached" : "has not reached",
-          seen.high ? "has not been" : "may have been");
+          static_cast<double>(at.enter.parts_per_billion) / 1e9, seen.high ? "has not been" : "may have been",
+          static_cast<double>(at.leave.parts_per_billion) / 1e9);
     });
     if (seen.streak < enough || step.now - node.changed < at_latest(monitor().hold)) continue;
     check(verdicts, step, Claim::monitor_sees, node.state == NodeState::pressure, [&] {

@@ -24,7 +24,8 @@ std::string label_get_ring(const Message&) { return "get latest ring"; }
 std::string label_read(const Message& m) { return fmt::format("read {}", m.as<Read>()->key); }
 std::string label_read_reply(const Message& m) {
   const Entry& entry = m.as<ReadReply>()->entry;
-  return entry.version == Version{} ? "not found" : fmt::format("{} v{}", entry.value, entry.version.counter);
+  return entry.version == Version{} ? "not found"
+                                    : fmt::format("{}={} v{}", entry.key, entry.value, entry.version.counter);
 }
 std::string label_write(const Message& m) {
   const Entry& entry = m.as<Write>()->entry;
@@ -43,7 +44,7 @@ std::string label_ask(const Message& m) {
 }
 std::string label_answer(const Message& m) {
   const auto& answer = *m.as<Answer>();
-  if (answer.status == AnswerStatus::other_boot) return "rejected: restarted";
+  if (answer.status == AnswerStatus::other_boot) return "resend with my boot ID";
   if (answer.status == AnswerStatus::rejected) return "rejected";
   const std::string result = kv::result_text(answer.result);
   return result.empty() ? "ok" : "ok " + result;
