@@ -82,7 +82,7 @@ TEST_CASE("views: two variants' performance fits on one slide, with the statisti
 }
 
 TEST_CASE("views: performance needs operations, but no backends") {
-  check_has(slide_text(lesson("old-leader.json"), "performance"), {"|1 ok|1 unknown|"});
+  check_has(slide_text(lesson("old-leader.json"), "performance"), {"|1 ok|1 unknown (no reply)|"});
   DrawingWords empty;
   empty.to = "1ms";
   check_has(slide_text(lesson("old-leader.json"), "performance", empty), {"no operation succeeded"});

@@ -84,6 +84,7 @@ void check_pages(const PictureRuns& runs) {
     for (const diagrams::Figure& page : figures_of(drawing, runs.subjects)) {
       const std::vector<std::string> faults = diagrams::tests::faults_of_page(page, size);
       CHECK_MESSAGE(faults.empty(), (faults.empty() ? std::string() : faults.front()));
+      CHECK_MESSAGE(page.dot.find("lack of space") == std::string::npos, page.graph, " ", page.width);
     }
   }
 }
@@ -207,11 +208,14 @@ TEST_CASE("the subject of every shipped C++ scenario is drawn whole and in causa
   NEEDS(need::no_sanitizer());  // for its time; the minimized failures run the same code
   DrawingWords words;
   words.view = "sequence";
-  for (const std::string directory : {"cluster", "echo", "hashing", "locking", "papers", "raft", "transactions"})
+  for (const std::string directory :
+       {"cluster", "echo", "hashing", "keyspace", "locking", "papers", "raft", "transactions"})
     for (const std::string& file : scenarios_in("scenarios/" + directory)) {
       CAPTURE(file);
-      const PictureRuns runs = runs_of(file, words);
+      PictureRuns runs = runs_of(file, words);
       check_scene(runs.subjects.front().recording);
+      check_pages(runs);
+      runs.drawing = drawing_of(nullptr, {});  // and in the view that the run suggests
       check_pages(runs);
     }
 }

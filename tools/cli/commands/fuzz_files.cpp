@@ -150,10 +150,10 @@ void FailureFiles::write_group(campaign::Group& group, const OriginalScenario& o
     write_whole(folder / group.reproduction.picks, *picks);
   }
   keep_log(text, group, console);
-  draw(text, group, console);
   // Otherwise `orrery why` takes minutes.
   const bool is_quick = sim::backend_of(*scenarios[group.scenario].system).can_fork;
-  if (shrunk && campaign::can_be_repeated(group) && is_quick) explain(text, has_web_page, group, console);
+  const bool can_explain = shrunk && campaign::can_be_repeated(group) && is_quick;
+  draw(text, can_explain ? explain(text, has_web_page, group, console) : 0, group, console);
   group.reproduction.cut_short = InterruptWatch::interrupted();
 }
 
@@ -221,15 +221,18 @@ void FailureFiles::keep_log(const std::string& text, campaign::Group& group, Con
   if (answer && !answer->death) group.reproduction.log = name;
 }
 
-void FailureFiles::draw(const std::string& text, campaign::Group& group, Console& console) const {
+void FailureFiles::draw(const std::string& text, std::uint64_t decisive_event, campaign::Group& group,
+                        Console& console) const {
   if (!campaign::can_be_repeated(group)) return;
   const std::string name = group.id + ".svg";
   WorkerLimits workers = limits.workers;
   workers.set_total_time(diagram_time_limit);
   const auto answer = outside(workers, diagram_grace_period, [&]() -> std::string {
     try {
-      return draw_reproduction(text, known_systems(console), limits.strategy, group, (folder / name).string()) ? "drawn"
-                                                                                                               : "";
+      return draw_reproduction(text, known_systems(console), limits.strategy, group, decisive_event,
+                               (folder / name).string())
+                 ? "drawn"
+                 : "";
     } catch (const BadInput& error) {  // no Graphviz: the scenario is still written
       return std::string("not drawn: ") + error.what();
     }
@@ -242,7 +245,9 @@ void FailureFiles::draw(const std::string& text, campaign::Group& group, Console
 }
 
 /// Writes the `orrery why` page for a minimized scenario, with a link to the interactive page if there is one.
-void FailureFiles::explain(const std::string& text, bool has_web_page, campaign::Group& group, Console& console) const {
+/// Returns the number of the decisive event, or 0 if no event makes the failure more likely.
+std::uint64_t FailureFiles::explain(const std::string& text, bool has_web_page, campaign::Group& group,
+                                    Console& console) const {
   constexpr std::uint64_t most_events = 1'000'000;
   const std::string target = label_of(scenarios[group.scenario].plan);
   const std::string page = group.id + ".html";
@@ -255,6 +260,9 @@ void FailureFiles::explain(const std::string& text, bool has_web_page, campaign:
     const std::optional<sim::Decision> decision = find_decisive_event(small.plan, small.plan.seed, futures);
     if (!decision) return "";
     Json said{{"decided", sentence_of(small.plan, *decision)}, {"page", page}};
+    if (const sim::DecidedMoment& after = decision->moments[decision->turning];
+        !after.follows_gap && after.failed > decision->moments[decision->before].failed)
+      said["event"] = after.event;
     try {
       WhyWords words{target, text, group.reproduction.file};
       if (has_web_page)
@@ -271,15 +279,18 @@ void FailureFiles::explain(const std::string& text, bool has_web_page, campaign:
   WorkerLimits workers = limits.workers;
   workers.set_total_time(diagram_time_limit);
   const auto answer = outside(workers, diagram_grace_period, explained);
-  if (!answer || (!answer->death && answer->text.empty())) return;
+  if (!answer || (!answer->death && answer->text.empty())) return 0;
+  std::uint64_t event = 0;
   std::string why_not = answer->death ? answer->death->how : "";
   if (!answer->death) {
     const Json said = Json::parse(answer->text);
     group.reproduction.decided = said.at("decided").get<std::string>();
     group.reproduction.page = said.at("page").get<std::string>();
     why_not = said.value("why_not", std::string());
+    event = said.value("event", event);
   }
   if (!why_not.empty()) console.err << fmt::format("{}: {}: {}\n", program_name(), page, why_not);
+  return event;
 }
 
 }  // namespace orrery::tools

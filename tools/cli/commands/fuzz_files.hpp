@@ -40,9 +40,9 @@ struct FailureFiles {
   void write_group(campaign::Group& group, const OriginalScenario& original, bool has_web_page, Console& console) const;
   void write_found(campaign::Group& group, const OriginalScenario& original, bool has_web_page, Console& console) const;
   [[nodiscard]] std::optional<std::string> minimized_text(campaign::Group& group, Console& console) const;
-  void draw(const std::string& text, campaign::Group& group, Console& console) const;
+  void draw(const std::string& text, std::uint64_t decisive_event, campaign::Group& group, Console& console) const;
   void keep_log(const std::string& text, campaign::Group& group, Console& console) const;
-  void explain(const std::string& text, bool has_web_page, campaign::Group& group, Console& console) const;
+  std::uint64_t explain(const std::string& text, bool has_web_page, campaign::Group& group, Console& console) const;
 };
 
 }  // namespace orrery::tools

@@ -3,8 +3,13 @@
 #include "tools/render/diagrams/handovers.hpp"
 
 #include <algorithm>
+#include <exception>
+#include <map>
 #include <utility>
 #include <variant>
+
+#include "sim/language/text_values.hpp"
+#include "tools/render/diagrams/intervals.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -15,6 +20,17 @@ bool is_down(NodeStatus status) { return status == NodeStatus::crashed || status
 std::optional<std::size_t> named_in(const TraceHeader& header, const FactObserved& fact, const std::string& field) {
   const auto name = fact.body.member(field);
   return name ? node_called(header.nodes, *name) : std::nullopt;
+}
+
+// When a phase began, if the fact that ends it says how long it took. The run's statistics count that time, without any
+// wait before it.
+std::optional<TraceTime> start_of(const FactObserved& fact, TraceTime end) {
+  const std::optional<std::string> took = fact.body.member("took");
+  try {
+    return took ? std::optional(end - sim::parse_duration(*took).count()) : std::nullopt;
+  } catch (const std::exception&) {  // the field is no duration
+    return std::nullopt;
+  }
 }
 
 class HandoverFinder {
@@ -51,6 +67,14 @@ class HandoverFinder {
     TraceTime time = 0;
     const FactObserved* fact = nullptr;
   };
+
+  [[nodiscard]] bool is_same_shard(const PhaseEnd& a, const PhaseEnd& b) const {
+    const auto serving = std::ranges::find(header_.intervals, spec_.role, &TraceInterval::name);
+    if (serving == header_.intervals.end()) return true;
+    const std::optional<std::string> one = a.fact->body.member(serving->of);
+    const std::optional<std::string> other = b.fact->body.member(serving->of);
+    return !one || !other || one == other;
+  }
 
   [[nodiscard]] bool served_before(std::size_t node, TraceTime time) const {
     return std::any_of(spans_.begin(), spans_.end(), [&](const RoleSpan& span) {
@@ -91,7 +115,7 @@ class HandoverFinder {
       if (flight.fate == Fate::delivered) {
         after = std::max(after, flight.sent);
         first_lost = nullptr;
-      } else if (first_lost == nullptr && flight.fate == Fate::lost) {
+      } else if (first_lost == nullptr && flight.fate == Fate::lost && flight.where != LossPlace::receiver) {
         first_lost = &flight;
       }
     }
@@ -107,13 +131,15 @@ class HandoverFinder {
     handover.lost = lost;
     handover.watcher = facts_[first].node;
     const auto begins = loss(lost, after, facts_[first].time);
-    handover.heard = !begins;
-    handover.begins =
-        begins ? unreachable_since(handover, after, *begins) : last_word(lost, handover.watcher, facts_[first].time);
+    handover.begins = unreachable_since(handover, after, begins.value_or(facts_[first].time));
+    handover.heard = !begins && handover.begins == facts_[first].time;
+    if (handover.heard) handover.begins = last_word(lost, handover.watcher, facts_[first].time);
     const std::size_t last = spec_.phases.size() - 1;
     // The last phase can't end before the one ahead of it: what looks like its end belongs to the node that is lost.
     const auto ended = [&](auto from, std::size_t phase) {
-      return std::find_if(from, facts_.end(), [&](const PhaseEnd& each) { return each.phase == phase; });
+      return std::find_if(from, facts_.end(), [&](const PhaseEnd& each) {
+        return each.phase == phase && is_same_shard(each, facts_[first]);
+      });
     };
     auto end = facts_.begin() + static_cast<std::ptrdiff_t>(first);
     if (last > 0) end = ended(end, last - 1);
@@ -122,8 +148,18 @@ class HandoverFinder {
     std::size_t next = 0;
     TraceTime from = handover.begins;
     for (auto each = facts_.begin() + static_cast<std::ptrdiff_t>(first); each != facts_.end(); ++each) {
+      if (!is_same_shard(*each, facts_[first])) continue;
+      if (each->phase == 1 && next > 1 && next < last) {  // the failover starts again
+        from = std::max(from, start_of(*each->fact, each->time).value_or(from));
+        std::erase_if(handover.parts,
+                      [&](const Handover::Part& part) { return part.name != spec_.phases.front().name; });
+        handover.parts.push_back({"failed attempts", {facts_[first].time, from}});
+        next = 1;
+      }
       if (each->phase >= next && (each->phase != last || each == end)) {
         if (each->phase == 1) handover.watcher = each->node;
+        if (const TraceTime start = start_of(*each->fact, each->time).value_or(from); start > from)
+          handover.parts.push_back({"wait", {std::exchange(from, start), start}});
         handover.parts.push_back({spec_.phases[each->phase].name, {from, each->time}});
         from = each->time;
         next = each->phase + 1;
@@ -143,6 +179,26 @@ class HandoverFinder {
 }  // namespace
 
 std::vector<Handover> handovers_of(const Recording& recording) { return HandoverFinder(recording).find(); }
+
+std::vector<TimeSpan> split_brains(const Recording& recording) {
+  const TraceHeader& header = recording.trace.header;
+  std::map<std::size_t, std::string> shards;  // by node
+  for (const Interval& interval : intervals_of(recording.trace))
+    if (header.intervals[interval.kind].name == header.handover->role) shards[interval.node] = interval.of;
+  std::vector<RoleSpan> spans = role_spans(recording.story);
+  std::erase_if(spans, [&](const RoleSpan& span) { return span.role != header.handover->role; });
+  std::vector<TimeSpan> overlaps;
+  for (const RoleSpan& later : spans)
+    for (const RoleSpan& earlier : spans) {
+      TimeSpan both{later.from, std::min(earlier.to, later.to)};
+      if (earlier.from >= later.from || shards[earlier.node] != shards[later.node]) continue;
+      for (const StatusSpan& pause : recording.story.statuses)
+        if (pause.node == earlier.node && pause.from <= both.from) both.from = std::max(both.from, pause.to);
+      if (both.from < both.to) overlaps.push_back(both);
+    }
+  std::ranges::sort(overlaps, {}, &TimeSpan::from);
+  return overlaps;
+}
 
 std::vector<RoleSpan> role_spans(const Story& story) {
   std::vector<RoleSpan> out;

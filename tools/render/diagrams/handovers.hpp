@@ -29,6 +29,9 @@ struct Handover {
 // In the order of their beginnings. REQUIRES: the header declares hand-overs. O(records).
 [[nodiscard]] std::vector<Handover> handovers_of(const Recording& recording);
 
+// The times at which two running nodes serve the same thing. REQUIRES: the header declares hand-overs.
+[[nodiscard]] std::vector<TimeSpan> split_brains(const Recording& recording);
+
 // A node in a role, from when to when, while it was up.
 struct RoleSpan {
   std::size_t node = 0;

@@ -26,7 +26,9 @@ TraceTime stops_after(const Story& story, std::size_t node, TraceTime time) {
   return first;
 }
 
-void follow(const Story& story, const std::vector<Lead>& leads, const Interval& truth, std::vector<Interval>& into) {
+// Without a log, a state that nobody ever ends was lost with the node that kept it.
+void follow(const Story& story, const std::vector<Lead>& leads, const Interval& truth, bool has_log,
+            std::vector<Interval>& into) {
   Interval piece = truth;
   while (true) {
     const TraceTime stops = stops_after(story, piece.by, piece.from);
@@ -42,7 +44,7 @@ void follow(const Story& story, const std::vector<Lead>& leads, const Interval& 
     piece.to = end;
     piece.last_words.clear();
     into.push_back(piece);
-    if (passed_on >= truth.to) return;
+    if (passed_on >= truth.to || (!has_log && !truth.ended)) return;
     piece.from = passed_on;
     piece.by = next->node;
     piece.to = truth.to;
@@ -66,7 +68,7 @@ std::vector<Interval> kept_intervals(const Recording& recording) {
   for (const Interval& interval : intervals_of(recording.trace)) {
     const TraceInterval& spec = header.intervals[interval.kind];
     if (spec.truth && !spec.ends.empty())
-      follow(recording.story, leads, interval, kept);
+      follow(recording.story, leads, interval, header.log.has_value(), kept);
     else
       kept.push_back(interval);
   }

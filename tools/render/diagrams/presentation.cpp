@@ -110,6 +110,7 @@ void reorder_nodes(TraceFile& trace, const std::vector<std::string>& order) {
 Recording edited_recording(const Recording& original, TraceFile edited) {
   Recording recording = recording_of(std::move(edited));
   recording.story.goes_on = original.story.goes_on;
+  recording.story.messages_dropped = original.story.messages_dropped;
   recording.story.end = original.story.end;
   return recording;
 }

@@ -66,7 +66,19 @@ void each_shown_text(Record& record, const Visit& visit) {
     for (auto& cell : log->cells) visit(cell.label);
 }
 
+/// The points of the node B on a ring are labeled B0, B1 and so on. "B.0" has the name as a word of its own.
+void separate_point_number(nlohmann::ordered_json& arc, const DisplayNames& names) {
+  if (!arc.contains("owner") || !arc.contains("label") || !arc["owner"].is_string() || !arc["label"].is_string())
+    return;
+  const auto owner = arc["owner"].get<std::string>();
+  auto& label = arc["label"].get_ref<std::string&>();
+  if (display_name(owner, names) != owner && label.starts_with(owner) &&
+      label.find_first_of("0123456789", owner.size()) == owner.size())
+    label.insert(owner.size(), ".");
+}
+
 void rename_json_strings(nlohmann::ordered_json& value, const DisplayNames& names) {
+  separate_point_number(value, names);
   if (value.is_string()) value = with_display_names(value.get_ref<const std::string&>(), names);
   if (value.is_structured())
     for (nlohmann::ordered_json& part : value) rename_json_strings(part, names);

@@ -253,7 +253,7 @@ class Circle {
       const std::uint64_t moved = state_.keys_moved.value_or(facts_.moved.size());
       words.push_back(fmt::format("{} of {} moved", tools::grouped(moved), keys(among)));
       if (among < all) words.push_back("a sample of " + keys(all));
-      words.push_back(percent_text(moved, among) + (among < all ? " of the sample" : " of keys"));
+      words.push_back(percent_text(moved, among) + (state_.keys_moved ? " of keys" : " of the sample"));
       if (const std::string fair = fair_share(); !fair.empty()) words.push_back("a fair share is " + fair);
     }
     double turns = 0;

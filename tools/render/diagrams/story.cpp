@@ -3,7 +3,9 @@
 #include "tools/render/diagrams/story.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <map>
+#include <sstream>
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
@@ -28,10 +30,43 @@ std::string after_common_words(const std::string& before, const std::string& lab
   return same ? label.substr(blank + 1) : label;
 }
 
+bool is_list(const nlohmann::ordered_json& value) {
+  return value.is_array() && !value.empty() && value.front().is_string();
+}
+
+// On one line; empty if it is too long for a label.
+std::string list_text(const nlohmann::ordered_json& list) {
+  constexpr std::size_t size_max = 30;
+  std::string text;
+  for (const nlohmann::ordered_json& element : list) {
+    std::istringstream words(element.is_string() ? element.get<std::string>() : element.dump());
+    for (std::string word; words >> word;) text += (text.empty() ? "" : " ") + word;
+  }
+  return text.size() <= size_max ? text : "";
+}
+
+// A printed message has "#2" for the node with that index, which readers would take for n2.
+std::string with_node_names(std::string text, const std::vector<TraceNode>& nodes) {
+  int depth = 0;
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] == '"') is_quoted = !is_quoted;
+    if (is_quoted) continue;
+    depth += static_cast<int>(text[at] == '{') - static_cast<int>(text[at] == '}');
+    if (text[at] != '#' || depth <= 0) continue;
+    std::size_t node = nodes.size();
+    const char* const end = std::from_chars(&text[at + 1], text.data() + text.size(), node).ptr;
+    if (node < nodes.size()) text.replace(at, static_cast<std::size_t>(end - &text[at]), nodes[node].name);
+  }
+  return text;
+}
+
 // The values of what an operation got: "old", "not found". What is so is taken for granted, what is not is said.
 std::string words_of_result(const JsonText& result) {
   const nlohmann::ordered_json fields = result.parse();
   if (!fields.is_object()) return {};
+  if (const auto list = std::find_if(fields.begin(), fields.end(), is_list); list != fields.end())
+    return list_text(*list);
   const auto told = [](const nlohmann::ordered_json& value) {
     return value.is_primitive() && !value.is_boolean() && !value.is_null() && value != "";
   };
@@ -240,8 +275,8 @@ class Teller {
   }
 
   void add(const TraceRecord& record, const ClaimViolated& violated) {
-    story_.violations.push_back(
-        {record.node, record.time, record.event, violated.claim, violated.evidence, record.event, violated.claim});
+    story_.violations.push_back({record.node, record.time, record.event, violated.claim,
+                                 with_node_names(violated.evidence, header_.nodes), record.event, violated.claim});
   }
 
   // A claim of the scenario's own has no title but its name.

@@ -124,6 +124,8 @@ struct Story {
   std::vector<NoteMark> notes;
   bool goes_on = false;      // beyond the fall of a claim, where the run itself ended
   bool keeps_order = false;  // the author has ordered the nodes, so no view reorders them
+  // Set if routine traffic was dropped from the records of a long run, to save memory.
+  std::optional<std::size_t> messages_dropped;
 
   [[nodiscard]] bool is_client(std::size_t node) const { return nodes[node].kind == "client"; }
 };

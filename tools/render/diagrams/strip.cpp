@@ -73,6 +73,15 @@ class LabelLines {
   std::vector<double> ends_;
 };
 
+// Overlapping faults share a band, which then does not show where the first of them ends.
+std::string hidden_end_text(const Strip& strip, const FaultSpan& fault) {
+  constexpr std::size_t faults_max = 3;
+  const auto covers_end = [&](const FaultSpan& other) { return other.from < fault.to && fault.to < other.to; };
+  const bool is_hidden = !fault.moment && fault.to < strip.window.to && strip.faults.size() <= faults_max &&
+                         std::ranges::any_of(strip.faults, covers_end);
+  return is_hidden ? " until " + time_text(fault.to) : "";
+}
+
 // Faults of one id are one group; one without an id is one by itself.
 std::vector<FaultGroup> grouped_faults(const Strip& strip) {
   std::vector<FaultGroup> groups;
@@ -81,7 +90,7 @@ std::vector<FaultGroup> grouped_faults(const Strip& strip) {
         std::find_if(groups.begin(), groups.end(), [&](const FaultGroup& group) { return group.id == fault.id; });
     FaultGroup& group = known == groups.end() || fault.id.empty() ? groups.emplace_back() : *known;
     group.id = fault.id;
-    group.texts.push_back(fault.text);
+    group.texts.push_back(fault.text + hidden_end_text(strip, fault));
     group.line.begins.push_back(strip.x(fault.from));
   }
   return groups;
@@ -266,7 +275,8 @@ Strip make_strip(const Story& story, TimeSpan window, std::vector<StripRow> rows
   for (const FaultSpan& span : story.fault_spans)
     if (span.to >= window.from && span.from <= window.to) strip.faults.push_back(span);
   const bool on_slide = page.tight >= 1 && is_slide_high(page);
-  const std::size_t lines_most = on_slide ? kFaultLinesOnSlide : kFaultLinesMax;
+  const std::size_t lines_most =
+      on_slide && strip.faults.size() > kFaultLinesOnSlide + 1 ? kFaultLinesOnSlide : kFaultLinesMax;
   LabelLines taken;
   for (FaultGroup& group : grouped_faults(strip)) {
     place_words(group, strip.plot);

@@ -99,6 +99,8 @@ DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& dr
     RunSpec further = spec;
     further.limits.until_time = Duration(followed_to(plan, violation->at.count(), drawing.options));
     if (further.limits.until_time > violation->at) {
+      // Only a complete recording can be compared with that of the longer run.
+      if (first.recording.story.messages_dropped) first = recorded_run(plan, spec, reach);
       RecordedRun longer = recorded_run(unjudged(plan), further, reach);
       first.recording = with_fall(plan, spec, std::move(longer.recording.trace), first.recording.trace);
       first.full_at = longer.full_at;

@@ -7,6 +7,7 @@ runs_sources = files(
   'drawn_run.cpp',
   'picture_runs.cpp',
   'reproduction.cpp',
+  'routine_traffic.cpp',
   'run_files.cpp',
   'sweeping.cpp',
   'tracing.cpp',

@@ -9,7 +9,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/plan/backend.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/views/default_view.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -20,6 +22,14 @@ sim::Plan first_of(const scenario::Scenario& scenario) {
   plan.one_of_many = plan.one_of_many || plan.runs > 1;
   plan.runs = 1;
   return plan;
+}
+
+/// A view or a window that the user chose may show any message, and the packets of binaries are decoded as a stream.
+RecordCollector::Omit omission_for(const Drawing& drawing, const scenario::Scenario& scenario) {
+  if (drawing.view->needs_clocks) return RecordCollector::Omit::nothing;
+  const bool needs_all = drawing.is_view_named || diagrams::selects_messages(drawing.options) ||
+                         sim::backend_of(*scenario.system).runs_binaries;
+  return needs_all ? RecordCollector::Omit::clocks : RecordCollector::Omit::clocks_and_routine;
 }
 
 /// Prints what the diagram omits, and which `draw` keys have no effect.
@@ -51,7 +61,7 @@ PictureRecorder::PictureRecorder(const std::vector<scenario::Scenario>& scenario
   reach_ = reach_of(drawing_, events_most);
   for (const scenario::Scenario* each : chosen_.runs)
     shown_.emplace(each, Shown{std::make_unique<RecordCollector>(first_of(*each), overrides, reach_,
-                                                                 drawing_.view->needs_clocks)});
+                                                                 omission_for(drawing_, *each))});
 }
 
 Output* PictureRecorder::output_for(const scenario::Scenario& scenario) {

@@ -58,6 +58,14 @@ bool is_of_many_runs(const JsonValue* draw) {
   return view != nullptr && view->plot != nullptr;
 }
 
+void note_decisive_event(diagrams::Recording& recording, std::uint64_t event) {
+  std::vector<trace::TraceRecord>& records = recording.trace.records;
+  const auto first = std::ranges::find(records, event, &trace::TraceRecord::event);
+  if (first == records.end()) return;
+  records.insert(first, {event, first->time, {}, {}, trace::NoteSaid{"The decisive event:"}});
+  recording = diagrams::recording_of(std::move(recording.trace));
+}
+
 }  // namespace
 
 std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::Group& group) {
@@ -125,7 +133,7 @@ std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, c
 }
 
 bool draw_reproduction(const std::string& text, std::span<const System* const> systems, const sim::Strategy& strategy,
-                       const campaign::Group& group, const std::string& path) {
+                       const campaign::Group& group, std::uint64_t decisive_event, const std::string& path) {
   if (!campaign::can_be_repeated(group)) return false;
   const std::vector<scenario::Scenario> scenarios =
       scenario::load_scenarios(group.reproduction.file, text, systems, extended_file);
@@ -140,6 +148,8 @@ bool draw_reproduction(const std::string& text, std::span<const System* const> s
                              label_of(scenario.plan), group.seed));
   std::vector<Subject> subjects;
   subjects.push_back({group.reproduction.file, std::move(recorded.recording)});
+  if (decisive_event > 0 && decisive_event < recorded.result.events)
+    note_decisive_event(subjects.front().recording, decisive_event);
   DrawingWords words;
   if (recorded.result.outcome == sim::RunOutcome::violation)
     words.view = diagrams::default_view(subjects.front().recording, {}).name;

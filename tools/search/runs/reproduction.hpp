@@ -31,9 +31,9 @@ namespace orrery::tools {
                                                          std::chrono::nanoseconds time_limit,
                                                          const std::function<void(std::string_view)>& progress);
 
-/// Draws the scenario's run or, unless that is tiny, the causal past of its violation. A run that crashes its process
-/// or hangs is not repeated here; then this writes nothing and returns false.
+/// Draws the scenario's run, with a note at its decisive event unless that is 0. A run that crashes its process or
+/// hangs is not repeated here; then this writes nothing and returns false.
 bool draw_reproduction(const std::string& text, std::span<const System* const> systems, const sim::Strategy& strategy,
-                       const campaign::Group& group, const std::string& path);
+                       const campaign::Group& group, std::uint64_t decisive_event, const std::string& path);
 
 }  // namespace orrery::tools

@@ -23,18 +23,20 @@ void refuse_overrides(const std::string& trace, const Overrides& overrides, cons
 
 }  // namespace
 
-RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach,
-                                 bool with_clocks)
+RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach, Omit omit)
     : trace_{header_of(plan, overrides), {}, {}},
       output_(
-          [this, with_clocks](trace::TraceRecord record) {
-            if (!with_clocks) record.clock = std::vector<std::uint64_t>();
+          [this, omit](trace::TraceRecord record) {
+            if (omit != Omit::nothing) record.clock = std::vector<std::uint64_t>();
+            if (omit == Omit::clocks_and_routine) return filter_.add(trace_, std::move(record));
             trace_.records.push_back(std::move(record));
           },
           reach) {}
 
 RecordedRun RecordCollector::take(sim::RunResult result) {
-  return {std::move(result), output_.full_at(), diagrams::recording_of(std::move(trace_))};
+  diagrams::Recording recording = diagrams::recording_of(std::move(trace_));
+  recording.story.messages_dropped = filter_.messages_dropped();
+  return {std::move(result), output_.full_at(), std::move(recording)};
 }
 
 RecordedRun recorded_run(const sim::Plan& plan, const RunSpec& spec, trace::Reach reach) {

@@ -1,6 +1,7 @@
 // A run as a recording, which diagrams and exports read: made from a scenario, or read from a trace file.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@
 #include "tools/search/executor/executor.hpp"
 #include "tools/search/executor/outputs.hpp"
 #include "tools/search/runs/drawing.hpp"
+#include "tools/search/runs/routine_traffic.hpp"
 
 namespace orrery::tools {
 
@@ -25,8 +27,11 @@ struct RecordedRun {
 /// Collects the records of one run.
 class RecordCollector {
  public:
-  /// In a large cluster, vector clocks take most of the memory.
-  RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach = {}, bool with_clocks = true);
+  /// In a large cluster, vector clocks take most of the memory, and then routine traffic (routine_traffic.hpp).
+  enum class Omit : std::uint8_t { nothing, clocks, clocks_and_routine };
+
+  RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach = {},
+                  Omit omit = Omit::nothing);
 
   /// Give this to the executor.
   [[nodiscard]] Output& output() { return output_; }
@@ -35,6 +40,7 @@ class RecordCollector {
 
  private:
   trace::TraceFile trace_;
+  RoutineTrafficFilter filter_;
   RecordOutput output_;
 };
 

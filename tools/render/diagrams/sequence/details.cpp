@@ -29,6 +29,11 @@ std::string compact_text(const nlohmann::ordered_json& value) {
   return value.is_array() ? "[" + joined(parts) + "]" : joined(parts, " ");
 }
 
+/// Without their names, the fields of a list's elements only make sense if each element starts with a name.
+bool is_readable_list(const nlohmann::ordered_json& list, const std::string& text) {
+  return list.front().is_primitive() || (text[1] >= 'A' && text.rfind('[') == 0);
+}
+
 void collect_fields(const nlohmann::ordered_json& object, const std::string& prefix, std::vector<Field>& fields) {
   for (const auto& [name, value] : object.items()) {
     if (name == "$type" || value.empty()) continue;
@@ -37,15 +42,10 @@ void collect_fields(const nlohmann::ordered_json& object, const std::string& pre
       continue;
     }
     const std::string text = compact_text(value);
+    if (value.is_array() && !is_readable_list(value, text)) continue;
     if (!text.empty() && text.size() <= (value.is_array() ? field_list_max : field_value_max))
       fields.push_back({prefix + name, name_in_words(name), text});
   }
-}
-
-/// "400ms" or "10s". A measured duration has decimals.
-bool is_round_duration(const std::string& value) {
-  const std::size_t digits = std::min(value.find_first_not_of("0123456789"), value.size());
-  return digits > 0 && value.front() != '0' && (value.substr(digits) == "s" || value.substr(digits) == "ms");
 }
 
 /// Whether the label or the ends of the arrow show the value. A number may be part of a word, as in "T2".
@@ -81,7 +81,7 @@ struct FieldSamples {
     const bool is_list = last.value.front() == '[';
     const bool is_word = !is_list && last.value.find_first_of("0123456789") == std::string::npos;
     if (is_word && varies && !distinguishes) return 0;  // the label says it in other words
-    const bool is_unused = !varies && last.value == "0";
+    const bool is_unused = !varies && (last.value == "0" || last.value == "false");
     const int named = is_unused ? 0
                                 : evidence.count_named(last.name) +
                                       static_cast<int>(is_unlabeled && has_word(evidence.prose, last.value));
@@ -125,17 +125,28 @@ std::string type_name_of(const EventGraph& graph, Index event) {
   return fact == nullptr ? "" : fact->type;
 }
 
+bool is_round_duration(const std::string& value) {
+  const std::size_t digits = std::min(value.find_first_not_of("0123456789"), value.size());
+  return digits > 0 && value.front() != '0' &&
+         (value.substr(digits) == "s" || value.substr(digits) == ".5s" || value.substr(digits) == "ms");
+}
+
 bool has_time_limit(const EventGraph& graph, Index event) {
   return std::ranges::any_of(fields_of(graph, event), is_round_duration, &Field::value);
 }
 
 Details::Details(const EventGraph& graph, const Evidence& evidence) : graph_(graph), evidence_(evidence) {
+  const auto is_lower_layer = [&](Index message) {
+    const std::vector<TraceNode>& nodes = graph.story().nodes;
+    return evidence.is_about_clients && nodes[graph.flight(message).from].kind == nodes[graph.flight(message).to].kind;
+  };
   for (const Index event : evidence.history)
     if (graph.is(event, Event::Kind::message)) key_types_.insert(type_name_of(graph, event));
   for (const Index event : evidence.events) {
-    if (graph.is(event, Event::Kind::violation))
+    if (event == evidence.last)
       for (const Index cause : causes_of(graph, event, 2))
-        if (graph.is(cause, Event::Kind::message)) last_types_.insert(type_name_of(graph, cause));
+        if (graph.is(cause, Event::Kind::message) && !is_lower_layer(cause))
+          last_types_.insert(type_name_of(graph, cause));
     key_types_.insert(type_name_of(graph, event));
     if (const Index request = graph.events[event].request; request != none)
       key_types_.insert(type_name_of(graph, request));
@@ -194,7 +205,9 @@ std::string Details::sync_text(Index message) const {
   if (is_about_disk) return graph_.story().violations.front().node == own.node ? "without fsync" : "";
   const bool has_disk = std::ranges::any_of(
       graph_.events, [&](const Event& other) { return other.node == own.node && other.follows_sync; });
-  return has_disk && own.request != none && graph_.cause(message) == own.request ? "without fsync" : "";
+  const bool has_written = std::ranges::any_of(graph_.steps[own.step].effects,
+                                               [&](Index effect) { return graph_.is(effect, Event::Kind::state); });
+  return has_disk && has_written && own.request != none && graph_.cause(message) == own.request ? "without fsync" : "";
 }
 
 }  // namespace orrery::diagrams::sequence

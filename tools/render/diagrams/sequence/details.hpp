@@ -20,6 +20,9 @@ struct Field {
 /// The fields of a message or fact that are short enough to read, including nested ones.
 [[nodiscard]] std::vector<Field> fields_of(const EventGraph& graph, Index event);
 
+/// "400ms" or "10s". A measured duration has decimals.
+[[nodiscard]] bool is_round_duration(const std::string& value);
+
 /// Whether a field of the event is a duration that was set and not measured, such as that of a lease.
 [[nodiscard]] bool has_time_limit(const EventGraph& graph, Index event);
 

@@ -8,13 +8,16 @@
 #include <utility>
 #include <variant>
 
+#include "tools/render/diagrams/sequence/log_losses.hpp"
+#include "tools/render/diagrams/sequence/subject.hpp"
+
 namespace orrery::diagrams::sequence {
 namespace {
 
 class GraphBuilder {
  public:
   explicit GraphBuilder(const Recording& recording)
-      : graph_{&recording}, story_(recording.story), roles_(story_), nodes_(story_.nodes.size()) {}
+      : graph_{&recording}, story_(recording.story), roles_(story_), logs_(story_), nodes_(story_.nodes.size()) {}
 
   EventGraph build() && {
     for (const TraceRecord& record : graph_.recording->trace.records) {
@@ -27,6 +30,11 @@ class GraphBuilder {
  private:
   using Kind = Event::Kind;
 
+  struct Requests {
+    std::vector<Index> unanswered;
+    Index last = none;
+  };
+
   struct NodeState {
     Index step = none;
     TraceTime step_time = -1;
@@ -34,8 +42,7 @@ class GraphBuilder {
     std::vector<Index> synced;   // during a sync: the steps that waited for it
     bool is_syncing = false;
     Index face = none;  // a record
-    std::uint64_t log_first = 1;
-    std::uint64_t log_end = 1;
+    Index invoke = none;
     bool was_down = false;
   };
 
@@ -70,18 +77,34 @@ class GraphBuilder {
 
   void take(const TraceRecord& /*record*/, const auto& /*not_drawn*/) {}
 
+  /// Replies that waited for a sync leave in the order of their requests. Any other answers the last request.
+  Index request_of(const Flight& reply) {
+    auto& [unanswered, last] = requests_[{reply.to, reply.from, story_.types[reply.type].family}];
+    const std::vector<Index>& synced = nodes_[reply.from].synced;
+    if (!synced.empty())
+      std::erase_if(unanswered, [&](Index request) { return graph_.events[request].handler < synced.front(); });
+    const Index request = synced.empty() || unanswered.empty() ? last : unanswered.front();
+    std::erase(unanswered, request);
+    return request;
+  }
+
   void take(const TraceRecord& record, const Sent& sent) {
     const Flight& flight = story_.flights[flights_];
-    const TraceMessageType& type = story_.types[flight.type];
-    const auto asked = last_request_.find({flight.to, flight.from, type.family});
-    const Index request = type.reply && asked != last_request_.end() ? asked->second : none;
+    const Index request = story_.types[flight.type].reply ? request_of(flight) : none;
     const Index handler = request == none ? none : graph_.events[request].handler;
-    const bool waited = std::ranges::count(nodes_[flight.from].synced, handler) > 0;
+    const std::vector<Index>& synced = nodes_[flight.from].synced;
+    const bool waited = handler != none && !synced.empty() && handler >= synced.front();
     in_flight_[sent.message] = static_cast<Index>(graph_.events.size());
     Event& event = add_effect(record, Kind::message, flights_++, waited ? handler : none);
     event.request = request;
-    event.is_repeat = !seen_messages_.emplace(flight.from, flight.to, flight.fate, flight.label).second &&
+    event.invoke = nodes_[story_.is_client(flight.from) ? flight.from : flight.to].invoke;
+    event.is_repeat = !seen_messages_.emplace(flight.from, flight.to, flight.fate, event.invoke, flight.label).second &&
                       (request == none || (graph_.events[request].is_repeat && event.step == handler));
+    // A request that is passed on is as new as its cause, and so is one that a client is told to send again.
+    const Index cause = graph_.steps[event.step].trigger;
+    if (graph_.is(cause, Kind::message) && !graph_.events[cause].is_repeat &&
+        (story_.is_client(flight.from) || graph_.events[cause].request == none))
+      event.is_repeat = false;
   }
 
   Index end_flight(std::uint64_t message) {
@@ -97,7 +120,12 @@ class GraphBuilder {
     if (message == none) return;
     const Flight& flight = graph_.flight(message);
     const TraceMessageType& type = story_.types[flight.type];
-    if (!type.reply) last_request_[{flight.from, flight.to, type.family}] = message;
+    if (type.reply) return;
+    constexpr std::size_t unanswered_max = 16;  // many messages never get a reply
+    auto& [unanswered, last] = requests_[{flight.from, flight.to, type.family}];
+    if (unanswered.size() == unanswered_max) unanswered.erase(unanswered.begin());
+    unanswered.push_back(message);
+    last = message;
   }
 
   void take(const TraceRecord& /*record*/, const Lost& lost) { end_flight(lost.message); }
@@ -114,22 +142,36 @@ class GraphBuilder {
 
   void take(const TraceRecord& record, const FaceChanged& /*face*/) {
     NodeState& node = nodes_[record.node.value()];
-    if (const FaceMark* const role = roles_.at(record); role != nullptr)
+    if (const FaceMark* const role = roles_.at(record); role != nullptr) {
       add_effect(record, Kind::role, static_cast<Index>(role - story_.faces.data())).is_repeat =
           node.face == none || role->words().empty();
+      // Under load, every candidate lacks the last few entries.
+      if (role->style == RoleStyle::active ||
+          (role->style == RoleStyle::contending && story_.operations.size() <= scripted_operations_max))
+        add_log_loss(record, "lacks ", logs_.missing(role->node, role->style == RoleStyle::active));
+    }
     if (node.face != none) add_effect(record, Kind::state, node.face);
     node.face = record_;
-    if (node.synced.empty()) node.writers.push_back(node.step);
+    const bool is_recovery = node.step != none && graph_.is(graph_.steps[node.step].trigger, Kind::status);
+    if (node.synced.empty() && !is_recovery) node.writers.push_back(node.step);
+  }
+
+  void add_log_loss(const TraceRecord& record, const std::string& verb, const std::string& entries) {
+    if (entries.empty()) return;
+    add_effect(record, Kind::log_loss, static_cast<Index>(graph_.log_losses.size()));
+    graph_.log_losses.push_back(verb + entries);
   }
 
   void take(const TraceRecord& record, const LogChanged& log) {
-    NodeState& node = nodes_[record.node.value()];
-    // After a compaction, the whole log is recorded again.
-    if (log.first == node.log_first && log.from < node.log_end)
-      add_effect(record, Kind::truncation, static_cast<Index>(node.log_end - log.from));
-    if (!log.cells.empty() && node.step != none) graph_.steps[node.step].appends = true;
-    node.log_first = log.first;
-    node.log_end = log.from + log.cells.size();
+    const std::size_t node = record.node.value();
+    const Index step = nodes_[node].step_time == record.time ? nodes_[node].step : none;
+    const Index cause = step == none ? none : graph_.steps[step].trigger;
+    std::optional<std::size_t> leader;
+    if (graph_.is(cause, Kind::message) && graph_.events[cause].request == none &&
+        story_.nodes[graph_.events[cause].node].kind == story_.nodes[node].kind)
+      leader = graph_.events[cause].node;
+    add_log_loss(record, graph_.is(cause, Kind::status) ? "has lost " : "discards ", logs_.apply(node, log, leader));
+    if (!log.cells.empty() && step != none) graph_.steps[step].appends = true;
   }
 
   void take(const TraceRecord& record, const FactObserved& fact) {
@@ -143,9 +185,12 @@ class GraphBuilder {
   void take(const TraceRecord& record, const OperationStep& step) {
     if (step.phase == OperationPhase::invoke) {
       open_operations_[step.id] = operations_;
-      begin_step(record, add(record, Kind::invoke, operations_++));
+      const Index invoke = add(record, Kind::invoke, operations_++);
+      nodes_[record.node.value()].invoke = invoke;
+      begin_step(record, invoke);
     } else if (const auto open = open_operations_.extract(step.id)) {
       add_effect(record, Kind::result, open.mapped());
+      nodes_[record.node.value()].invoke = none;
     }
   }
 
@@ -173,14 +218,15 @@ class GraphBuilder {
   EventGraph graph_;
   const Story& story_;
   FaceCursor roles_;
+  LogLosses logs_;
   std::vector<NodeState> nodes_;
   Index record_ = 0;
   Index flights_ = 0;
   Index operations_ = 0;
   std::map<std::uint64_t, Index> in_flight_;
   std::map<std::string_view, Index> open_operations_;
-  std::map<std::tuple<std::size_t, std::size_t, std::size_t>, Index> last_request_;  // by sender, receiver and family
-  std::set<std::tuple<std::size_t, std::size_t, Fate, std::string_view>> seen_messages_;
+  std::map<std::tuple<std::size_t, std::size_t, std::size_t>, Requests> requests_;  // by sender, receiver and family
+  std::set<std::tuple<std::size_t, std::size_t, Fate, Index, std::string_view>> seen_messages_;
   std::set<std::tuple<std::size_t, std::string_view, std::string_view>> seen_facts_;
 };
 

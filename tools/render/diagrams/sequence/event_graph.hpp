@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <limits>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "tools/render/diagrams/view.hpp"
@@ -22,11 +23,11 @@ struct Event {
   enum class Kind : std::uint8_t {
     message,  ///< `detail` is an index into Story::flights
     timer,
-    invoke,      ///< `detail` is an index into Story::operations
-    result,      ///< likewise
-    role,        ///< `detail` is an index into Story::faces
-    state,       ///< any other change of observable state; `detail` is the record of the state before it
-    truncation,  ///< log entries are removed; `detail` is their number
+    invoke,    ///< `detail` is an index into Story::operations
+    result,    ///< likewise
+    role,      ///< `detail` is an index into Story::faces
+    state,     ///< any other change of observable state; `detail` is the record of the state before it
+    log_loss,  ///< entries are removed, or a new leader lacks some; `detail` is an index into `log_losses`
     fact,
     unlabeled_fact,  ///< only in a run with a violation, where it may be evidence
     status,
@@ -44,7 +45,8 @@ struct Event {
   Index node = none;     ///< for a message, the sender
   Index step = none;     ///< the handler that produced it; none for faults and notes
   Index handler = none;  ///< the handler that it triggered
-  Index request = none;  ///< for a reply: the last request of its family from the receiver
+  Index request = none;  ///< for a reply: the request of its family that it most likely answers
+  Index invoke = none;   ///< for a message to or from a client: the operation in progress
 };
 
 /// One run of a handler, together with what it sent once its writes were durable.
@@ -58,6 +60,7 @@ struct EventGraph {
   const Recording* recording = nullptr;
   std::vector<Event> events{};
   std::vector<Step> steps{};
+  std::vector<std::string> log_losses{};  ///< their labels
 
   [[nodiscard]] const Story& story() const { return recording->story; }
   [[nodiscard]] const TraceRecord& record(Index event) const { return recording->trace.records[events[event].record]; }

@@ -20,7 +20,7 @@ std::string with_spaces(std::string name) {
 }
 
 std::string timer_text(const std::string& name) {
-  return with_spaces(name) + (name.ends_with("timeout") || name.ends_with("timer") ? "" : " timer");
+  return with_spaces(name) + (name.ends_with("timeout") || name.find("timer") != std::string::npos ? "" : " timer");
 }
 
 std::string result_text(const Operation& operation, const OperationStep& step) {
@@ -42,32 +42,39 @@ std::string status_text(const StatusChanged& changed) {
   return "crashes" + (loss == std::string::npos ? "" : changed.why.substr(loss));
 }
 
-/// "commit 2 → 5, voted for n1 → none". The role and the term have a label of their own, and hashes say nothing.
-std::string state_text(const TraceHeader& header, const FaceChanged& before, const FaceChanged& after) {
+bool has_fact(const EventGraph& graph, Index step, const std::string& label) {
+  return std::ranges::any_of(graph.steps[step].effects, [&](Index effect) {
+    return graph.is(effect, Event::Kind::fact) && std::get<FactObserved>(graph.record(effect).what).label == label;
+  });
+}
+
+/// "last index 2 → 5, voted for n1 → none". Omits hashes and what has a label of its own: the role, a value that a fact
+/// reports, and the term unless a restart changed it.
+std::string state_text(const EventGraph& graph, Index event) {
   constexpr std::size_t fields_max = 3;
   constexpr std::size_t value_size_max = 12;
   const auto plain = [](const nlohmann::ordered_json& value) -> std::string {
     const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
     return value.is_null() || text.empty() ? "none" : text;
   };
-  const nlohmann::ordered_json old_fields = before.face.parse();
+  const TraceFile& trace = graph.recording->trace;
+  const auto& after = std::get<FaceChanged>(graph.record(event).what);
+  const bool hides_rank = trace.header.rank && !graph.is(graph.cause(event), Event::Kind::status);
+  std::set<std::string> labeled{after.role};
+  const nlohmann::ordered_json old_fields =
+      std::get<FaceChanged>(trace.records[graph.events[event].detail].what).face.parse();
   const nlohmann::ordered_json new_fields = after.face.parse();
   std::vector<std::string> changes;
   for (const auto& [name, value] : new_fields.items()) {
     if (!value.is_primitive() || !old_fields.contains(name) || old_fields[name] == value) continue;
     const std::string from = plain(old_fields[name]);
     const std::string to = plain(value);
-    if (to == after.role || (header.rank && header.rank->field == name)) continue;
+    if (has_fact(graph, graph.events[event].step, name.substr(0, name.find('_')) + " " + to)) labeled.insert(to);
+    if (labeled.contains(to) || (hides_rank && trace.header.rank->field == name)) continue;
     if (changes.size() < fields_max && std::max(from.size(), to.size()) <= value_size_max)
       changes.push_back(fmt::format("{} {} → {}", with_spaces(name), from, to));
   }
   return joined(changes);
-}
-
-std::string truncation_text(std::uint64_t first, Index count, bool at_restart) {
-  const std::string entries =
-      count == 1 ? fmt::format("entry {}", first) : fmt::format("entries {} to {}", first, first + count - 1);
-  return (at_restart ? "has lost log " : "discards log ") + entries;
 }
 
 std::string fault_text(const FaultPhase& fault) {
@@ -115,11 +122,9 @@ std::string text_of(const EventGraph& graph, Index event) {
     case Event::Kind::role:
       return with_spaces(graph.role(event).words());
     case Event::Kind::state:
-      return state_text(trace.header, std::get<FaceChanged>(trace.records[own.detail].what),
-                        std::get<FaceChanged>(what));
-    case Event::Kind::truncation:
-      return truncation_text(std::get<LogChanged>(what).from, own.detail,
-                             graph.is(graph.cause(event), Event::Kind::status));
+      return state_text(graph, event);
+    case Event::Kind::log_loss:
+      return graph.log_losses[own.detail];
     case Event::Kind::fact:
     case Event::Kind::unlabeled_fact:
       return fact_text(trace.header, own.node, std::get<FactObserved>(what));
@@ -143,13 +148,18 @@ std::string fate_text(const Flight& flight) {
 }
 
 bool is_refusal(const EventGraph& graph, Index event) {
+  if (graph.is(event, Event::Kind::log_loss)) return true;
   if (graph.is(event, Event::Kind::result))
     return graph.story().operations[graph.events[event].detail].outcome != OperationPhase::ok;
   if (const auto* const fact = std::get_if<FactObserved>(&graph.record(event).what))
     return std::ranges::count(graph.recording->trace.header.refusals, fact->type) > 0;
-  if (!graph.is(event, Event::Kind::message) || !graph.story().types[graph.flight(event).type].reply) return false;
-  constexpr std::array words{"no", "refused", "reject", "rejected", "denied"};
-  return std::ranges::any_of(words, [&](const char* word) { return has_word(graph.flight(event).label, word); });
+  return graph.is(event, Event::Kind::message) && is_refusal(graph.story(), graph.flight(event));
+}
+
+bool is_refusal(const Story& story, const Flight& flight) {
+  constexpr std::array words{"no", "refused", "reject", "rejected", "denied", "error", "overloaded"};
+  return story.types[flight.type].reply &&
+         std::ranges::any_of(words, [&](const char* word) { return has_word(flight.label, word); });
 }
 
 }  // namespace orrery::diagrams::sequence

@@ -19,8 +19,9 @@ namespace orrery::diagrams::sequence {
 /// Why a message did not arrive; empty if it did.
 [[nodiscard]] std::string fate_text(const Flight& flight);
 
-/// Whether the event is a reply whose label says no, a fact that the system declares a rejection, or an operation that
-/// did not succeed.
+/// Whether the event is a reply whose label says no, a fact that the system declares a rejection, a loss of log
+/// entries, or an operation that did not succeed.
 [[nodiscard]] bool is_refusal(const EventGraph& graph, Index event);
+[[nodiscard]] bool is_refusal(const Story& story, const Flight& flight);
 
 }  // namespace orrery::diagrams::sequence

@@ -1,6 +1,6 @@
-// Finds the events that a violation's evidence is about. A checker writes its evidence as a sentence, such as "version
-// 1 of key k147 was acknowledged, but n3 lacks it", and the nodes, keys and numbers in it select the events. So this
-// works for any checker, and for traces of any age.
+// Finds the events that a violation's evidence is about. A checker writes its evidence as a sentence, in which it can
+// name events by number ("event 42") or by time ("at 1.2s"). The nodes, keys and numbers in the sentence select more,
+// so that any checker gets a useful diagram, and so does a trace of any age.
 #pragma once
 
 #include <string>
@@ -14,6 +14,8 @@ struct Evidence {
   /// The violation, the handler in which it happened with its trigger and its effects, the last operations on the keys
   /// that it names, and the last changes of the nodes that it names.
   EventSet events;
+  Index last = none;              ///< the violation or, if the checker noticed it late, the event that it is about
+  bool is_about_clients = false;  ///< it names a client or an operation
   std::vector<Index> nodes;       ///< those that it names
   std::vector<std::string> keys;  ///< the arguments of operations that it names
   /// Earlier facts, messages and changes of state of those nodes, the most useful first.

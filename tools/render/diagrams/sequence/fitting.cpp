@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/render/diagrams/sequence/lanes.hpp"
 #include "tools/render/diagrams/sequence/scene_builder.hpp"
 
 namespace orrery::diagrams::sequence {
@@ -26,8 +27,13 @@ Scene fitted_scene(const EventGraph& graph, const Subject& subject, const Area& 
     try_to_add(subject.explanations[i], i < subject.essential ? frames_wanted : 0);
   const EventSet foreground = drawn;
   // Background with holes in it would mislead, so it ends at the first group that does not fit.
-  for (const EventSet& group : subject.background)
-    if (!try_to_add(group, 0)) break;
+  const Lanes lanes = lanes_for(graph, subject, drawn, lanes_max(area));
+  for (const EventSet& group : subject.background) {
+    const bool is_bystander = !subject.evidence.events.empty() && std::ranges::any_of(group, [&](Index event) {
+      return !graph.is(event, Event::Kind::message) && !lanes.has_own(graph.events[event].node);
+    });
+    if (!is_bystander && !try_to_add(group, 0)) break;
+  }
   return builder.build(drawn, foreground.empty() ? drawn : foreground);
 }
 

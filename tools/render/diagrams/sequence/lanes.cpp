@@ -49,6 +49,7 @@ class SpanTracker {
       open(key, {.lane = lane, .text = text_of(graph_, event), .style = graph_.role(event).style});
     if (changed == nullptr || changed->status == NodeStatus::up) return;
     const bool is_paused = changed->status == NodeStatus::paused;
+    if (!is_paused) close({"role", lane});
     open(key, {.kind = is_paused ? Span::Kind::paused : Span::Kind::down,
                .lane = lane,
                .text = is_paused ? "paused" : "down"});

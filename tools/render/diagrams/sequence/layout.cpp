@@ -21,7 +21,8 @@ constexpr double arrow_clearance = 3.5;
 constexpr double label_lift = 1.5;  // between an arrow and its label
 constexpr double row_spacing = 2.5;
 constexpr double row_spacing_max = 9;
-constexpr double bold_allowance = 1.1;
+constexpr double bold_allowance = 1.11;
+constexpr double hinting_allowance = 1.03;  // in PNG and PDF files, Graphviz rounds the width of each glyph
 
 struct Extent {
   double low = 0;
@@ -104,10 +105,11 @@ class RowPacker {
     constexpr double octagon_size = 14;
     const Item& item = scene_.items[index];
     const std::string text = item.remark.empty() ? item.text : item.text + " (" + item.remark + ")";
-    Cell cell{index, wrap_text(text, room_for(item, text) / (is_bold(item) ? bold_allowance : 1), label_size)};
+    Cell cell{index,
+              wrap_text(text, room_for(item, text) / (is_bold(item) ? bold_allowance : hinting_allowance), label_size)};
     double length = 0;
     for (const std::string& line : cell.lines)
-      length = std::max(length, text_width(line, label_size, is_bold(item)) + 2 * label_padding);
+      length = std::max(length, text_width(line, label_size, is_bold(item)) * hinting_allowance + 2 * label_padding);
     cell.thickness = line_height * static_cast<double>(cell.lines.size());
     if (item.kind == Item::Kind::violation) length = cell.thickness = octagon_size;
     if (!layout_.area.is_down()) std::swap(length, cell.thickness);

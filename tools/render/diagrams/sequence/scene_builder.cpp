@@ -41,6 +41,15 @@ Item::Kind item_kind(Event::Kind kind) {
   }
 }
 
+bool changes_status(const FaultPhase& fault) {
+  return fault.verb == "crash" || fault.verb == "restart" || fault.verb == "pause";
+}
+
+bool is_down_at(const Story& story, std::size_t node, TraceTime time) {
+  return std::ranges::any_of(
+      story.statuses, [&](const StatusSpan& span) { return span.node == node && span.from < time && time < span.to; });
+}
+
 void absorb(Item& into, Item other) {
   into.hops.insert(into.hops.end(), other.hops.begin(), other.hops.end());
   into.events.merge(other.events);
@@ -81,6 +90,7 @@ class ItemList {
       item.lane = lanes_.of_node[node];
       if (!lanes_.has_own(node) && !item.text.empty()) item.text = graph_.story().nodes[node].name + ": " + item.text;
     }
+    if (const Index lane = lane_of_fault(event); lane != none) item.lane = lane;
     if (item.kind == Item::Kind::role) item.style = graph_.role(event).style;
     if (items_.empty()) return items_.push_back(std::move(item));
     Item& last = items_.back();
@@ -95,19 +105,28 @@ class ItemList {
     absorb(last, std::move(item));
   }
 
+  /// A label across all lanes is centered, so a fault of one node would seem to strike another.
+  [[nodiscard]] Index lane_of_fault(Index event) const {
+    const auto* const fault = std::get_if<FaultPhase>(&graph_.record(event).what);
+    const bool is_local =
+        fault != nullptr && fault->nodes.size() == 1 && fault->groups.empty() && !changes_status(*fault);
+    return is_local ? lanes_.of_node[fault->nodes.front()] : none;
+  }
+
   /// The facts of one handler share a label, and so do faults that strike together.
   [[nodiscard]] static bool continues(const Item& item, const Item& last) {
-    constexpr std::size_t size_max = 100;
+    constexpr std::size_t size_max = 70;
     return (item.kind == Item::Kind::fact || (item.kind == Item::Kind::fault && item.is_across())) &&
-           std::tie(item.kind, item.lane, item.step, item.time) ==
-               std::tie(last.kind, last.lane, last.step, last.time) &&
+           std::tie(item.kind, item.lane, item.step, item.time, item.is_refusal) ==
+               std::tie(last.kind, last.lane, last.step, last.time, last.is_refusal) &&
            last.text.size() + item.text.size() <= size_max;
   }
 
   /// A system may report in a fact what the record of its log has just shown.
   [[nodiscard]] bool repeats_truncation(const Item& item, const Item& last) const {
     const auto* const log = std::get_if<LogChanged>(&graph_.record(*last.events.rbegin()).what);
-    return log != nullptr && continues(item, last) && has_word(item.text, std::to_string(log->from));
+    return log != nullptr && item.kind == last.kind && item.step == last.step &&
+           has_word(item.text, std::to_string(log->from));
   }
 
   /// An invocation needs no row of its own if the next item repeats its label.
@@ -122,14 +141,15 @@ class ItemList {
         status.is_across() || fault.time != status.time || fault.events.size() > 1)
       return false;
     const auto& phase = std::get<FaultPhase>(graph_.record(*fault.events.begin()).what);
-    return (phase.verb == "crash" || phase.verb == "restart" || phase.verb == "pause") &&
+    return changes_status(phase) &&
            std::ranges::any_of(phase.nodes, [&](std::size_t node) { return lanes_.of_node[node] == status.lane; });
   }
 
   [[nodiscard]] std::string remark_on(Index message) const {
     const Flight& flight = graph_.flight(message);
     if (flight.copy) return "duplicate";
-    if (flight.fate == Fate::delivered && flight.ended - flight.sent > late_)
+    if (flight.fate == Fate::delivered &&
+        (flight.ended - flight.sent > late_ || is_down_at(graph_.story(), flight.from, flight.ended)))
       return "sent " + time_text(flight.ended - flight.sent) + " earlier";
     const Index request = graph_.events[message].request;
     const bool is_unclear = request != none && !drawn_.contains(request) && flight.label.find(' ') == std::string::npos;
@@ -140,8 +160,9 @@ class ItemList {
     const Flight& flight = graph_.flight(event);
     item.kind = graph_.story().types[flight.type].reply ? Item::Kind::reply : Item::Kind::request;
     // What the last handler of the run sent had no time to arrive.
-    const bool is_cut_off =
-        flight.fate == Fate::in_flight && flight.event == graph_.recording->trace.records.back().event;
+    const bool is_cut_off = flight.fate == Fate::in_flight &&
+                            flight.event == graph_.recording->trace.records.back().event &&
+                            !is_down_at(graph_.story(), flight.to, flight.sent);
     item.hops = {{lanes_.of_node[flight.from], lanes_.of_node[flight.to], is_cut_off ? Fate::delivered : flight.fate}};
     if (const std::string remark = remark_on(event); !remark.empty())
       item.remark += (item.remark.empty() ? "" : ", ") + remark;

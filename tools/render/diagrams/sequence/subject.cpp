@@ -1,10 +1,10 @@
-// Every key event gets a brief explanation before any gets a full one, except that a violation and whatever a note
-// announces come first.
+// Every key event gets a brief explanation before any gets a full one, except that whatever a note announces comes
+// first. failure.hpp explains a violation.
 #include "tools/render/diagrams/sequence/subject.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ranges>
-#include <sstream>
 #include <utility>
 #include <variant>
 
@@ -14,7 +14,7 @@
 #include "tools/render/diagrams/filter.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/sequence/causes.hpp"
-#include "tools/render/diagrams/sequence/event_text.hpp"
+#include "tools/render/diagrams/sequence/failure.hpp"
 #include "tools/render/diagrams/time_axis.hpp"
 
 namespace orrery::diagrams::sequence {
@@ -23,9 +23,6 @@ namespace {
 constexpr std::size_t faults_max = 16;
 constexpr std::size_t role_changes_max = 14;
 constexpr std::size_t background_max = 60;
-constexpr int round_hops = 2;  // a request and its reply
-constexpr int effect_hops = 4;
-constexpr int cause_hops = 10;
 
 /// The events that the options allow, in the order of the run.
 std::vector<Index> allowed_events(const EventGraph& graph, const ViewOptions& options) {
@@ -100,7 +97,8 @@ class SubjectFinder {
     if (violation_ == none)
       explain_pass();
     else
-      explain_failure();
+      explain_failure(graph_, allowed_, subject_);
+    for (EventSet& group : subject_.explanations) group = only_allowed(std::move(group));
     add_background();
     if (violation_ == none && !has_end_ && end_ == none && !subject_.events.empty())
       subject_.outcome = workload_outcome(graph_.story(), graph_.time(*subject_.events.rbegin()));
@@ -137,58 +135,73 @@ class SubjectFinder {
     for (const Index event : all({Kind::invoke, Kind::result, Kind::note}))
       if (graph_.is(event, Kind::note) || scripted[graph_.events[event].node]) events.insert(event);
     const bool is_scripted = !events.empty();
+    if (is_scripted && violation_ == none && !has_start_ && all({Kind::note}).empty()) omit_monitors();
     add_at_most(all({Kind::fault, Kind::status}), faults_max);
     // How the cluster started up is not the point of what the author does to it later.
     const Index first = events.empty() || has_start_ ? 0 : *events.begin();
-    std::vector<Index> changes = all({Kind::role, Kind::truncation});
+    std::vector<Index> changes = all({Kind::role, Kind::log_loss});
     std::erase_if(changes, [&](Index event) { return event < first || !is_key_change(event); });
+    // Nor is the only election of a failure that is about clients.
+    const auto is_win = [](const FaceMark& mark) { return mark.style == RoleStyle::active && !mark.rank.empty(); };
+    if (subject_.evidence.is_about_clients && std::ranges::count_if(graph_.story().faces, is_win) == 1)
+      std::erase_if(changes,
+                    [&](Index event) { return graph_.is(event, Kind::role) && !graph_.role(event).rank.empty(); });
     add_at_most(changes, violation_ == none ? role_changes_max : role_changes_max / 2);
     if (!is_scripted) events.erase(events.lower_bound(end_), events.end());
     events.insert(subject_.evidence.events.begin(), subject_.evidence.events.end());
+  }
+
+  /// Where scripted operations are the point, the messages and roles of monitors are not. These are the nodes that
+  /// contend for something, but neither lead nor get requests from clients. Their facts remain.
+  void omit_monitors() {
+    const Story& story = graph_.story();
+    std::set<std::string_view> kinds;
+    for (const FaceMark& mark : story.faces)
+      if (mark.style == RoleStyle::contending) kinds.insert(story.nodes[mark.node].kind);
+    for (const FaceMark& mark : story.faces)
+      if (mark.style == RoleStyle::active) kinds.erase(story.nodes[mark.node].kind);
+    for (const Flight& flight : story.flights)
+      if (story.is_client(flight.from)) kinds.erase(story.nodes[flight.to].kind);
+    const auto is_monitor = [&](std::size_t node) {
+      return kinds.contains(story.nodes[node].kind) && !story.is_client(node);
+    };
+    std::erase_if(allowed_, [&](Index event) {
+      const Event& own = graph_.events[event];
+      if (own.kind == Kind::message) return is_monitor(own.request == none ? graph_.flight(event).to : own.node);
+      return (own.kind == Kind::role || own.kind == Kind::timer) && is_monitor(own.node);
+    });
+  }
+
+  /// What the system reports only after a fault or a command, and only a few times, is its reaction: a repair or a
+  /// snapshot.
+  void explain_reactions() {
+    constexpr std::size_t occurrences_max = 3;
+    const std::vector<Index> faults = all({Kind::fault});
+    if (subject_.events.empty() || (faults.empty() && !graph_.is(*subject_.events.begin(), Kind::invoke))) return;
+    const Index start = faults.empty() ? *subject_.events.begin() : faults.front();
+    std::map<std::string, std::vector<Index>> by_type;
+    for (const Index fact : all({Kind::fact}))
+      by_type[std::get<FactObserved>(graph_.record(fact).what).type].push_back(fact);
+    EventSet reactions;
+    for (const auto& [type, facts] : by_type) {
+      const auto first = std::ranges::upper_bound(facts, start);
+      if (facts.size() <= occurrences_max && first != facts.end() && *first < end_ &&
+          (first == facts.begin() || graph_.time(*std::prev(first)) == 0))
+        reactions.insert(*first);
+    }
+    for (const Index fact : reactions) {
+      EventSet group = causes_of(graph_, fact, round_hops);
+      group.merge(effects_of(graph_, graph_.events[fact].step, 1));
+      const Index invoke = graph_.cause(fact) == none ? none : graph_.events[graph_.cause(fact)].invoke;
+      const bool is_of_workload = invoke != none && !subject_.events.contains(invoke);
+      if (!is_of_workload) explain(std::move(group));
+    }
   }
 
   [[nodiscard]] bool is_key_change(Index event) const {
     if (!graph_.is(event, Kind::role)) return true;
     const FaceMark& role = graph_.role(event);
     return role.role_changed || role.style == RoleStyle::contending;
-  }
-
-  /// The first broadcast that was lost after a fault.
-  [[nodiscard]] EventSet first_loss_after(Index fault) const {
-    for (auto next = std::ranges::upper_bound(allowed_, fault); next != allowed_.end(); ++next) {
-      if (graph_.is(*next, Kind::fault)) break;
-      if (graph_.is(*next, Kind::message) && graph_.flight(*next).fate == Fate::lost)
-        return broadcast_of(graph_, *next);
-    }
-    return {};
-  }
-
-  /// A client may first open a session, which says nothing about its operation. The request has the verb or the key.
-  [[nodiscard]] bool is_sent_at_once(Index invoke) const {
-    std::istringstream label(text_of(graph_, invoke));
-    for (std::string word; label >> word;)
-      for (const Index effect : graph_.steps[graph_.events[invoke].handler].effects)
-        if (graph_.is(effect, Kind::message) && has_word(graph_.flight(effect).label, word)) return true;
-    return false;
-  }
-
-  [[nodiscard]] EventSet brief_explanation(Index event) const {
-    const Event& own = graph_.events[event];
-    if (own.kind == Kind::fault) return first_loss_after(event);
-    if (own.kind == Kind::invoke)
-      return is_sent_at_once(event) ? effects_of(graph_, own.handler, round_hops) : EventSet();
-    if (own.kind == Kind::status) return effects_of(graph_, own.handler, 0);
-    const RoleStyle style = own.kind == Kind::role ? graph_.role(event).style : RoleStyle::other;
-    EventSet found =
-        causes_of(graph_, event, style == RoleStyle::active || own.kind == Kind::violation ? round_hops : 1);
-    if (style == RoleStyle::contending) found.merge(effects_of(graph_, own.step, round_hops));
-    return found;
-  }
-
-  [[nodiscard]] EventSet full_explanation(Index event) const {
-    EventSet found = causes_of(graph_, event, cause_hops);
-    found.merge(effects_of(graph_, graph_.events[event].handler, effect_hops));
-    return found;
   }
 
   /// The first new thing that happens after a note, which the note describes.
@@ -199,41 +212,7 @@ class SubjectFinder {
     return found == allowed_.end() ? note : *found;
   }
 
-  /// The last messages that a node received and sent, and the last that did not reach it.
-  void explain_node(Index node) {
-    constexpr int messages_max = 2;
-    int received = 0;
-    int missed = 0;
-    int sent = 0;
-    for (auto each = allowed_.rbegin(); each != allowed_.rend(); ++each) {
-      if (!graph_.is(*each, Kind::message) || graph_.events[*each].is_repeat || subject_.events.contains(*each))
-        continue;
-      const Flight& flight = graph_.flight(*each);
-      if (flight.from != node && flight.to != node) continue;
-      if (flight.from == node && flight.fate == Fate::in_flight) continue;
-      int& arrivals = flight.fate == Fate::delivered ? received : missed;
-      if ((flight.from == node ? sent : arrivals)++ < messages_max) explain(broadcast_of(graph_, *each));
-    }
-  }
-
-  void explain(EventSet group) { subject_.explanations.push_back(only_allowed(std::move(group))); }
-
-  /// The contests that came before the subject, the last first.
-  void explain_earlier_contests() {
-    std::vector<Index> wins = all({Kind::role});
-    std::erase_if(wins,
-                  [&](Index event) { return graph_.role(event).style != RoleStyle::active || !is_key_change(event); });
-    std::ranges::reverse(wins);
-    wins.resize(std::min(wins.size(), role_changes_max));
-    for (const Index win : wins) {
-      EventSet group = brief_explanation(win);
-      const bool is_contest = std::ranges::any_of(group, [&](Index each) {
-        return graph_.is(each, Kind::role) && graph_.role(each).style == RoleStyle::contending;
-      });
-      group.insert(win);
-      if (is_contest) explain(std::move(group));
-    }
-  }
+  void explain(EventSet group) { subject_.explanations.push_back(std::move(group)); }
 
   /// How a node that was down or partitioned catches up: the first message that extends its log, if one does.
   [[nodiscard]] EventSet recovery_after(Index event) const {
@@ -285,7 +264,9 @@ class SubjectFinder {
     for (const Index message : all({Kind::message})) {
       const Flight& flight = graph_.flight(message);
       if (message > end_ || story.types[flight.type].reply || story.is_client(flight.from)) continue;
-      if (is_scripted && flight.sent > story.operations.front().from && replicates(message) &&
+      const bool is_retry = graph_.cause(message) != none && graph_.events[graph_.cause(message)].is_repeat &&
+                            graph_.events[graph_.cause(message)].invoke != none;
+      if (is_scripted && !is_retry && flight.sent > story.operations.front().from && replicates(message) &&
           copies++ < scripted_operations_max)
         explain(broadcast_of(graph_, message));
       if (types.insert(flight.type).second && !has_start_ && flight.sent > story.fault_spans.front().from)
@@ -298,50 +279,34 @@ class SubjectFinder {
     const std::vector<Index> notes = all({Kind::note});
     for (const Index event : subject_.events)
       if (graph_.is(event, Kind::role) && graph_.role(event).style == RoleStyle::contending)
-        explain(brief_explanation(event));
+        explain(brief_explanation(graph_, event));
     for (const Index note : notes) {
-      EventSet group = brief_explanation(announced_by(note));
+      EventSet group = brief_explanation(graph_, announced_by(note));
       group.merge(effects_of(graph_, graph_.events[announced_by(note)].handler, round_hops));
       group.insert(announced_by(note));
       explain(std::move(group));
     }
     const std::size_t announced = subject_.explanations.size();
-    for (const Index note : notes) explain(full_explanation(announced_by(note)));
+    for (const Index note : notes) explain(full_explanation(graph_, announced_by(note)));
     for (const Index event : subject_.events)
-      if (!graph_.is(event, Kind::fault)) explain(brief_explanation(event));
+      if (!graph_.is(event, Kind::fault)) explain(brief_explanation(graph_, event));
     for (const Index event : subject_.events) explain(recovery_after(event));
+    if (!has_start_) explain_reactions();
     subject_.essential = notes.empty() ? subject_.explanations.size() : announced;
-    for (const Index event : subject_.events) explain(brief_explanation(event));
+    for (const Index event : subject_.events) explain(brief_explanation(graph_, event));
     explain_side_effects();
-    for (const Index event : subject_.events) explain(full_explanation(event));
-  }
-
-  void explain_failure() {
-    const std::vector<Index> evidence(subject_.evidence.events.rbegin(), subject_.evidence.events.rend());
-    const std::vector<Index> rest(subject_.events.rbegin(), subject_.events.rend());
-    explain(causes_of(graph_, violation_, effect_hops));
-    for (const Index event : subject_.evidence.history)
-      if (graph_.is(event, Kind::message)) explain({event});
-    for (const Index event : evidence) explain(brief_explanation(event));
-    for (const Index event : subject_.evidence.history) {
-      const Index cause = graph_.cause(event);
-      const bool is_requested = graph_.is(cause, Kind::message) && graph_.events[cause].request == none;
-      if (graph_.time(event) > 0) explain(is_requested ? EventSet{event, cause} : EventSet{event});
-    }
-    for (const Index event : evidence) explain(causes_of(graph_, event, effect_hops));
-    subject_.essential = subject_.explanations.size();
-    for (const Index node : subject_.evidence.nodes) explain_node(node);
-    for (const Index event : rest) explain(brief_explanation(event));
-    for (const Index event : evidence) explain(full_explanation(event));
-    explain_earlier_contests();
-    for (const Index event : rest) explain(full_explanation(event));
+    // What happens before the first fault is routine, so it gets the room that is left.
+    const std::vector<Index> faults = all({Kind::fault});
+    for (const bool is_routine : {false, true})
+      for (const Index event : subject_.events)
+        if (is_routine == (!faults.empty() && event < faults.front())) explain(full_explanation(graph_, event));
   }
 
   [[nodiscard]] bool is_in_flight(Index event) const {
     return graph_.is(event, Kind::message) && graph_.flight(event).fate == Fate::in_flight;
   }
 
-  /// Facts come before messages. A flood of either is no background for key events.
+  /// Facts, and then messages if the user chose the window or there is little else. A flood of either is no background.
   void add_background() {
     const EventSet& events = subject_.events;
     const bool is_open = events.empty() || violation_ != none;
@@ -349,9 +314,13 @@ class SubjectFinder {
     const bool ends_in_fault =
         !is_open && (graph_.is(*events.rbegin(), Kind::status) || graph_.is(*events.rbegin(), Kind::fault));
     const Index last = is_open || has_end_ || ends_in_fault ? end_ : *events.rbegin();
-    for (std::vector<Index> found : {all({Kind::fact, Kind::role}), all({Kind::message})}) {
+    const bool is_explained =
+        std::ranges::any_of(subject_.explanations, [](const EventSet& group) { return group.size() > 2; });
+    const bool has_messages = has_start_ || has_end_ || !is_explained;
+    for (std::vector<Index> found : {all({Kind::fact, Kind::role}), has_messages ? all({Kind::message}) : all({})}) {
       std::erase_if(found, [&](Index event) {
-        return event < first || event > last || !is_key_change(event) || is_in_flight(event);
+        return event < first || event > std::min(last, subject_.evidence.last) || !is_key_change(event) ||
+               is_in_flight(event);
       });
       if (found.size() > background_max && !is_open && !has_start_) continue;
       if (violation_ != none) std::ranges::reverse(found);

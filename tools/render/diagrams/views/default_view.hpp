@@ -9,4 +9,7 @@ namespace orrery::diagrams {
 /// The view that shows the run's subject best, among those that can honor the options.
 [[nodiscard]] const View& default_view(const Recording& recording, const ViewOptions& options);
 
+/// Whether the options select messages that the default view need not show.
+[[nodiscard]] bool selects_messages(const ViewOptions& options);
+
 }  // namespace orrery::diagrams

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdint>
 #include <map>
+#include <numeric>
 #include <set>
 #include <stdexcept>
 #include <string>
@@ -22,6 +23,7 @@
 #include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/text_metrics.hpp"
 #include "tools/render/diagrams/views/reactions.hpp"
+#include "tools/render/diagrams/views/request_load.hpp"
 #include "tools/render/diagrams/views/views.hpp"
 
 namespace orrery::diagrams {
@@ -35,13 +37,11 @@ constexpr double kLoadLaneLeast = 24;
 constexpr double kStateWords = 8.5;
 constexpr double kWordLine = 13;
 constexpr double kSmallPage = 560;
-constexpr std::size_t kBins = 60;
 constexpr std::size_t kLostMax = 3;
 constexpr std::size_t kWatchersMax = 3;
 constexpr std::size_t kClientsMax = 3;
 constexpr std::size_t kLoadsMax = 8;
 constexpr std::size_t kSignsMax = 80;
-constexpr std::array<TraceTime, 3> kSteps{1, 2, 5};
 
 // To the millisecond; what is shorter, to the microsecond.
 std::string rounded_text(TraceTime took) {
@@ -51,7 +51,7 @@ std::string rounded_text(TraceTime took) {
 }
 
 struct Lane {
-  enum class What { truth, signs, belief, fence, taker, route, downtime, load };
+  enum class What { truth, signs, belief, fence, taker, overlap, route, downtime, load };
   What what{};
   std::size_t node = 0;   // whose it is; of signs, beliefs, fences: whom they are about
   std::size_t other = 0;  // the watcher
@@ -69,7 +69,9 @@ class FailoverPicture : StripPicture {
       if (meets(TimeSpan{handover.begins, handover.ends.value_or(story_.end)}))
         handovers_.push_back(std::move(handover));
     focus_on(changes(), options);
-    choose_bins();
+    overlaps_ = split_brains(recording);
+    std::erase_if(overlaps_, [&](const TimeSpan& time) { return !meets(time); });
+    load_.emplace(story_, theme_, handover_.request, window_);
     choose_lanes(nodes_asked_for(recording.story, options));
   }
 
@@ -77,10 +79,11 @@ class FailoverPicture : StripPicture {
     std::vector<std::string> omitted;
     if (loads_left_out_ > 0) omitted.push_back("requests to " + counted(loads_left_out_, "node"));
     if (clients_left_out_ > 0) omitted.push_back(counted(clients_left_out_, "other client"));
-    if (signs_left_out_) omitted.emplace_back("heartbeats (too many)");
+    if (signs_left_out_) omitted.emplace_back(is_small() ? "heartbeats" : "heartbeats (too many)");
     std::vector<StripRow> rows;
     for (const Lane& lane : lanes_) rows.push_back(row_of(lane));
-    reactions_ = reactions_in(trace_, window_, page_, facts_in_rows());
+    reactions_ = reactions_in(trace_, story_, window_, page_, facts_in_rows());
+    mark_late_detections();
     lay_out(not_shown(omitted), rows);
     canvas_.section("without service");
     for (const Handover& handover : handovers_)
@@ -105,6 +108,22 @@ class FailoverPicture : StripPicture {
     for (const TraceInterval& kind : trace_.header.intervals) types.push_back(kind.begins);
     return types;
   }
+  // One monitor's belief is not enough, which shows only if the others take much longer.
+  void mark_late_detections() {
+    const TraceTime noticeable = (window_.to - window_.from) / 10;
+    for (const Handover& handover : handovers_) {
+      const TraceTime detected = handover.parts.front().time.to;
+      const auto is_early = [&](const Interval& each) {
+        return is_kind(each, handover_.belief) && each.node == handover.lost &&
+               belief_of(each) + 1 == handover_.beliefs.size() && each.from + noticeable < detected &&
+               detected <= each.to;
+      };
+      if (shows(detected) && std::ranges::any_of(intervals_, is_early))
+        reactions_.push_back({detected, "a quorum agrees"});
+    }
+    std::ranges::stable_sort(reactions_, {}, &NoteMark::time);
+  }
+
   // On a slide one of each kind tells the story.
   [[nodiscard]] bool is_small() const { return page_.tight >= 1 && page_.width < kSmallPage; }
 
@@ -121,26 +140,12 @@ class FailoverPicture : StripPicture {
     return times;
   }
 
-  // A round time of which the window has about kBins.
-  void choose_bins() {
-    const TraceTime least = std::max<TraceTime>(1, (window_.to - window_.from) / static_cast<TraceTime>(kBins));
-    for (TraceTime power = 1;; power *= 10)
-      for (const TraceTime step : kSteps)
-        if (step * power >= least) {
-          bin_ = step * power;
-          return;
-        }
-  }
-  [[nodiscard]] std::size_t bins() const {
-    return static_cast<std::size_t>((window_.to - window_.from + bin_ - 1) / bin_);
-  }
-
   void choose_lanes(const std::vector<std::size_t>& nodes) {
     std::vector<std::size_t> lost;
     for (const Handover& handover : handovers_)
-      if (lost.size() < (is_small() ? 1 : kLostMax) && std::find(lost.begin(), lost.end(), handover.lost) == lost.end())
+      if (lost.size() < (is_small() ? 2 : kLostMax) && std::find(lost.begin(), lost.end(), handover.lost) == lost.end())
         lost.push_back(handover.lost);
-    for (const std::size_t node : lost) add_lost(node);
+    for (const std::size_t node : lost) add_lost(node, !is_small() || (lost.size() == 1 && overlaps_.empty()));
     for (const std::size_t node : nodes) {
       const bool takes = std::any_of(roles_.begin(), roles_.end(), [&](const RoleSpan& span) {
         return span.node == node && span.role == handover_.role && meets(span);
@@ -148,29 +153,45 @@ class FailoverPicture : StripPicture {
       if (takes && std::find(lost.begin(), lost.end(), node) == lost.end())
         lanes_.push_back({Lane::What::taker, node, 0});
     }
-    std::set<std::size_t> clients;
-    for (const Interval& interval : intervals_)
-      if (is_kind(interval, handover_.route)) clients.insert(interval.by);
-    const std::size_t clients_most = is_small() ? 1 : kClientsMax;
-    std::size_t drawn = 0;
-    for (const std::size_t client : clients)
-      if (drawn++ < clients_most) lanes_.push_back({Lane::What::route, client, 0});
-    clients_left_out_ = clients.size() - std::min(clients.size(), clients_most);
+    if (!overlaps_.empty()) lanes_.push_back({Lane::What::overlap, 0, 0});
+    add_clients();
     if (!handovers_.empty()) lanes_.push_back({Lane::What::downtime, 0, 0});
-    count_requests(nodes);
+    add_loads(nodes);
   }
 
-  void add_lost(std::size_t node) {
+  // While two nodes serve, a client of each comes first.
+  void add_clients() {
+    std::set<std::size_t> all;
+    std::map<std::size_t, std::size_t> by_server;
+    const TraceTime split = overlaps_.empty() ? kNever : std::midpoint(overlaps_.front().from, overlaps_.front().to);
+    for (const Interval& interval : intervals_) {
+      if (!is_kind(interval, handover_.route)) continue;
+      all.insert(interval.by);
+      if (interval.from <= split && split < interval.to) by_server.emplace(interval.node, interval.by);
+    }
+    std::set<std::size_t> drawn;
+    for (const auto& [server, client] : by_server) drawn.insert(client);
+    for (const std::size_t client : all)
+      if (drawn.size() < (is_small() ? 1 : kClientsMax)) drawn.insert(client);
+    for (const std::size_t client : drawn) lanes_.push_back({Lane::What::route, client, 0});
+    clients_left_out_ = all.size() - drawn.size();
+  }
+
+  void add_lost(std::size_t node, bool with_signs) {
     lanes_.push_back({Lane::What::truth, node, 0});
     std::set<std::size_t> watchers;
     for (const Interval& interval : intervals_)
       if (is_kind(interval, handover_.belief) && interval.node == node) watchers.insert(interval.by);
     const auto first = std::find_if(handovers_.begin(), handovers_.end(),
                                     [&](const Handover& handover) { return handover.lost == node; });
-    lanes_.push_back({Lane::What::signs, node, first->watcher});
-    signs_left_out_ = signs_left_out_ || signs(node, first->watcher).size() > kSignsMax;
+    const std::size_t chief =
+        watchers.empty() || watchers.contains(first->watcher) ? first->watcher : *watchers.begin();
+    if (with_signs && signs(node, chief).size() <= kSignsMax)
+      lanes_.push_back({Lane::What::signs, node, chief});
+    else
+      signs_left_out_ = true;
     for (const std::size_t watcher : watchers)
-      if (watchers.size() <= (is_small() ? 1 : kWatchersMax) || watcher == first->watcher)
+      if (watchers.size() <= (is_small() ? 1 : kWatchersMax) || watcher == chief)
         lanes_.push_back({Lane::What::belief, node, watcher});
     if (std::any_of(intervals_.begin(), intervals_.end(), [&](const Interval& interval) {
           return is_kind(interval, handover_.fence) && interval.node == node && meets(interval);
@@ -178,36 +199,14 @@ class FailoverPicture : StripPicture {
       lanes_.push_back({Lane::What::fence, node, 0});
   }
 
-  struct Load {
-    std::vector<std::uint64_t> arrived, lost;  // by bin
-  };
-  void count_requests(const std::vector<std::size_t>& nodes) {
-    for (const Flight& flight : story_.flights) {
-      if (story_.types[flight.type].type != handover_.request || !shows(flight.sent)) continue;
-      Load& load = loads_[flight.to];
-      load.arrived.resize(bins() + 1);
-      load.lost.resize(bins() + 1);
-      const auto bin = static_cast<std::size_t>((flight.sent - window_.from) / bin_);
-      ++(flight.fate == Fate::lost ? load.lost : load.arrived)[bin];
-    }
+  void add_loads(std::vector<std::size_t> nodes) {
+    std::erase_if(nodes, [&](std::size_t node) { return !load_->has_requests(node); });
+    loads_left_out_ = nodes.size() - std::min(nodes.size(), is_small() ? 0 : kLoadsMax);
+    nodes.resize(nodes.size() - loads_left_out_);
     for (const std::size_t node : nodes) {
-      if (loads_.count(node) == 0) continue;
-      std::size_t drawn = 0;
-      for (const Lane& lane : lanes_) drawn += lane.what == Lane::What::load ? 1U : 0U;
-      if (drawn == (is_small() ? 0 : kLoadsMax)) {
-        ++loads_left_out_;
-        continue;
-      }
       lanes_.push_back({Lane::What::load, node, 0});
-      const Load& load = loads_[node];
-      for (std::size_t bin = 0; bin < load.arrived.size(); ++bin)
-        most_ = std::max(most_, static_cast<double>(load.arrived[bin] + load.lost[bin]));
-      most_ = std::max(most_, capacity(node) * 1.08);
+      load_->include(node);
     }
-  }
-  // Requests that a node can serve in the time of a bin.
-  [[nodiscard]] double capacity(std::size_t node) const {
-    return static_cast<double>(trace_.header.nodes[node].capacity) * static_cast<double>(bin_) / 1e9;
   }
 
   [[nodiscard]] StripRow row_of(const Lane& lane) const {
@@ -218,8 +217,11 @@ class FailoverPicture : StripPicture {
         return {fmt::format("{} sees {} as", name(lane.other), name(lane.node)), kStateLane};
       case Lane::What::fence:
         return {"fence", kStateLane};
+      case Lane::What::overlap:
+        return {"both " + handover_.role, kStateLane};
       case Lane::What::downtime:
-        return {"downtime", kStateLane + kWordLine, false, false, kStateLane + kWordLine - 2};
+        return {overlaps_.empty() ? "downtime" : "failover", kStateLane + kWordLine, false, false,
+                kStateLane + kWordLine - 2};
       case Lane::What::load:
         return {"requests to " + name(lane.node), kLoadLane, false, false, kLoadLaneLeast};
       case Lane::What::route:
@@ -241,12 +243,17 @@ class FailoverPicture : StripPicture {
         return paint_belief(row, lane);
       case Lane::What::fence:
         return paint_fence(row, lane.node);
+      case Lane::What::overlap:
+        for (const TimeSpan& time : overlaps_)
+          bar(row, time, {theme_.violation, "", 0}, theme_.violation_text, rounded_text(time.to - time.from),
+              time_range_text(time));
+        return;
       case Lane::What::route:
         return paint_route(row, lane.node);
       case Lane::What::downtime:
         return paint_downtime(row);
       case Lane::What::load:
-        return paint_load(row, lane.node);
+        return load_->paint(canvas_, strip_, row, lane.node);
     }
   }
 
@@ -296,9 +303,7 @@ class FailoverPicture : StripPicture {
     const double y = strip_.rows[row].top + strip_.rows[row].height() * 0.55;
     const MessageLook& look = theme_.message(0, false);
     canvas_.line({{strip_.plot.left, y}, {strip_.plot.right, y}}, {theme_.grid, 1});
-    const std::vector<const Flight*> sent = signs(lane.node, lane.other);
-    for (const Flight* sign : sent) {
-      if (sent.size() > kSignsMax) break;
+    for (const Flight* sign : signs(lane.node, lane.other)) {
       const bool came = sign->fate == Fate::delivered && sign->ended <= window_.to;
       const double end = came ? strip_.x(sign->ended) : strip_.x(sign->sent);
       const double stop = came ? y - 4 : y - 12;
@@ -363,6 +368,8 @@ class FailoverPicture : StripPicture {
       std::vector<std::string> wordings{"still fencing"};
       if ((fence.ended || is_retried) && shows(time.to))
         wordings = {fmt::format("{} at {}", result.empty() ? "ended" : result, rounded_text(time.to)), result};
+      if (i + 1 < fences.size())
+        wordings = {wordings.back()};  // beside its bar, a label would seem to be the next one's
       bars.push_back({strip_.bar(row, time.from, time.to, 1), wordings, readable_on(style.fill, theme_)});
       canvas_.box(bars.back().box, style, time_range_text(time));
     }
@@ -384,7 +391,7 @@ class FailoverPicture : StripPicture {
   [[nodiscard]] std::size_t phase_of(const std::string& phase) const {
     for (std::size_t i = 0; i < handover_.phases.size(); ++i)
       if (handover_.phases[i].name == phase) return i;
-    return 0;
+    return handover_.phases.size();  // a wait between two phases, or failed attempts
   }
 
   // The run's statistics count from the time at which the node stopped serving, which a partitioned node does late.
@@ -469,38 +476,6 @@ class FailoverPicture : StripPicture {
     }
   }
 
-  void paint_load(std::size_t row, std::size_t node) {
-    canvas_.section("requests to " + name(node));
-    const Rect& rect = strip_.rows[row];
-    const Load& load = loads_.at(node);
-    const double height = rect.bottom - rect.top - 2;
-    const double limit = capacity(node);
-    const auto y = [&](double requests) { return rect.bottom - height * requests / most_; };
-    for (std::size_t bin = 0; bin < load.arrived.size(); ++bin) {
-      const TraceTime from = window_.from + static_cast<TraceTime>(bin) * bin_;
-      const double left = strip_.x(from) + 0.4;
-      const double right = strip_.x(std::min(from + bin_, window_.to)) - 0.4;
-      if (right <= left) continue;
-      const auto arrived = static_cast<double>(load.arrived[bin]);
-      const auto lost = static_cast<double>(load.lost[bin]);
-      const bool over = limit > 0 && arrived > limit;
-      over_ = over_ || over;
-      const std::string words = fmt::format("{}: {} requests in {}, {} lost", name(node),
-                                            load.arrived[bin] + load.lost[bin], time_text(bin_), load.lost[bin]);
-      if (arrived > 0)
-        canvas_.box({left, y(arrived), right, rect.bottom}, {over ? theme_.violation : theme_.operation, "", 0}, words);
-      if (lost > 0) {
-        canvas_.box({left, y(arrived + lost), right, y(arrived)}, {theme_.background, theme_.violation, 0.8}, words);
-        refused_ = true;
-      }
-    }
-    canvas_.line({{strip_.plot.left, rect.bottom}, {strip_.plot.right, rect.bottom}}, {theme_.muted, 0.7});
-    if (limit > 0) {
-      canvas_.line({{strip_.plot.left, y(limit)}, {strip_.plot.right, y(limit)}}, {theme_.muted, 0.8, "dashed"});
-      limits_ = true;
-    }
-  }
-
   // Told apart without colours, too.
   [[nodiscard]] LineStyle lost_line() const { return {theme_.violation, 2, "dotted"}; }
   [[nodiscard]] LineStyle return_line() const { return {theme_.fact, 1.4}; }
@@ -533,18 +508,9 @@ class FailoverPicture : StripPicture {
       entries.push_back(box_entry(words, style));
     };
     for (const auto& [role, style] : told_roles_) box(role, {theme_.role(style).pill_fill, theme_.background, 0.8});
-    for (const std::size_t part : told_parts_) box(handover_.phases[part].name, part_style(part));
-    if (loads_.size() > loads_left_out_) {
-      entries.push_back(
-          {fmt::format("requests per {}", time_text(bin_)),
-           [fill = theme_.operation](Canvas& canvas, const Theme&, Point at) {
-             for (int i = 0; i < 3; ++i)
-               canvas.box({at.x + 2 + i * 6, at.y - 4 + i % 2 * 2, at.x + 7 + i * 6, at.y + 5}, {fill, "", 0});
-           }});
-    }
-    if (over_) box("above the node's capacity", {theme_.violation, "", 0});
-    if (refused_) box("requests lost", {theme_.background, theme_.violation, 0.8});
-    if (limits_) entries.push_back(line_entry("node capacity", {theme_.muted, 0.8, "dashed"}));
+    for (const std::size_t part : told_parts_)
+      box(part < handover_.phases.size() ? handover_.phases[part].name : "wait or retry", part_style(part));
+    load_->explain(entries);
     if (!handovers_.empty()) {
       const auto line = [&](const std::string& words, const LineStyle& style) {
         entries.push_back({words, [style](Canvas& canvas, const Theme&, Point at) {
@@ -577,14 +543,13 @@ class FailoverPicture : StripPicture {
   std::vector<RoleSpan> roles_;
   std::vector<MissedSign> missed_;
   std::vector<Handover> handovers_;  // that meet the window
+  std::vector<TimeSpan> overlaps_;   // likewise: two nodes serve
   std::vector<Lane> lanes_;
-  std::map<std::size_t, Load> loads_;
-  TraceTime bin_ = 1;
-  double most_ = 1;  // requests in a bin
+  std::optional<RequestLoad> load_;  // set once the window is chosen
   std::size_t loads_left_out_ = 0, clients_left_out_ = 0;
   std::map<std::string, RoleStyle> told_roles_;
   std::set<std::size_t> told_parts_;
-  bool signs_left_out_ = false, over_ = false, refused_ = false, limits_ = false;
+  bool signs_left_out_ = false;
 };
 
 }  // namespace

@@ -16,6 +16,7 @@
 #include <fmt/format.h>
 
 #include "tools/render/diagrams/asked.hpp"
+#include "tools/render/diagrams/handovers.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/intervals.hpp"
 #include "tools/render/diagrams/label_space.hpp"
@@ -65,6 +66,7 @@ class LockPicture : LockContent {
     for (std::size_t row = 0; row < lanes_.size(); ++row) paint_statuses(row);
     for (std::size_t row = 0; row < lanes_.size(); ++row) paint_lane(row);
     for (std::size_t i = 0; i < states_.size(); ++i) paint_state(lanes_.size() + i, states_[i]);
+    paint_quarantines();
     paint_refusals();
     paint_arrows();
     paint_remarks();
@@ -138,16 +140,35 @@ class LockPicture : LockContent {
       if (!meets(interval) || is_state(interval)) continue;
       if (spec(interval).truth && interval.by == node) {
         const std::string whom = name(interval.node);
-        const Rect rect = bar(row, interval.from, interval.to, interval.of);
-        paint_bar(rect,
-                  {fmt::format("{} granted to {}", interval.of, whom), fmt::format("{}: {}", interval.of, whom), whom},
-                  look(interval.node).fill);
+        const Rect rect = bar(row, interval.from, interval.to, line_of(interval));
+        const std::string whole = fmt::format("{} granted to {}", interval.of, whom);
+        const std::string brief = fmt::format("{}: {}", interval.of, whom);
+        const std::string terms = interval.words.empty() ? "" : ", " + interval.words;
+        paint_bar(rect, {whole + terms, brief + terms, whom + terms, whole, brief, whom}, look(interval.node).fill);
         if (!interval.last_words.empty() && interval.to <= window_.to) paint_end(row, interval);
       } else if (spec(interval).wants && interval.node == node) {
-        paint_wait(bar(row, interval.from, interval.to, interval.of), interval.of);
+        paint_wait(bar(row, interval.from, interval.to, line_of(interval)), interval.of);
       } else if (!spec(interval).truth && interval.node == node) {
         paint_belief(row, interval);
       }
+    }
+  }
+
+  // A server without a log may grant nothing for a while after it restarts.
+  void paint_quarantines() {
+    if (trace_.header.log) return;
+    for (const RoleSpan& span : role_spans(story_)) {
+      const auto ends_here = [&](const StatusSpan& down) { return down.node == span.node && down.to == span.from; };
+      if (span.style != RoleStyle::idle || !meets(span) || !row_of_.contains(span.node) ||
+          std::ranges::none_of(story_.statuses, ends_here) ||
+          std::ranges::any_of(intervals_,
+                              [&](const Interval& each) {
+                                return each.by == span.node && each.from < span.to && span.from < each.to;
+                              }) ||
+          span.role == std::ranges::find(story_.faces, span.node, &FaceMark::node)->role)
+        continue;
+      paint_bar(bar(row_of_.at(span.node), span.from, span.to), {span.role + ": grants nothing", span.role},
+                theme_.grid);
     }
   }
 
@@ -177,7 +198,7 @@ class LockPicture : LockContent {
   // Marks a grant that ends by itself with a stroke and the reason.
   void paint_end(std::size_t row, const Interval& interval) {
     const double x = strip_.x(interval.to);
-    const double y = bar(row, interval.from, interval.to, interval.of).center().y;
+    const double y = bar(row, interval.from, interval.to, line_of(interval)).center().y;
     canvas_.line({{x, y - kBar}, {x, y + kBar}}, {theme_.violation, 1.6});
     space_.line({x, y - kBar}, {x, y + kBar});
     remarks_.push_back({interval.last_words, {x + 3, y + kBar / 2 + 7}, true, x});

@@ -2,6 +2,7 @@
 #include "tools/render/diagrams/views/lock_content.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <set>
 #include <variant>
@@ -10,6 +11,7 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/lock_messages.hpp"
 #include "tools/render/diagrams/selection.hpp"
+#include "tools/render/diagrams/views/lock_grants.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -28,17 +30,40 @@ LockContent::LockContent(const Recording& recording, const ViewOptions& options,
       intervals_(kept_intervals(recording)),
       truths_(trace_.header.rank ? intervals_of(recording.trace) : intervals_),
       filter_(recording.story, options.only) {
+  describe_grants(trace_, intervals_);
   refusals_ = find_refusals();
   focus_on(changes(), options);
   level_ = options.only.empty() && !is_slanted(median_flight(story_)) ? std::max(level, LockArrows::unusual) : level;
+  stack_grants();
   choose_lanes(nodes_asked_for(recording.story, options), !options.nodes.empty());
   const std::size_t most = is_slide_high(page_) && options.only.empty() ? kArrowsOnSlide : kLockMessagesMost;
   choose_arrows(level_ == LockArrows::distinct ? most : 0);
   find_takeovers();
-  if (level_ >= LockArrows::resource) lift_ends();
+  if (level_ >= LockArrows::resource || (is_slide_high(page_) && (lanes_.size() >= kRowsOnSlide || !twins_.empty())))
+    lift_ends();
 }
 
 bool LockContent::is_state(const Interval& interval) const { return spec(interval).ends.empty(); }
+
+std::string LockContent::line_of(const Interval& interval) const {
+  const auto level = levels_.find(&interval);
+  return level == levels_.end() ? interval.of : interval.of + "\n" + std::to_string(level->second);
+}
+
+void LockContent::stack_grants() {
+  constexpr std::size_t levels_max = 4;
+  std::map<std::pair<std::size_t, std::string>, std::array<const Interval*, levels_max>> lasts;  // by server and lock
+  for (const Interval& grant : intervals_) {
+    if (!spec(grant).truth || is_state(grant) || !meets(grant)) continue;
+    auto& last = lasts[{grant.by, grant.of}];
+    std::size_t level = 0;
+    while (level + 1 < levels_max && last[level] != nullptr && last[level]->to > grant.from &&
+           last[level]->node != grant.node)
+      ++level;
+    last[level] = &grant;
+    levels_[&grant] = level;
+  }
+}
 
 bool LockContent::is_slanted(TraceTime flight) const {
   return static_cast<double>(flight) * page_.width >= kSlantLeast * static_cast<double>(window_.to - window_.from);
@@ -119,11 +144,15 @@ void LockContent::merge_twins(std::vector<std::size_t>& servers) {
 void LockContent::lift_ends() {
   std::vector<NoteMark> ends;
   for (const Interval& each : intervals_) {
-    const std::string text = spec(each).truth ? each.last_words : name(each.node) + " " + each.last_words;
-    const auto is_same = [&](const NoteMark& end) { return end.text == text && are_close(end.time, each.to); };
     if (each.last_words.empty() || spec(each).wants || is_state(each) || !shows(each.to) || !row_of_.contains(each.by))
       continue;
-    if (std::ranges::none_of(ends, is_same)) ends.push_back({each.to, text});
+    const auto same = std::ranges::find_if(
+        ends, [&](const NoteMark& end) { return end.text.ends_with(each.last_words) && are_close(end.time, each.to); });
+    if (same == ends.end())
+      ends.push_back({each.to, (twins_.contains(each.by) ? names_of(twins_.at(each.by)) : name(each.by)) +
+                                   (spec(each).truth ? ": " : " ") + each.last_words});
+    else
+      same->text = each.last_words;
     if (ends.size() > kEndsAboveMost) return;
   }
   reactions_.insert(reactions_.end(), ends.begin(), ends.end());
@@ -143,7 +172,8 @@ void LockContent::choose_lanes(const std::vector<std::size_t>& asked, bool all) 
     } else {
       concerned.insert(interval.node);
       std::vector<std::string>& things = things_[spec(interval).truth ? interval.by : interval.node];
-      if (std::find(things.begin(), things.end(), interval.of) == things.end()) things.push_back(interval.of);
+      if (std::find(things.begin(), things.end(), line_of(interval)) == things.end())
+        things.push_back(line_of(interval));
     }
   }
   for (const FactRefused& refusal : refusals_) concerned.insert(refusal.node);
@@ -160,7 +190,7 @@ void LockContent::choose_lanes(const std::vector<std::size_t>& asked, bool all) 
     (story_.is_client(node) ? clients : others).push_back(node);
   }
   if (level_ >= LockArrows::unusual && is_slide_high(page_) &&
-      clients.size() + others.size() + states_.size() > kRowsOnSlide)
+      clients.size() + others.size() + states_.size() + story_.violations.size() > kRowsOnSlide)
     merge_twins(others);
   if (!all && clients.size() + others.size() > kLanesMax)
     clients.resize(std::min(clients.size(), std::max<std::size_t>(2, kLanesMax - std::min(kLanesMax, others.size()))));

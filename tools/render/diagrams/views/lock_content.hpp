@@ -35,6 +35,8 @@ class LockContent : protected StripPicture {
   LockContent(const Recording& recording, const ViewOptions& options, LockArrows level);
 
   [[nodiscard]] bool is_state(const Interval& interval) const;
+  // Its entry in things_. Grants of one lock that overlap, as those of a semaphore do, are stacked.
+  [[nodiscard]] std::string line_of(const Interval& interval) const;
 
   std::vector<Interval> intervals_;
   std::vector<Interval> truths_;  // actual state, whichever node keeps it
@@ -55,6 +57,7 @@ class LockContent : protected StripPicture {
   [[nodiscard]] bool is_resource(std::size_t node) const;
   [[nodiscard]] bool ever_serves(std::size_t node) const;
   [[nodiscard]] bool suits_level(const Flight& flight) const;
+  void stack_grants();
   void find_takeovers();
   [[nodiscard]] std::vector<FactRefused> find_refusals() const;
   [[nodiscard]] std::vector<TraceTime> changes() const;
@@ -64,6 +67,8 @@ class LockContent : protected StripPicture {
   void lift_ends();
   void choose_lanes(const std::vector<std::size_t>& asked, bool all);
   void choose_arrows(std::size_t most);
+
+  std::map<const Interval*, std::size_t> levels_;  // of grants; only for lookups
 };
 
 }  // namespace orrery::diagrams

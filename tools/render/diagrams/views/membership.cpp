@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "tools/render/diagrams/asked.hpp"
+#include "tools/render/diagrams/handovers.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/intervals.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
@@ -26,6 +27,8 @@ constexpr double kObserverRow = 14;
 constexpr std::size_t kMemberLinesOnSlide = 11;
 constexpr std::size_t kMemberLinesOnPage = 40;
 constexpr double kShortest = 2.5;
+constexpr std::size_t kLossesMost = 12;  // more are not marked
+constexpr double kLossMark = 6;
 
 /// The fill for a running node; paler if it would look like one that was declared dead.
 Color runs_fill(const Theme& theme) {
@@ -42,7 +45,7 @@ struct Suspicion {
 
 struct MemberLines {
   std::size_t node = 0;
-  bool failed = false;                                    // it was down or paused
+  bool failed = false;                                    // it was down, paused or no member
   std::map<std::size_t, std::vector<Suspicion>> lines{};  // by observer or, if merged, by kind
 };
 
@@ -56,6 +59,14 @@ class MembershipFigure : StripPicture {
     std::vector<TraceTime> changes;
     for (const Interval& each : intervals_)
       changes.insert(changes.end(), {each.from, each.ended ? each.to : each.from});
+    absences_ = role_spans(story_);
+    std::erase_if(absences_, [&](const RoleSpan& span) {
+      return span.role.empty() || span.style != RoleStyle::idle || !ever_active(span.node);
+    });
+    for (const RoleSpan& span : absences_) changes.push_back(span.from > 0 ? span.from : span.to);
+    for (const Flight& flight : story_.flights)
+      if (flight.fate == Fate::lost && flight.where != LossPlace::receiver) losses_.push_back(&flight);
+    if (losses_.size() > kLossesMost) losses_.clear();
     focus_on(std::move(changes), options);
     choose_members(options);
   }
@@ -64,7 +75,8 @@ class MembershipFigure : StripPicture {
     std::vector<StripRow> rows;
     for (const MemberLines& member : members_) {
       rows.push_back({name(member.node), kMemberRow});
-      rows.insert(rows.end(), member.lines.size(), {"", kObserverRow, false, true});
+      for (const auto& line : member.lines)
+        rows.push_back({merged_ ? doubt_name(line.first) : "", kObserverRow, false, true});
     }
     lay_out(not_shown(omitted_), rows);
     paint_frame();
@@ -78,9 +90,16 @@ class MembershipFigure : StripPicture {
   }
 
  private:
+  [[nodiscard]] bool ever_active(std::size_t node) const {
+    return std::ranges::any_of(
+        story_.faces, [&](const FaceMark& mark) { return mark.node == node && mark.style == RoleStyle::active; });
+  }
+
+  [[nodiscard]] BoxStyle loss_style() const { return {theme_.violation, theme_.background, 1}; }
+
   [[nodiscard]] MemberLines lines_of(std::size_t node, bool merged) const {
-    const auto is_own = [&](const StatusSpan& span) { return span.node == node && meets(span); };
-    MemberLines member{node, std::ranges::any_of(story_.statuses, is_own)};
+    const auto is_own = [&](const auto& span) { return span.node == node && meets(span); };
+    MemberLines member{node, std::ranges::any_of(story_.statuses, is_own) || std::ranges::any_of(absences_, is_own)};
     for (const Interval& each : intervals_) {
       if (each.of != name(node) || !meets(each)) continue;
       std::vector<Suspicion>& line = member.lines[merged ? each.kind : each.node];
@@ -103,6 +122,7 @@ class MembershipFigure : StripPicture {
       if (!story_.is_client(node)) members_.push_back(lines_of(node, false));
     if (!has_room() && options.nodes.empty()) omit_healthy();
     if (has_room()) return;
+    merged_ = true;
     for (MemberLines& member : members_) member = lines_of(member.node, true);
     if (has_room() || !options.nodes.empty()) return;
     std::ranges::stable_sort(members_, std::greater(),
@@ -123,6 +143,14 @@ class MembershipFigure : StripPicture {
   void paint_member(std::size_t row, std::size_t member) {
     canvas_.section(name(member));
     canvas_.box(strip_.bar(row, window_.from, std::min(window_.to, story_.end), 2), {runs_fill(theme_), "", 0});
+    for (const RoleSpan& span : absences_) {
+      if (span.node != member || !meets(span)) continue;
+      canvas_.box(strip_.bar(row, span.from, span.to, 2), {theme_.grid, "", 0});
+      label_inside(strip_.bar(row, span.from, span.to, 2), {span.role + " (no member)", span.role}, theme_.ink);
+    }
+    for (const Flight* lost : losses_)
+      if (lost->from == member && shows(lost->sent))
+        canvas_.box(around({strip_.x(lost->sent), strip_.rows[row].center().y}, kLossMark, kLossMark), loss_style());
     for (const StatusSpan& span : story_.statuses) {
       if (span.node != member || !meets(span)) continue;
       const Rect box = strip_.bar(row, span.from, span.to, 2);
@@ -157,12 +185,14 @@ class MembershipFigure : StripPicture {
       bars.push_back(
           {bar, {words, (each.kind == kinds_.front() ? "by " : "dead to ") + who, who}, doubt_ink(each.kind)});
     }
-    unlabeled_ += label_bars(bars);
+    const std::size_t unlabeled = label_bars(bars);
+    if (!merged_) unlabeled_ += unlabeled;  // a merged line has a name, and stands for all observers
   }
 
   [[nodiscard]] std::vector<LegendEntry> legend() const {
     std::vector<LegendEntry> entries{box_entry("running", {runs_fill(theme_), "", 0})};
     explain_statuses(entries);
+    if (!losses_.empty()) entries.push_back(box_entry("its message is lost", loss_style()));
     for (const std::size_t kind : drawn_) entries.push_back(box_entry(doubt_name(kind), doubt_style(kind)));
     return entries;
   }
@@ -180,6 +210,9 @@ class MembershipFigure : StripPicture {
   std::vector<std::size_t> kinds_;  // the kinds of interval that are suspicions
   std::set<std::size_t> drawn_;     // of these
   std::vector<MemberLines> members_;
+  bool merged_ = false;
+  std::vector<RoleSpan> absences_;  // before a node joins, or after it has left
+  std::vector<const Flight*> losses_;
   std::vector<std::string> omitted_;  // for the caption
 };
 

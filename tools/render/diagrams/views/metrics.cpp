@@ -53,7 +53,8 @@ struct StateSpan {
 };
 struct MetricNode {
   std::size_t node = 0;
-  std::vector<std::vector<MetricPoint>> lines;  // by metric
+  std::vector<std::vector<MetricPoint>> lines;               // by metric
+  std::map<std::size_t, std::vector<MetricPoint>> averages;  // likewise, as the monitor smooths them
   std::vector<StateSpan> states;
 };
 
@@ -81,7 +82,7 @@ class MetricsPicture : StripPicture {
     for (std::size_t i = 0; i < std::min(unwell, states_most); ++i) rows.push_back({name(nodes_[i].node) + " state"});
     if (unwell > states_most) omitted_.push_back("the states of " + counted(unwell - states_most, "node"));
     fill_slide();
-    reactions_ = reactions_in(trace_, window_, page_, {});
+    reactions_ = reactions_in(trace_, story_, window_, page_, {});
     lay_out(not_shown(omitted_), rows);
     paint_frame();
     for (std::size_t row = 0; row < plots_.size(); ++row) paint_plot(row, plots_[row]);
@@ -95,9 +96,12 @@ class MetricsPicture : StripPicture {
 
   void gather(const std::vector<std::size_t>& wanted) {
     std::map<std::size_t, MetricNode> by_node;
+    std::map<std::size_t, std::optional<std::size_t>> monitors;  // the first of each node
     for (const TraceRecord& record : trace_.records) {
       const auto* fact = std::get_if<FactObserved>(&record.what);
-      if (fact == nullptr || (fact->type != gauges().sampled && fact->type != gauges().state)) continue;
+      if (fact == nullptr ||
+          (fact->type != gauges().sampled && fact->type != gauges().state && !fact->body.member("average")))
+        continue;
       const auto body = fact->body.parse();
       const auto node = node_called(story_.nodes, body.value(gauges().whom, std::string()));
       if (!node || std::find(wanted.begin(), wanted.end(), *node) == wanted.end()) continue;
@@ -107,6 +111,9 @@ class MetricsPicture : StripPicture {
       if (fact->type == gauges().sampled) {
         for (std::size_t i = 0; i < row.lines.size(); ++i)
           row.lines[i].push_back({record.time, body.value(gauges().lines[i].field, 0.0)});
+      } else if (fact->type != gauges().state) {
+        if (monitors.emplace(*node, record.node).first->second == record.node)
+          add_averages(row, record.time, body["average"]);
       } else {
         if (!row.states.empty()) row.states.back().to = record.time;
         row.states.push_back({record.time, story_.end, body.value(gauges().state_field, std::string())});
@@ -114,6 +121,18 @@ class MetricsPicture : StripPicture {
     }
     for (auto& each : by_node)
       if (!each.second.lines.front().empty()) nodes_.push_back(std::move(each.second));
+  }
+
+  void add_averages(MetricNode& row, TraceTime time, const nlohmann::ordered_json& averages) const {
+    for (std::size_t i = 0; i < gauges().lines.size() && shows(time); ++i)
+      if (const auto value = averages.find(gauges().lines[i].field); value != averages.end() && value->is_number())
+        row.averages[i].push_back({time, value->get<double>()});
+  }
+
+  // The thresholds apply to the average, so without it the states would seem to change late.
+  [[nodiscard]] bool has_average(std::size_t metric) const {
+    const auto found = nodes_.front().averages.find(metric);
+    return found != nodes_.front().averages.end() && found->second.size() > 1;
   }
 
   [[nodiscard]] bool was_unwell(const MetricNode& node) const {
@@ -198,6 +217,7 @@ class MetricsPicture : StripPicture {
       std::erase_if(points, [&](const MetricPoint& point) { return !shows(point.time); });
       key.push_back(
           {fmt::format("{}, max {:.3g}", name(nodes_[i].node), highest_of(points)), line_color(i, named), true});
+      if (i == 0 && has_average(metric)) key.push_back({"its moving average", theme_.ink, true});
     }
     if (named < nodes_.size()) key.push_back({counted(nodes_.size() - named, "other"), theme_.muted, true});
     return key;
@@ -241,6 +261,11 @@ class MetricsPicture : StripPicture {
           canvas_.line(points, {line_color(i, named), was_unwell(nodes_[i]) ? 2.0 : 1.2},
                        name(nodes_[i].node) + " " + gauge.field);
       }
+    if (named == 0 || !has_average(metric)) return;
+    std::vector<Point> average;
+    for (const MetricPoint& point : without_crowd(nodes_.front().averages.at(metric)))
+      average.push_back({strip_.x(point.time), y(point.value)});
+    canvas_.line(average, {theme_.ink, 0.9});
   }
 
   // The thresholds are part of the scale. Where they are close, their labels move apart.

@@ -18,6 +18,7 @@
 #include <fmt/format.h>
 
 #include "tools/render/diagrams/heading.hpp"
+#include "tools/render/diagrams/sequence/event_text.hpp"
 #include "tools/render/diagrams/strip_picture.hpp"
 #include "tools/render/diagrams/sweep_axes.hpp"
 #include "tools/render/diagrams/views/reactions.hpp"
@@ -33,6 +34,7 @@ constexpr double kScaleLabelsApart = 10;
 constexpr double kLatencyDot = 2;
 constexpr double kProbeMark = 6;
 constexpr std::size_t kOperationsInBin = 30;  // enough for shares that are more than noise
+constexpr std::size_t kOperationsInBinWithoutShares = 6;
 constexpr std::size_t kPlotBinsLeast = 12;
 constexpr std::size_t kPlotBinsMost = 60;
 constexpr TraceTime kLatencyLeast = 1'000;  // a logarithmic scale has no zero
@@ -85,7 +87,10 @@ class PerformancePicture : StripPicture {
   PerformancePicture(const Recording& recording, const ViewOptions& options) : StripPicture(recording, options) {
     for (const Operation& operation : story_.operations)
       if (operation.outcome != OperationPhase::invoke && shows(operation.to)) completed_.push_back(&operation);
-    bins_ = std::clamp(completed_.size() / kOperationsInBin, kPlotBinsLeast, kPlotBinsMost);
+    for (const Operation* command : operator_commands(story_)) std::erase(completed_, command);
+    bins_ = std::clamp(completed_.size() / (has_one_server() ? kOperationsInBinWithoutShares : kOperationsInBin),
+                       kPlotBinsLeast, kPlotBinsMost);
+    count_attempts();
     share_scales_with(*this);
   }
 
@@ -98,21 +103,26 @@ class PerformancePicture : StripPicture {
     const std::vector<CountSeries> outcomes = other.count_outcomes();
     for (std::size_t bin = 0; bin < other.bins_; ++bin)
       peak_ = std::max(peak_, stack_height(outcomes, bin) * kNanosInSecond / other.bin_length());
+    for (const double rate : other.attempts_) peak_ = std::max(peak_, rate);
   }
 
   Figure draw() {
     const std::vector<CountSeries> outcomes = count_outcomes();
     const std::vector<CountSeries> shares = count_shares();
-    std::vector<StripRow> rows(shares.size() > 1 ? 3 : 2, {"", kCountPlot, false, false, kCountPlotLeast});
+    // If retries and not one backend are the cause, the load needs the room.
+    const bool has_shares = shares.size() > 1 && !has_one_server() &&
+                            (attempts_.empty() || !is_slide_high(page_) || !has_only_load_faults());
+    std::vector<StripRow> rows(has_shares ? 3 : 2, {"", kCountPlot, false, false, kCountPlotLeast});
     rows.front().height = kLatencyPlot;
     fill_slide();
-    reactions_ = reactions_in(trace_, window_, page_, {});
+    reactions_ = reactions_in(trace_, story_, window_, page_, {});
+    mark_errors();
     lay_out({}, rows);
     paint_frame();
-    const std::string latency_title = "latency if ok: " + latency_summary();
+    const std::string latency_title = "latency (ok: " + latency_summary() + ")";
     paint_latency(paint_key(0, latency_title, latency_key(latency_title)));
-    paint_throughput(paint_key(1, "throughput", key_of_stack(outcomes)), outcomes);
-    if (shares.size() > 1) paint_shares(shares);
+    paint_throughput(outcomes);
+    if (has_shares) paint_shares(shares);
     paint_violations();
     return finished("performance", paint_below({}), alt(outcomes, shares));
   }
@@ -134,7 +144,7 @@ class PerformancePicture : StripPicture {
   [[nodiscard]] CountSeries look_of(OperationPhase outcome) const {
     if (outcome == OperationPhase::ok) return {"ok", theme_.fact + "70"};
     if (outcome == OperationPhase::fail) return {"failed", theme_.violation};
-    return {"unknown", theme_.operation};
+    return {"unknown (no reply)", theme_.violation + "70"};
   }
 
   [[nodiscard]] std::vector<CountSeries> count_outcomes() const {
@@ -142,12 +152,52 @@ class PerformancePicture : StripPicture {
     for (const OperationPhase outcome : kEndings) {
       CountSeries series = look_of(outcome);
       series.counts.resize(bins_);
-      for (const Operation* operation : completed_)
-        if (operation->outcome == outcome) ++series.counts[bin_of(operation->to)];
+      for (const Operation* operation : completed_)  // a timeout that is counted at its end seems to outlast its cause
+        if (operation->outcome == outcome)
+          ++series.counts[bin_of(outcome == OperationPhase::ok ? operation->to : operation->from)];
       series.name = fmt::format("{} {}", series.total(), series.name);
       if (series.total() > 0) stack.push_back(std::move(series));
     }
     return stack;
+  }
+
+  void count_attempts() {
+    const std::vector<const Flight*> requests = served_requests(story_);
+    if (requests.size() * 10 <= story_.operations.size() * 11 || story_.is_client(requests.front()->from)) return;
+    attempts_.resize(bins_);
+    for (const Flight* request : requests)
+      if (shows(request->sent)) attempts_[bin_of(request->sent)] += kNanosInSecond / bin_length();
+  }
+
+  // A backend can answer with errors although no fault is injected.
+  void mark_errors() {
+    constexpr std::size_t backends_max = 2;
+    std::map<std::size_t, std::vector<const Flight*>> errors;  // by backend
+    for (const Flight& flight : story_.flights)
+      if (shows(flight.sent) && story_.nodes[flight.from].kind == "backends" && sequence::is_refusal(story_, flight))
+        errors[flight.from].push_back(&flight);
+    if (errors.size() > backends_max) return;
+    for (const auto& [node, own] : errors) {
+      const auto count = std::ranges::count(own, own.front()->label, &Flight::label);
+      reactions_.push_back({own.front()->sent, fmt::format("{} replies \"{}\"{}", name(node), own.front()->label,
+                                                           count > 1 ? fmt::format(", first of {}", count) : "")});
+    }
+    std::ranges::stable_sort(reactions_, {}, &NoteMark::time);
+  }
+
+  // The other nodes then only redirect requests, and their shares would look like a failover.
+  [[nodiscard]] bool has_one_server() const {
+    std::set<std::size_t> leaders;
+    for (const FaceMark& mark : story_.faces)
+      if (mark.style == RoleStyle::active && !story_.is_client(mark.node)) leaders.insert(mark.node);
+    const std::vector<const Flight*> requests = served_requests(story_);
+    return leaders.size() == 1 &&
+           std::ranges::count(requests, *leaders.begin(), &Flight::to) * 10 > std::ssize(requests) * 9;
+  }
+
+  [[nodiscard]] bool has_only_load_faults() const {
+    const auto is_load = [](const FaultSpan& fault) { return fault.text.starts_with("load "); };
+    return !story_.fault_spans.empty() && std::ranges::all_of(story_.fault_spans, is_load);
   }
 
   [[nodiscard]] bool has_fault(std::size_t node) const {
@@ -260,13 +310,20 @@ class PerformancePicture : StripPicture {
     }
   }
 
-  void paint_throughput(const Rect& plot, const std::vector<CountSeries>& outcomes) {
+  void paint_throughput(const std::vector<CountSeries>& outcomes) {
+    std::vector<KeyEntry> key = key_of_stack(outcomes);
+    if (!attempts_.empty()) key.push_back({"load with retries", theme_.ink, true});
+    const Rect plot = paint_key(1, "throughput", key);
     const double seconds = bin_length() / kNanosInSecond;
     const auto step = static_cast<double>(tick_step(static_cast<std::int64_t>(peak_)));
     const double top = std::ceil(peak_ / step) * step;
     paint_level(plot.bottom, "0");
     paint_level(plot.top, fmt::format("{}/s", top));
     for (std::size_t bin = 0; bin < bins_; ++bin) paint_stack(plot, outcomes, bin, top * seconds);
+    std::vector<Point> line(attempts_.size());
+    for (std::size_t bin = 0; bin < line.size(); ++bin)
+      line[bin] = {(bin_left(bin) + bin_left(bin + 1)) / 2, plot.bottom - plot.height() * attempts_[bin] / top};
+    if (!line.empty()) canvas_.line(line, mean_line());
   }
 
   void paint_shares(const std::vector<CountSeries>& shares) {
@@ -275,6 +332,13 @@ class PerformancePicture : StripPicture {
     if (!probes.empty()) key.push_back({probes.front()->label + " failed", theme_.violation});
     if (probes.size() > kPlotBinsMost || !key_fits(kShareTitle, key)) probes.clear();
     if (probes.empty()) key.resize(shares.size());
+    std::size_t all = 0;
+    for (const CountSeries& series : shares) all += series.total();
+    std::vector<KeyEntry> with_totals = key;
+    for (std::size_t i = 0; all > 0 && i < shares.size(); ++i)
+      with_totals[i].name +=
+          fmt::format(": {} %{}", (100 * shares[i].total() + all / 2) / all, i == 0 ? " overall" : "");
+    if (key_fits(kShareTitle, with_totals)) key = std::move(with_totals);
     const Rect plot = paint_key(2, kShareTitle, key);
     paint_level(plot.bottom, "0");
     paint_level(plot.top, "100 %");
@@ -294,6 +358,7 @@ class PerformancePicture : StripPicture {
   }
 
   std::vector<const Operation*> completed_;  // in the window
+  std::vector<double> attempts_;  // requests to backends per second, by bin; empty unless over a tenth are retries
   std::size_t bins_ = 1;
   TraceTime fastest_ = kNever, slowest_ = 0;
   double peak_ = 1;  // operations per second

@@ -9,7 +9,10 @@
 namespace orrery::diagrams {
 
 /// The rare labeled facts of the window in order, as many as suit the page. `drawn`: types that the view shows anyway.
-[[nodiscard]] std::vector<NoteMark> reactions_in(const TraceFile& trace, TimeSpan window, const PageShape& page,
-                                                 const std::vector<std::string>& drawn);
+[[nodiscard]] std::vector<NoteMark> reactions_in(const TraceFile& trace, const Story& story, TimeSpan window,
+                                                 const PageShape& page, const std::vector<std::string>& drawn);
+
+/// The few operations beside a workload that name a node, such as `leave b2`. They count as reactions.
+[[nodiscard]] std::vector<const Operation*> operator_commands(const Story& story);
 
 }  // namespace orrery::diagrams

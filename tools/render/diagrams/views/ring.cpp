@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <stdexcept>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -24,6 +25,7 @@ constexpr double kTitleRow = 24;
 constexpr double kAcross = kRingLabelAt + 14;  // above and below a circle: half the band, its arcs and labels
 constexpr double kSlideFoot = 17;
 constexpr double kViolationGap = 4;
+constexpr double kRingKeyText = 8.5;
 constexpr double kSlideWords = 49;
 constexpr double kSlideWordsOfState = 36;
 constexpr double kSideWidth = 290;  // of what stands beside the circles on a wide page
@@ -114,10 +116,34 @@ class RingFigure {
       headline = fit_text(headline, right - kPageMargin, 13, true);
       sheet_.canvas.text({kPageMargin, top + kViolationGap}, headline, {13, sheet_.theme.violation, true, Align::left});
       top += kTitleRow - 2 * kViolationGap;
+      if (needed > 0 && needed < *change.after.keys_moved) top = paint_moves(needed, top, right);
     }
     if (!is_slide_) return finished(paint_ring_loads(sheet_, facts_, kPageMargin, right, top) + kViolationGap);
     paint_ring_loads_within(sheet_, facts_, {kPageMargin, top, right, page_.height - kSlideFoot});
     return finished(page_.height - kSlideFoot);
+  }
+
+  // The bars of the nodes show only net changes, which are the same for a good algorithm and a bad one. Returns the y
+  // below.
+  double paint_moves(std::uint64_t needed, double top, double right) {
+    constexpr double height = 10;
+    const Theme& look = sheet_.theme;
+    const std::uint64_t all = facts_.change.after.keys_in_all();
+    const std::uint64_t moved = std::min(all, *facts_.change.after.keys_moved);
+    double left = kPageMargin;
+    double key = kPageMargin;
+    for (const auto& [count, what, fill] : {std::tuple(needed, "had to move", look.ink),
+                                            {moved - needed, "moved between the other nodes", look.violation},
+                                            {all - moved, "stayed", look.grid}}) {
+      const double width = (right - kPageMargin) * static_cast<double>(count) / static_cast<double>(all);
+      if (count > 0) sheet_.canvas.box({left, top, left + width, top + height}, {fill, "", 0});
+      left += width;
+      const std::string text = fmt::format("{} {}", tools::grouped(count), what);
+      sheet_.canvas.box(around({key + 3, top + 2 * height}, 6, 6), {fill, "", 0});
+      sheet_.canvas.text({key + height, top + 2 * height}, text, {kRingKeyText, look.ink, false, Align::left});
+      key += text_width(text, kRingKeyText) + 3 * height;
+    }
+    return top + 3 * height;
   }
 
   Figure finished(double height) {
@@ -138,6 +164,11 @@ class RingFigure {
     const double left = page_.width * 0.56;
     const double right = page_.width - kPageMargin;
     const double height = page_.height - top - kSlideFoot;
+    if (!facts_.changed_hands.empty()) {  // in a corner that the circle leaves free
+      const TextStyle style{kRingKeyText, sheet_.theme.muted, false, Align::left};
+      sheet_.canvas.text({kPageMargin, top + height - kSlideFoot - 4}, "outer arc:", style);
+      sheet_.canvas.text({kPageMargin, top + height - kSlideFoot + 6}, "old owner", style);
+    }
     RingPlace place;
     place.center = {left / 2, top + height / 2};
     place.words = Point{(left + right) / 2, top};

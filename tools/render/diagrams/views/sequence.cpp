@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/render/diagrams/asked.hpp"
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/page.hpp"
 #include "tools/render/diagrams/sequence/fitting.hpp"
@@ -14,8 +15,8 @@
 namespace orrery::diagrams {
 namespace {
 
-/// "12 of 480 messages, 3 of 9 faults".
-std::string coverage_text(const sequence::EventGraph& graph, const sequence::Scene& scene) {
+/// "12 of 480 messages, 3 of 9 faults", of those in the window.
+std::string coverage_text(const sequence::EventGraph& graph, const sequence::Scene& scene, TimeSpan window) {
   using Kind = sequence::Event::Kind;
   sequence::EventSet drawn;
   for (const sequence::Item& item : scene.items) drawn.insert(item.events.begin(), item.events.end());
@@ -27,9 +28,11 @@ std::string coverage_text(const sequence::EventGraph& graph, const sequence::Sce
     for (sequence::Index event = 0; event < graph.events.size(); ++event) {
       const auto* const fault = std::get_if<FaultPhase>(&graph.record(event).what);
       if (!graph.is(event, kind) || (fault != nullptr && !fault->start)) continue;
+      if (graph.time(event) < window.from || graph.time(event) > window.to) continue;
       ++all;
       shown += drawn.count(event);
     }
+    if (kind == Kind::message) all += graph.story().messages_dropped.value_or(0);
     if (shown < all) parts.push_back(fmt::format("{} of {}", shown, counted(all, noun)));
   }
   return joined(parts);
@@ -71,12 +74,12 @@ std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions&
   const sequence::Subject subject = sequence::subject_of(graph, options);
   const ViolationMark* const violation = subject.evidence.events.empty() ? nullptr : &story.violations.front();
   const sequence::Area area = sequence_area(story, options, violation);
-  const bool is_small = options.size == PageSize::slide || !area.is_down();
-  sequence::Scene scene =
-      sequence::fitted_scene(graph, subject, area, std::max<std::size_t>(options.pages, is_small ? 2 : 1));
+  // A frame holds about half as many events if it is a slide, or if time runs to the right.
+  const auto frames = static_cast<std::size_t>(options.size == PageSize::slide ? 2 : 1) * (area.is_down() ? 1 : 2);
+  sequence::Scene scene = sequence::fitted_scene(graph, subject, area, std::max(options.pages, frames));
   highlight_in(scene, graph, options.highlight);
   const sequence::Layout layout = sequence::lay_out(scene, area);
-  const std::string coverage = coverage_text(graph, scene);
+  const std::string coverage = coverage_text(graph, scene, asked_window(options, story.end));
   const double width = area.rect.right + kPageMargin;
 
   std::vector<Figure> figures;
@@ -97,8 +100,8 @@ std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions&
     put_on_page(figure, std::move(canvas), "sequence", width, bottom + 4, look);
     if (!coverage.empty() && !options.from && !options.to) figure.note = coverage + "; --view space-time shows others";
     finish_page(figure, options,
-                fmt::format("{}arrows run from a dot to each head, at the time of arrival",
-                            coverage.empty() ? "" : coverage + kSeparator));
+                fmt::format("{}arrows are drawn on arrival{}", coverage.empty() ? "" : coverage + kSeparator,
+                            violation == nullptr ? "" : kSeparator + "highlighted: evidence"));
   }
   return figures;
 }

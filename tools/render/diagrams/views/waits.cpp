@@ -56,9 +56,9 @@ class WaitPicture {
   Figure draw() {
     std::vector<std::string> sentences;
     if (graph_.event)
-      sentences.push_back(fmt::format("at {}, event {}: {} {} {}, which would deadlock", time_text(graph_.time),
-                                      *graph_.event, name(graph_.cycle.front().node), trace_.header.waits->waits.name,
-                                      graph_.cycle.front().of));
+      sentences.push_back(fmt::format("at {}, event {}: {} {} {}, which would deadlock, so it is rejected",
+                                      time_text(graph_.time), *graph_.event, name(graph_.cycle.front().node),
+                                      trace_.header.waits->waits.name, graph_.cycle.front().of));
     else
       sentences.push_back(fmt::format("at {}: {}", time_text(graph_.time),
                                       graph_.edges.empty() ? "no locks are held" : "no deadlock was found by then"));
@@ -172,7 +172,7 @@ class WaitPicture {
         paint_thing(canvas, graph_.cycle[i / 2].of, place(i));
     }
     canvas.text({center.x, center.y - 7}, "deadlock", {14, theme_.violation, true});
-    canvas.text({center.x, center.y + 9}, "each waits for the next", {kWaitWords, theme_.muted});
+    canvas.text({center.x, center.y + 9}, "last request rejected", {kWaitWords, theme_.muted});
     return center.y + half + kBelowCycle;
   }
   // How far the edge of the box of a thing is from its centre, in the direction of a line.

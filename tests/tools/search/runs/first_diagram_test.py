@@ -1,0 +1,200 @@
+"""What a slide shows when `orrery draw` gets no option but the size.
+
+Usage: first_diagram_test.py ORRERY
+"""
+
+import html
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+sys.dont_write_bytecode = True
+TESTS = pathlib.Path(__file__).resolve().parents[3]
+sys.path.insert(0, str(TESTS / "layout"))
+from unittest_summary import run_and_summarise  # noqa: E402
+
+ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
+LESSONS = TESTS / "data/scenarios/views"
+FAILURES = TESTS / "data/scenarios/minimized"
+
+
+def labels_in(svg):
+    """The visible texts, each between two bars."""
+    texts = re.findall(r"<text[^>]*>(.*?)</text>", svg.read_text(encoding="utf-8"))
+    return html.unescape("|" + "|".join(texts) + "|")
+
+
+class DiagramTest(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.directory = pathlib.Path(directory.name)
+
+    def orrery(self, *arguments, status=0):
+        result = subprocess.run([ORRERY, *map(str, arguments)], cwd=self.directory, capture_output=True,
+                                encoding="utf-8", check=False)
+        self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        return result.stdout
+
+    def slides(self, file, *options):
+        self.orrery("draw", file, "--size", "slide", "-o", "slides.svg", *options)
+        return labels_in(self.directory / "slides.svg")
+
+    def statistic(self, file, name):
+        return int(re.search(rf'"{name}": *(\d+)', self.orrery("run", file, "--json"))[1])
+
+    def assert_shows(self, file, *parts):
+        text = self.slides(file)
+        for part in parts:
+            self.assertIn(part, text)
+        return text
+
+
+class Lessons(DiagramTest):
+    def test_a_new_primary_shows_the_write_that_it_lacks(self):
+        text = self.assert_shows(LESSONS / "lost-async-write.json", "lacks n1's log entry 3 (put x 2)", "get x: 1")
+        self.assertNotIn("vote", text)
+
+    def test_a_read_repair_shows_both_versions(self):
+        self.assert_shows(LESSONS / "read-repair.json", "|x=1 v1|x=2 v2|repairs x|write x=2 v2")
+
+    def test_modulo_shows_the_needless_moves(self):
+        self.assert_shows(LESSONS / "modulo-join.json", "moved between the other nodes")
+
+    def test_a_bounded_ring_names_its_bound(self):
+        self.assert_shows(LESSONS / "bounded-loads.json", "load bound 110 %")
+
+    def test_two_holders_get_the_lock_view_with_the_lease_and_its_early_end(self):
+        self.assert_shows(LESSONS / "redlock-clock-jump.json", "granted to ann, lease 10s", "n3: lease of L expired")
+
+    def test_a_grant_says_why_it_ended(self):
+        self.assert_shows(LESSONS / "dead-waiter.json", "session expired (bob)")
+
+    def test_grants_of_different_modes_say_so(self):
+        self.assert_shows(LESSONS / "shared-lock.json", "ann, shared", "bob, exclusive")
+
+    def test_thresholds_come_with_the_average_that_they_apply_to(self):
+        self.assert_shows(LESSONS / "memory-restart.json", "its moving average")
+
+    def test_a_backend_that_fails_without_a_fault_is_named(self):
+        file = LESSONS / "failing-backend.json"
+        self.assert_shows(file, f'b2 replies "error", first of {self.statistic(file, "web.ops.fail")}|')
+
+    def test_a_retry_storm_shows_the_load(self):
+        self.assert_shows(LESSONS / "retry-storm.json", "load web 250/s", "load with retries")
+
+    def test_the_phases_of_a_failover_are_the_statistics_of_the_run(self):
+        file = LESSONS / "failover-phases.json"
+        phases = {"detect": "detection_of_crash", "elect": "election", "fence": "fencing", "catch up": "catch_up"}
+        self.assert_shows(file, *(f'{phase} {self.statistic(file, f"failover.{name}.max_ns") / 1e6:.0f} ms'
+                                  for phase, name in phases.items()))
+
+    def test_failed_attempts_are_no_part_of_a_later_phase(self):
+        text = self.assert_shows(LESSONS / "fencing-retries.json", "failed attempts 2.", "until 3.9 s")
+        self.assertRegex(text, r"agree \d+ ms")
+
+    def test_each_of_two_failovers_has_its_rows(self):
+        self.assert_shows(LESSONS / "two-failovers.json", "sees n1 as", "sees n2 as")
+
+    def test_two_primaries_are_no_downtime(self):
+        file = LESSONS / "split-brain.json"
+        lost = self.statistic(file, "failover.lost_writes")
+        text = self.assert_shows(file, "both primary", "c1 sends to", "c2 sends to", f"{lost} acknowledged writes lost")
+        self.assertNotIn("downtime", text)
+
+    def test_a_crash_of_monitors_is_no_downtime(self):
+        file = LESSONS / "late-quorum.json"
+        self.assert_shows(file, "a quorum agrees", "|crash n1|",
+                          f'{self.statistic(file, "failover.write_downtime.max_ns") / 1e9:.3f} s total')
+
+    def test_scripted_writes_matter_more_than_the_ring(self):
+        self.assert_shows(LESSONS / "write-during-join.json", "join n4", "get k1: new")
+
+    def test_a_candidate_shows_the_write_that_it_lacks(self):
+        self.assert_shows(LESSONS / "lagging-candidate.json", "lacks n1's log entry 2 (put x 1)", "no vote")
+
+    def test_a_lease_that_the_server_forgot_does_not_come_back(self):
+        self.assert_shows(LESSONS / "lock-server-restart.json", "grants nothing")
+        self.assertEqual((self.directory / "slides.svg").read_text(encoding="utf-8").count("ann holds L"), 1)
+
+    def test_a_rare_decision_is_not_crowded_out(self):
+        self.assert_shows(LESSONS / "flapping-backend.json", "suppressed", "used again", "share of requests")
+
+    def test_an_operator_s_commands_are_marked_and_not_counted(self):
+        file = LESSONS / "drained-backend.json"
+        self.assert_shows(file, "leave b2", "join b2", f'|{self.statistic(file, "w.ops.ok")} ok|')
+
+    def test_the_grants_of_a_semaphore_do_not_cover_each_other(self):
+        self.assert_shows(LESSONS / "semaphore.json", "granted to ann", "granted to bob", "granted to cat")
+
+    def test_single_lost_heartbeats_are_marked(self):
+        self.assert_shows(LESSONS / "lost-heartbeats.json", "its message is lost")
+
+    def test_a_member_that_left_does_not_look_like_one(self):
+        self.assert_shows(LESSONS / "leave-and-crash.json", "(no member)")
+
+    def test_redirected_requests_are_no_share_of_the_work(self):
+        self.assertNotIn("share", self.assert_shows(LESSONS / "stalled-by-replica.json", "in-sync set now has 2"))
+
+    def test_a_lost_reply_comes_with_its_request(self):
+        self.assert_shows(LESSONS / "deaf-leader.json", "|heartbeat T1|ack 1")
+
+    def test_the_points_of_a_renamed_node_are_renamed(self):
+        self.assertIn("|Cache.0|", self.slides(LESSONS / "ring-leave.json", "--rename", "A=Cache"))
+
+
+class Failures(DiagramTest):
+    def test_a_liveness_failure_shows_where_the_system_is_stuck(self):
+        text = self.assert_shows(FAILURES / "cluster.refusal_leaks_server.json", "rejected: overloaded")
+        self.assertRegex(text, r"busy \d{3} →")
+
+    def test_conflicting_transactions_show_all_their_requests(self):
+        self.assert_shows(FAILURES / "transactions.reads_not_validated.json", "commit T2", "|read k2", "commit T1")
+
+    def test_both_of_two_conflicting_facts_are_shown(self):
+        self.orrery("draw", FAILURES / "failover.epoch_reused.json", "--size", "slide", "-o", "a.svg")
+        description = (self.directory / "a.svg").read_text(encoding="utf-8")
+        self.assertRegex(description, r"(?s)m1: [^.]*voted \(m2\).*m1: [^.]*voted: ")
+
+    def test_a_checker_names_an_event_by_its_time(self):
+        self.assert_shows(FAILURES / "failover.one_round_shipped.json", "at 203ms", "|0.203|", "ship timer")
+
+    def test_a_checker_names_an_event_by_its_number(self):
+        self.orrery("run", FAILURES / "cluster.refusal_leaks_server.json", "--trace", "t.jsonl")
+        trace = self.directory / "t.jsonl"
+        records = [json.loads(line) for line in trace.read_text(encoding="utf-8").splitlines()]
+        named = next(each for each in records if each.get("k") == "deliver" and each["t"] > 7e9)
+        time = f'|{named["t"] / 1e9:.3f}|'
+        self.assertNotIn(time, self.slides(trace))
+        next(each for each in records if "evidence" in each)["evidence"] = f'it began earlier (event {named["e"]})'
+        trace.write_text("".join(json.dumps(each) + "\n" for each in records), encoding="utf-8")
+        self.assertIn(time, self.slides(trace))
+
+    def test_printed_messages_have_the_names_of_nodes(self):
+        self.assertNotRegex(self.assert_shows(FAILURES / "failover.votes_before_disk.json", "voted_for"), r": #\d")
+
+    def test_a_misplaced_key_says_what_is_special_about_it(self):
+        self.assert_shows(FAILURES / "hashing.wrap_off_by_one.json", "past the last point")
+
+    def test_a_campaign_marks_the_decisive_event(self):
+        self.orrery("fuzz", TESTS.parent / "scenarios/raft/chaos.json", "--mutant", "raft.no_uptodate_check",
+                    "--seeds", "1..20", "--jobs", "1", "--out", "out", status=1)
+        self.assertIn("The decisive event", "".join(map(labels_in, self.directory.glob("out/**/*.svg"))))
+
+
+class LongRuns(DiagramTest):
+    def test_dropping_routine_traffic_changes_neither_the_events_nor_their_count(self):
+        file = self.directory / "long.json"
+        file.write_text(json.dumps({
+            "name": "A crash in a long run", "duration": "400s", "system": {"kind": "raft", "nodes": 5},
+            "network": {"latency": "2ms"}, "faults": [{"at": "60s", "crash": "leader", "for": "30s"}]}))
+        text = self.assert_shows(file, "RequestVote T2", f'of {self.statistic(file, "messages.sent")} messages')
+        self.assertEqual(text, self.slides(file, "--view", "sequence"))  # a named view gets all records
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())

@@ -1,0 +1,41 @@
+// Follows the replicated logs of a run, to say which entries were lost. A diagram omits most messages, so the lack of
+// an arrow does not show that a write never reached a replica.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/render/diagrams/story.hpp"
+
+namespace orrery::diagrams::sequence {
+
+class LogLosses {
+ public:
+  /// REQUIRES: the story and all records outlive this object.
+  explicit LogLosses(const Story& story) : story_(story), logs_(story.nodes.size()) {}
+
+  /// `sender`: the server whose message changed the log. Returns what was removed, such as "log entry 3 (put x 2)", or
+  /// an empty string.
+  [[nodiscard]] std::string apply(std::size_t node, const LogChanged& change, std::optional<std::size_t> sender);
+  /// For a candidate or a new leader: the entries that it never received from its last leader, in the same form. They
+  /// are reported only once.
+  [[nodiscard]] std::string missing(std::size_t node, bool has_won);
+
+ private:
+  struct Log {
+    std::uint64_t first = 1;
+    std::vector<const TraceLogCell*> cells{};
+    std::optional<std::size_t> leader{};
+
+    [[nodiscard]] std::uint64_t end() const { return first + cells.size(); }
+    [[nodiscard]] std::string entries_from(std::uint64_t from) const;
+  };
+
+  const Story& story_;
+  std::vector<Log> logs_;  // by node
+};
+
+}  // namespace orrery::diagrams::sequence

@@ -1,0 +1,37 @@
+// Bounds the memory for drawing a long run. Nearly all of its records are heartbeats and replication between peers,
+// which the default views draw only near a fault, a change of role, a scripted operation or the end of the run.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "sim/trace/record.hpp"
+
+namespace orrery::tools {
+
+/// Drops messages between nodes of one kind, timers, syncs and changes of state, where nothing else happens. It keeps
+/// all other records, so the statistics of operations and facts stay exact.
+class RoutineTrafficFilter {
+ public:
+  /// Appends the record. REQUIRES: the same trace in each call, and nothing else changes its records.
+  void add(trace::TraceFile& trace, trace::TraceRecord record);
+  /// nullopt if the trace was too short to be filtered.
+  [[nodiscard]] std::optional<std::size_t> messages_dropped() const { return messages_dropped_; }
+
+ private:
+  [[nodiscard]] bool is_key_event(const trace::TraceHeader& header, const trace::TraceRecord& record);
+  [[nodiscard]] bool is_quiet(const trace::TraceRecord& record) const;
+  void filter(trace::TraceFile& trace);
+
+  std::set<std::uint64_t> key_events_;
+  std::map<std::size_t, std::string> roles_;       // by node, with the term
+  std::map<std::size_t, std::size_t> operations_;  // by client: invocations and results
+  std::size_t filtered_ = 0;                       // records at the start of the trace
+  std::optional<std::size_t> messages_dropped_;
+};
+
+}  // namespace orrery::tools
