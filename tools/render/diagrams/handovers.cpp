@@ -71,9 +71,10 @@ class HandoverFinder {
   [[nodiscard]] bool is_same_shard(const PhaseEnd& a, const PhaseEnd& b) const {
     const auto serving = std::ranges::find(header_.intervals, spec_.role, &TraceInterval::name);
     if (serving == header_.intervals.end()) return true;
-    const std::optional<std::string> one = a.fact->body.member(serving->of);
-    const std::optional<std::string> other = b.fact->body.member(serving->of);
-    return !one || !other || one == other;
+    for (const std::string& field : {serving->of, spec_.whom})
+      if (const auto one = a.fact->body.member(field), other = b.fact->body.member(field); one && other)
+        return one == other;
+    return true;
   }
 
   [[nodiscard]] bool served_before(std::size_t node, TraceTime time) const {

@@ -26,8 +26,17 @@ TraceTime stops_after(const Story& story, std::size_t node, TraceTime time) {
   return first;
 }
 
-// Without a log, a state that nobody ever ends was lost with the node that kept it.
-void follow(const Story& story, const std::vector<Lead>& leads, const Interval& truth, bool has_log,
+// Without a log, a state that nobody ever ends may have been lost with the node that kept it. It was if no other node
+// ever serves, or if the same thing is given to someone else.
+bool was_lost(const Interval& truth, const std::vector<Interval>& all, const std::vector<Lead>& leads) {
+  const auto is_own = [&](const Lead& lead) { return lead.node == truth.by; };
+  const auto replaces = [&](const Interval& other) {
+    return other.kind == truth.kind && other.of == truth.of && other.node != truth.node && other.from > truth.from;
+  };
+  return !truth.ended && (std::ranges::all_of(leads, is_own) || std::ranges::any_of(all, replaces));
+}
+
+void follow(const Story& story, const std::vector<Lead>& leads, const Interval& truth, bool is_lost,
             std::vector<Interval>& into) {
   Interval piece = truth;
   while (true) {
@@ -44,7 +53,7 @@ void follow(const Story& story, const std::vector<Lead>& leads, const Interval& 
     piece.to = end;
     piece.last_words.clear();
     into.push_back(piece);
-    if (passed_on >= truth.to || (!has_log && !truth.ended)) return;
+    if (passed_on >= truth.to || is_lost) return;
     piece.from = passed_on;
     piece.by = next->node;
     piece.to = truth.to;
@@ -65,10 +74,11 @@ std::vector<Interval> kept_intervals(const Recording& recording) {
   if (!header.rank) return intervals_of(recording.trace, Truth::ends_with_crash);
   const std::vector<Lead> leads = leads_of(recording.story);
   std::vector<Interval> kept;
-  for (const Interval& interval : intervals_of(recording.trace)) {
+  const std::vector<Interval> all = intervals_of(recording.trace);
+  for (const Interval& interval : all) {
     const TraceInterval& spec = header.intervals[interval.kind];
     if (spec.truth && !spec.ends.empty())
-      follow(recording.story, leads, interval, header.log.has_value(), kept);
+      follow(recording.story, leads, interval, !header.log && was_lost(interval, all, leads), kept);
     else
       kept.push_back(interval);
   }

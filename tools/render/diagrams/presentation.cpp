@@ -147,6 +147,12 @@ bool can_hide(const TraceFile& trace, const std::string& word) {
 
 Recording presented(const Recording& recording, const Presentation& presentation) {
   TraceFile trace = recording.trace;
+  // The story's evidence has names in place of node indices, which are about to change.
+  auto violation = recording.story.violations.begin();
+  for (TraceRecord& record : trace.records)
+    if (auto* const violated = std::get_if<ClaimViolated>(&record.what);
+        violated != nullptr && violation != recording.story.violations.end())
+      violated->evidence = (violation++)->evidence;
   hide_events(trace, presentation.hide);
   reorder_nodes(trace, presentation.order);
   rename_in(trace, presentation.rename);

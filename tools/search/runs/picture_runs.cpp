@@ -27,8 +27,8 @@ sim::Plan first_of(const scenario::Scenario& scenario) {
 /// A view or a window that the user chose may show any message, and the packets of binaries are decoded as a stream.
 RecordCollector::Omit omission_for(const Drawing& drawing, const scenario::Scenario& scenario) {
   if (drawing.view->needs_clocks) return RecordCollector::Omit::nothing;
-  const bool needs_all = drawing.is_view_named || diagrams::selects_messages(drawing.options) ||
-                         sim::backend_of(*scenario.system).runs_binaries;
+  const bool needs_all = drawing.is_view_named || !drawing.presentation.hide.empty() ||
+                         diagrams::selects_messages(drawing.options) || sim::backend_of(*scenario.system).runs_binaries;
   return needs_all ? RecordCollector::Omit::clocks : RecordCollector::Omit::clocks_and_routine;
 }
 

@@ -60,11 +60,21 @@ void RoutineTrafficFilter::filter(trace::TraceFile& trace) {
   for (const trace::TraceRecord& record : std::span(begin, end)) {
     const auto* const sent = std::get_if<trace::Sent>(&record.what);
     if (sent != nullptr && kind_of(sent->to) != kind_of(record.node.value())) continue;
+    const auto* const lost = std::get_if<trace::Lost>(&record.what);
+    if (lost != nullptr && lost->where != trace::LossPlace::receiver) continue;
     if (const auto message = message_in(record); message && is_quiet(record)) ++quiet_ends[*message];
+  }
+  std::set<const trace::TraceRecord*>
+      outdated;  // states; the last of a quiet period stays, as the next one's old value
+  std::map<std::size_t, const trace::TraceRecord*> states;  // by node
+  for (const trace::TraceRecord& record : std::span(begin, end)) {
+    if (!is_record_of<trace::FaceChanged>(record)) continue;
+    const trace::TraceRecord* const previous = std::exchange(states[record.node.value()], &record);
+    if (is_quiet(record)) outdated.insert(previous);
   }
   const auto is_routine = [&](const trace::TraceRecord& record) {
     if (const auto message = message_in(record)) return quiet_ends[*message] == 2;
-    return is_record_of<trace::TimerFired, trace::Durable, trace::FaceChanged>(record) && is_quiet(record);
+    return (is_record_of<trace::TimerFired, trace::Durable>(record) || outdated.contains(&record)) && is_quiet(record);
   };
   const auto messages = std::ranges::count_if(quiet_ends, [](const auto& entry) { return entry.second == 2; });
   messages_dropped_ = messages_dropped_.value_or(0) + static_cast<std::size_t>(messages);

@@ -50,7 +50,6 @@ TEST_CASE("a server that persisted the lock reports it again after a restart") {
 TEST_CASE("servers that elect a leader share the lock state: the next leader keeps it") {
   TraceFile trace = crashed_giver();
   trace.header.rank = TraceRank{"term", "T"};
-  trace.header.log = trace::ShownLog{"committed", "term", "T"};
   trace.records.insert(trace.records.end() - 1, {4, 60 * kMs, 1, {}, FaceChanged{"leader", JsonText(R"({"term":2})")}});
   const std::vector<Interval> kept = kept_intervals(recording_of(trace));
   REQUIRE(kept.size() == 2);

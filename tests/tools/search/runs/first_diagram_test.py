@@ -146,6 +146,16 @@ class Lessons(DiagramTest):
     def test_the_points_of_a_renamed_node_are_renamed(self):
         self.assertIn("|Cache.0|", self.slides(LESSONS / "ring-leave.json", "--rename", "A=Cache"))
 
+    def test_a_replicated_lease_passes_to_the_new_primary(self):
+        self.slides(TESTS.parent / "scenarios/locking/lease-failover.json#waits-for-the-replica")
+        self.assertEqual((self.directory / "slides.svg").read_text(encoding="utf-8").count("c1 holds L"), 2)
+
+    def test_a_failover_has_only_the_phases_of_its_own_shard(self):
+        self.assert_shows(LESSONS / "two-shards-fail.json", "fence 404 ms")
+
+    def test_a_count_is_not_taken_for_a_log_index(self):
+        self.assert_shows(LESSONS / "two-writes-lost.json", "2 acknowledged writes lost")
+
 
 class Failures(DiagramTest):
     def test_a_liveness_failure_shows_where_the_system_is_stuck(self):
@@ -176,6 +186,10 @@ class Failures(DiagramTest):
 
     def test_printed_messages_have_the_names_of_nodes(self):
         self.assertNotRegex(self.assert_shows(FAILURES / "failover.votes_before_disk.json", "voted_for"), r": #\d")
+
+    def test_the_order_of_lanes_does_not_change_those_names(self):
+        text = self.slides(FAILURES / "raft.tail_cut_without_conflict.json", "--order", "n2,n1")
+        self.assertRegex(text, r"leader:.n1")
 
     def test_a_misplaced_key_says_what_is_special_about_it(self):
         self.assert_shows(FAILURES / "hashing.wrap_off_by_one.json", "past the last point")

@@ -158,7 +158,7 @@ bool is_refusal(const EventGraph& graph, Index event) {
 
 bool is_refusal(const Story& story, const Flight& flight) {
   constexpr std::array words{"no", "refused", "reject", "rejected", "denied", "error", "overloaded"};
-  return story.types[flight.type].reply &&
+  return story.types[flight.type].reply && find_word(flight.label, "ok") != 0 &&
          std::ranges::any_of(words, [&](const char* word) { return has_word(flight.label, word); });
 }
 

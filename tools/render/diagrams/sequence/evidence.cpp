@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <span>
 #include <sstream>
 #include <tuple>
 #include <utility>
@@ -169,7 +170,9 @@ class EvidenceSearch {
   /// Many invariants compare two facts of one type, such as two grants or two votes. The last handler has the second.
   void add_precedents() {
     if (last_step() == none) return;
-    for (const Index second : graph_.steps[last_step()].effects) {
+    constexpr std::size_t effects_max = 24;
+    const std::span<const Index> effects = graph_.steps[last_step()].effects;
+    for (const Index second : effects.last(std::min(effects.size(), effects_max))) {
       const std::string type = type_name_of(graph_, second);
       if (type.empty() || graph_.is(second, Event::Kind::message) ||
           found_.count_named(name_in_words(type) + " " + text_of(graph_, second)) == 0)

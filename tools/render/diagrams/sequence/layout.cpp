@@ -79,7 +79,9 @@ class RowPacker {
   /// Where a label of this length could start, the best place first.
   [[nodiscard]] std::vector<double> starts_of(const Item& item, double length) const {
     if (item.is_across())
-      return {item.kind == Item::Kind::note ? layout_.low : (layout_.low + layout_.high - length) / 2};
+      return {item.kind == Item::Kind::note || item.kind == Item::Kind::violation
+                  ? layout_.low
+                  : (layout_.low + layout_.high - length) / 2};
     if (item.lane != none) {
       const double lane = layout_.lanes[item.lane];
       std::vector<double> starts;

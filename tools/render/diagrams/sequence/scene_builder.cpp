@@ -126,7 +126,7 @@ class ItemList {
   [[nodiscard]] bool repeats_truncation(const Item& item, const Item& last) const {
     const auto* const log = std::get_if<LogChanged>(&graph_.record(*last.events.rbegin()).what);
     return log != nullptr && item.kind == last.kind && item.step == last.step &&
-           has_word(item.text, std::to_string(log->from));
+           has_word(item.text, std::to_string(log->from)) && !has_word(item.text, "lost");
   }
 
   /// An invocation needs no row of its own if the next item repeats its label.

@@ -33,6 +33,8 @@ std::vector<Index> allowed_events(const EventGraph& graph, const ViewOptions& op
   const auto passes = [&](Index event) {
     switch (graph.events[event].kind) {
       case Event::Kind::message:
+        if (graph.flight(event).to == graph.flight(event).from && graph.story().types[graph.flight(event).type].reply)
+          return false;
         return filter.passes(graph.flight(event)) && has(graph.flight(event).to);
       case Event::Kind::invoke:
       case Event::Kind::result:

@@ -63,6 +63,11 @@ double stack_height(const std::vector<CountSeries>& stack, std::size_t bin) {
   return static_cast<double>(sum);
 }
 
+// A timeout that is counted at its end seems to outlast its cause.
+TraceTime counted_at(const Operation& operation) {
+  return operation.outcome == OperationPhase::ok ? operation.to : operation.from;
+}
+
 // To three significant digits: "17.6 ms".
 std::string latency_text(TraceTime latency) {
   TraceTime step = 1;
@@ -86,7 +91,7 @@ class PerformancePicture : StripPicture {
  public:
   PerformancePicture(const Recording& recording, const ViewOptions& options) : StripPicture(recording, options) {
     for (const Operation& operation : story_.operations)
-      if (operation.outcome != OperationPhase::invoke && shows(operation.to)) completed_.push_back(&operation);
+      if (operation.outcome != OperationPhase::invoke && shows(counted_at(operation))) completed_.push_back(&operation);
     for (const Operation* command : operator_commands(story_)) std::erase(completed_, command);
     bins_ = std::clamp(completed_.size() / (has_one_server() ? kOperationsInBinWithoutShares : kOperationsInBin),
                        kPlotBinsLeast, kPlotBinsMost);
@@ -152,9 +157,8 @@ class PerformancePicture : StripPicture {
     for (const OperationPhase outcome : kEndings) {
       CountSeries series = look_of(outcome);
       series.counts.resize(bins_);
-      for (const Operation* operation : completed_)  // a timeout that is counted at its end seems to outlast its cause
-        if (operation->outcome == outcome)
-          ++series.counts[bin_of(outcome == OperationPhase::ok ? operation->to : operation->from)];
+      for (const Operation* operation : completed_)
+        if (operation->outcome == outcome) ++series.counts[bin_of(counted_at(*operation))];
       series.name = fmt::format("{} {}", series.total(), series.name);
       if (series.total() > 0) stack.push_back(std::move(series));
     }
