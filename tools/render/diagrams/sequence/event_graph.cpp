@@ -166,11 +166,11 @@ class GraphBuilder {
     const std::size_t node = record.node.value();
     const Index step = nodes_[node].step_time == record.time ? nodes_[node].step : none;
     const Index cause = step == none ? none : graph_.steps[step].trigger;
-    std::optional<std::size_t> leader;
+    std::optional<std::size_t> source;
     if (graph_.is(cause, Kind::message) && graph_.events[cause].request == none &&
         story_.nodes[graph_.events[cause].node].kind == story_.nodes[node].kind)
-      leader = graph_.events[cause].node;
-    add_log_loss(record, graph_.is(cause, Kind::status) ? "has lost " : "discards ", logs_.apply(node, log, leader));
+      source = graph_.events[cause].node;
+    add_log_loss(record, graph_.is(cause, Kind::status) ? "has lost " : "discards ", logs_.apply(node, log, source));
     if (!log.cells.empty() && step != none) graph_.steps[step].appends = true;
   }
 

@@ -27,7 +27,7 @@ struct Event {
     result,    ///< likewise
     role,      ///< `detail` is an index into Story::faces
     state,     ///< any other change of observable state; `detail` is the record of the state before it
-    log_loss,  ///< entries are removed, or a new leader lacks some; `detail` is an index into `log_losses`
+    log_loss,  ///< entries are removed, or a successor lacks some; `detail` is an index into `log_losses`
     fact,
     unlabeled_fact,  ///< only in a run with a violation, where it may be evidence
     status,

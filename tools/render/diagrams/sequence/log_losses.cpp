@@ -30,23 +30,23 @@ std::string LogLosses::apply(std::size_t node, const LogChanged& change, std::op
   std::string removed = log.entries_from(change.from);
   log.cells.resize(change.from - log.first);
   for (const TraceLogCell& cell : change.cells) log.cells.push_back(&cell);
-  if (sender && !change.cells.empty()) log.leader = sender;
+  if (sender && !change.cells.empty()) log.source = sender;
   return removed;
 }
 
 std::string LogLosses::missing(std::size_t node, bool has_won) {
   Log& own = logs_[node];
-  const std::optional<std::size_t> leader = own.leader;
-  if (!leader) return {};
-  const Log& other = logs_[*leader];
+  const std::optional<std::size_t> source = own.source;
+  if (!source) return {};
+  const Log& other = logs_[*source];
   const auto is_missing = [&](std::uint64_t index) {
     return index >= own.first && index >= other.first &&
            (index >= own.end() || *own.cells[index - own.first] != *other.cells[index - other.first]);
   };
   std::uint64_t from = other.end();
   while (from > 0 && is_missing(from - 1)) --from;
-  if (has_won || from < other.end()) own.leader.reset();
-  return from == other.end() ? "" : story_.nodes[*leader].name + "'s " + other.entries_from(from);
+  if (has_won || from < other.end()) own.source.reset();
+  return from == other.end() ? "" : story_.nodes[*source].name + "'s " + other.entries_from(from);
 }
 
 }  // namespace orrery::diagrams::sequence

@@ -20,7 +20,7 @@ class LogLosses {
   /// `sender`: the server whose message changed the log. Returns what was removed, such as "log entry 3 (put x 2)", or
   /// an empty string.
   [[nodiscard]] std::string apply(std::size_t node, const LogChanged& change, std::optional<std::size_t> sender);
-  /// For a candidate or a new leader: the entries that it never received from its last leader, in the same form. They
+  /// For a candidate or a successor: the entries that it never received from its last source, in the same form. They
   /// are reported only once.
   [[nodiscard]] std::string missing(std::size_t node, bool has_won);
 
@@ -28,7 +28,7 @@ class LogLosses {
   struct Log {
     std::uint64_t first = 1;
     std::vector<const TraceLogCell*> cells{};
-    std::optional<std::size_t> leader{};
+    std::optional<std::size_t> source{};
 
     [[nodiscard]] std::uint64_t end() const { return first + cells.size(); }
     [[nodiscard]] std::string entries_from(std::uint64_t from) const;

@@ -143,7 +143,7 @@ class SubjectFinder {
     const Index first = events.empty() || has_start_ ? 0 : *events.begin();
     std::vector<Index> changes = all({Kind::role, Kind::log_loss});
     std::erase_if(changes, [&](Index event) { return event < first || !is_key_change(event); });
-    // Nor is the only election of a failure that is about clients.
+    // Nor is the only contest of a failure that is about clients.
     const auto is_win = [](const FaceMark& mark) { return mark.style == RoleStyle::active && !mark.rank.empty(); };
     if (subject_.evidence.is_about_clients && std::ranges::count_if(graph_.story().faces, is_win) == 1)
       std::erase_if(changes,

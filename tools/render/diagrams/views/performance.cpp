@@ -191,12 +191,12 @@ class PerformancePicture : StripPicture {
 
   // The other nodes then only redirect requests, and their shares would look like a failover.
   [[nodiscard]] bool has_one_server() const {
-    std::set<std::size_t> leaders;
+    std::set<std::size_t> serving;
     for (const FaceMark& mark : story_.faces)
-      if (mark.style == RoleStyle::active && !story_.is_client(mark.node)) leaders.insert(mark.node);
+      if (mark.style == RoleStyle::active && !story_.is_client(mark.node)) serving.insert(mark.node);
     const std::vector<const Flight*> requests = served_requests(story_);
-    return leaders.size() == 1 &&
-           std::ranges::count(requests, *leaders.begin(), &Flight::to) * 10 > std::ssize(requests) * 9;
+    return serving.size() == 1 &&
+           std::ranges::count(requests, *serving.begin(), &Flight::to) * 10 > std::ssize(requests) * 9;
   }
 
   [[nodiscard]] bool has_only_load_faults() const {
