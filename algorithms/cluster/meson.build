@@ -2,7 +2,5 @@ subdir('monitoring')
 subdir('balancing')
 
 # The whole: balancers, backends, a store behind them, and who watches.
-cluster_sources = files(
-  'store.cpp',
-  'system.cpp',
-)
+cluster_sources = []
+subdir('scenario')

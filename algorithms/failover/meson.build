@@ -1,38 +1,7 @@
 # Primary and backups, and the monitors that replace a primary.
-failover_sources = files(
-  'audit.cpp',
-  'audit_client.cpp',
-  'audit_controller.cpp',
-  'audit_coordinator.cpp',
-  'audit_monitor.cpp',
-  'audit_node.cpp',
-  'audit_node_log.cpp',
-  'audit_node_requests.cpp',
-  'caller.cpp',
-  'claim_infos.cpp',
-  'claims.cpp',
-  'client.cpp',
-  'controller.cpp',
-  'ghost.cpp',
-  'heard.cpp',
-  'labels.cpp',
-  'log_monitor.cpp',
-  'monitor.cpp',
-  'monitor_election.cpp',
-  'monitor_failover.cpp',
-  'monitor_log.cpp',
-  'monitor_watch.cpp',
-  'mutants.cpp',
-  'node.cpp',
-  'node_in_sync.cpp',
-  'node_primacy.cpp',
-  'node_shipping.cpp',
-  'operators.cpp',
-  'options.cpp',
-  'records.cpp',
-  'reference.cpp',
-  'rule_infos.cpp',
-  'rules.cpp',
-  'stored_log.cpp',
-  'system.cpp',
-)
+failover_sources = []
+subdir('protocol')
+subdir('mutants')
+subdir('reference')
+subdir('invariants')
+subdir('scenario')

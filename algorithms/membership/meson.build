@@ -1,24 +1,7 @@
 # Who is there: failure detectors and membership.
-membership_sources = files(
-  'detectors.cpp',
-  'heartbeat_claims.cpp',
-  'heartbeat_options.cpp',
-  'heartbeat_reference.cpp',
-  'member.cpp',
-  'member_gossip.cpp',
-  'member_joins.cpp',
-  'member_news.cpp',
-  'operator.cpp',
-  'probe_order.cpp',
-  'reference.cpp',
-  'reference_judge.cpp',
-  'rumours.cpp',
-  'swim_claims.cpp',
-  'swim_labels.cpp',
-  'swim_mutants.cpp',
-  'swim_options.cpp',
-  'system_heartbeats.cpp',
-  'system_swim.cpp',
-  'timers.cpp',
-  'watcher.cpp',
-)
+membership_sources = []
+subdir('protocol')
+subdir('mutants')
+subdir('reference')
+subdir('invariants')
+subdir('scenario')

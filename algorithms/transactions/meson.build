@@ -1,9 +1,6 @@
 # Transactions over a store that Raft replicates.
-transactions_sources = files(
-  'claims.cpp',
-  'client.cpp',
-  'commands.cpp',
-  'database.cpp',
-  'options.cpp',
-  'system.cpp',
-)
+transactions_sources = []
+subdir('protocol')
+subdir('mutants')
+subdir('invariants')
+subdir('scenario')

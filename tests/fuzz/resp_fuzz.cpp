@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "algorithms/keyspace/keyspace.hpp"
+#include "algorithms/keyspace/protocol/keyspace.hpp"
 #include "algorithms/process/ensure.hpp"
 #include "sim/language/words.hpp"
 #include "tools/real/serve/connection_commands.hpp"

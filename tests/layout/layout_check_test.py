@@ -215,6 +215,14 @@ class Includes(unittest.TestCase):
                      f"algorithms/raft/{rig}": HEADER}
             self.assertEqual(check(files), [("algorithms/raft/protocol/b.hpp", 3, "include-edge")])
 
+    def test_a_nested_protocol_includes_no_test_rig_of_any_system(self):
+        for source in ("algorithms/cluster/balancing/protocol/b.hpp", "algorithms/cluster/protocol/inner/b.hpp"):
+            for header, allowed in (("cluster/balancing/mutants/a", False), ("cluster/monitoring/invariants/a", False),
+                                    ("cluster/scenario/a", False), ("failover/reference/a", False),
+                                    ("membership/system_swim", False), ("cluster/monitoring/protocol/a", True)):
+                files = {source: HEADER + f'#include "algorithms/{header}.hpp"\n', f"algorithms/{header}.hpp": HEADER}
+                self.assertEqual(check(files), [] if allowed else [(source, 3, "include-edge")], header)
+
     def test_a_folder_without_a_rule_is_a_finding(self):
         self.assertEqual(check({"algorithms/gossip/a.hpp": HEADER}), [("algorithms/gossip/a.hpp", 0, "include-edge")])
 

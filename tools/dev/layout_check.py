@@ -25,7 +25,8 @@ TEXT = CPP | {".py", ".sh", ".build", ".json", ".md", ".txt", ".dot", ".jsonl", 
 IDEA_MIN = 40
 # Their headers stand beside them.
 OTHER_PROJECTS = ("tools/cli/templates/project/", "tests/data/formats/", "tools/teach/labs/kit/")
-TEST_RIG = re.compile(r"algorithms/(?!process/).*/((invariants|mutants|reference|scenario)/|(claims|mutants|system)\.hpp)")
+TEST_RIG = re.compile(
+    r"algorithms/(?!process/).*/((invariants|mutants|reference|scenario)/|(claims|mutants|system(_\w+)?)\.hpp)")
 
 LEFT_FOR_LATER = re.compile(r"\b(TOD[O]|FIXM[E]|XX[X]|HAC[K])\b")
 MACHINE_PATH = re.compile(r"(^|[^A-Za-z0-9_.])/(work|root|home)/")

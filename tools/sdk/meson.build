@@ -53,9 +53,10 @@ install_data('liborrery-gdb.py', rename: 'liborrery.so.' + meson.project_version
 install_subdir('../../scenarios', install_dir: get_option('datadir') / 'orrery',
   exclude_directories: ['pictures'])
 # What the lessons of a site link to (scenarios/courses.json).
-foreach reference : ['failover/reference', 'locking/reference/lease/reference',
-    'locking/reference/lease/reference_client', 'locking/reference/service/reference', 'membership/heartbeat_reference',
-    'membership/reference', 'raft/reference/reference', 'store/reference/reference']
+foreach reference : ['failover/reference/reference', 'locking/reference/lease/reference',
+    'locking/reference/lease/reference_client', 'locking/reference/service/reference',
+    'membership/reference/heartbeat_reference', 'membership/reference/reference',
+    'raft/reference/reference', 'store/reference/reference']
   install_data('../../algorithms' / reference + '.hpp', '../../algorithms' / reference + '.cpp',
     install_dir: get_option('datadir') / 'orrery' / 'algorithms' / fs.parent(reference))
 endforeach

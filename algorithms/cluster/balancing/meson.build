@@ -1,22 +1,6 @@
 # Load balancers and the backends behind them.
-balancing_sources = files(
-  'backend.cpp',
-  'backend_metrics.cpp',
-  'backend_store.cpp',
-  'balancer.cpp',
-  'balancer_watch.cpp',
-  'bounded_hash.cpp',
-  'claims.cpp',
-  'claims_health.cpp',
-  'claims_picks.cpp',
-  'client.cpp',
-  'labels.cpp',
-  'least_loaded.cpp',
-  'mutants.cpp',
-  'options.cpp',
-  'outlier.cpp',
-  'peak_ewma.cpp',
-  'metrics_claims.cpp',
-  'policy.cpp',
-  'rotation.cpp',
-)
+balancing_sources = []
+subdir('protocol')
+subdir('mutants')
+subdir('invariants')
+subdir('scenario')

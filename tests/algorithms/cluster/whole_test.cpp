@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/mutants.hpp"
+#include "algorithms/cluster/balancing/mutants/mutants.hpp"
 #include "algorithms/cluster/system.hpp"
 #include "sim/scenario/load.hpp"
 #include "tests/support/needs.hpp"

@@ -1,5 +1,5 @@
 // Tests the failover client: which node it sends a request to, and when a call completes.
-#include "algorithms/failover/caller.hpp"
+#include "algorithms/failover/protocol/caller.hpp"
 
 #include <chrono>
 #include <cstdint>

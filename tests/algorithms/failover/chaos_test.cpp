@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/failover/mutants.hpp"
-#include "algorithms/failover/rules.hpp"
+#include "algorithms/failover/mutants/mutants.hpp"
+#include "algorithms/failover/reference/rules.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"

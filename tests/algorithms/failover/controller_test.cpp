@@ -1,5 +1,5 @@
 // Tests the fencing controller in isolation: every request to shut a port gets a confirmation.
-#include "algorithms/failover/controller.hpp"
+#include "algorithms/failover/protocol/controller.hpp"
 
 #include <variant>
 

@@ -6,8 +6,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/failover/monitor.hpp"
-#include "algorithms/failover/registry.hpp"
+#include "algorithms/failover/protocol/monitor.hpp"
+#include "algorithms/failover/protocol/registry.hpp"
 #include "tests/algorithms/failover/processes.hpp"
 
 using namespace orrery;

@@ -1,6 +1,6 @@
 // Tests one failover node in isolation, with late messages, duplicates and messages from a replica with a replaced
 // disk.
-#include "algorithms/failover/node.hpp"
+#include "algorithms/failover/protocol/node.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -11,7 +11,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/failover/records.hpp"
+#include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/scenario/initial.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "tests/algorithms/failover/processes.hpp"
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <memory>
 
-#include "algorithms/failover/options.hpp"
+#include "algorithms/failover/protocol/options.hpp"
 #include "algorithms/process/choices.hpp"
 
 namespace orrery::failover::test {

@@ -1,5 +1,5 @@
 // Tests the failover reference model in isolation, on the cases that its comments discuss.
-#include "algorithms/failover/reference.hpp"
+#include "algorithms/failover/reference/reference.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,6 +1,6 @@
 // Conformance rules of failover: each is violated by a mutant, and none by clock or disk faults that the checks cannot
 // track. The quality-of-service properties catch bugs that lose no data.
-#include "algorithms/failover/rules.hpp"
+#include "algorithms/failover/reference/rules.hpp"
 
 #include <set>
 #include <string>
@@ -8,7 +8,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/failover/mutants.hpp"
+#include "algorithms/failover/mutants/mutants.hpp"
 #include "tests/algorithms/failover/stories.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"

@@ -1,7 +1,7 @@
 // Runs the swarm test of the store's commands: the right code passes, and each seeded bug is found.
 #include <doctest/doctest.h>
 
-#include "algorithms/keyspace/script.hpp"
+#include "algorithms/keyspace/protocol/script.hpp"
 #include "algorithms/keyspace/system.hpp"
 #include "tests/support/swarm.hpp"
 

@@ -2,7 +2,7 @@
 // snapshot.
 #include <doctest/doctest.h>
 
-#include "algorithms/keyspace/keyspace.hpp"
+#include "algorithms/keyspace/protocol/keyspace.hpp"
 
 namespace orrery::keyspace {
 namespace {

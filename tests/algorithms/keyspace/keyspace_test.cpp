@@ -1,5 +1,5 @@
 // Tests the keyspace: its pages against a plain map, key expiry, watched keys and locks.
-#include "algorithms/keyspace/keyspace.hpp"
+#include "algorithms/keyspace/protocol/keyspace.hpp"
 
 #include <map>
 

@@ -1,6 +1,6 @@
 // Tests what a comparison with Redis cannot: the determinism, isolation and limits of scripts, the script cache, and
 // the guarantees of SCAN.
-#include "algorithms/keyspace/redis_commands.hpp"
+#include "algorithms/keyspace/protocol/redis_commands.hpp"
 
 #include <set>
 
@@ -8,9 +8,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "algorithms/keyspace/keyspace.hpp"
-#include "algorithms/keyspace/resp_replies.hpp"
-#include "algorithms/keyspace/workload.hpp"
+#include "algorithms/keyspace/protocol/keyspace.hpp"
+#include "algorithms/keyspace/protocol/resp_replies.hpp"
+#include "algorithms/keyspace/scenario/workload.hpp"
 #include "tests/support/needs.hpp"
 
 namespace orrery::keyspace {

@@ -5,9 +5,10 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/membership/heartbeat_options.hpp"
-#include "algorithms/membership/reference_judge.hpp"
-#include "algorithms/membership/swim_mutants.hpp"
+#include "algorithms/membership/mutants/heartbeat_mutants.hpp"
+#include "algorithms/membership/mutants/swim_mutants.hpp"
+#include "algorithms/membership/protocol/heartbeat_options.hpp"
+#include "algorithms/membership/reference/reference_judge.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"

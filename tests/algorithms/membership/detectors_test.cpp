@@ -1,5 +1,5 @@
 // Detectors against the figures that their authors publish, and against each other.
-#include "algorithms/membership/detectors.hpp"
+#include "algorithms/membership/protocol/detectors.hpp"
 
 #include <algorithm>
 #include <chrono>

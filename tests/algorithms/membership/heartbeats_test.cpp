@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/membership/heartbeat_options.hpp"
+#include "algorithms/membership/protocol/heartbeat_options.hpp"
 #include "tests/algorithms/membership/stories.hpp"
 
 using namespace orrery;

@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/membership/probe_order.hpp"
-#include "algorithms/membership/rumours.hpp"
+#include "algorithms/membership/protocol/probe_order.hpp"
+#include "algorithms/membership/protocol/rumours.hpp"
 #include "algorithms/process/digest.hpp"
 
 using namespace orrery;

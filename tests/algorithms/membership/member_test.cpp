@@ -1,5 +1,5 @@
 // A member by itself: events are handed to it one by one, and what it sends is looked at.
-#include "algorithms/membership/member.hpp"
+#include "algorithms/membership/protocol/member.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -7,8 +7,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/membership/facts.hpp"
-#include "algorithms/membership/member_timers.hpp"
+#include "algorithms/membership/protocol/facts.hpp"
+#include "algorithms/membership/protocol/member_timers.hpp"
 #include "algorithms/process/digest.hpp"
 
 using namespace orrery;

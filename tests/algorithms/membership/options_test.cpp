@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/membership/heartbeat_options.hpp"
-#include "algorithms/membership/swim_options.hpp"
+#include "algorithms/membership/protocol/heartbeat_options.hpp"
+#include "algorithms/membership/protocol/swim_options.hpp"
 
 using namespace orrery;
 using namespace orrery::membership;

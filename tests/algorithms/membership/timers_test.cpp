@@ -1,5 +1,5 @@
 // The timers of memberlist and the counts of SWIM, against the tables of memberlist's own tests.
-#include "algorithms/membership/timers.hpp"
+#include "algorithms/membership/protocol/timers.hpp"
 
 #include <chrono>
 #include <utility>

@@ -12,10 +12,10 @@
 #include <fmt/format.h>
 
 #include "algorithms/hashing/placements.hpp"
-#include "algorithms/placement/claims.hpp"
-#include "algorithms/placement/directory.hpp"
-#include "algorithms/placement/mutants.hpp"
-#include "algorithms/placement/options.hpp"
+#include "algorithms/placement/invariants/claims.hpp"
+#include "algorithms/placement/mutants/mutants.hpp"
+#include "algorithms/placement/protocol/directory.hpp"
+#include "algorithms/placement/protocol/options.hpp"
 #include "algorithms/placement/system.hpp"
 #include "algorithms/process/ring_shown.hpp"
 #include "sim/run/run.hpp"

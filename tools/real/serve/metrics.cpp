@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/keyspace/keyspace.hpp"
+#include "algorithms/keyspace/protocol/keyspace.hpp"
 #include "algorithms/raft/server.hpp"
 #include "sim/trace/reading.hpp"
 

@@ -12,7 +12,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "algorithms/keyspace/script.hpp"
+#include "algorithms/keyspace/protocol/script.hpp"
 #include "algorithms/keyspace/system.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"

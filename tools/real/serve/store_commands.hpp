@@ -1,9 +1,10 @@
-// The Redis commands of the store, as a connection uses them. algorithms/keyspace/redis_commands.cpp defines them.
+// The Redis commands of the store, as a connection uses them.
+// algorithms/keyspace/protocol/redis_commands.cpp defines them.
 #pragma once
 
 #include <vector>
 
-#include "algorithms/keyspace/redis_commands.hpp"
+#include "algorithms/keyspace/protocol/redis_commands.hpp"
 #include "tools/real/serve/resp.hpp"
 
 namespace orrery::serving {

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "algorithms/keyspace/commands.hpp"
+#include "algorithms/keyspace/protocol/commands.hpp"
 #include "tools/real/serve/service.hpp"
 #include "tools/real/serve/store_commands.hpp"
 

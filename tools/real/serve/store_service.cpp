@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/keyspace/keyspace.hpp"
+#include "algorithms/keyspace/protocol/keyspace.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/raft/commands.hpp"
 #include "algorithms/raft/server.hpp"

@@ -6,8 +6,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/claims.hpp"
-#include "algorithms/cluster/balancing/mutants.hpp"
+#include "algorithms/cluster/balancing/invariants/claims.hpp"
+#include "algorithms/cluster/balancing/mutants/mutants.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 

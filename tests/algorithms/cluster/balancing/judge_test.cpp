@@ -9,9 +9,9 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/ghost.hpp"
-#include "algorithms/cluster/balancing/health.hpp"
-#include "algorithms/cluster/balancing/outlier.hpp"
+#include "algorithms/cluster/balancing/invariants/ghost.hpp"
+#include "algorithms/cluster/balancing/protocol/health.hpp"
+#include "algorithms/cluster/balancing/protocol/outlier.hpp"
 #include "algorithms/hashing/bounded_loads.hpp"
 #include "tests/algorithms/cluster/balancing/stories.hpp"
 

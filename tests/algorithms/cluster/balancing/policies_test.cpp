@@ -8,7 +8,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/policy.hpp"
+#include "algorithms/cluster/balancing/protocol/policy.hpp"
 #include "algorithms/hashing/bounded_loads.hpp"
 #include "algorithms/process/digest.hpp"
 

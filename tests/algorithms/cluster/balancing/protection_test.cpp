@@ -5,8 +5,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/health.hpp"
-#include "algorithms/cluster/balancing/outlier.hpp"
+#include "algorithms/cluster/balancing/protocol/health.hpp"
+#include "algorithms/cluster/balancing/protocol/outlier.hpp"
 
 using namespace orrery;
 using namespace orrery::balancing;

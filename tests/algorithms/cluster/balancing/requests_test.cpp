@@ -10,9 +10,9 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/backend.hpp"
-#include "algorithms/cluster/balancing/balancer.hpp"
-#include "algorithms/cluster/balancing/client.hpp"
+#include "algorithms/cluster/balancing/protocol/backend.hpp"
+#include "algorithms/cluster/balancing/protocol/balancer.hpp"
+#include "algorithms/cluster/balancing/protocol/client.hpp"
 #include "algorithms/process/digest.hpp"
 
 using namespace orrery;

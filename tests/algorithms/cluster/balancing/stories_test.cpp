@@ -7,7 +7,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/policy.hpp"
+#include "algorithms/cluster/balancing/protocol/policy.hpp"
 
 using namespace orrery;
 using balancing::test::actual;

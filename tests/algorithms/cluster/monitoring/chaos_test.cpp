@@ -6,9 +6,9 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/balancing/metrics_claims.hpp"
-#include "algorithms/cluster/monitoring/claims.hpp"
-#include "algorithms/cluster/monitoring/mutants.hpp"
+#include "algorithms/cluster/balancing/invariants/metrics_claims.hpp"
+#include "algorithms/cluster/monitoring/invariants/claims.hpp"
+#include "algorithms/cluster/monitoring/mutants/mutants.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 

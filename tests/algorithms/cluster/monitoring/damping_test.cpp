@@ -1,5 +1,5 @@
 // Flap damping, pure: penalties add up and halve, a node is left out above one threshold and used again below another.
-#include "algorithms/cluster/monitoring/damping.hpp"
+#include "algorithms/cluster/monitoring/protocol/damping.hpp"
 
 #include <chrono>
 #include <cstdint>

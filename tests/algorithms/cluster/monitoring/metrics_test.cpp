@@ -1,5 +1,5 @@
 // What a node measures, pure: busy time is an integral, memory follows the work, a disk fills.
-#include "algorithms/cluster/monitoring/metrics.hpp"
+#include "algorithms/cluster/monitoring/protocol/metrics.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,5 +1,5 @@
 // What came last counts, in whatever order things arrive and however often their sender boots.
-#include "algorithms/cluster/monitoring/newest.hpp"
+#include "algorithms/cluster/monitoring/protocol/newest.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Options that contradict each other are refused, with the name of the one that is wrong.
-#include "algorithms/cluster/monitoring/options.hpp"
+#include "algorithms/cluster/monitoring/protocol/options.hpp"
 
 #include <chrono>
 #include <functional>

@@ -4,8 +4,8 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/monitoring/hysteresis.hpp"
-#include "algorithms/cluster/monitoring/smoothing.hpp"
+#include "algorithms/cluster/monitoring/protocol/hysteresis.hpp"
+#include "algorithms/cluster/monitoring/protocol/smoothing.hpp"
 
 using namespace orrery;
 using namespace orrery::monitoring;

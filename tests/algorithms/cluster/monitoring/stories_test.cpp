@@ -8,7 +8,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/monitoring/facts.hpp"
+#include "algorithms/cluster/monitoring/protocol/facts.hpp"
 #include "sim/measure/series.hpp"
 #include "sim/world/observer.hpp"
 

@@ -18,7 +18,7 @@ LEFT_OUT = {"sim/search", "sim/shrink", "algorithms/node", "sim/property"}
 # and the keyspace has no scripts.
 NATIVE_SOURCES = ["algorithms/guest/canonical_*.cpp", "algorithms/guest/memcached_*.cpp",
                   "algorithms/guest/opendht_*.cpp", "algorithms/guest/shared_library.cpp",
-                  "algorithms/guest/turn.cpp", "algorithms/keyspace/lua/*.cpp"]
+                  "algorithms/guest/turn.cpp", "algorithms/keyspace/protocol/lua/*.cpp"]
 # Where runs spend their time: compiled with -O2, which takes longer. The rest is -O1.
 HOT = {"algorithms/kv", "algorithms/process", "algorithms/raft/invariants", "algorithms/raft/protocol",
        "algorithms/raft/reference", "sim/explore", "sim/faults", "sim/history", "sim/measure", "sim/run", "sim/world"}

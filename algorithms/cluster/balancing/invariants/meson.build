@@ -1,0 +1,7 @@
+# The checkers.
+balancing_sources += files(
+  'claims.cpp',
+  'claims_health.cpp',
+  'claims_picks.cpp',
+  'metrics_claims.cpp',
+)

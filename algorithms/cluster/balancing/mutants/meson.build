@@ -1,0 +1,4 @@
+# The seeded bugs.
+balancing_sources += files(
+  'mutants.cpp',
+)

@@ -1,0 +1,101 @@
+// Labels say which key, which status and why somebody was left out; numbers of attempts stay silent.
+#include "algorithms/cluster/balancing/scenario/labels.hpp"
+
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "algorithms/cluster/balancing/protocol/facts.hpp"
+#include "algorithms/cluster/balancing/protocol/messages.hpp"
+#include "algorithms/cluster/monitoring/scenario/labels.hpp"
+#include "algorithms/kv/commands.hpp"
+
+namespace orrery::balancing {
+namespace {
+
+std::string word(Status status) {
+  return status == Status::overloaded ? "rejected: overloaded" : std::string(name_of(status));
+}
+
+/// With a command, `key` is only a hash for choosing a backend, and means nothing to a reader.
+template <class Asked>
+std::string request_text(const Asked& request) {
+  const Message& command = request.command;
+  if (command.empty()) return fmt::format("fetch {}", request.key);
+  if (const auto* join = command.as<JoinPool>()) return "join " + join->backend;
+  if (const auto* leave = command.as<LeavePool>()) return "leave " + leave->backend;
+  return kv::command_text(command);
+}
+
+std::string label_request(const Message& m) { return request_text(*m.as<Request>()); }
+std::string label_response(const Message& m) { return word(m.as<Response>()->status); }
+std::string label_serve(const Message& m) { return request_text(*m.as<Serve>()); }
+std::string label_served(const Message& m) { return word(m.as<Served>()->status); }
+std::string label_check(const Message&) { return "health check"; }
+std::string label_healthy(const Message& m) { return fmt::format("healthy, load {}", m.as<Healthy>()->load); }
+
+std::string no_label(const Message&) { return {}; }
+std::string label_refused(const Message& m) {
+  switch (m.as<Refused>()->cause) {
+    case RefusalCause::circuit:
+      return "refused: circuit open";
+    case RefusalCause::no_backend:
+      return "refused: no backend";
+    case RefusalCause::waited:
+      break;
+  }
+  return "refused: waited too long";
+}
+std::string label_retry_refused(const Message&) { return "no retry: budget spent"; }
+std::string label_health(const Message& m) { return m.as<HealthChanged>()->up ? "backend up" : "backend down"; }
+std::string label_word(const Message& m) { return m.as<WordChanged>()->out ? "backend excluded" : "backend included"; }
+std::string label_ejected(const Message& m) { return fmt::format("backend ejected (#{})", m.as<Ejected>()->times); }
+std::string label_readmitted(const Message&) { return "readmitted"; }
+std::string label_panic(const Message& m) { return m.as<PanicChanged>()->on ? "panic mode" : "panic mode ends"; }
+
+}  // namespace
+
+std::vector<MessageSpec> message_specs() {
+  return {
+      {&type_of<Request>(), 0, false, label_request, "a client's request to a balancer, for a key or a command"},
+      {&type_of<Response>(), 0, true, label_response, "the result, and the backend that produced it"},
+      {&type_of<Serve>(), 1, false, label_serve, "a balancer forwards a request to a backend"},
+      {&type_of<Served>(), 1, true, label_served, "the backend's response"},
+      {&type_of<Check>(), 2, false, label_check, "a balancer's health check of a backend"},
+      {&type_of<Healthy>(), 2, true, label_healthy, "the reply to a health check, with the backend's current load"},
+  };
+}
+
+std::vector<FactSpec> fact_specs() {
+  return {
+      {&type_of<Dispatched>(), "a balancer forwards a request to a backend (one attempt)", no_label},
+      {&type_of<Concluded>(), "a balancer considers a request that it forwarded to a backend complete", no_label},
+      {&type_of<Refused>(), "a balancer refuses a request itself", label_refused},
+      {&type_of<RetryRefused>(), "a failed attempt is not retried because the retry budget is exhausted",
+       label_retry_refused},
+      {&type_of<Checked>(), "a health check completes", no_label},
+      {&type_of<HealthChanged>(), "consecutive health checks mark a backend down or up", label_health},
+      {&type_of<WordChanged>(), "a balancer stops or resumes using a backend because its monitor says so", label_word},
+      {&type_of<Ejected>(), "a backend is ejected as an outlier", label_ejected},
+      {&type_of<Swept>(), "a balancer runs its periodic check for outliers among the backends", no_label},
+      {&type_of<Readmitted>(), "an ejection ends", label_readmitted},
+      {&type_of<PanicChanged>(), "a balancer enters or leaves panic mode, in which it also uses unhealthy backends",
+       label_panic},
+  };
+}
+
+const Showing& showing() {
+  static const Showing the_showing = [] {
+    Showing showing;
+    showing.intervals = {
+        {"ejected", true, &type_of<Ejected>(), {&type_of<Readmitted>()}, "", "backend"},
+    };
+    for (IntervalSpec& interval : monitoring::interval_specs()) showing.intervals.push_back(std::move(interval));
+    showing.gauges = monitoring::gauges_spec();
+    return showing;
+  }();
+  return the_showing;
+}
+
+}  // namespace orrery::balancing

@@ -1,0 +1,50 @@
+// The ghost state of monitoring's claims: for each monitor and node what must be so, from the reports that came. Times
+// are true time; a monitor's own clock may be a fiftieth off.
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "algorithms/cluster/monitoring/protocol/types.hpp"
+
+namespace orrery::monitoring {
+
+/// The latest and the earliest that a clock which is a little off may measure this span.
+[[nodiscard]] constexpr Duration at_latest(Duration span) { return span + span / 50 + std::chrono::milliseconds(10); }
+[[nodiscard]] constexpr Duration at_earliest(Duration span) { return span - span / 50 - std::chrono::milliseconds(10); }
+
+struct SeenMetric {
+  Ratio least{};  ///< of the samples since the node's boot
+  Ratio most{};
+  double average = 0;                  ///< of the samples, as the weight has it; in parts per billion
+  bool high = false;                   ///< its average reached the enter threshold, and has not been below leave since
+  bool maybe_soft = false;             ///< likewise: it was above soft for about the grace period
+  bool surely_soft = false;            ///< and for more than that by any clock
+  std::optional<Duration> soft_since;  ///< without a break
+  std::uint32_t streak = 0;            ///< samples in a row that are well above enter
+};
+
+struct SeenNode {
+  std::uint64_t boot = 0;
+  std::uint64_t sequence = 0;          ///< 0: it has not reported
+  std::vector<std::uint64_t> boots{};  ///< all that there were
+  Duration heard{};
+  std::array<SeenMetric, measured.size()> metrics{};
+  bool known = false;
+  NodeState state = NodeState::unreachable;
+  Duration changed{};
+  std::array<std::optional<Duration>, enum_names<Metric>.size()> alarms{};  ///< open since
+  double penalty = 0;
+  Duration penalty_at{};
+  bool suppressed = false;
+};
+
+struct Ghost {
+  std::vector<std::vector<SeenNode>> seen;  ///< by monitor, by slot
+  bool begun = false;
+};
+
+}  // namespace orrery::monitoring

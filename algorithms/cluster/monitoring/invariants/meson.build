@@ -1,0 +1,4 @@
+# The checkers.
+monitoring_sources += files(
+  'claims.cpp',
+)

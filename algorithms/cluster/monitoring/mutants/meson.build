@@ -1,0 +1,4 @@
+# The seeded bugs.
+monitoring_sources += files(
+  'mutants.cpp',
+)

@@ -1,0 +1,211 @@
+// Tracks what each monitor has received. Like the monitor, it ignores a heartbeat that arrives after a newer one.
+#include "algorithms/failover/invariants/heard.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <tuple>
+
+#include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/process/exploring.hpp"
+
+namespace orrery::failover {
+
+namespace {
+
+/// The shortest true time that a slightly fast clock may measure as `span`.
+constexpr Duration at_least(Duration span) { return span - span / 50 - std::chrono::milliseconds(10); }
+
+/// How long the node was silent, or did not serve in the epoch, which began at `since`.
+Duration silence(const Told& told, NodeId of, Epoch epoch, Duration since, Duration now) {
+  const HeardNode& node = told.nodes[of.value];
+  const Duration served = node.served_in == epoch ? node.served : Duration(0);
+  return std::max(now - node.heard, now - std::max({served, since, told.boot}));
+}
+
+}  // namespace
+
+void Heard::begin(const Config& config) {
+  told_.resize(config.shard_of.size());
+  for (const NodeId monitor : config.cast.monitors) {
+    told_[monitor.value].nodes.resize(config.shard_of.size());
+    told_[monitor.value].agreed.resize(config.members.size());
+    told_[monitor.value].promoted.resize(config.members.size());
+  }
+  for (Shard shard = 0; shard < config.members.size(); ++shard) {
+    const ShardConfig first = config.first_config(shard);
+    Elections& elections = shards_.emplace_back();
+    elections.reigns[first.epoch] = {first.primary, Duration(0)};
+    elections.told = first;
+  }
+}
+
+bool Heard::is_decision(const Message& message) {
+  return message.as<Configure>() != nullptr || message.as<Promote>() != nullptr || message.as<Configured>() != nullptr;
+}
+
+/// Tracks what primaries propose, and the monitors' replies.
+void Heard::follow_decisions(const Step& step) {
+  for (const Effect& effect : step.effects) {
+    const auto* send = std::get_if<Send>(&effect);
+    if (send == nullptr) continue;
+    if (const auto* wanted = send->message.as<Configure>()) {
+      Elections& shard = shards_[wanted->config.shard];
+      const bool known =
+          std::find(shard.proposed.begin(), shard.proposed.end(), wanted->config) != shard.proposed.end();
+      if (!known && is_newer(wanted->config, shard.told)) shard.proposed.push_back(wanted->config);
+    } else if (const auto* promote = send->message.as<Promote>()) {
+      Elections& shard = shards_[promote->config.shard];
+      Epoch& own = told_[step.node.value].promoted[promote->config.shard];
+      own = std::max(own, promote->config.epoch);
+      if (is_newer(promote->config, shard.told)) shard.told = promote->config;
+    } else if (const auto* configured = send->message.as<Configured>()) {
+      Elections& shard = shards_[configured->shard];
+      for (const ShardConfig& each : shard.proposed)
+        if (each.epoch == configured->epoch && each.version == configured->version && is_newer(each, shard.told))
+          shard.told = each;
+    } else {
+      continue;
+    }
+    for (Elections& shard : shards_)
+      std::erase_if(shard.proposed, [&](const ShardConfig& each) { return !is_newer(each, shard.told); });
+  }
+}
+
+void Heard::follow(const Step& step, const Config& config) {
+  if (config.log != nullptr) follow_decisions(step);
+  Told& told = told_[step.node.value];
+  if (told.nodes.empty()) return;  // not a monitor
+  // What it reported before it went down stays valid for a while.
+  if (step.kind == EventKind::fault && !step.world.up(step.node))
+    for (Elections& shard : shards_)
+      for (const auto& [epoch, reign] : shard.reigns)
+        if (silence(told, reign.primary, epoch, reign.since, step.now) >= at_least(config.options.dead_after))
+          add_to(shard.silent_to[epoch], step.node);
+  if (step.kind == EventKind::start) {
+    HeardNode unheard;
+    unheard.heard = told.boot = step.now;
+    told.nodes.assign(told.nodes.size(), unheard);
+    const Lsn durable = step.world.truly_durable(step.node);
+    for (auto& agreed : told.agreed) std::erase_if(agreed, [&](const auto& each) { return each.first > durable; });
+  }
+  if (step.kind == EventKind::deliver) {
+    if (const auto* beat = step.message->as<NodeBeat>()) hear(step, config, *beat);
+    if (const auto* vote = step.message->as<Vote>()) {
+      auto& asks = shards_[vote->shard].asks;
+      const auto own = asks.find({vote->epoch, step.node});
+      if (own != asks.end() && is_newer(vote->config, own->second)) own->second = vote->config;
+    }
+  }
+  for (const Effect& effect : step.effects) {
+    const auto* append = std::get_if<Append>(&effect);
+    if (append == nullptr) continue;
+    if (const auto* agreed = append->record.as<ConfigAgreed>()) {
+      auto& all = told.agreed[agreed->config.shard];
+      all.emplace_back(append->lsn, agreed->config);
+      if (all.size() > 8) all.erase(all.begin());
+    } else if (const auto* promised = append->record.as<Promised>();
+               promised != nullptr && promised->voted_for == step.node) {
+      const auto& all = told.agreed[promised->shard];
+      const ShardConfig own = all.empty() ? config.first_config(promised->shard) : all.back().second;
+      shards_[promised->shard].asks[{promised->epoch, step.node}] = own;
+      shards_[promised->shard].against[{promised->epoch, step.node}] = own.epoch;
+    }
+  }
+}
+
+void Heard::hear(const Step& step, const Config& config, const NodeBeat& beat) {
+  Told& told = told_[step.node.value];
+  HeardNode& node = told.nodes[step.from.value];
+  if (beat.boot < node.last.boot || (beat.boot == node.last.boot && beat.sent < node.last.sent)) return;
+  Elections& shard = shards_[config.shard_of[step.from.value]];
+  // Include earlier epochs: a candidate may not know yet that the same node was chosen again.
+  for (const auto& [epoch, reign] : shard.reigns)
+    if (reign.primary == step.from &&
+        silence(told, step.from, epoch, reign.since, step.now) >= at_least(config.options.dead_after))
+      add_to(shard.silent_to[epoch], step.node);
+  node.last = beat;
+  node.heard = step.now;
+  if (!beat.serving) return;
+  node.served = step.now;
+  node.served_in = beat.epoch;
+}
+
+void Heard::elected(NodeId monitor, const Elected& fact) {
+  Elections& shard = shards_[fact.shard];
+  const auto own = shard.asks.find({fact.epoch, monitor});
+  if (own != shard.asks.end()) shard.basis[fact.epoch] = own->second;
+  std::erase_if(shard.asks, [&](const auto& each) { return each.first.first <= fact.epoch; });
+  std::erase_if(shard.against, [&](const auto& each) { return each.first.first <= fact.epoch; });
+}
+
+Epoch Heard::stood_against(const Elected& fact, NodeId monitor, Epoch said) const {
+  const auto& against = shards_[fact.shard].against;
+  const auto own = against.find({fact.epoch, monitor});
+  return own != against.end() ? own->second : std::max(said, told_[monitor.value].promoted[fact.shard]);
+}
+
+Heard::InSync Heard::in_sync(const Chosen& fact, const std::vector<NodeId>& said) const {
+  const Elections& shard = shards_[fact.shard];
+  if (const auto basis = shard.basis.find(fact.epoch); basis != shard.basis.end())
+    return {basis->second.in_sync, basis->second.in_sync};
+  InSync result{shard.told.in_sync, shard.told.in_sync};
+  for (const ShardConfig& each : shard.proposed) {
+    std::erase_if(result.surely, [&](NodeId node) { return !has(each.in_sync, node); });
+    for (const NodeId node : each.in_sync) add_to(result.perhaps, node);
+  }
+  // A coordinator may have committed a smaller set through Raft and crashed before announcing it.
+  const auto untold = shard.reigns.upper_bound(shard.told.epoch);
+  if (untold != shard.reigns.end() && untold->first < fact.epoch)
+    std::erase_if(result.surely, [&](NodeId node) { return !has(said, node); });
+  return result;
+}
+
+void Heard::recall(Remembered& memory) const {
+  for (std::uint32_t i = 0; i < shards_.size(); ++i) {
+    const Elections& shard = shards_[i];
+    memory.note_values("elections", i, shard.silent_to, shard.asks, shard.basis, shard.against, shard.told,
+                       shard.proposed);
+    for (const auto& [epoch, reign] : shard.reigns) memory.note_values("chosen", i, epoch, reign.primary, reign.since);
+  }
+}
+
+void Heard::chosen(const Chosen& fact, Duration now) { shards_[fact.shard].reigns[fact.epoch] = {fact.of, now}; }
+
+std::size_t Heard::may_believe_dead(const Config& config, Shard shard, Epoch epoch, Duration now) const {
+  const Elections& elections = shards_[shard];
+  const auto reign = elections.reigns.find(epoch);
+  if (reign == elections.reigns.end()) return config.cast.monitors.size();
+  const auto known = elections.silent_to.find(epoch);
+  return static_cast<std::size_t>(
+      std::count_if(config.cast.monitors.begin(), config.cast.monitors.end(), [&](NodeId monitor) {
+        if (known != elections.silent_to.end() && has(known->second, monitor)) return true;
+        return silence(told_[monitor.value], reign->second.primary, epoch, reign->second.since, now) >=
+               at_least(config.options.dead_after);
+      }));
+}
+
+NodeId Heard::better_than(const Config& config, const Chosen& fact, NodeId monitor, Duration now,
+                          const std::vector<NodeId>& said) const {
+  const Told& told = told_[monitor.value];
+  const InSync synced = in_sync(fact, said);
+  const bool sync = config.options.replication == Replication::sync;
+  const auto is_fit = [&](NodeId node, const std::vector<NodeId>& among) {
+    return told.nodes[node.value].last.whole && (!sync || has(among, node));
+  };
+  const auto rank = [&](NodeId node) {
+    const NodeBeat& last = told.nodes[node.value].last;
+    return std::tuple{-static_cast<std::int64_t>(config.node_options[node.value].priority), last.last_epoch,
+                      last.last_index, -static_cast<std::int64_t>(node.value)};
+  };
+  const auto is_never_promoted = [&](NodeId node) {
+    return config.node_options[node.value].priority == 0 && node != fact.before;
+  };
+  if (!is_fit(fact.of, synced.perhaps) || is_never_promoted(fact.of)) return fact.of;
+  for (const NodeId node : config.members[fact.shard]) {
+    const bool surely_up = now - told.nodes[node.value].heard < at_least(config.options.suspect_after);
+    if (surely_up && is_fit(node, synced.surely) && !is_never_promoted(node) && rank(node) > rank(fact.of)) return node;
+  }
+  return no_node;
+}
+
+}  // namespace orrery::failover

@@ -1,0 +1,8 @@
+# The checkers.
+failover_sources += files(
+  'claim_infos.cpp',
+  'claims.cpp',
+  'ghost.cpp',
+  'heard.cpp',
+  'stored_log.cpp',
+)

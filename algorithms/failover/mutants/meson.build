@@ -1,0 +1,4 @@
+# The seeded bugs.
+failover_sources += files(
+  'mutants.cpp',
+)

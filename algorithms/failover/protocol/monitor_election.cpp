@@ -1,0 +1,145 @@
+// Elects one coordinator per epoch. Each monitor has one vote, which is on disk before it is sent. After voting for
+// another monitor, it waits for twice the failover timeout (as in Redis Sentinel).
+//
+// A monitor that has voted accepts nothing from an older epoch and does not renew its lease. Every epoch must therefore
+// end with a primary, even if its coordinator fails: a healthy old primary continues in a newer epoch. (Viewstamped
+// Replication and Raft do the same: a failed view or term is followed by the next, never by the previous one.)
+#include <algorithm>
+#include <chrono>
+
+#include "algorithms/failover/protocol/monitor.hpp"
+#include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/protocol/registry.hpp"
+
+namespace orrery::failover {
+
+namespace {
+constexpr Site site_election("failover.election_delay", Site::Kind::breaks_symmetry);
+}
+
+/// Whether the monitor could become coordinator, given a reason.
+bool Monitor::may_stand(Context& context, const ShardView& view) const {
+  return !view.attempt && !state.voteless && (!by_log() || state.leads_log) && context.now() >= view.quiet_until;
+}
+
+/// Decides whether and when to start an election.
+void Monitor::consider(Context& context, ShardView& view) {
+  if (!view.agreed || !may_stand(context, view)) return view.stands_at.reset();
+  const bool stays = is_fit(view.config.primary);
+  if (context.now() < view.blocked_until && !stays && !mutant(Mutant::block_ignored)) {
+    if (!view.block_told) context.observe(RecoveryBlocked{view.config.shard, view.config.epoch});
+    view.block_told = true;
+    return view.stands_at.reset();
+  }
+  if (by_log()) return stand(context, view, no_node);  // only the Raft leader can
+  if (!view.stands_at) view.stands_at = context.now() + context.pick(site_election, options().election_delay);
+  if (context.now() >= *view.stands_at) stand(context, view, no_node);
+}
+
+/// If a newer epoch than the primary's was never completed, lets the primary continue in a new epoch.
+void Monitor::look_at_open_epoch(Context& context, ShardView& view) {
+  const Watched& primary = watched(view.config.primary);
+  const bool goes_on =
+      is_fit(view.config.primary) && primary.last.leading && primary.last.epoch == view.config.epoch && !view.vacant;
+  if (view.promised == view.config.epoch || !goes_on || view.attempt || mutant(Mutant::epoch_left_open))
+    return view.open_since.reset();
+  if (!view.open_since) view.open_since = context.now();
+  // That epoch's coordinator may still be working. After that, monitors take turns to avoid split votes. With Raft
+  // there is one coordinator, which knows that there is no other.
+  const Duration turn =
+      by_log() ? Duration(0) : options().failover_timeout * (2 + config_->monitor_rank(context.self()));
+  if (may_stand(context, view) && hears_majority(context) && context.now() - *view.open_since >= turn)
+    stand(context, view, view.config.primary);
+}
+
+/// Whether the monitor is in contact with enough others to win an election. One that is not would only make the others
+/// promise ever higher epochs.
+bool Monitor::hears_majority(Context& context) const {
+  if (by_log()) return true;  // a Raft leader always has a quorum
+  const auto heard = std::count_if(state.greeted.begin(), state.greeted.end(), [&](Monotonic last) {
+    return last != Monotonic::min() && context.now() - last <= options().dead_after;
+  });
+  return static_cast<std::uint32_t>(heard) + 1 >= config_->votes_needed();
+}
+
+/// Whatever the result of a vote, a primary that stays is not asked to hand over for ten times the maximum duration of
+/// a handover, because each failed handover blocks writes.
+void Monitor::spare(Context& context, ShardView& view) {
+  if (mutant(Mutant::hand_over_repeated)) return;
+  view.spared_until = context.now() + 10 * options().failover_timeout;
+}
+
+/// `planned_to`: the successor in a planned handover from a healthy primary; otherwise no_node.
+void Monitor::stand(Context& context, ShardView& view, NodeId planned_to) {
+  spare(context, view);
+  view.stands_at.reset();
+  Attempt attempt;
+  attempt.epoch = mutant(Mutant::epoch_reused) ? view.promised : view.promised + 1;
+  attempt.planned = planned_to != no_node;
+  attempt.to = planned_to;
+  attempt.best = view.config;
+  attempt.began = context.now();
+  attempt.phase_began = context.now();
+  attempt.due = context.now() + options().failover_timeout / 2;
+  view.attempt = attempt;
+  if (by_log()) return propose(Message::of(OpenEpoch{view.config.shard, attempt.epoch}));
+  view.promised = attempt.epoch;
+  view.voted_for = context.self();
+  view.vote_lsn = context.append(Message::of(Promised{view.config.shard, view.promised, view.voted_for}));
+  context.sync();
+  context.observe(Voted{view.config.shard, view.promised, view.voted_for});
+  to_others(context, Message::of(AskVote{view.config.shard, attempt.epoch}), false);
+}
+
+void Monitor::on(Context& context, NodeId from, const AskVote& ask) {
+  if (state.voteless) return;
+  ShardView& view = state.shards[ask.shard];
+  spare(context, view);
+  const bool again = ask.epoch == view.promised && (view.voted_for == from || mutant(Mutant::votes_twice) ||
+                                                    (mutant(Mutant::epoch_reused) && view.voted_for == no_node));
+  const bool granted = ask.epoch > view.promised || again;
+  if (granted && (!again || view.voted_for != from)) {
+    if (view.attempt && view.attempt->epoch < ask.epoch && !mutant(Mutant::works_for_older))
+      drop(context, view, Duration(0));
+    view.promised = ask.epoch;
+    view.voted_for = from;
+    if (!mutant(Mutant::voter_impatient)) view.quiet_until = context.now() + 2 * options().failover_timeout;
+    view.stands_at.reset();
+    context.append(Message::of(Promised{ask.shard, ask.epoch, from}));
+    context.observe(Voted{ask.shard, ask.epoch, from});
+  }
+  context.send_after(from, Message::of(Vote{ask.shard, ask.epoch, granted, view.promised, view.config}),
+                     mutant(Mutant::votes_before_disk) ? Lsn{} : context.appended());
+  arm(context);
+}
+
+void Monitor::on(Context& context, NodeId from, const Vote& vote) {
+  ShardView& view = state.shards[vote.shard];
+  if (!view.attempt || view.attempt->phase != Phase::voting || view.attempt->epoch != vote.epoch) return;
+  if (is_newer(vote.config, view.attempt->best)) view.attempt->best = vote.config;
+  if (vote.granted || mutant(Mutant::refusal_counted)) {
+    if (add_to(view.attempt->votes, from)) count_votes(context, view);
+  } else if (vote.promised > view.promised) {
+    // Others have promised a higher epoch, so the next attempt starts from there.
+    view.promised = vote.promised;
+    view.voted_for = no_node;
+    context.append(Message::of(Promised{vote.shard, vote.promised, no_node}));
+    context.sync();
+    drop(context, view, options().election_delay.max);
+  }
+  look(context);
+}
+
+void Monitor::count_votes(Context& context, ShardView& view) {
+  if (view.attempt->votes.size() >= config_->votes_needed()) elected(context, view);
+}
+
+/// Abandons the attempt, and starts no other for the given time.
+void Monitor::drop(Context& context, ShardView& view, Duration quiet) {
+  view.attempt.reset();
+  view.stands_at.reset();
+  if (mutant(Mutant::stands_once) && quiet > Duration(0)) quiet = std::chrono::hours(1);
+  view.quiet_until = std::max(view.quiet_until, context.now() + quiet);
+}
+
+}  // namespace orrery::failover

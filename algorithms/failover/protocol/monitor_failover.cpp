@@ -1,0 +1,216 @@
+// What a coordinator does, in this order: it makes sure that the old primary writes nothing any more, chooses the next
+// one, has the monitors agree, and promotes it. If a step fails nobody is promoted: safety costs availability.
+#include <algorithm>
+#include <tuple>
+
+#include "algorithms/failover/protocol/monitor.hpp"
+
+namespace orrery::failover {
+
+void Monitor::begin_phase(Context& context, ShardView& view, Phase phase, Duration due) {
+  view.attempt->phase = phase;
+  view.attempt->phase_began = context.now();
+  view.attempt->due = context.now() + due;
+}
+
+void Monitor::elected(Context& context, ShardView& view) {
+  Attempt& attempt = *view.attempt;
+  context.observe(Elected{view.config.shard, attempt.epoch, static_cast<std::uint32_t>(attempt.votes.size()),
+                          attempt.planned, context.now() - attempt.began});
+  // The voters know of a newer one than was judged vacant: nothing is known against its primary.
+  if (attempt.best.epoch > view.config.epoch) {
+    const ShardConfig newer = attempt.best;
+    drop(context, view, Duration(0));
+    if (is_newer(newer, view.config)) agree_to(context, newer);
+    return;
+  }
+  const NodeId old = attempt.best.primary;
+  if (attempt.planned && attempt.to == old) return choose(context, view);
+  if (attempt.planned) {
+    spare(context, view);
+    begin_phase(context, view, Phase::handing_over, options().failover_timeout);
+    context.send_now(old, Message::of(HandOver{attempt.epoch, attempt.to}));
+    return;
+  }
+  // A primary that lives and only does not serve can go on itself: there is no other to be kept apart from it.
+  if (watched(old).belief == Belief::alive && best_candidate(context, view, false) == old) return choose(context, view);
+  fence(context, view);
+}
+
+void Monitor::fence(Context& context, ShardView& view) {
+  Attempt& attempt = *view.attempt;
+  if (options().fencing == Fencing::none) return choose(context, view);
+  context.observe(FencingBegan{attempt.best.primary, attempt.epoch});
+  if (mutant(Mutant::promotes_before_fencing)) return choose(context, view);
+  const bool was_begun = by_log() && attempt.epoch > attempt.best.epoch + 1;
+  if (was_begun && mutant(Mutant::fencing_taken_for_done)) return choose(context, view);
+  if (options().fencing == Fencing::lease) {
+    // Those who voted renew no older lease, and without them there is no majority: what is left runs out.
+    begin_phase(context, view, Phase::fencing, config_->lease_wait());
+    return;
+  }
+  begin_phase(context, view, Phase::fencing, Duration(0));
+  order_fence(context, view);
+}
+
+void Monitor::order_fence(Context& context, ShardView& view) {
+  Attempt& attempt = *view.attempt;
+  ++attempt.orders;
+  attempt.due = context.now() + options().fence_timeout;
+  context.send_now(config_->controller_of[attempt.best.primary.value],
+                   Message::of(FenceOrder{attempt.best.primary, attempt.epoch}));
+}
+
+void Monitor::on(Context& context, NodeId, const FenceReport& report) {
+  ShardView& view = state.shards[config_->shard_of[report.of.value]];
+  if (!view.attempt || view.attempt->phase != Phase::fencing || view.attempt->epoch != report.epoch ||
+      view.attempt->best.primary != report.of)
+    return;
+  fencing_ended(context, view, true);
+  look(context);
+}
+
+void Monitor::fencing_ended(Context& context, ShardView& view, bool done) {
+  const Attempt& attempt = *view.attempt;
+  context.observe(FencingEnded{attempt.best.primary, attempt.epoch, done, context.now() - attempt.phase_began});
+  if (done || mutant(Mutant::fence_result_ignored)) return choose(context, view);
+  drop(context, view, 2 * options().failover_timeout);
+}
+
+/// Whether the node can be primary, or go on: it lives, and has all that it ever had.
+bool Monitor::is_fit(NodeId node) {
+  const Watched& each = watched(node);
+  return each.belief == Belief::alive && each.last.whole;
+}
+
+/// The best of those who live: least priority number, then the longest log, then the least id. A replica of priority 0
+/// is never promoted (sentinelSelectSlave in Redis' src/sentinel.c). With sync replication only in-sync nodes have all
+/// that was acknowledged.
+NodeId Monitor::best_candidate(Context& context, const ShardView& view, bool tell) {
+  const Attempt& attempt = *view.attempt;
+  const bool sync = options().replication == Replication::sync;
+  NodeId best = no_node;
+  const auto rank = [&](NodeId node) {
+    const NodeBeat& last = watched(node).last;
+    const bool turned = mutant(Mutant::oldest_replica);
+    const std::uint64_t whole = ~std::uint64_t{0};
+    const std::uint64_t epoch = turned ? last.last_epoch.value : whole - last.last_epoch.value;
+    const std::uint64_t index = turned ? last.last_index.value : whole - last.last_index.value;
+    return std::tuple{config_->node_options[node.value].priority, epoch, index, node};
+  };
+  for (const NodeId node : config_->members[view.config.shard]) {
+    const bool in_sync = has(attempt.best.in_sync, node);
+    if (!is_fit(node) || (sync && !in_sync)) continue;
+    const bool never = config_->node_options[node.value].priority == 0 && node != attempt.best.primary;
+    if (never && !mutant(Mutant::first_fit_taken)) continue;
+    const NodeBeat& last = watched(node).last;
+    if (tell)
+      context.observe(Candidate{view.config.shard, attempt.epoch, node, last.last_epoch, last.last_index, in_sync});
+    if (best == no_node || rank(node) < rank(best)) best = node;
+    if (mutant(Mutant::first_fit_taken)) break;
+  }
+  // Within the block period the primary may be made to go on, and nobody else.
+  const bool blocked = context.now() < view.blocked_until && !mutant(Mutant::block_ignored);
+  if (!blocked || best == attempt.best.primary) return best;
+  return is_fit(attempt.best.primary) ? attempt.best.primary : no_node;
+}
+
+void Monitor::choose(Context& context, ShardView& view) {
+  Attempt& attempt = *view.attempt;
+  const NodeId best = attempt.planned ? attempt.to : best_candidate(context, view, true);
+  if (best == no_node) return drop(context, view, 2 * options().failover_timeout);
+  context.observe(Chosen{view.config.shard, attempt.epoch, best, attempt.best.primary});
+  const std::uint64_t version = mutant(Mutant::epoch_reused) ? attempt.best.version + 1 : 1;
+  const Epoch reign = best == attempt.best.primary ? attempt.best.reign : attempt.epoch;
+  attempt.wanted = {view.config.shard, attempt.epoch, version, best, reign, {}};
+  for (const NodeId node : attempt.best.in_sync)
+    if (is_fit(node)) add_to(attempt.wanted.in_sync, node);
+  add_to(attempt.wanted.in_sync, best);
+  // Who is dead may have the only other copy: it stays until somebody takes its place.
+  for (const NodeId node : attempt.best.in_sync)
+    if (attempt.wanted.in_sync.size() <= options().min_in_sync && watched(node).belief != Belief::alive &&
+        !mutant(Mutant::silent_copy_dropped))
+      add_to(attempt.wanted.in_sync, node);
+  begin_phase(context, view, Phase::configuring, options().failover_timeout);
+  configure(context, view);
+}
+
+void Monitor::configure(Context& context, ShardView& view) {
+  const ShardConfig wanted = view.attempt->wanted;
+  if (by_log()) return propose(Message::of(Configure{wanted}));
+  if (is_newer(wanted, view.config)) agree_to(context, wanted);
+  to_others(context, Message::of(Configure{wanted}), false);
+}
+
+void Monitor::on(Context& context, NodeId from, const Configured& configured) {
+  ShardView& view = state.shards[configured.shard];
+  if (!view.attempt || view.attempt->phase != Phase::configuring || view.attempt->epoch != configured.epoch ||
+      view.attempt->wanted.version != configured.version)
+    return;
+  add_to(view.attempt->consents, from);
+  count_consents(context, view);
+  arm(context);
+}
+
+void Monitor::count_consents(Context& context, ShardView& view) {
+  if (view.attempt->consents.size() < config_->votes_needed()) return;
+  begin_phase(context, view, Phase::promoting, options().failover_timeout);
+  promote(context, view);
+}
+
+void Monitor::promote(Context& context, ShardView& view) {
+  context.send_now(view.attempt->wanted.primary, Message::of(Promote{view.attempt->wanted}));
+}
+
+void Monitor::on(Context& context, NodeId, const HandedOver& handed) {
+  ShardView& view = state.shards[handed.shard];
+  if (!view.attempt || view.attempt->phase != Phase::handing_over || view.attempt->epoch != handed.epoch) return;
+  if (is_newer(handed.config, view.attempt->best)) view.attempt->best = handed.config;
+  // What it answered before may still be on its way: a port that is shut keeps it back.
+  if (options().fencing == Fencing::controller)
+    fence(context, view);
+  else
+    choose(context, view);
+  look(context);
+}
+
+void Monitor::tell_planned(Context& context, const Attempt& attempt) const {
+  const ShardConfig& now = attempt.wanted;
+  if (!attempt.planned || now.reign != attempt.epoch) return;  // or it came to nothing, and the primary goes on
+  if (now.primary == config_->members[now.shard].front())
+    context.observe(FailedBack{now.shard, now.epoch, now.primary});
+  else
+    context.observe(Transferred{now.shard, now.epoch, now.primary});
+}
+
+void Monitor::look_at_attempt(Context& context, ShardView& view) {
+  if (!view.attempt) return;
+  const Attempt& attempt = *view.attempt;
+  if (attempt.phase == Phase::promoting) {
+    const NodeBeat& last = watched(attempt.wanted.primary).last;
+    if (last.epoch == attempt.epoch && last.serving) {
+      tell_planned(context, attempt);
+      return view.attempt.reset();
+    }
+  }
+  if (context.now() < attempt.due) return;
+  switch (attempt.phase) {
+    case Phase::voting:
+      return drop(context, view, options().election_delay.max);
+    case Phase::fencing:
+      if (options().fencing == Fencing::lease) return fencing_ended(context, view, true);
+      if (attempt.orders >= options().fence_attempts) return fencing_ended(context, view, false);
+      return order_fence(context, view);
+    case Phase::handing_over:
+      // Nobody renews the primary's lease since the vote: it goes on in this epoch, or writes would stop until a
+      // failover.
+      if (!is_fit(attempt.best.primary)) return drop(context, view, 2 * options().failover_timeout);
+      view.attempt->to = attempt.best.primary;
+      return choose(context, view);
+    case Phase::configuring:
+    case Phase::promoting:
+      return drop(context, view, 2 * options().failover_timeout);
+  }
+}
+
+}  // namespace orrery::failover

@@ -1,0 +1,160 @@
+// What a monitor believes of each node, by its heartbeats, and what it concludes: that a shard is vacant, first by
+// itself, then with a quorum. A primary that lives and does not serve (it has booted anew, or was never promoted)
+// leaves its shard vacant too.
+#include <algorithm>
+
+#include "algorithms/failover/protocol/monitor.hpp"
+
+namespace orrery::failover {
+
+void Monitor::on(Context& context, NodeId from, const NodeBeat& beat) {
+  Watched& node = watched(from);
+  if (beat.boot < node.last.boot) return;  // late, from a life that is over
+  const bool first = beat.boot > node.last.boot;
+  if (!first && beat.sent < node.last.sent) return;
+  node.heard = context.now();
+  node.missed = 0;
+  node.last = beat;
+  const Watched& leader = watched(state.shards[config_->shard_of[from.value]].config.primary);
+  if (beat.last_index >= std::min(node.mark, leader.last.last_index)) {
+    node.mark = leader.last.last_index;
+    node.marked = context.now();
+  }
+  if (node.belief != Belief::alive) {
+    node.belief = Belief::alive;
+    context.observe(BeliefChanged{from, Belief::alive});
+  }
+  ShardView& view = state.shards[config_->shard_of[from.value]];
+  const bool is_primary = view.config.primary == from && beat.leading && beat.epoch == view.config.epoch &&
+                          view.promised <= beat.epoch && !state.voteless;
+  if (view.config.primary == from && beat.serving && beat.epoch == view.config.epoch) view.served = context.now();
+  context.send(from, Message::of(BeatAck{beat.sent, is_primary ? beat.epoch : Epoch{}, view.config}));
+  look(context);
+}
+
+void Monitor::look(Context& context) {
+  look_at_beats(context);
+  for (ShardView& view : state.shards) {
+    look_at_vacancy(context, view);
+    look_at_agreement(context, view);
+    look_for_failback(context, view);
+    announce(context, view);
+    consider(context, view);
+    look_at_open_epoch(context, view);
+    look_at_attempt(context, view);
+  }
+  arm(context);
+}
+
+void Monitor::look_at_beats(Context& context) {
+  const Duration slack = options().heartbeat / 10;
+  for (Watched& node : state.watched) {
+    const Duration silent = context.now() - node.heard;
+    while (node.belief != Belief::dead && silent >= options().heartbeat * (node.missed + 1) + slack) {
+      ++node.missed;
+      context.observe(HeartbeatMissed{node.node});
+    }
+    const Belief belief = silent >= options().dead_after      ? Belief::dead
+                          : silent >= options().suspect_after ? Belief::suspect
+                                                              : Belief::alive;
+    if (belief <= node.belief) continue;
+    node.belief = belief;
+    context.observe(BeliefChanged{node.node, belief});
+  }
+}
+
+void Monitor::look_at_vacancy(Context& context, ShardView& view) {
+  const Watched& primary = watched(view.config.primary);
+  const Duration idle = context.now() - view.served;
+  // Who was promoted and works to take over is given more time.
+  const bool at_it = primary.last.leading && primary.last.epoch == view.config.epoch;
+  const Duration patience = at_it ? options().dead_after + options().failover_timeout : options().dead_after;
+  const Belief enough = mutant(Mutant::suspects_for_dead) ? Belief::suspect : Belief::dead;
+  const bool vacant = primary.belief >= enough || idle >= patience;
+  if (vacant == view.vacant) return;
+  view.vacant = vacant;
+  context.observe(VacancyBelieved{view.config.shard, view.config.epoch, view.config.primary, vacant});
+  if (!vacant) view.agreed = false;
+  say_hello(context);
+}
+
+void Monitor::look_at_agreement(Context& context, ShardView& view) {
+  if (!view.vacant || view.agreed) return;
+  std::uint32_t monitors = 1;
+  for (const Opinion& opinion : view.opinions)
+    if (opinion.epoch == view.config.epoch && context.now() - opinion.heard <= options().dead_after) ++monitors;
+  if (monitors < config_->quorum() && !mutant(Mutant::quorum_ignored)) return;
+  view.agreed = true;
+  context.observe(
+      Agreed{view.config.primary, view.config.shard, view.config.epoch, monitors, context.now() - view.served});
+}
+
+/// Whether the node could be primary soon after it is asked: it is well, and keeps up with the primary.
+bool Monitor::may_take_over(Context& context, const ShardView& view, NodeId to) {
+  const Watched& node = watched(to);
+  const Watched& primary = watched(view.config.primary);
+  // What is shipped in intervals is behind by what was written in one, however much that is.
+  const Duration interval = options().ship_every;
+  const bool keeps_up =
+      node.last.last_index + 16 >= primary.last.last_index ||
+      (interval > Duration(0) && context.now() - node.marked <= 2 * interval + 3 * options().heartbeat);
+  return to != view.config.primary && node.belief == Belief::alive && primary.belief == Belief::alive &&
+         primary.last.serving && node.last.epoch == view.config.epoch &&
+         (mutant(Mutant::failback_unready) || keeps_up) &&
+         (options().replication == Replication::async || has(view.config.in_sync, to));
+}
+
+bool Monitor::may_hand_over(Context& context, const ShardView& view) const {
+  return !view.vacant && may_stand(context, view) && context.now() >= view.spared_until;
+}
+
+void Monitor::look_for_failback(Context& context, ShardView& view) {
+  if (options().failback == Failback::never || view.vacant || state.voteless) return;
+  const NodeId first = config_->members[view.config.shard].front();
+  if (config_->node_options[first.value].priority == 0) return;  // nobody promotes it unasked
+  if (!may_take_over(context, view, first)) return view.well_since.reset();
+  if (!view.well_since) view.well_since = context.now();
+  if (!may_hand_over(context, view) || context.now() < view.blocked_until) return;
+  // The first monitor takes it upon itself; the others wait longer, each in its turn. A log has one leader.
+  const Duration turn = by_log() ? Duration(0) : options().failover_timeout * config_->monitor_rank(context.self());
+  if (context.now() - *view.well_since >= options().failback_delay + turn) stand(context, view, first);
+}
+
+/// An order is answered once it is so; until then the operator asks again, perhaps another monitor.
+void Monitor::on(Context& context, NodeId from, const TransferOrder& order) {
+  ShardView& view = state.shards[config_->shard_of[order.to.value]];
+  const Watched& primary = watched(view.config.primary);
+  const bool serves =
+      primary.belief == Belief::alive && primary.last.serving && primary.last.epoch == view.config.epoch;
+  if (view.config.primary == order.to && serves && !view.attempt)
+    return context.send_now(from, Message::of(TransferDone{order.number}));
+  if (may_hand_over(context, view) && may_take_over(context, view, order.to)) stand(context, view, order.to);
+  arm(context);
+}
+
+void Monitor::announce(Context& context, ShardView& view) {
+  const Watched& primary = watched(view.config.primary);
+  if (view.announced >= view.config.epoch || !primary.last.serving || primary.last.epoch != view.config.epoch) return;
+  view.announced = view.config.epoch;
+  if (mutant(Mutant::stale_route_kept)) return;
+  const Message message = Message::of(Announce{view.config.shard, view.config.epoch, view.config.primary});
+  for (const NodeId client : config_->cast.clients) context.send_now(client, message);
+}
+
+void Monitor::arm(Context& context) {
+  Monotonic next = Monotonic::max();
+  const Duration slack = options().heartbeat / 10;
+  for (const Watched& node : state.watched) {
+    if (node.belief == Belief::dead) continue;
+    next = std::min(next, node.heard + options().heartbeat * (node.missed + 1) + slack);
+    next = std::min(next, node.heard + (node.belief == Belief::alive ? options().suspect_after : options().dead_after));
+  }
+  for (const ShardView& view : state.shards) {
+    if (view.stands_at) next = std::min(next, *view.stands_at);
+    if (view.attempt) next = std::min(next, view.attempt->due);
+  }
+  if (next == Monotonic::max()) return context.cancel_timer(watch_timer);
+  context.set_timer(watch_timer, std::max(Duration(1), next - context.now()));
+}
+
+}  // namespace orrery::failover

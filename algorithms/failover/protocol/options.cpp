@@ -1,0 +1,35 @@
+// What nodes derive from their configuration: the wait for a lease, a key's shard and a shard's first members.
+#include "algorithms/failover/protocol/options.hpp"
+
+#include <algorithm>
+
+#include "algorithms/process/digest.hpp"
+
+namespace orrery::failover {
+
+Duration Config::lease_wait() const {
+  if (on(Mutant::lease_wait_short)) return options.lease / 4;
+  return options.lease + options.lease / 1'000'000 * (options.clock_drift.parts_per_billion / 1000) + Duration(1);
+}
+
+Shard Config::shard_of_key(std::string_view key) const { return static_cast<Shard>(name_hash(key) % members.size()); }
+
+ShardConfig Config::first_config(Shard shard) const {
+  ShardConfig first{shard, {1}, 1, members[shard].front(), {1}, members[shard]};
+  std::sort(first.in_sync.begin(), first.in_sync.end());
+  return first;
+}
+
+std::uint32_t Config::monitor_rank(NodeId monitor) const {
+  const auto at = std::find(cast.monitors.begin(), cast.monitors.end(), monitor);
+  ENSURE(at != cast.monitors.end());
+  return static_cast<std::uint32_t>(at - cast.monitors.begin());
+}
+
+NodeId Config::node_called(std::string_view name) const {
+  const auto at =
+      std::find_if(cast.nodes.begin(), cast.nodes.end(), [&](NodeId node) { return names[node.value] == name; });
+  return at == cast.nodes.end() ? no_node : *at;
+}
+
+}  // namespace orrery::failover

@@ -1,0 +1,116 @@
+// The knobs of failover, and what one node of it is given at its boot. A Config is made from lists of nodes, so that
+// another system can have failover among its own nodes.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "algorithms/failover/protocol/switches.hpp"
+#include "algorithms/failover/protocol/types.hpp"
+#include "algorithms/process/options.hpp"
+#include "algorithms/process/system.hpp"
+#include "algorithms/raft/options.hpp"
+
+namespace orrery::failover {
+
+struct Options {
+  std::uint32_t shards = 1;
+  Replication replication = Replication::async;
+  std::uint32_t min_in_sync = 1;
+  Duration drop_after = std::chrono::milliseconds(500);
+  Duration ship_every{};
+  Duration heartbeat = std::chrono::milliseconds(100);
+  Duration suspect_after = std::chrono::milliseconds(300);
+  Duration dead_after = std::chrono::milliseconds(500);
+  std::uint32_t quorum = 0;  ///< 0: a majority of the monitors
+  Decision decided_by = Decision::quorum;
+  raft::Options raft;  ///< of the monitors, where that decides
+  DurationRange election_delay{Duration(0), std::chrono::milliseconds(40)};
+  Duration failover_timeout = std::chrono::milliseconds(500);
+  Fencing fencing = Fencing::lease;
+  Duration lease = std::chrono::milliseconds(400);
+  Ratio clock_drift{10'000'000};
+  Spread fence_time = Spread::fixed(Duration(0));
+  Duration fence_timeout = std::chrono::milliseconds(200);
+  std::uint32_t fence_attempts = 3;
+  Spread promotion = Spread::fixed(Duration(0));
+  Duration recovery_block{};
+  Failback failback = Failback::never;
+  Duration failback_delay = std::chrono::seconds(1);
+  Reads reads = Reads::primary;
+  // of nodes, and so also in per_node
+  std::uint32_t priority = 100;  ///< 0: never promoted
+  Spread service_time = Spread::fixed(Duration(0));
+  std::uint32_t queue = 1000;
+  // of clients
+  Duration client_timeout = std::chrono::seconds(1);
+  Duration client_retry = std::chrono::milliseconds(100);
+};
+
+/// What the parts are called in help and errors: a system that has failover within it may have nodes of its own.
+struct CastWords {
+  std::string_view node = "node";
+  std::string_view monitor = "monitor";
+  std::string_view client = "client";
+};
+
+/// The options as users set them.
+[[nodiscard]] std::span<const OptionSpec> option_specs();
+/// The same with other words in their help.
+[[nodiscard]] std::vector<OptionSpec> option_specs_in(const CastWords& words);
+/// Throws OptionError when the options contradict each other.
+void check_options(const Options& options);
+
+/// Who takes part.
+struct Cast {
+  std::vector<NodeId> nodes;
+  std::vector<NodeId> monitors;
+  std::vector<NodeId> controllers;  ///< of nodes[i]: [i % size]
+  std::vector<NodeId> clients;      ///< are told who is primary
+  CastWords words{};
+};
+
+/// All that a node knows before it starts. Shared by all nodes of a world; never changes.
+struct Config {
+  Options options;
+  Mutants<Mutant> mutants;
+  Cast cast;
+  std::vector<std::vector<NodeId>> members;  ///< by shard, in rank order
+  std::vector<Shard> shard_of;               ///< by node id
+  std::vector<NodeId> controller_of;         ///< likewise
+  std::vector<Options> node_options;         ///< likewise: what is set per node
+  std::vector<std::string> names;            ///< likewise
+  std::shared_ptr<const raft::Config> log;   ///< of the monitors; null: votes decide
+
+  [[nodiscard]] bool on(Mutant mutant) const { return mutants.on(mutant); }
+  [[nodiscard]] std::uint32_t majority() const { return static_cast<std::uint32_t>(cast.monitors.size() / 2 + 1); }
+  [[nodiscard]] std::uint32_t quorum() const { return options.quorum == 0 ? majority() : options.quorum; }
+  /// How many monitors must vote for a coordinator, or agree to a configuration.
+  [[nodiscard]] std::uint32_t votes_needed() const { return std::max(majority(), quorum()); }
+  /// How many monitors must tell a primary that they have agreed: one that has it from the log speaks for all.
+  [[nodiscard]] std::uint32_t consents_needed() const { return log != nullptr ? 1 : votes_needed(); }
+  /// How long a coordinator waits for a lease to be over, whatever the clocks.
+  [[nodiscard]] Duration lease_wait() const;
+  [[nodiscard]] Shard shard_of_key(std::string_view key) const;
+  /// How a shard begins.
+  [[nodiscard]] ShardConfig first_config(Shard shard) const;
+  [[nodiscard]] std::uint32_t monitor_rank(NodeId monitor) const;
+  /// no_node: none is called so.
+  [[nodiscard]] NodeId node_called(std::string_view name) const;
+  [[nodiscard]] bool is_node(NodeId node) const {
+    return node.value < shard_of.size() && shard_of[node.value] != no_shard;
+  }
+  static constexpr Shard no_shard = 0xffff'ffff;
+};
+
+/// Checks the options against each other and the cast, and gives everybody a place. What `setup` says of single nodes
+/// is read by the same names. Throws OptionError.
+[[nodiscard]] std::shared_ptr<const Config> make_config(const Options& options, Cast cast, std::uint64_t mutants,
+                                                        const SystemSetup& setup);
+
+}  // namespace orrery::failover

@@ -1,0 +1,202 @@
+// Defines the `failover` system from its nodes, monitors, controllers and clients.
+#include "algorithms/failover/system.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "algorithms/failover/invariants/claims.hpp"
+#include "algorithms/failover/mutants/mutants.hpp"
+#include "algorithms/failover/protocol/client.hpp"
+#include "algorithms/failover/protocol/controller.hpp"
+#include "algorithms/failover/protocol/facts.hpp"
+#include "algorithms/failover/protocol/log_monitor.hpp"
+#include "algorithms/failover/protocol/node.hpp"
+#include "algorithms/failover/protocol/operators.hpp"
+#include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/reference/rules.hpp"
+#include "algorithms/failover/scenario/initial.hpp"
+#include "algorithms/failover/scenario/labels.hpp"
+#include "algorithms/kv/commands.hpp"
+#include "algorithms/kv/operations.hpp"
+
+namespace orrery::failover {
+namespace {
+
+template <Role role>
+bool is_node_in(const FaceBox& box) {
+  const auto* face = box.get<NodeFace>();
+  return face != nullptr && face->role == role;
+}
+template <MonitorRole role>
+bool is_monitor_in(const FaceBox& box) {
+  const auto* face = box.get<MonitorFace>();
+  return face != nullptr && face->role == role;
+}
+
+Parts bind(const SystemSetup& setup) {
+  const Options options = read_options<Options>(option_specs(), setup.options);
+  Cast cast{setup.servers, setup.added_called("monitors"), setup.added_called("controllers"), setup.clients};
+  const std::shared_ptr<const Config> config = make_config(options, std::move(cast), setup.mutants, setup);
+  Parts parts;
+  parts.server = [config](NodeId node) { return std::make_unique<Node>(config, node); };
+  parts.added = [config](NodeId node) -> std::unique_ptr<Process> {
+    if (has(config->cast.monitors, node)) return make_monitor(config, node);
+    return std::make_unique<Controller>(config);
+  };
+  parts.founding = [config](NodeId node) { return founding_records(*config, node); };
+  parts.client = [config](NodeId) { return std::make_unique<Client>(config); };
+  parts.judges = [config] {
+    std::vector<std::unique_ptr<Judge>> judges;
+    judges.push_back(make_judge(config));
+    judges.push_back(make_rule_judge(config));
+    return judges;
+  };
+  return parts;
+}
+
+System make_system() {
+  System system;
+  system.showing = &failover::showing;
+  system.name = "failover";
+  system.about =
+      "a primary-backup store with fencing, and monitors that replace a failed primary by voting or through Raft";
+  system.options.assign(option_specs().begin(), option_specs().end());
+  system.servers = {process_spec<Node>()};
+  system.clients = {process_spec<Client>()};
+  system.added = {
+      {"monitors", "monitor the nodes of the store and decide which is primary", "m", 3, 64, monitor_specs(),
+       monitor_timers()},
+      {"controllers",
+       "fencing controllers, one per node; each can block its node's network port so that a deposed primary cannot "
+       "respond",
+       "f",
+       3,
+       1000,
+       {process_spec<Controller>()},
+       {"work"}},
+  };
+  system.roles = role_specs();
+  system.rank_field = "epoch";
+  system.rank_letter = "E";
+  system.messages = message_specs();
+  system.messages.push_back({&type_of<TransferDone>(), 5, true, [](const Message&) { return std::string("switched"); },
+                             "a monitor tells the operator that the node is primary"});
+  system.facts = fact_specs();
+  system.timers = {"beat", "ship", "lease", "promotion", "service"};
+  system.client_timers = {"due"};
+  system.records = record_types();
+  system.records.push_back(&type_of<MakePrimary>());
+  BundleSpec bundle{"failover", {}};
+  for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
+  for (const ClaimInfo& info : rule_infos()) bundle.claims.emplace_back(info.name);
+  system.bundles = {std::move(bundle), reference_bundle(rule_infos())};
+  system.mutants = mutant_specs();
+  system.operations = kv::operations();
+  for (OperationSpec& spec : operators_operations()) system.operations.push_back(std::move(spec));
+  system.workloads = kv::workloads();
+  system.workloads.push_back(system.workloads.front());
+  system.workloads.back().kind = "kv-open";
+  system.workloads.back().about =
+      "the same operations as the workload kv; with a `rate`, requests are sent without waiting for responses (open "
+      "loop)";
+  system.workloads.back().overlaps = true;
+  system.workloads.push_back(operators_workload());
+  system.measures = measures();
+  system.history = kv::history();
+  system.result_text = kv::result_text;
+  system.default_nodes = 3;
+  system.bind = bind;
+  return system;
+}
+
+}  // namespace
+
+std::vector<RoleSpec> role_specs() {
+  return {
+      {"replica", RoleStyle::idle, "a node that follows a primary", is_node_in<Role::replica>},
+      {"primary", RoleStyle::active, "a primary that may accept writes", is_node_in<Role::primary>},
+      {"fenced", RoleStyle::contending, "a node that its controller has fenced", is_node_in<Role::fenced>},
+      {"watching", RoleStyle::idle, "a monitor", is_monitor_in<MonitorRole::watching>},
+      {"leading", RoleStyle::contending, "a monitor that coordinates a failover", is_monitor_in<MonitorRole::leading>},
+  };
+}
+
+std::vector<MeasureSpec> measures() {
+  using Kind = MeasureSpec::Kind;
+  std::vector<MeasureSpec> specs{
+      titled("time to detect the failure", {.name = "failover.detection",
+                                            .about = "time from the last sign of life of a serving primary until a "
+                                                     "monitor knows that a quorum considers it dead",
+                                            .kind = Kind::value,
+                                            .fact = &type_of<Agreed>(),
+                                            .field = "silent"}),
+      titled("time from crash to detection", {.name = "failover.detection_of_crash",
+                                              .about = "time from a node's crash until a quorum considers it dead",
+                                              .kind = Kind::delay,
+                                              .fact = &type_of<Agreed>(),
+                                              .subject = "of"}),
+      titled("time to elect a coordinator",
+             {.name = "failover.election",
+              .about = "time from the start of an election until the coordinator is elected",
+              .kind = Kind::value,
+              .fact = &type_of<Elected>(),
+              .field = "took"}),
+      titled("time to fence the old primary", {.name = "failover.fencing",
+                                               .about = "how long fencing took, whether it succeeded or failed",
+                                               .kind = Kind::value,
+                                               .fact = &type_of<FencingEnded>(),
+                                               .field = "took"}),
+      titled("time to catch up", {.name = "failover.catch_up",
+                                  .about = "time from a node's promotion until it may accept writes",
+                                  .kind = Kind::value,
+                                  .fact = &type_of<TookOver>(),
+                                  .field = "took"}),
+      titled("time until clients find the new primary",
+             {.name = "failover.reroute",
+              .about = "time from a client's first unanswered request until it learned of the next primary",
+              .kind = Kind::value,
+              .fact = &type_of<Routed>(),
+              .field = "took"}),
+      titled("time without a primary", {.name = "failover.downtime",
+                                        .about = "how long there was no primary that could accept writes",
+                                        .kind = Kind::vacancy,
+                                        .role = "primary"}),
+      titled("time without writes",
+             {.name = "failover.write_downtime",
+              .about = "time from the loss of a serving primary until the next acknowledged write",
+              .kind = Kind::vacancy,
+              .fact = &type_of<Acknowledged>(),
+              .role = "primary"}),
+      titled("acknowledged writes lost", {.name = "failover.lost_writes",
+                                          .about = "acknowledged writes that nodes reported truncating from their logs",
+                                          .kind = Kind::total,
+                                          .fact = &type_of<Discarded>(),
+                                          .field = "acknowledged"}),
+      titled("failovers", {.name = "failover.failovers",
+                           .about = "how often a coordinator was elected",
+                           .kind = Kind::count,
+                           .fact = &type_of<Elected>()}),
+      titled("fail-backs", {.name = "failover.failbacks",
+                            .about = "how often a shard's original primary got its role back",
+                            .kind = Kind::count,
+                            .fact = &type_of<FailedBack>()}),
+      titled("planned transfers", {.name = "failover.transfers",
+                                   .about = "how often a node was made primary because an operator asked",
+                                   .kind = Kind::count,
+                                   .fact = &type_of<Transferred>()}),
+      titled("false alarms", {.name = "failover.false_alarms",
+                              .about = "how often a quorum considered a healthy primary dead",
+                              .kind = Kind::count,
+                              .fact = &type_of<Agreed>(),
+                              .subject = "of",
+                              .whose = MeasureSpec::Subject::well}),
+  };
+  return specs;
+}
+
+const System& system() {
+  static const System the_system = make_system();
+  return the_system;
+}
+
+}  // namespace orrery::failover

@@ -1,0 +1,4 @@
+# The checkers.
+keyspace_sources += files(
+  'claims.cpp',
+)

@@ -1,0 +1,4 @@
+# The seeded bugs.
+keyspace_sources += files(
+  'mutants.cpp',
+)

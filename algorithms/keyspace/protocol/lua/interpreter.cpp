@@ -1,0 +1,255 @@
+// Runs a script as Redis 7.0 does: defines KEYS, ARGV and `redis`, and converts between Lua values and RESP2 replies.
+#include <limits>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "algorithms/keyspace/protocol/lua/library.hpp"
+#include "algorithms/keyspace/protocol/lua/rewrite.hpp"
+#include "algorithms/keyspace/protocol/lua/sandbox.hpp"
+#include "algorithms/keyspace/protocol/redis_commands.hpp"
+#include "algorithms/keyspace/protocol/resp_replies.hpp"
+#include "algorithms/keyspace/protocol/script.hpp"
+
+namespace orrery::keyspace {
+namespace lua {
+namespace {
+
+void push_field_table(lua_State* state, const char* field, std::string_view text) {
+  lua_createtable(state, 0, 1);
+  push_string(state, text);
+  lua_setfield(state, -2, field);
+}
+
+/// The field of the table on top of the stack, if it is a string.
+std::optional<std::string> string_field(lua_State* state, const char* field) {
+  lua_getfield(state, -1, field);
+  std::optional<std::string> text;
+  if (lua_type(state, -1) == LUA_TSTRING) text = string_argument(state, -1);
+  lua_pop(state, 1);
+  return text;
+}
+
+/// Converts the reply at the front of `replies` to a Lua value.
+void push_reply(lua_State* state, std::string_view& replies) {
+  const resp::Element element = resp::take_element(replies);
+  Sandbox::of(state).charge(1);
+  if (element.type == '+' || element.type == '-') {
+    push_field_table(state, element.type == '+' ? "ok" : "err", element.text);
+  } else if (element.type == ':') {
+    lua_pushnumber(state, static_cast<lua_Number>(element.number));
+  } else if (element.number < 0) {
+    lua_pushboolean(state, 0);
+  } else if (element.type == '$') {
+    push_string(state, element.text);
+  } else {
+    lua_newtable(state);
+    for (int index = 1; index <= element.number; ++index) {
+      push_reply(state, replies);
+      lua_rawseti(state, -2, index);
+    }
+  }
+}
+
+/// Redis truncates a number, and on x86-64 gets the lowest integer for one that does not fit.
+std::int64_t truncated(lua_Number number) {
+  const bool fits = number >= -0x1p63 && number < 0x1p63;
+  return fits ? static_cast<std::int64_t>(number) : std::numeric_limits<std::int64_t>::min();
+}
+
+/// Pops a Lua value and appends it as a reply. A table may contain itself, or the same large value many times.
+void pop_reply(lua_State* state, std::string& reply, int depth) {
+  constexpr int depth_max = 100;
+  const std::size_t before = reply.size();
+  if (lua_type(state, -1) == LUA_TSTRING) {
+    resp::put_bulk(reply, string_argument(state, -1));
+  } else if (lua_type(state, -1) == LUA_TNUMBER) {
+    reply += resp::integer(truncated(lua_tonumber(state, -1)));
+  } else if (lua_isboolean(state, -1) && lua_toboolean(state, -1) != 0) {
+    reply += resp::integer(1);
+  } else if (!lua_istable(state, -1)) {
+    reply += resp::nil;
+  } else if (depth == depth_max || lua_checkstack(state, 2) == 0) {
+    reply += resp::error("ERR reached lua stack limit");
+  } else if (const std::optional<std::string> error = string_field(state, "err")) {
+    reply += resp::error(*error);
+  } else if (const std::optional<std::string> status = string_field(state, "ok")) {
+    reply += resp::status(*status);
+  } else {
+    int count = 0;
+    for (lua_rawgeti(state, -1, 1); !lua_isnil(state, -1); lua_rawgeti(state, -1, ++count + 1)) {
+      lua_pop(state, 1);
+      Sandbox::of(state).charge(4);
+    }
+    lua_pop(state, 1);
+    reply += resp::array(static_cast<std::size_t>(count));
+    for (int index = 1; index <= count; ++index) {
+      lua_rawgeti(state, -1, index);
+      pop_reply(state, reply, depth + 1);
+    }
+    return lua_pop(state, 1);
+  }
+  lua_pop(state, 1);
+  Sandbox::of(state).charge(steps_for_bytes(reply.size() - before));
+}
+
+/// Executes the command that the arguments spell. The upvalue is the ScriptCall.
+std::string reply_to_arguments(lua_State* state) {
+  Words words;
+  for (int index = 1; index <= lua_gettop(state); ++index) {
+    if (lua_type(state, index) == LUA_TNUMBER)
+      words.push_back(fmt::format("{:.17g}", lua_tonumber(state, index)));
+    else if (lua_type(state, index) == LUA_TSTRING)
+      words.emplace_back(string_argument(state, index));
+    else
+      return resp::error("ERR Lua redis lib command arguments must be strings or integers");
+    Sandbox::of(state).charge(4 + steps_for_bytes(words.back().size()));
+  }
+  if (words.empty()) return resp::error("ERR Please specify at least one argument for this redis lib call");
+  words.front() = lowered(words.front());
+  return static_cast<const ScriptCall*>(lua_touserdata(state, lua_upvalueindex(1)))->execute(words);
+}
+
+template <bool raises_errors>
+int redis_call(lua_State* state) {
+  const std::string reply = reply_to_arguments(state);
+  Sandbox::of(state).charge(0);
+  std::string_view unread = reply;
+  push_reply(state, unread);
+  if (raises_errors && reply.starts_with('-')) raise_top(state);
+  return 1;
+}
+
+/// A message of one word gets the generic error code.
+int redis_error_reply(lua_State* state) {
+  std::string_view message = string_argument(state, 1);
+  message.remove_prefix(message.starts_with('-') ? 1 : 0);
+  push_field_table(state, "err", fmt::format("{}{}", message.find(' ') == std::string::npos ? "ERR " : "", message));
+  return 1;
+}
+
+int redis_status_reply(lua_State* state) {
+  push_field_table(state, "ok", string_argument(state, 1));
+  return 1;
+}
+
+int redis_sha1hex(lua_State* state) {
+  const std::string_view text = string_argument(state, 1);
+  Sandbox::of(state).charge(30 + steps_for_bytes(text.size()));
+  push_string(state, script_digest(text));
+  return 1;
+}
+
+/// Older scripts call it before they use TIME. Since Redis 7 it does nothing.
+int redis_replicate_commands(lua_State* state) {
+  lua_pushboolean(state, 1);
+  return 1;
+}
+
+void define_redis(lua_State* state, const ScriptCall& call) {
+  lua_newtable(state);
+  const auto define = [&](const char* name, lua_CFunction function) {
+    lua_pushlightuserdata(state, const_cast<ScriptCall*>(&call));
+    lua_pushcclosure(state, function, 1);
+    lua_setfield(state, -2, name);
+  };
+  define("call", guarded<redis_call<true>>);
+  define("pcall", guarded<redis_call<false>>);
+  define("error_reply", guarded<redis_error_reply>);
+  define("status_reply", redis_status_reply);
+  define("sha1hex", guarded<redis_sha1hex>);
+  define("replicate_commands", redis_replicate_commands);
+  lua_setglobal(state, "redis");
+}
+
+void define_list(lua_State* state, const char* name, std::span<const std::string> words) {
+  lua_newtable(state);
+  int index = 0;
+  for (const std::string& word : words) {
+    push_string(state, word);
+    lua_rawseti(state, -2, ++index);
+  }
+  lua_setglobal(state, name);
+}
+
+/// Pushes the compiled function, or the error message. The collector is stopped meanwhile, because the parser of Lua
+/// 5.1.5 does not protect the chunk's name from it.
+bool load_source(lua_State* state, std::string_view source) {
+  lua_gc(state, LUA_GCSTOP, 0);
+  const int status = luaL_loadbuffer(state, source.data(), source.size(), "@user_script");
+  lua_gc(state, LUA_GCRESTART, 0);
+  return status == 0;
+}
+
+std::string compile_error_reply(std::string_view reason) {
+  return resp::error(fmt::format("ERR Error compiling script (new function): {}", reason));
+}
+
+/// The message handler. Stores the line of the innermost function of the script in the int that its upvalue points to.
+int note_error_line(lua_State* state) {
+  lua_Debug frame{};
+  for (int level = 1; frame.currentline <= 0 && lua_getstack(state, level, &frame) != 0; ++level)
+    lua_getinfo(state, "l", &frame);
+  *static_cast<int*>(lua_touserdata(state, lua_upvalueindex(1))) = frame.currentline;
+  return 1;
+}
+
+/// Describes the error value on top of the stack.
+std::string error_text(lua_State* state) {
+  if (lua_istable(state, -1)) return string_field(state, "err").value_or("ERR unknown error");
+  return fmt::format("ERR {}", lua_isstring(state, -1) != 0 ? string_argument(state, -1) : luaL_typename(state, -1));
+}
+
+std::string reply_of_script(lua_State* state, const ScriptCall& call) {
+  Sandbox& sandbox = Sandbox::of(state);
+  open_library(state);
+  define_redis(state, call);
+  define_list(state, "KEYS", call.keys);
+  define_list(state, "ARGV", call.arguments);
+  close_globals(state);
+
+  int error_line = 0;
+  lua_pushlightuserdata(state, &error_line);
+  lua_pushcclosure(state, note_error_line, 1);
+  const Rewritten rewritten = rewrite(call.source);
+  sandbox.note_string(static_cast<std::size_t>(rewritten.longest_literal));
+  sandbox.charge(std::ssize(call.source));
+  if (!load_source(state, rewritten.source)) return compile_error_reply(string_argument(state, -1));
+  if (lua_pcall(state, 0, 1, -2) != 0)
+    return resp::error(fmt::format("{} script: {}, on @user_script:{}.", error_text(state), call.digest, error_line));
+  std::string reply;
+  pop_reply(state, reply, 0);
+  return reply;
+}
+
+}  // namespace
+}  // namespace lua
+
+bool has_lua() { return true; }
+
+std::optional<std::string> compile_error(std::string_view source) {
+  if (source.size() > script_source_max) return resp::error("ERR too large: a script has 256 KiB at most");
+  if (source.starts_with(LUA_SIGNATURE[0])) return lua::compile_error_reply("precompiled chunks are not accepted");
+  std::int64_t steps = script_steps_max;
+  lua::Sandbox sandbox(steps);
+  std::optional<std::string> error;
+  sandbox.protect([&](lua_State* state) {
+    if (!lua::load_source(state, source))
+      error = lua::compile_error_reply(lua::string_argument(state, -1));
+    else if (lua::rewrite(source).uses_reserved_name)
+      error = lua::compile_error_reply(fmt::format("names that contain {} are reserved", lua::reserved_prefix));
+  });
+  if (!sandbox.exceeded_limit().empty()) return resp::error(sandbox.exceeded_limit());
+  return error;
+}
+
+ScriptResult run_script(const ScriptCall& call, std::int64_t& steps) {
+  if (steps < 0) return {resp::error(too_many_steps), true};  // earlier scripts of the transaction have used them up
+  lua::Sandbox sandbox(steps);
+  std::string reply;
+  sandbox.protect([&](lua_State* state) { reply = lua::reply_of_script(state, call); });
+  if (!sandbox.exceeded_limit().empty()) return {resp::error(sandbox.exceeded_limit()), true};
+  return {std::move(reply)};
+}
+
+}  // namespace orrery::keyspace

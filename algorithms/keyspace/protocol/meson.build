@@ -1,0 +1,19 @@
+# The state machine and its commands.
+keyspace_sources += files(
+  'expiry.cpp',
+  'keyspace.cpp',
+  'redis_commands.cpp',
+  'scan.cpp',
+  'scripting.cpp',
+)
+# The implementations of script.hpp.
+lua_sources = files(
+  'lua/interpreter.cpp',
+  'lua/library.cpp',
+  'lua/patterns.cpp',
+  'lua/rewrite.cpp',
+  'lua/sandbox.cpp',
+)
+no_lua_sources = files(
+  'no_lua.cpp',
+)

@@ -1,0 +1,4 @@
+# The sequential model, which predicts each reply.
+keyspace_sources += files(
+  'model.cpp',
+)

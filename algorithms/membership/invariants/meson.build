@@ -1,0 +1,5 @@
+# The checkers.
+membership_sources += files(
+  'heartbeat_claims.cpp',
+  'swim_claims.cpp',
+)

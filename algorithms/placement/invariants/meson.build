@@ -1,0 +1,4 @@
+# The checkers.
+placement_sources += files(
+  'claims.cpp',
+)

@@ -1,0 +1,4 @@
+# The seeded bugs.
+placement_sources += files(
+  'mutants.cpp',
+)

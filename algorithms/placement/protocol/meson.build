@@ -1,0 +1,5 @@
+# The nodes and their handlers.
+placement_sources += files(
+  'directory.cpp',
+  'options.cpp',
+)

@@ -1,0 +1,45 @@
+// The options as scenarios set them, and the checks of their values.
+#include "algorithms/placement/protocol/options.hpp"
+
+#include <algorithm>
+
+namespace orrery::placement {
+
+std::span<const OptionSpec> option_specs() {
+  static const std::vector<OptionSpec> specs{
+      option("algorithm", &Options::algorithm, "how keys are placed"),
+      option("hash", &Options::hash, "the hash function for keys and points, unless the algorithm prescribes one"),
+      option("vnodes", &Options::vnodes,
+             "for the algorithm ring: virtual nodes (points on the ring) per node of weight 1", 1, 100'000),
+      option("table_size", &Options::table_size,
+             "for the algorithm maglev: the size of the lookup table, which must be a prime", 2, 16'777'216),
+      option("probes", &Options::probes, "for the algorithm multi-probe: how many times each key is hashed", 1, 1000),
+      option("capacity", &Options::capacity,
+             "for the algorithms anchor and dx: the maximum number of nodes; 0: the algorithm's default", 0, 1'048'576),
+      option("keys", &Options::keys, "how many keys are placed: k0, k1, ...", 1, 1'000'000),
+      option("replicas", &Options::replicas, "replicas per key that are looked up when replica placement is checked", 1,
+             100),
+      option("weight", &Options::weight,
+             "a node's weight relative to the others; set it for individual nodes with per_node"),
+      option("bounded_load", &Options::bounded_load,
+             "no node gets more than this multiple of its fair share, 1 to 1000 (for example 1.25); 0: no bound"),
+      option("hot_share", &Options::hot_share, "the fraction of all requests that go to one hot key, k0"),
+      option("shown_keys", &Options::shown_keys, "number of keys in the ring diagram", 0, 10'000),
+      option("shown_copies", &Options::shown_copies, "additional replicas of each key in the ring diagram", 0, 99),
+      option("num_tokens", &Options::num_tokens, "for the algorithm cassandra: tokens per node of weight 1", 1,
+             100'000),
+  };
+  return specs;
+}
+
+void check_options(const Options& options) {
+  constexpr std::int64_t whole = 1'000'000'000;
+  if (options.weight.parts_per_billion <= 0) throw OptionError("weight", "expected a weight above 0");
+  const std::int64_t bound = options.bounded_load.parts_per_billion;
+  if (bound != 0 && (bound < whole || bound > 1000 * whole))
+    throw OptionError("bounded_load", "expected 1 to 1000, or 0 for no bound: the keys do not fit with less than 1");
+  if (options.hot_share.parts_per_billion < 0 || options.hot_share.parts_per_billion > whole)
+    throw OptionError("hot_share", "expected a fraction between 0 and 1");
+}
+
+}  // namespace orrery::placement

@@ -1,0 +1,4 @@
+# The checkers.
+transactions_sources += files(
+  'claims.cpp',
+)

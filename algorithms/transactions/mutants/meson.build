@@ -1,0 +1,4 @@
+# The seeded bugs.
+transactions_sources += files(
+  'mutants.cpp',
+)

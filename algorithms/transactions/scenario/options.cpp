@@ -1,0 +1,23 @@
+// The options of the system "transactions". The options of its Raft are nested under `raft`.
+#include "algorithms/transactions/protocol/options.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace orrery::transactions {
+
+const std::vector<OptionSpec>& option_specs() {
+  static const std::vector<OptionSpec> specs = [] {
+    std::vector<OptionSpec> all{
+        option("isolation", &Options::isolation,
+               "the isolation level: which snapshot reads see, and what a commit validates"),
+        option("think", &Options::think, "how long a client waits after each read of a transaction")};
+    std::vector<OptionSpec> of_raft(raft::option_specs().begin(), raft::option_specs().end());
+    std::erase_if(of_raft, [](const OptionSpec& spec) { return spec.name == "reads" || spec.name == "members"; });
+    for (OptionSpec& spec : options_within("raft", &Options::raft, std::move(of_raft))) all.push_back(std::move(spec));
+    return all;
+  }();
+  return specs;
+}
+
+}  // namespace orrery::transactions
