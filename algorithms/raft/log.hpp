@@ -99,8 +99,7 @@ struct Log {
     const LogIndex above = first_not_below(term + 1, limit + 1);
     return above > first_index() && term_at(above - 1) == term ? above - 1 : LogIndex{};
   }
-  /// The last index up to `limit` whose lsn is at most `durable`; base_index if there is none. Looks at the entries
-  /// from `known` on, which is known to be durable.
+  /// The last index whose lsn is at most `durable`. Searches forward from `known`, an index known to be durable.
   [[nodiscard]] LogIndex durable_index(LogIndex known, Lsn durable) const {
     while (known < last_index() && at(known + 1).lsn <= durable) ++known;
     return known;

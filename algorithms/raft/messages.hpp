@@ -34,7 +34,7 @@ struct RequestVote {
   NodeId candidate{};
   LogIndex last_log_index{};
   Term last_log_term{};
-  bool transfer = false;  ///< its leader asked it to stand (§3.10): voters need not wait until they miss that leader
+  bool transfer = false;  ///< a leadership transfer (thesis §3.10): voters answer even if the leader is active
   ORRERY_DESCRIBE(RequestVote, term, candidate, last_log_index, last_log_term, transfer);
 };
 
@@ -45,7 +45,7 @@ struct RequestVoteReply {
   ORRERY_DESCRIBE(RequestVoteReply, term, vote_granted, replica);
 };
 
-/// "Would you vote for me in `term`?" (§9.6). Binds nobody and changes no term.
+/// "Would you vote for me in `term`?" (thesis §9.6). Binds nobody and changes no term.
 struct PreVote {
   Term term{};  ///< the one after the asker's
   NodeId candidate{};
@@ -61,7 +61,7 @@ struct PreVoteReply {
   ORRERY_DESCRIBE(PreVoteReply, term, vote_granted, replica);
 };
 
-/// From a leader that hands over: stand for election now (§3.10).
+/// From a leader that hands over: stand for election now (thesis §3.10).
 struct TimeoutNow {
   Term term{};
   ORRERY_DESCRIBE(TimeoutNow, term);
@@ -75,7 +75,9 @@ struct AppendEntries {
   Term prev_log_term{};
   std::vector<Entry> entries;
   LogIndex leader_commit{};
-  std::uint64_t round = 0;  ///< of heartbeats: who answers it took the sender for the leader after that round began
+  /// The leader's heartbeat round. A reply that repeats it shows that the follower still accepted this leader after the
+  /// round began, which confirms reads (thesis §6.4).
+  std::uint64_t round = 0;
   ORRERY_DESCRIBE(AppendEntries, term, leader, prev_log_index, prev_log_term, entries, leader_commit, round);
 };
 
@@ -85,7 +87,8 @@ struct AppendEntriesReply {
   LogIndex prev_log_index{};  ///< of the request that this answers
   LogIndex match_index{};     ///< success: the follower's durable log equals the leader's up to here
   /// Rejected: where the follower's log stops agreeing (§5.3, "the term of the conflicting entry and the first index it
-  /// stores for that term"). Term 0: its log ends before conflict_index.
+  /// stores for that term"). Term 0: the entry is missing or compacted, and conflict_index is the index after the end
+  /// of the log or of the compacted prefix, respectively.
   Term conflict_term{};
   LogIndex conflict_index{};
   std::uint64_t round = 0;  ///< of the request
@@ -94,7 +97,8 @@ struct AppendEntriesReply {
                   replica);
 };
 
-/// A piece of a snapshot, for a follower that lacks entries which the leader no longer has (§5.3). Also a heartbeat.
+/// A piece of a snapshot, for a follower that lacks entries which the leader no longer has (§7; thesis figure 5.3).
+/// Also a heartbeat.
 struct InstallSnapshot {
   Term term{};  ///< the leader's
   NodeId leader{};
@@ -118,7 +122,7 @@ struct InstallSnapshotReply {
   ORRERY_DESCRIBE(InstallSnapshotReply, term, last_index, installed, received, round, replica);
 };
 
-/// From a follower that was asked for a read: up to where must it have applied the log before it answers (§6.4)?
+/// From a follower that was asked for a read: up to where must it have applied the log before it answers (thesis §6.4)?
 struct ReadIndex {
   std::uint64_t read = 0;  ///< names it among the follower's
   ORRERY_DESCRIBE(ReadIndex, read);

@@ -38,7 +38,8 @@ struct Voters {
   ORRERY_DESCRIBE(Voters, incoming, outgoing);
 };
 
-/// Whether `votes` has a majority of `voters`; of nobody anybody is one.
+/// Whether `votes` has a majority of `voters`. True if `voters` is empty, as `outgoing` is outside a joint
+/// configuration.
 [[nodiscard]] constexpr bool is_majority(ServerSet voters, ServerSet votes) {
   return voters.empty() || 2 * (voters & votes).count() > voters.count();
 }

@@ -4,6 +4,9 @@
 // entries of the leader's own term are committed by counting; and two configurations that follow each other have no
 // majorities apart.
 //
+// `context.send` holds a message until all of this server's earlier writes are on disk; `context.send_now` does not.
+// A server's `rank` is its index in Config::servers. A bare § or Figure cites the extended Raft paper.
+//
 // The handlers are in protocol/: election.cpp and replication.cpp for Figure 2, then server.cpp (boot, requests,
 // applying), membership.cpp, snapshot.cpp, reads.cpp and operators.cpp. Their decisions are the rules of rule_set.hpp.
 #pragma once
@@ -19,7 +22,7 @@
 namespace orrery::raft {
 
 struct RuleSet;
-enum class ElectionEvent : std::uint8_t;
+class Tracker;
 
 /// Who votes and who belongs to the newest configuration, and what is shown of that.
 void count_members(Membership& membership, const Config& config);
@@ -65,14 +68,15 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
  private:
   friend struct Actions;
 
-  /// A message that several followers get alike, made once.
+  /// Caches the last AppendEntries built, so that followers at the same index share one message.
   struct Batch {
     LogIndex prev{};
     std::uint64_t count = 0;
     Message message;
   };
 
-  [[nodiscard]] bool rare(Context& context, Rare path) const { return config_->rare_paths.taken(context, path); }
+  /// Whether to take a legal but unusual path here, so that tests cover it.
+  [[nodiscard]] bool buggify(Context& context, Rare path) const { return config_->rare_paths.taken(context, path); }
   [[nodiscard]] std::uint32_t servers() const { return static_cast<std::uint32_t>(config_->servers.size()); }
   [[nodiscard]] const Options& options() const { return config_->options; }
 
@@ -83,16 +87,16 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
 
   // election.cpp
   void draw_election_timeout(Context& context);
-  void wait_for_leader(Context& context);
-  void update_election_timer(Context& context, ElectionEvent event);
+  void reset_election_timer(Context& context);
   void campaign(Context& context, bool is_transfer);
   void win_campaign(Context& context);
   void become_pre_candidate(Context& context);
   void become_candidate(Context& context, bool transfer = false);
   void count_own_vote(Context& context);
   void become_leader(Context& context);
+  void step_down_if_newer_term(Context& context, Term term);
   void step_down(Context& context, Term term);
-  bool keeps_quorum(Context& context);
+  bool check_quorum(Context& context);
 
   // replication.cpp
   void append(Context& context, Entry entry);
@@ -100,16 +104,15 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   void replicate_to_all(Context& context, bool heartbeat = false);
   void replicate(Context& context, std::uint32_t rank, Batch& batch, bool heartbeat = false);
   void send_heartbeats(Context& context);
-  [[nodiscard]] std::uint64_t fitting(std::uint32_t rank, std::uint64_t count);
-  void note_sent(std::uint32_t rank, LogIndex after, std::uint64_t count);
+  [[nodiscard]] std::uint64_t entries_to_send(Context& context, Tracker& follower) const;
+  void send_append(Context& context, std::uint32_t rank, std::uint64_t count, Batch& batch);
   [[nodiscard]] AppendEntries entries_after(LogIndex prev, std::uint64_t count) const;
-  void take_reply(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply);
+  void update_progress(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply);
   void back_up(Context& context, NodeId follower, std::uint32_t rank, const AppendEntriesReply& rejection);
   bool advance_commit(Context& context);
   bool follow(Context& context, Term term, NodeId leader);
   [[nodiscard]] AppendEntriesReply rejection_of(const AppendEntries& request) const;
-  /// What the leader knows of whoever answered; null: the answer is not for it.
-  Progress* hear_follower(Context& context, std::uint32_t rank, Term term, std::uint64_t round, ReplicaId replica);
+  Progress* record_reply(Context& context, std::uint32_t rank, Term term, std::uint64_t round, ReplicaId replica);
 
   // membership.cpp
   void adopt_configuration(LogIndex index, Configuration configuration);
@@ -117,14 +120,14 @@ class Server final : public ProcessOf<Server, Wire, kv::ServerWire> {
   void count_members();
   void find_strangers();
   void propose(Context& context, Configuration configuration);
-  void tend_members(Context& context);
-  void tend_joining(Context& context, const Member& member);
+  void advance_membership(Context& context);
+  void catch_up_learner(Context& context, const Member& member);
 
   // operators.cpp
   void serve_operator(Context& context, const kv::Request& request);
-  void begin_anew(Context& context, const kv::Request& request, NodeId survivor);
+  void force_new_cluster(Context& context, const kv::Request& request, NodeId survivor);
   void begin_transfer(Context& context, NodeId to);
-  void hand_over(Context& context);
+  void advance_transfer(Context& context);
 
   // snapshot.cpp
   [[nodiscard]] bool is_snapshot_due();

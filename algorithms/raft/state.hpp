@@ -18,7 +18,7 @@ namespace orrery::raft {
 
 enum class Role : std::uint8_t {
   follower,
-  pre_candidate,  ///< asks whether it would be elected, before it disturbs anybody (§9.6)
+  pre_candidate,  ///< asks whether it would be elected, before it disturbs anybody (thesis §9.6)
   candidate,
   leader,
 };
@@ -62,8 +62,8 @@ struct Progress {
   bool awaiting = false;        ///< probe, snapshot: one is on its way
   std::uint8_t unanswered = 0;  ///< heartbeats since it last said anything; stays at 255
   bool active = false;          ///< since the leader last looked for its quorum
-  LogIndex next_index{};        ///< sends from here
-  std::uint32_t room = 0;       ///< entries that may go ahead of the answers; 0: as many as the options allow
+  LogIndex next_index{};        ///< the next entry to send; always above the match index
+  std::uint32_t room = 0;       ///< the window: entries allowed in flight; 0: max_entries_in_flight
   LogIndex commit_sent{};       ///< the commit index that it was last told
   std::uint64_t round = 0;      ///< the last round of heartbeats that it answered
   ReplicaId replica{};          ///< whose log this is about
@@ -101,7 +101,8 @@ struct Sent {
   ORRERY_DESCRIBE(Sent, rank, last, bytes);
 };
 
-/// What a leader minds beside replication.
+/// A leader's state for reads and leases, leadership transfer, learner catch-up and flow control. Cleared when it steps
+/// down.
 struct Duties {
   std::uint64_t confirmed = 0;    ///< the last round of heartbeats that a quorum answered
   std::vector<Monotonic> rounds;  ///< with leases: when the rounds after that began
@@ -134,12 +135,16 @@ struct Snapshots {
 };
 
 struct State {
-  Role role{};
+  Role role{};  ///< volatile: a server restarts as a follower
+
+  // Figure 2, persistent state on all servers (except `leader`).
   Term term{};
   NodeId voted_for = no_node;
-  NodeId leader = no_node;  ///< of this term, as far as known
-  ReplicaId replica{};
+  NodeId leader = no_node;  ///< volatile: the leader of this term, if known
+  ReplicaId replica{};      ///< identifies this disk: a server that loses it gets a new ID
   Log log;
+
+  // Figure 2, volatile state on all servers.
   LogIndex commit_index{};
   LogIndex applied_index{};
   Lsn durable{};             ///< records up to here are durable
@@ -148,13 +153,21 @@ struct State {
   Lsn snapshot_lsn{};        ///< once this is durable, the last snapshot is too
   Lsn installed_lsn{};       ///< likewise of the last that came from a leader in place of entries
   Duration election_timeout{};
-  std::optional<Monotonic> heard;     ///< follower: when its leader last spoke. Leader: when a quorum last had
-  ServerSet votes;                    ///< candidate: who granted
-  LogIndex term_begins{};             ///< leader: its no-op
-  std::uint64_t round = 0;            ///< leader: of heartbeats
-  std::vector<LogIndex> match_index;  ///< leader: by rank; its own is what it has on disk
-  std::vector<Progress> progress;     ///< leader: by rank
-  ServerSet strangers;                ///< leader: who has another replica than the configuration knows
+  /// On a follower, when the leader's last message arrived. On a leader, when it was elected or last passed
+  /// check-quorum.
+  std::optional<Monotonic> heard;
+  ServerSet votes;  ///< the votes or pre-votes granted in the current campaign
+
+  // Figure 2, volatile state on leaders, reinitialized after each election. A rank is an index in Config::servers.
+  LogIndex term_begins{};             ///< the index of this term's no-op
+  std::uint64_t round = 0;            ///< the current round of heartbeats, which confirms reads
+  std::vector<LogIndex> match_index;  ///< by rank; the leader's own is what it has on disk
+  std::vector<Progress> progress;     ///< by rank; includes nextIndex
+  /// Members that lost their disk: their replica ID differs from the configuration's. They do not count toward commits
+  /// or reads.
+  ServerSet strangers;
+
+  // Beyond Figure 2: membership, snapshots, reads and the state machine.
   Cow<Membership> membership;
   Cow<Duties> duties;
   Cow<Snapshots> snapshots;

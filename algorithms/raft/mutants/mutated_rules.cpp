@@ -32,23 +32,27 @@ struct MutatedElection final : Mutated<ElectionRules> {
   void persist_term_and_vote(State& state, Context& context) const override {
     if (!on(Mutant::vote_not_durable)) Correct::persist_term_and_vote(state, context);
   }
-  bool is_outdated_by_reply(const State& state, Term term) const override {
-    return !on(Mutant::reply_term_inverted) && Correct::is_outdated_by_reply(state, term);
+  void check_reply_term(const Actions& server, Term term) const override {
+    if (!on(Mutant::reply_term_inverted)) Correct::check_reply_term(server, term);
   }
-  TimerAction election_timer_after(ElectionEvent event, Role role, const Options& options) const override {
-    if ((on(Mutant::candidate_waits_forever) && event == ElectionEvent::started_election) ||
-        (on(Mutant::leader_keeps_election_timer) && event == ElectionEvent::won) ||
-        (on(Mutant::no_timer_after_leading) && event == ElectionEvent::stopped_leading) ||
-        (on(Mutant::no_timer_reset_on_grant) && event == ElectionEvent::granted_vote))
-      return TimerAction::keep;
-    if ((on(Mutant::refusal_restarts_timer) && event == ElectionEvent::refused_vote && role != Role::leader) ||
-        (on(Mutant::prevote_resets_contact) && event == ElectionEvent::granted_pre_vote))
-      return TimerAction::restart;
-    return Correct::election_timer_after(event, role, options);
+  void start_candidate_timer(const Actions& candidate) const override {
+    if (!on(Mutant::candidate_waits_forever)) Correct::start_candidate_timer(candidate);
   }
-  RequestVote prepare_vote_request(const Actions& candidate, bool is_transfer) const override {
+  void stop_election_timer(Context& context) const override {
+    if (!on(Mutant::leader_keeps_election_timer)) Correct::stop_election_timer(context);
+  }
+  void reset_timer_if_granted(const Actions& voter, bool granted) const override {
+    if (on(Mutant::refusal_restarts_timer) && !granted && voter.state.role != Role::leader)
+      voter.reset_election_timer();
+    if (!on(Mutant::no_timer_reset_on_grant)) Correct::reset_timer_if_granted(voter, granted);
+  }
+  void reset_timer_after_stepping_down(const Actions& follower, Role before, const Options& options) const override {
+    if (on(Mutant::no_timer_after_leading) && before == Role::leader) return;
+    Correct::reset_timer_after_stepping_down(follower, before, options);
+  }
+  RequestVote sync_and_build_vote_request(const Actions& candidate, bool is_transfer) const override {
     if (on(Mutant::candidate_appends)) candidate.append({candidate.state.term, EntryKind::noop, {}});
-    RequestVote request = Correct::prepare_vote_request(candidate, is_transfer);
+    RequestVote request = Correct::sync_and_build_vote_request(candidate, is_transfer);
     if (on(Mutant::candidate_asks_ahead)) ++request.term;
     return request;
   }
@@ -91,8 +95,12 @@ struct MutatedElection final : Mutated<ElectionRules> {
   void refuse_stale_pre_vote(const State& state, Context& context, NodeId candidate) const override {
     if (!on(Mutant::prevote_low_term_ignored)) Correct::refuse_stale_pre_vote(state, context, candidate);
   }
-  bool is_outdated_by_refusal(const State& state, const PreVoteReply& reply) const override {
-    return !on(Mutant::prevote_term_not_learnt) && Correct::is_outdated_by_refusal(state, reply);
+  void check_pre_vote_reply_term(const Actions& server, const PreVoteReply& reply) const override {
+    if (!on(Mutant::prevote_term_not_learnt)) Correct::check_pre_vote_reply_term(server, reply);
+  }
+  void answer_pre_vote(const Actions& voter, NodeId candidate, const PreVoteReply& reply) const override {
+    if (on(Mutant::prevote_resets_contact) && reply.vote_granted) voter.reset_election_timer();
+    Correct::answer_pre_vote(voter, candidate, reply);
   }
   bool defends_leader(const State& state, const Options& options, Monotonic now, NodeId candidate) const override {
     if (on(Mutant::prevote_despite_leader)) return state.role == Role::leader;
@@ -127,12 +135,12 @@ struct MutatedElection final : Mutated<ElectionRules> {
 struct MutatedReplication final : Mutated<ReplicationRules> {
   using Mutated::Mutated;
 
-  bool is_from_old_leader(const State& state, const AppendEntries& request) const override {
-    if (on(Mutant::proposed_term_regress) && state.role != Role::leader) return false;
-    return Correct::is_from_old_leader(state, request);
-  }
-  void reject_old_leader(Context& context, NodeId leader, const AppendEntriesReply& rejection) const override {
-    if (!on(Mutant::checkquorum_livelock)) Correct::reject_old_leader(context, leader, rejection);
+  void reject_old_leader(const Actions& follower, NodeId leader, const AppendEntries& request) const override {
+    if (on(Mutant::proposed_term_regress) && follower.state.role != Role::leader) {
+      follower.step_down(request.term);
+      return follower.server.on(follower.context, leader, request);  // its term is now the current one
+    }
+    if (!on(Mutant::checkquorum_livelock)) Correct::reject_old_leader(follower, leader, request);
   }
   bool is_consistent(const Log& log, const AppendEntries& request) const override {
     return (on(Mutant::prev0_append) && request.prev_log_index == LogIndex{}) || Correct::is_consistent(log, request);
@@ -158,11 +166,12 @@ struct MutatedReplication final : Mutated<ReplicationRules> {
     return on(Mutant::commit_past_verified) ? std::min(request.leader_commit, log.last_index())
                                             : Correct::committed_by(log, request);
   }
-  LogIndex next_commit_index(LogIndex current, LogIndex committed) const override {
-    return on(Mutant::commit_regress) ? committed : Correct::next_commit_index(current, committed);
-  }
-  bool has_entries_to_apply(const State& state, LogIndex committed) const override {
-    return on(Mutant::apply_before_commit) || Correct::has_entries_to_apply(state, committed);
+  void commit_and_apply(const Actions& follower, const AppendEntries& request) const override {
+    const LogIndex committed = committed_by(follower.state.log, request);
+    const bool is_applied = committed <= follower.state.applied_index;
+    if (on(Mutant::commit_regress)) follower.state.commit_index = committed;
+    Correct::commit_and_apply(follower, request);
+    if (on(Mutant::apply_before_commit) && is_applied) follower.apply_committed();
   }
   LogIndex last_index_to_apply(const State& state) const override {
     return on(Mutant::apply_before_commit) ? state.log.last_index() : Correct::last_index_to_apply(state);
@@ -192,7 +201,10 @@ struct MutatedReplication final : Mutated<ReplicationRules> {
   LogIndex next_index_after_rejection(LogIndex match, LogIndex hint) const override {
     return on(Mutant::next_index_unclamped) ? hint : Correct::next_index_after_rejection(match, hint);
   }
-  bool retries_with_entries() const override { return !on(Mutant::empty_retry); }
+  void retry_append(const Actions& leader, std::uint32_t follower) const override {
+    if (on(Mutant::empty_retry)) return leader.replicate(follower, /*heartbeat=*/true);
+    Correct::retry_append(leader, follower);
+  }
   LogIndex own_match_index(const State& state) const override {
     return on(Mutant::ack_before_durable) ? state.log.last_index() : Correct::own_match_index(state);
   }
@@ -205,7 +217,10 @@ struct MutatedReplication final : Mutated<ReplicationRules> {
 struct MutatedStorage final : Mutated<StorageRules> {
   using Mutated::Mutated;
 
-  bool tolerates_torn_tail() const override { return !on(Mutant::torn_tail_halts); }
+  bool recover(const Actions& server, const Durable& durable, const JournalCut& cut) const override {
+    if (on(Mutant::torn_tail_halts)) return server.replay(durable, cut.usable) && !cut.torn;
+    return Correct::recover(server, durable, cut);
+  }
   ReplicaId identity_for_empty_disk(std::uint64_t boot_id) const override {
     return on(Mutant::lost_disk_votes) ? founding_replica : Correct::identity_for_empty_disk(boot_id);
   }
@@ -264,11 +279,12 @@ struct MutatedMembership final : Mutated<MembershipRules> {
     const std::uint32_t rank = leader.server.config().rank_of(leader.context.self());
     if (!on(Mutant::leader_removes_itself_early) || leader.state.membership->voters.all().has(rank))
       return Correct::publish_configuration(leader);
-    leader.step_down();
+    leader.step_down(leader.state.term);
     leader.context.halt("it is no longer a member");
   }
-  bool completes_joint_change(const State& state) const override {
-    return !on(Mutant::joint_never_left) || state.membership->configurations.back().index >= state.term_begins;
+  void complete_joint_change(const Actions& leader) const override {
+    const bool is_inherited = leader.state.membership->configurations.back().index < leader.state.term_begins;
+    if (!on(Mutant::joint_never_left) || !is_inherited) Correct::complete_joint_change(leader);
   }
   bool has_caught_up(const Duties& duties, const Options& options, Monotonic now, NodeId learner) const override {
     return on(Mutant::promoted_at_once) || Correct::has_caught_up(duties, options, now, learner);
@@ -311,13 +327,13 @@ struct MutatedClients final : Mutated<ClientRules> {
     if (on(Mutant::retry_not_answered)) return false;
     return on(Mutant::old_request_answered) || Correct::repeats_reply(session, request);
   }
-  std::vector<kv::Asker> failed_by_stepping_down(const State& state) const override {
-    std::vector<kv::Asker> failed = Correct::failed_by_stepping_down(state);
-    if (!on(Mutant::fail_reported_but_committed)) return failed;
+  void abandon_leader_duties(const Actions& leader) const override {
+    Correct::abandon_leader_duties(leader);
+    if (!on(Mutant::fail_reported_but_committed)) return;
+    const State& state = leader.state;
     for (LogIndex index = state.commit_index + 1; index <= state.log.last_index(); ++index)
       if (const auto* const request = state.log.at(index).entry.command.as<kv::Request>())
-        failed.push_back({request->session, request->serial});
-    return failed;
+        leader.answer({request->session, request->serial}, kv::Status::rejected);
   }
   Reads read_method(Role role, const Options& options) const override {
     if (on(Mutant::read_without_quorum) && role == Role::leader && options.reads == Reads::log) return Reads::local;

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <algorithm>
-#include <vector>
 
 #include "algorithms/raft/protocol/actions.hpp"
 
@@ -25,8 +24,9 @@ class ClientRules {
   [[nodiscard]] virtual bool repeats_reply(const kv::Session& session, const kv::Request& request) const {
     return request.serial == session.serial;
   }
-  /// None: the next leader may still commit any entry of a leader that steps down.
-  [[nodiscard]] virtual std::vector<kv::Asker> failed_by_stepping_down(const State& /*state*/) const { return {}; }
+  /// A leader that steps down gives up its lease and any transfer. It reports no failure to waiting clients, because
+  /// the next leader may still commit their entries.
+  virtual void abandon_leader_duties(const Actions& leader) const { leader.state.duties = {}; }
 
   /// §8: being the leader allows no shortcut, because a leader may have been replaced without knowing.
   [[nodiscard]] virtual Reads read_method(Role /*role*/, const Options& options) const { return options.reads; }

@@ -1,7 +1,7 @@
-// Elections (§5.2, §5.4.1, thesis §9.6): at most one leader a term, because a voter votes once a term, its vote is on
-// disk before anybody hears of it, and two quorums share a voter; and each leader has all that was committed, because a
-// voter refuses a candidate whose log is behind its own. A server that asks first (pre-vote), and voters who keep to a
-// leader that they hear (check-quorum), leave a working cluster in peace.
+// Elections (§5.2, §5.4.1). A term has at most one leader, because a server votes once per term, its vote is on disk
+// before the reply is sent, and any two quorums share a voter. Each leader has every committed entry, because a voter
+// refuses a candidate whose log is behind its own. Two options keep a server that rejoins from disrupting a working
+// cluster: pre-vote (thesis §9.6) and check-quorum (thesis §4.2.3, §6.2).
 #include <utility>
 
 #include "algorithms/raft/facts.hpp"
@@ -12,27 +12,13 @@ namespace orrery::raft {
 
 void Server::draw_election_timeout(Context& context) {
   state.election_timeout = context.pick(election_timeout_site, options().election_timeout);
-  // A lease rests on nobody standing early.
-  if (options().reads != Reads::lease && rare(context, Rare::early_election)) state.election_timeout /= 8;
+  // Lease reads assume that no election starts before the minimum timeout, so it is never shortened with them.
+  if (options().reads != Reads::lease && buggify(context, Rare::early_election)) state.election_timeout /= 8;
 }
 
-void Server::wait_for_leader(Context& context) { context.set_timer(election_timer, state.election_timeout); }
+void Server::reset_election_timer(Context& context) { context.set_timer(election_timer, state.election_timeout); }
 
-void Server::update_election_timer(Context& context, ElectionEvent event) {
-  switch (rules_->election->election_timer_after(event, state.role, options())) {
-    case TimerAction::keep:
-      return;
-    case TimerAction::restart_with_new_timeout:
-      draw_election_timeout(context);
-      [[fallthrough]];
-    case TimerAction::restart:
-      return wait_for_leader(context);
-    case TimerAction::stop:
-      return context.cancel_timer(election_timer);
-  }
-}
-
-/// Figure 2, followers and candidates: the election timeout has elapsed. Or the leader hands over.
+/// Figure 2, followers and candidates: the election timeout has elapsed. A leadership transfer starts here too.
 void Server::campaign(Context& context, bool is_transfer) {
   const Campaign kind = rules_->election->campaign_for(options(), is_transfer);
   if (kind == Campaign::pre_vote)
@@ -48,6 +34,7 @@ void Server::win_campaign(Context& context) {
     become_leader(context);
 }
 
+/// Thesis §9.6: ask whether an election could be won, without changing the term or the vote.
 void Server::become_pre_candidate(Context& context) {
   rules_->election->begin_pre_vote(state);
   state.votes = {};
@@ -55,7 +42,7 @@ void Server::become_pre_candidate(Context& context) {
   state.reads.clear();
   context.observe(BecamePreCandidate{state.term});
   draw_election_timeout(context);
-  wait_for_leader(context);
+  reset_election_timer(context);
   if (is_quorum(state.membership->voters, state.votes)) return win_campaign(context);
   const Message question =
       Message::of(PreVote{state.term + 1, context.self(), state.log.last_index(), state.log.last_term()});
@@ -74,8 +61,8 @@ void Server::become_candidate(Context& context, bool transfer) {
   rules_->election->persist_term_and_vote(state, context);
   context.observe(BecameCandidate{state.term});
   draw_election_timeout(context);
-  update_election_timer(context, ElectionEvent::started_election);
-  const Message request = Message::of(rules_->election->prepare_vote_request({*this, context}, transfer));
+  rules_->election->start_candidate_timer({*this, context});
+  const Message request = Message::of(rules_->election->sync_and_build_vote_request({*this, context}, transfer));
   for (std::uint32_t rank = 0; rank < servers(); ++rank)
     if (rank != rank_ && state.membership->voters.all().has(rank)) context.send(config_->servers[rank], request);
   count_own_vote(context);
@@ -85,7 +72,7 @@ void Server::become_candidate(Context& context, bool transfer) {
 void Server::count_own_vote(Context& context) {
   if (state.role != Role::candidate || state.ballot_lsn > state.durable || state.votes.has(rank_)) return;
   state.votes.add(rank_);
-  if (is_quorum(state.membership->voters, state.votes)) win_campaign(context);
+  if (rules_->election->has_won(state.membership->voters, state.votes)) win_campaign(context);
 }
 
 /// Figure 2, leaders. The first AppendEntries carries a no-op, which commits the entries of earlier terms (§8).
@@ -97,7 +84,7 @@ void Server::become_leader(Context& context) {
   state.heard = context.now();
   state.term_begins = state.log.last_index() + 1;
   context.observe(BecameLeader{state.term});
-  update_election_timer(context, ElectionEvent::won);
+  rules_->election->stop_election_timer(context);
   context.set_timer(heartbeat_timer, options().heartbeat);
   rules_->election->initialize_leader(state, *config_);
   append(context, Entry{state.term, EntryKind::noop, {}});
@@ -105,19 +92,21 @@ void Server::become_leader(Context& context) {
   replicate_to_all(context);
 }
 
-/// Figure 2, all servers: adopt the term and become a follower. A new term frees the vote.
+/// Figure 2, all servers (§5.1): a higher term in a request or reply means that this server's term is over.
+void Server::step_down_if_newer_term(Context& context, Term term) {
+  if (term > state.term) step_down(context, term);
+}
+
+/// Becomes a follower in `term`. Only a new term frees the vote.
 void Server::step_down(Context& context, Term term) {
   const Role before = state.role;
-  if (before == Role::leader)
-    for (const kv::Asker& client : rules_->clients->failed_by_stepping_down(state))
-      answer(context, client, kv::Status::rejected);
+  if (before == Role::leader) rules_->clients->abandon_leader_duties({*this, context});
   state.role = Role::follower;
   state.leader = no_node;
   state.votes = {};
   state.match_index.clear();
   state.progress.clear();
   state.reads.clear();
-  if (before == Role::leader) state.duties = {};
   if (term != state.term) {
     state.term = term;
     state.voted_for = no_node;
@@ -126,15 +115,18 @@ void Server::step_down(Context& context, Term term) {
   if (before == Role::follower) return;
   if (before == Role::leader) context.cancel_timer(heartbeat_timer);
   context.observe(SteppedDown{term});
-  update_election_timer(context, before == Role::leader ? ElectionEvent::stopped_leading : ElectionEvent::lost);
+  rules_->election->reset_timer_after_stepping_down({*this, context}, before, options());
 }
 
+/// Figure 2, RequestVote receiver. The request is:
+/// - ignored, if check-quorum or a lease protects an active leader. That is as safe as a lost message;
+/// - granted, if its term is current, no other candidate has this server's vote, and its log is up to date;
+/// - refused otherwise. The reply carries this server's term, so an outdated candidate steps down.
+/// The reply waits for the disk, so a crash cannot make the server forget a vote that was counted.
 void Server::on(Context& context, NodeId from, const RequestVote& request) {
   const ElectionRules& rules = *rules_->election;
-  if (request.term > state.term) {
-    if (rules.ignores_candidate(state, options(), context.now(), request)) return;
-    step_down(context, request.term);
-  }
+  if (request.term > state.term && rules.ignores_candidate(state, options(), context.now(), request)) return;
+  step_down_if_newer_term(context, request.term);
   const bool granted = rules.may_grant_vote(state, context.self(), request);
   if (granted) {
     if (state.role == Role::pre_candidate) step_down(context, state.term);
@@ -144,44 +136,51 @@ void Server::on(Context& context, NodeId from, const RequestVote& request) {
     }
     context.observe(VoteGranted{state.term, request.candidate});
   }
-  update_election_timer(context, granted ? ElectionEvent::granted_vote : ElectionEvent::refused_vote);
+  rules.reset_timer_if_granted({*this, context}, granted);
   context.send(from, RequestVoteReply{state.term, granted, state.replica});  // leaves once the vote is on disk
 }
 
+/// Figure 2, candidates. A higher term ends the campaign. A vote granted in this term is counted, and a quorum of them
+/// wins. Any other reply is ignored: only a voter's promise for this term rules out a second leader.
 void Server::on(Context& context, NodeId from, const RequestVoteReply& reply) {
   const ElectionRules& rules = *rules_->election;
-  if (rules.is_outdated_by_reply(state, reply.term)) return step_down(context, reply.term);
+  rules.check_reply_term({*this, context}, reply.term);
   if (!rules.counts_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
   rules.record_vote(state, *config_, from);
   if (rules.has_won(state.membership->voters, state.votes)) win_campaign(context);
 }
 
+/// Thesis §9.6. Granted if the proposed term is new, no other leader is active and the candidate's log is up to date;
+/// refused otherwise. No state changes, so several can be granted: the real election still decides.
 void Server::on(Context& context, NodeId from, const PreVote& request) {
   const ElectionRules& rules = *rules_->election;
   if (request.term <= state.term) return rules.refuse_stale_pre_vote(state, context, from);
   const bool has_leader = rules.defends_leader(state, options(), context.now(), request.candidate);
   const bool granted = !has_leader && rules.is_pre_candidate_up_to_date(state.log, request);
   if (has_leader) context.observe(PreVoteRefused{request.candidate});
-  if (granted) update_election_timer(context, ElectionEvent::granted_pre_vote);
-  context.send_now(from, PreVoteReply{granted ? request.term : state.term, granted, state.replica});
+  rules.answer_pre_vote({*this, context}, from,
+                        PreVoteReply{granted ? request.term : state.term, granted, state.replica});
 }
 
+/// A refusal with a higher term ends the campaign. A quorum of grants starts the real election. Others are ignored.
 void Server::on(Context& context, NodeId from, const PreVoteReply& reply) {
   const ElectionRules& rules = *rules_->election;
-  if (rules.is_outdated_by_refusal(state, reply)) return step_down(context, reply.term);
+  rules.check_pre_vote_reply_term({*this, context}, reply);
   if (!rules.counts_pre_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
   state.votes.add(config_->rank_of(from));
   if (is_quorum(state.membership->voters, state.votes)) win_campaign(context);
 }
 
+/// Thesis §3.10: an eligible follower of this term campaigns at once. That is safe because it still needs the votes.
 void Server::on(Context& context, NodeId, const TimeoutNow& order) {
   if (order.term == state.term && state.role == Role::follower &&
       rules_->membership->is_eligible(state, context.self()))
     campaign(context, true);
 }
 
+/// Thesis §6.2: a leader that no quorum answers steps down, so that clients look elsewhere.
 /// Returns false if the leader has stepped down.
-bool Server::keeps_quorum(Context& context) {
+bool Server::check_quorum(Context& context) {
   if (!rules_->election->is_quorum_check_due(state, options(), context.now())) return true;
   ServerSet answered;
   for (std::uint32_t rank = 0; rank < servers(); ++rank)

@@ -9,16 +9,6 @@
 namespace orrery::raft {
 
 enum class Campaign : std::uint8_t { pre_vote, election, transfer };
-enum class ElectionEvent : std::uint8_t {
-  started_election,
-  won,
-  lost,
-  stopped_leading,
-  granted_vote,
-  refused_vote,
-  granted_pre_vote
-};
-enum class TimerAction : std::uint8_t { keep, restart, restart_with_new_timeout, stop };
 
 class ElectionRules {
  public:
@@ -30,31 +20,27 @@ class ElectionRules {
   }
 
   /// Figure 2, all servers: a higher term in a reply ends this server's term, as one in a request does (§5.1).
-  [[nodiscard]] virtual bool is_outdated_by_reply(const State& state, Term term) const { return term > state.term; }
+  virtual void check_reply_term(const Actions& server, Term term) const { server.step_down_if_newer_term(term); }
 
-  /// Figure 2, followers and candidates (§5.2). Only a granted vote postpones a voter's own election. If refusals did
-  /// too, a candidate that cannot win could hold back those that can.
-  [[nodiscard]] virtual TimerAction election_timer_after(ElectionEvent event, Role /*role*/,
-                                                         const Options& options) const {
-    switch (event) {
-      case ElectionEvent::started_election:
-      case ElectionEvent::granted_vote:
-        return TimerAction::restart;
-      case ElectionEvent::won:
-        return TimerAction::stop;
-      case ElectionEvent::lost:
-        return options.keep_timer ? TimerAction::keep : TimerAction::restart_with_new_timeout;
-      case ElectionEvent::stopped_leading:
-        return TimerAction::restart_with_new_timeout;
-      case ElectionEvent::refused_vote:
-      case ElectionEvent::granted_pre_vote:
-        break;
-    }
-    return TimerAction::keep;
+  /// Figure 2, candidates (§5.2): if the vote is split, this timer starts the next election.
+  virtual void start_candidate_timer(const Actions& candidate) const { candidate.reset_election_timer(); }
+  /// Figure 4: a leader does not time out into another election.
+  virtual void stop_election_timer(Context& context) const { context.cancel_timer(Server::election_timer); }
+  /// Figure 2, followers (§5.2). If refusals reset the timer too, a candidate that cannot win could hold back those
+  /// that can.
+  virtual void reset_timer_if_granted(const Actions& voter, bool granted) const {
+    if (granted) voter.reset_election_timer();
+  }
+  /// A former leader has no election timer running, and needs one. A former candidate or pre-candidate resets its timer
+  /// too, unless the option `keep_timer` is set.
+  virtual void reset_timer_after_stepping_down(const Actions& follower, Role before, const Options& options) const {
+    if (before != Role::leader && options.keep_timer) return;
+    follower.draw_election_timeout();
+    follower.reset_election_timer();
   }
 
   /// Figure 2, candidates: flush the new term and the own vote, and ask for votes in that term with the log as it is.
-  [[nodiscard]] virtual RequestVote prepare_vote_request(const Actions& candidate, bool is_transfer) const {
+  [[nodiscard]] virtual RequestVote sync_and_build_vote_request(const Actions& candidate, bool is_transfer) const {
     const State& state = candidate.state;
     candidate.context.sync();
     return {state.term, candidate.context.self(), state.log.last_index(), state.log.last_term(), is_transfer};
@@ -112,8 +98,13 @@ class ElectionRules {
   virtual void refuse_stale_pre_vote(const State& state, Context& context, NodeId candidate) const {
     context.send_now(candidate, Message::of(PreVoteReply{state.term, false, state.replica}));
   }
-  [[nodiscard]] virtual bool is_outdated_by_refusal(const State& state, const PreVoteReply& reply) const {
-    return !reply.vote_granted && reply.term > state.term;
+  /// Only a refusal carries the voter's term. A grant repeats the proposed term, which has not begun.
+  virtual void check_pre_vote_reply_term(const Actions& server, const PreVoteReply& reply) const {
+    if (!reply.vote_granted) server.step_down_if_newer_term(reply.term);
+  }
+  /// Thesis §9.6: a pre-vote promises nothing, so the voter neither waits for its disk nor resets its timer.
+  virtual void answer_pre_vote(const Actions& voter, NodeId candidate, const PreVoteReply& reply) const {
+    voter.context.send_now(candidate, reply);
   }
   /// Thesis §9.6: refuse while the leader is active. A leader that asks for a pre-vote has itself stepped down.
   [[nodiscard]] virtual bool defends_leader(const State& state, const Options& options, Monotonic now,

@@ -57,14 +57,11 @@ void Server::propose(Context& context, Configuration configuration) {
   rules_->membership->publish_configuration({*this, context});
 }
 
-void Server::tend_members(Context& context) {
+void Server::advance_membership(Context& context) {
   if (!rules_->membership->may_change_members(state)) return;
   const ConfigurationAt newest = state.membership->configurations.back();
   const Configuration& configuration = newest.configuration;
-  if (configuration.joint()) {
-    if (rules_->membership->completes_joint_change(state)) propose(context, settled(configuration));
-    return;
-  }
+  if (configuration.joint()) return rules_->membership->complete_joint_change({*this, context});
   if (!state.membership->voters.incoming.has(rank_)) {
     context.observe(LeaderRemoved{state.term});
     return step_down(context, state.term);
@@ -76,13 +73,13 @@ void Server::tend_members(Context& context) {
       return propose(context, with(configuration, {member.server, state.progress[rank].replica, false, false, true}));
     // Who is silent for longer than an election timeout does not hold up others who join.
     const bool silent = options().heartbeat * state.progress[rank].unanswered > options().election_timeout.max;
-    if (member.joining && !silent) return tend_joining(context, member);
+    if (member.joining && !silent) return catch_up_learner(context, member);
   }
 }
 
 /// §4.2.1: the leader feeds it in rounds, each up to where the log ended when the round began. Once a round takes less
 /// than an election timeout, its vote does not hold the cluster up.
-void Server::tend_joining(Context& context, const Member& member) {
+void Server::catch_up_learner(Context& context, const Member& member) {
   const std::uint32_t rank = config_->rank_of(member.server);
   if (state.duties->joining == member.server && state.match_index[rank] < state.duties->catch_up_to) return;
   Duties& duties = state.duties.write();

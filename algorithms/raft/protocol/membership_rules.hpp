@@ -51,7 +51,9 @@ class MembershipRules {
   /// Thesis §4.2.2: a leader replicates even the configuration that removes it, and leaves only when that is committed.
   virtual void publish_configuration(const Actions& leader) const { leader.replicate_to_all(); }
   /// §6: any leader completes a committed joint configuration, whoever began it. REQUIRES: the newest one is joint.
-  [[nodiscard]] virtual bool completes_joint_change(const State& /*state*/) const { return true; }
+  virtual void complete_joint_change(const Actions& leader) const {
+    leader.propose(settled(leader.server.configuration()));
+  }
   /// Thesis §4.2.1: once a round of catching up takes less than an election timeout, the new voter delays no commit.
   [[nodiscard]] virtual bool has_caught_up(const Duties& duties, const Options& options, Monotonic now,
                                            NodeId learner) const {

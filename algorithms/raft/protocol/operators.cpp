@@ -102,7 +102,7 @@ void Server::serve_operator(Context& context, const kv::Request& request) {
 
 /// No quorum agrees to this, so nothing of Raft's safety holds across it: what `survivor` lacks is lost, and the others
 /// must be gone for good. It says nothing to anybody until its new term and configuration are on disk.
-void Server::begin_anew(Context& context, const kv::Request& request, NodeId survivor) {
+void Server::force_new_cluster(Context& context, const kv::Request& request, NodeId survivor) {
   if (survivor == no_node) return answer(context, {request.session, request.serial}, kv::Status::rejected);
   if (survivor != context.self())
     return context.send_now(
@@ -126,12 +126,12 @@ void Server::begin_transfer(Context& context, NodeId to) {
   duties.transferee = to;
   duties.transfer_until = context.now() + options().election_timeout.max;
   context.observe(TransferBegan{to});
-  hand_over(context);
+  advance_transfer(context);
 }
 
 /// Once the next leader has the whole log it is told to stand; if that leads to nothing for an election timeout, this
 /// one goes on.
-void Server::hand_over(Context& context) {
+void Server::advance_transfer(Context& context) {
   const NodeId to = state.duties->transferee;
   if (rules_->membership->is_transfer_overdue(*state.duties, context.now())) {
     state.duties.write().transferee = no_node;

@@ -35,66 +35,36 @@ void Server::replicate_to_all(Context& context, bool heartbeat) {
 }
 
 /// Figure 2, leaders: send a follower the entries from its next index on, as far as flow control allows.
+/// With `heartbeat`, one message is sent even if there is nothing new.
 void Server::replicate(Context& context, std::uint32_t rank, Batch& batch, bool heartbeat) {
-  const Progress& progress = state.progress[rank];
-  if (progress.next_index <= state.log.base_index || progress.mode == Progress::Mode::snapshot)
-    return rules_->storage->replace_discarded_entries({*this, context}, rank, heartbeat);
   Tracker follower(state, rank, options());
-  const LogIndex last = state.log.last_index();
-  const bool probing = follower.is_probing();
-  if (probing ? progress.awaiting : !heartbeat && follower.was_sent_everything(last, state.commit_index)) return;
-  const bool limited = options().limits_bytes() || options().limits_flight();
-  do {
-    const LogIndex prev = progress.next_index - 1;
-    ENSURE(prev <= state.log.last_index());
-    const std::uint64_t most = probing && heartbeat ? 0 : options().max_entries_per_append;
-    std::uint64_t count = std::min(last - prev, std::min(follower.window_left(), most));
-    if (count > 1 && rare(context, Rare::small_batch)) count = 1;
-    if (limited && count > 0) count = fitting(rank, count);
-    // News of a commit goes alone only to a follower that has all it was sent: it must not overtake entries.
-    const bool news = !probing && follower.in_flight() == 0 && progress.commit_sent < state.commit_index;
-    if (count == 0 && !news && !heartbeat) return;
-    if (batch.message.empty() || batch.prev != prev || batch.count != count)
-      batch = {prev, count, Message::of(entries_after(prev, count))};
-    context.send_now(config_->servers[rank], batch.message);
-    heartbeat = false;
-    follower.on_sent(count, state.commit_index);
-    if (limited && count > 0) note_sent(rank, prev, count);
-  } while (!probing && !follower.was_sent_everything(last, state.commit_index));
-}
-
-/// How many of the next `count` entries for a follower may go out together now, by what they and those on their way
-/// weigh. One that is larger than allowed goes alone, or it would stop the log.
-std::uint64_t Server::fitting(std::uint32_t rank, std::uint64_t count) {
-  const Options& limits = options();
-  const LogIndex after = state.progress[rank].next_index - 1;
-  const auto weight = [&] { return state.log.bytes_to(after + count) - state.log.bytes_to(after); };
-  if (limits.max_bytes_per_append > 0)
-    while (count > 1 && weight() > limits.max_bytes_per_append) --count;
-  if (!limits.limits_flight()) return count;
-
-  std::vector<Sent>& in_flight = state.duties.write().in_flight;
-  std::erase_if(in_flight, [&](const Sent& each) {
-    return each.rank == rank && (each.last <= state.match_index[rank] || each.last > after);  // there, or sent again
-  });
-  std::uint64_t messages = 0;
-  std::uint64_t bytes = 0;
-  for (const Sent& each : in_flight) {
-    if (each.rank != rank) continue;
-    ++messages;
-    bytes += each.bytes;
+  if (follower.needs_snapshot()) return rules_->storage->replace_discarded_entries({*this, context}, rank, heartbeat);
+  // A heartbeat that probes carries no entries, because the follower may be down (thesis §3.5).
+  if (heartbeat && !follower.is_paused())
+    send_append(context, rank, follower.is_probing() ? 0 : entries_to_send(context, follower), batch);
+  while (!follower.is_paused() && !follower.was_sent_everything(state.log.last_index(), state.commit_index)) {
+    const std::uint64_t count = entries_to_send(context, follower);
+    if (count == 0 && !follower.needs_commit_index()) return;
+    send_append(context, rank, count, batch);
   }
-  if (limits.max_messages_in_flight > 0 && messages >= limits.max_messages_in_flight) return 0;
-  const std::uint64_t least = messages == 0 ? 1 : 0;
-  if (limits.max_bytes_in_flight > 0)
-    while (count > least && bytes + weight() > limits.max_bytes_in_flight) --count;
-  return count;
 }
 
-void Server::note_sent(std::uint32_t rank, LogIndex after, std::uint64_t count) {
-  if (!options().limits_flight()) return;
-  const LogIndex last = after + count;
-  state.duties.write().in_flight.push_back({rank, last, state.log.bytes_to(last) - state.log.bytes_to(after)});
+/// How many entries the next AppendEntries carries: 0 if none are unsent, or if too much is in flight.
+std::uint64_t Server::entries_to_send(Context& context, Tracker& follower) const {
+  const std::uint64_t unsent = state.log.last_index() - follower.prev_index();
+  auto count = std::min<std::uint64_t>({unsent, follower.window_left(), options().max_entries_per_append});
+  if (count > 1 && buggify(context, Rare::small_batch)) count = 1;
+  return follower.fit_to_limits(count);
+}
+
+/// Does not wait for the leader's disk, which writes in parallel with the followers' (thesis §10.2.1).
+void Server::send_append(Context& context, std::uint32_t rank, std::uint64_t count, Batch& batch) {
+  Tracker follower(state, rank, options());
+  const LogIndex prev = follower.prev_index();
+  if (batch.message.empty() || batch.prev != prev || batch.count != count)
+    batch = {prev, count, Message::of(entries_after(prev, count))};
+  context.send_now(config_->servers[rank], batch.message);
+  follower.on_sent(count, state.commit_index);
 }
 
 AppendEntries Server::entries_after(LogIndex prev, std::uint64_t count) const {
@@ -107,18 +77,19 @@ AppendEntries Server::entries_after(LogIndex prev, std::uint64_t count) const {
           state.round};
 }
 
-// While it looks for where the logs agree, a heartbeat brings no entries: the follower may be down (thesis §3.5).
+/// Figure 2, leaders: heartbeats prevent election timeouts. They also repair losses: a follower that has entries in
+/// flight and was silent for a whole interval is probed again from its match index.
 void Server::send_heartbeats(Context& context) {
-  if (!keeps_quorum(context)) return;
+  if (!check_quorum(context)) return;
   context.observe(HeartbeatRound{state.term});
   if (options().reads == Reads::lease) begin_round(context);
-  if (state.duties->transferee != no_node) hand_over(context);
+  if (state.duties->transferee != no_node) advance_transfer(context);
   Batch batch;
   const ServerSet receivers = rules_->replication->heartbeat_receivers(*state.membership);
   for (std::uint32_t rank = 0; rank < servers(); ++rank) {
-    if (rank == rank_ || !receivers.has(rank) || rare(context, Rare::skipped_heartbeat)) continue;
+    if (rank == rank_ || !receivers.has(rank) || buggify(context, Rare::skipped_heartbeat)) continue;
     Tracker follower(state, rank, options());
-    if (follower.in_flight() > 0 && (state.progress[rank].unanswered > 0 || rare(context, Rare::needless_resend)))
+    if (follower.in_flight() > 0 && (state.progress[rank].unanswered > 0 || buggify(context, Rare::needless_resend)))
       follower.on_entries_lost();
     follower.on_heartbeat();
     replicate(context, rank, batch, true);
@@ -127,10 +98,10 @@ void Server::send_heartbeats(Context& context) {
 }
 
 /// Figure 2: a message from the current leader converts a candidate to a follower, and resets the election timer.
-/// Returns false if this server leads the same term, which only a bug can cause.
+/// Returns false if this server leads the same term, which only a bug can cause. REQUIRES: term >= state.term.
 bool Server::follow(Context& context, Term term, NodeId leader) {
-  if (term != state.term || state.role == Role::candidate || state.role == Role::pre_candidate)
-    step_down(context, term);
+  step_down_if_newer_term(context, term);
+  if (state.role == Role::candidate || state.role == Role::pre_candidate) step_down(context, state.term);
   if (state.role == Role::leader) [[unlikely]]
     return false;
   if (state.leader != leader) [[unlikely]] {
@@ -138,32 +109,44 @@ bool Server::follow(Context& context, Term term, NodeId leader) {
     draw_election_timeout(context);
   }
   state.heard = context.now();
-  wait_for_leader(context);
+  reset_election_timer(context);
   return true;
 }
 
+/// Figure 2, AppendEntries receiver. The request is:
+/// - rejected, if its term is old. The reply makes the deposed leader step down;
+/// - dropped, while an installed snapshot is still being written. The leader will send it again;
+/// - rejected with a hint, if this log lacks the entry that precedes the new ones;
+/// - accepted otherwise. The logs then agree up to the request's last entry, and nothing beyond it is committed or
+///   acknowledged. Deleting conflicting entries is safe, because the leader has every committed one (§5.4).
 void Server::on(Context& context, NodeId from, const AppendEntries& request) {
   const ReplicationRules& rules = *rules_->replication;
-  if (rules.is_from_old_leader(state, request)) return rules.reject_old_leader(context, from, rejection_of(request));
+  if (request.term < state.term) return rules.reject_old_leader({*this, context}, from, request);
   if (!follow(context, request.term, request.leader)) return;
   if (state.installed_lsn > state.durable) return;  // entries must not reach the disk before their snapshot
   if (!rules.is_consistent(state.log, request)) return context.send(from, rejection_of(request));
 
   rules.store_entries({*this, context}, request);
-  const LogIndex committed = rules.committed_by(state.log, request);
-  state.commit_index = rules.next_commit_index(state.commit_index, committed);
-  if (rules.has_entries_to_apply(state, committed)) apply_committed(context);
-  const LogIndex matched = rules.index_to_acknowledge(state.log, request);
+  rules.commit_and_apply({*this, context}, request);
   rules.acknowledge(context, from,
-                    {state.term, true, request.prev_log_index, matched, {}, {}, request.round, state.replica});
+                    {.term = state.term,
+                     .success = true,
+                     .prev_log_index = request.prev_log_index,
+                     .match_index = rules.index_to_acknowledge(state.log, request),
+                     .round = request.round,
+                     .replica = state.replica});
 }
 
 /// Its hint lets the leader skip a whole term of conflicting entries (§5.3).
 AppendEntriesReply Server::rejection_of(const AppendEntries& request) const {
-  // A round of an older term says nothing to who may lead again by now.
+  // Rounds restart in each term. If the sender has been reelected, an old round number could wrongly confirm a read.
   const std::uint64_t round = request.term == state.term ? request.round : 0;
-  const LogIndex next = state.log.last_index() + 1;
-  AppendEntriesReply reply{state.term, false, request.prev_log_index, {}, {}, next, round, state.replica};
+  AppendEntriesReply reply{.term = state.term,
+                           .success = false,
+                           .prev_log_index = request.prev_log_index,
+                           .conflict_index = state.log.last_index() + 1,
+                           .round = round,
+                           .replica = state.replica};
   if (request.prev_log_index <= state.log.last_index() && request.prev_log_index >= state.log.first_index()) {
     reply.conflict_term = state.log.term_at(request.prev_log_index);
     reply.conflict_index = state.log.first_of_same_term(request.prev_log_index);
@@ -173,9 +156,11 @@ AppendEntriesReply Server::rejection_of(const AppendEntries& request) const {
   return reply;
 }
 
-Progress* Server::hear_follower(Context& context, std::uint32_t rank, Term term, std::uint64_t round,
-                                ReplicaId replica) {
-  if (rules_->election->is_outdated_by_reply(state, term)) step_down(context, term);
+/// Marks the sender of a reply as active and returns its progress, which starts over if it has lost its disk.
+/// Returns null if this server does not lead in `term`, or if the sender is not a member.
+Progress* Server::record_reply(Context& context, std::uint32_t rank, Term term, std::uint64_t round,
+                               ReplicaId replica) {
+  rules_->election->check_reply_term({*this, context}, term);
   if (state.role != Role::leader || term != state.term || !state.membership->members.has(rank)) [[unlikely]]
     return nullptr;
   Progress& progress = state.progress[rank];
@@ -193,64 +178,66 @@ Progress* Server::hear_follower(Context& context, std::uint32_t rank, Term term,
   return &progress;
 }
 
+/// A higher term deposes this leader. A reply from an older term is ignored, because the logs may have changed since.
+/// Any other updates the follower's progress, which may unblock a transfer, a membership change or reads.
 void Server::on(Context& context, NodeId from, const AppendEntriesReply& reply) {
   const std::uint32_t rank = config_->rank_of(from);
-  if (hear_follower(context, rank, reply.term, reply.round, reply.replica) == nullptr) [[unlikely]]
+  if (record_reply(context, rank, reply.term, reply.round, reply.replica) == nullptr) [[unlikely]]
     return;
-  take_reply(context, from, rank, reply);
+  update_progress(context, from, rank, reply);
   if (state.duties->transferee == from) [[unlikely]]
-    hand_over(context);
+    advance_transfer(context);
   if (state.membership->unsettled || !state.strangers.empty()) [[unlikely]]
-    tend_members(context);
+    advance_membership(context);
   if (!state.reads.empty() || options().reads == Reads::lease) [[unlikely]]
     count_rounds(context);
 }
 
 /// Figure 2, leaders: on success, advance the follower's indices; on a rejection, go back and retry.
-void Server::take_reply(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply) {
+void Server::update_progress(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply) {
   const ReplicationRules& rules = *rules_->replication;
   const LogIndex match = state.match_index[rank];
-  Batch batch;
   if (state.progress[rank].mode == Progress::Mode::snapshot) return;  // a reply from before the snapshot
   if (!reply.success) {
     if (rules.is_stale_rejection(state.progress[rank], match, reply.prev_log_index)) return;
     back_up(context, from, rank, reply);
-    return replicate(context, rank, batch, !rules.retries_with_entries());
+    return rules.retry_append({*this, context}, rank);
   }
   Tracker follower(state, rank, options());
   const LogIndex acknowledged = std::min(reply.match_index, state.log.last_index());
   follower.on_accepted(reply.prev_log_index, acknowledged, rules.next_match_index(match, acknowledged));
+  Batch batch;
   if (advance_commit(context))
     replicate_to_all(context);
   else if (!follower.was_sent_everything(state.log.last_index(), state.commit_index))
     replicate(context, rank, batch);
 }
 
+/// Probes again where the rejection suggests, but after the match index and within the leader's log.
 void Server::back_up(Context& context, NodeId follower, std::uint32_t rank, const AppendEntriesReply& rejection) {
-  const LogIndex from = std::min(rejection.prev_log_index, state.log.last_index());
-  LogIndex to = rejection.conflict_index;
-  if (rejection.conflict_term > Term{})
-    if (const LogIndex shared = state.log.last_of_term(rejection.conflict_term, from); shared > LogIndex{})
-      to = shared + 1;
-  // A follower whose snapshot reaches further than what it was asked about is the only one that points ahead.
-  if (rejection.conflict_term > Term{} || rejection.conflict_index <= rejection.prev_log_index) to = std::min(to, from);
-  to = rules_->replication->next_index_after_rejection(state.match_index[rank], to);
-  to = std::min(to, state.log.last_index() + 1);
+  const LogIndex last_index = state.log.last_index();
+  const LogIndex rejected_index = std::min(rejection.prev_log_index, last_index);
+  const LogIndex hint = next_index_hint(state.log, rejection);
+  const LogIndex next_index =
+      std::min(rules_->replication->next_index_after_rejection(state.match_index[rank], hint), last_index + 1);
   const auto term_at = [&](LogIndex index) {
     return index >= state.log.base_index && index <= state.log.last_index() ? state.log.term_at(index) : Term{};
   };
-  context.observe(ConflictBackup{follower, from, term_at(from), to, term_at(to), rejection.conflict_term});
-  Tracker(state, rank, options()).on_rejected(to);
+  context.observe(ConflictBackup{follower, rejected_index, term_at(rejected_index), next_index, term_at(next_index),
+                                 rejection.conflict_term});
+  Tracker(state, rank, options()).on_rejected(next_index);
 }
 
+/// Figure 2, leaders, last rule: commit the highest index that a quorum has on disk, if its entry is of this term.
+/// Returns whether the commit index advanced.
 bool Server::advance_commit(Context& context) {
   state.match_index[rank_] = rules_->replication->own_match_index(state);
   const std::span<const LogIndex> match(state.match_index);
   const LogIndex reached = std::min(quorum_has(state.membership->voters, match, state.strangers, state.commit_index),
                                     state.log.last_index());
   if (reached <= state.commit_index || !rules_->replication->may_commit(state, reached)) return false;
-  // Alone there would be no next answer.
-  if (state.membership->voters.all().count() > 1 && rare(context, Rare::late_commit)) return false;
+  // A delayed commit is made up for at the next reply. A sole voter may get no reply, so it never delays.
+  if (state.membership->voters.all().count() > 1 && buggify(context, Rare::late_commit)) return false;
   state.commit_index = reached;
   context.observe(Committed{reached, state.log.term_at(reached)});
   apply_committed(context);

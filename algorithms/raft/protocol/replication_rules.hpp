@@ -15,17 +15,33 @@ namespace orrery::raft {
   return request.prev_log_index + request.entries.size();
 }
 
+/// Where a rejection suggests that the leader resume (§5.3). It skips a term per round trip instead of an entry:
+///
+///     index      1 2 3 4 5 6
+///     leader     1 2 2 4 4 4
+///     follower   1 2 2 2 2 2    rejects index 6 with conflict_term 2, conflict_index 2
+///
+/// The leader's term 2 ends at index 3, so it resumes at 4. With no entry of term 2, it would resume at 2.
+/// A wrong guess is harmless, because the retry goes through the consistency check too.
+[[nodiscard]] inline LogIndex next_index_hint(const Log& log, const AppendEntriesReply& rejection) {
+  const LogIndex rejected_index = std::min(rejection.prev_log_index, log.last_index());
+  if (rejection.conflict_term == Term{}) {
+    // The follower has no entry there. It points forward if it has compacted the entry, and back if its log is short.
+    const bool is_compacted = rejection.conflict_index > rejection.prev_log_index;
+    return is_compacted ? rejection.conflict_index : std::min(rejection.conflict_index, rejected_index);
+  }
+  const LogIndex last_shared = log.last_of_term(rejection.conflict_term, rejected_index);
+  return std::min(last_shared > LogIndex{} ? last_shared + 1 : rejection.conflict_index, rejected_index);
+}
+
 class ReplicationRules {
  public:
   virtual ~ReplicationRules() = default;
 
   /// Figure 2, AppendEntries receiver, rule 1 (§5.1): a deposed leader must not change any log.
-  [[nodiscard]] virtual bool is_from_old_leader(const State& state, const AppendEntries& request) const {
-    return request.term < state.term;
-  }
   /// It must get the rejection. With check-quorum, nothing else tells it of this server's higher term.
-  virtual void reject_old_leader(Context& context, NodeId leader, const AppendEntriesReply& rejection) const {
-    context.send(leader, rejection);
+  virtual void reject_old_leader(const Actions& follower, NodeId leader, const AppendEntries& request) const {
+    follower.reject(leader, request);
   }
 
   /// Rule 2, the consistency check (§5.3). By induction, logs that agree at one index agree at all before it.
@@ -57,14 +73,14 @@ class ReplicationRules {
   [[nodiscard]] virtual LogIndex committed_by(const Log& /*log*/, const AppendEntries& request) const {
     return std::min(request.leader_commit, last_new_index(request));
   }
-  /// Figure 2: the commit index never decreases, although a delayed request or a new leader may know less.
-  [[nodiscard]] virtual LogIndex next_commit_index(LogIndex current, LogIndex committed) const {
-    return std::max(current, committed);
+  /// Rule 5, then applying. The commit index never decreases, although a delayed request or a new leader may know less.
+  virtual void commit_and_apply(const Actions& follower, const AppendEntries& request) const {
+    State& state = follower.state;
+    const LogIndex committed = committed_by(state.log, request);
+    state.commit_index = std::max(state.commit_index, committed);
+    if (committed > state.applied_index) follower.apply_committed();
   }
   /// Figure 2, all servers (§5.3): only committed entries are applied, because others can still be replaced.
-  [[nodiscard]] virtual bool has_entries_to_apply(const State& state, LogIndex committed) const {
-    return committed > state.applied_index;
-  }
   [[nodiscard]] virtual LogIndex last_index_to_apply(const State& state) const {
     return std::min(state.commit_index, state.log.last_index());
   }
@@ -102,7 +118,7 @@ class ReplicationRules {
     return std::max(hint, match + 1);
   }
   /// The retry carries entries, so that a follower that accepts it makes progress.
-  [[nodiscard]] virtual bool retries_with_entries() const { return true; }
+  virtual void retry_append(const Actions& leader, std::uint32_t follower) const { leader.replicate(follower); }
 
   /// Thesis §10.2.1: the leader sends entries before they are on its disk, so its own copy counts only afterward.
   [[nodiscard]] virtual LogIndex own_match_index(const State& state) const { return state.durable_index; }

@@ -47,11 +47,8 @@ void Server::on_start(Context& context, const Durable& durable) {
   adopt_configuration({}, founding_configuration(config_->founders()));
   const JournalCut cut = inspect(durable);
   if (!cut.broken.empty()) return context.halt(cut.broken);
-  if (!replay(durable, cut.usable) || (cut.torn && !rules_->storage->tolerates_torn_tail())) {
-    context.halt("the records of the journal contradict each other");
-    return;
-  }
-  if (cut.torn) context.observe(TornTailCut{durable.records.back().lsn});
+  if (!rules_->storage->recover({*this, context}, durable, cut))
+    return context.halt("the records of the journal contradict each other");
   state.durable = durable.base + cut.usable;
   state.durable_index = state.log.last_index();
   const bool empty = state.replica == ReplicaId{};
@@ -65,7 +62,7 @@ void Server::on_start(Context& context, const Durable& durable) {
   // Before it went down it may have helped a leader to a lease, which it must not break now.
   if (options().reads == Reads::lease && state.term > Term{}) state.heard = context.now();
   draw_election_timeout(context);
-  wait_for_leader(context);
+  reset_election_timer(context);
 }
 
 bool Server::replay(const Durable& durable, std::uint64_t count) {
@@ -109,7 +106,7 @@ void Server::on_timer(Context& context, TimerId timer) {
   else if (rules_->membership->campaigns_on_timeout(state, context.self()))
     campaign(context, false);
   else
-    wait_for_leader(context);
+    reset_election_timer(context);
 }
 
 void Server::on_durable(Context& context, Lsn upto) {
@@ -127,7 +124,7 @@ void Server::on(Context& context, NodeId, const kv::Request& request) {
     if (method != Reads::log) return take_read(context, request);
   }
   if (const auto* force = request.command.as<ForceNewCluster>()) [[unlikely]]
-    return begin_anew(context, request, config_->server_called(force->server));
+    return force_new_cluster(context, request, config_->server_called(force->server));
   if (state.role != Role::leader) {
     state.waiting.remove(asker);  // it asks another server now
     return answer(context, asker, kv::Status::not_leader);

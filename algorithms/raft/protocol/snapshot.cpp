@@ -131,9 +131,10 @@ void Server::send_snapshot(Context& context, std::uint32_t rank, bool heartbeat)
                                                offset, std::move(piece), done, again, state.round}));
 }
 
+/// Sends the next chunk, or resumes replication once the snapshot is installed. Ignores replies about other snapshots.
 void Server::on(Context& context, NodeId from, const InstallSnapshotReply& reply) {
   const std::uint32_t rank = config_->rank_of(from);
-  Progress* const progress = hear_follower(context, rank, reply.term, reply.round, reply.replica);
+  Progress* const progress = record_reply(context, rank, reply.term, reply.round, reply.replica);
   if (progress == nullptr || progress->mode != Progress::Mode::snapshot || reply.last_index != progress->snapshot)
     return;
   progress->awaiting = false;
@@ -147,6 +148,9 @@ void Server::on(Context& context, NodeId from, const InstallSnapshotReply& reply
   if (!state.reads.empty() || options().reads == Reads::lease) count_rounds(context);
 }
 
+/// Figure 13. An old term is rejected, and a snapshot of what is already committed here is only acknowledged. Otherwise
+/// chunks are collected in order, and the last installs the snapshot. That is safe because it covers only committed
+/// entries.
 void Server::on(Context& context, NodeId from, const InstallSnapshot& request) {
   const auto reply = [&](bool installed, std::uint64_t received) {
     // Held back until all that was written is durable, a snapshot too.

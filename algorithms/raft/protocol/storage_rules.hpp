@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/protocol/actions.hpp"
 
 namespace orrery::raft {
@@ -13,7 +14,12 @@ class StorageRules {
   virtual ~StorageRules() = default;
 
   /// A torn last record was never synced, so no reply depended on it. Earlier damage may hide a vote or an entry.
-  [[nodiscard]] virtual bool tolerates_torn_tail() const { return true; }
+  /// Returns false if the usable records contradict each other.
+  [[nodiscard]] virtual bool recover(const Actions& server, const Durable& durable, const JournalCut& cut) const {
+    if (!server.replay(durable, cut.usable)) return false;
+    if (cut.torn) server.context.observe(TornTailCut{durable.records.back().lsn});
+    return true;
+  }
   /// Thesis §3.8: a server that lost its disk has forgotten its promises, and must rejoin with a new identity.
   [[nodiscard]] virtual ReplicaId identity_for_empty_disk(std::uint64_t boot_id) const {
     return std::max(ReplicaId{boot_id}, founding_replica + 1);

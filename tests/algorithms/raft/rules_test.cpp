@@ -100,6 +100,19 @@ TEST_CASE("rules: a follower commits and acknowledges only what it has compared 
   }
 }
 
+TEST_CASE("rules: a rejection lets the leader skip a whole term (5.3)") {
+  struct Row {
+    std::uint64_t rejected, conflict_term, conflict_index, next_index;
+  };
+  const Log log = with_log({1, 2, 2, 4, 4, 4}).log;
+  // A shared term, a term that the leader lacks, a short log and a compacted log.
+  for (const Row& row : {Row{6, 2, 2, 4}, {6, 3, 3, 3}, {6, 0, 2, 2}, {2, 0, 5, 5}}) {
+    const AppendEntriesReply rejection{
+        .prev_log_index = {row.rejected}, .conflict_term = {row.conflict_term}, .conflict_index = {row.conflict_index}};
+    CHECK(next_index_hint(log, rejection).value == row.next_index);
+  }
+}
+
 TEST_CASE("rules: counting copies commits only an entry of the leader's term (Figure 8)") {
   CHECK_FALSE(ReplicationRules().may_commit(with_log({1, 2, 4}), {2}));
   CHECK(ReplicationRules().may_commit(with_log({1, 2, 4}), {3}));
@@ -155,10 +168,10 @@ TEST_CASE("the tracker probes one message at a time, and then sends ahead") {
   Tracker follower(state, 0, options);
 
   follower.on_sent(1, {});
-  CHECK(progress.awaiting);
+  CHECK(follower.is_paused());
   CHECK(progress.next_index.value == 11);
   follower.on_rejected({5});
-  CHECK_FALSE(progress.awaiting);
+  CHECK_FALSE(follower.is_paused());
   follower.on_accepted({4}, {6}, {6});
   follower.on_sent(3, {});
   CHECK(follower.in_flight() == 3);
