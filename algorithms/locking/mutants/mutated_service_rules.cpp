@@ -1,4 +1,6 @@
 // The seeded bugs of the replicated lock services. Each overrides the rule that it breaks.
+#include <utility>
+
 #include "algorithms/locking/mutants/service_mutants.hpp"
 #include "algorithms/locking/protocol/service/rules.hpp"
 #include "algorithms/locking/protocol/service/table_rules.hpp"
@@ -11,10 +13,12 @@ class MutatedServiceRules final : public ServiceRules {
   explicit MutatedServiceRules(const ServiceMutants& mutants)
       : of_nodes_(mutants.of_nodes), of_recipe_(mutants.of_recipe) {}
 
-  bool serves(const kv::Machine& machine, const kv::Request& request) const override {
-    if (!on(LockMutant::ignores_repeats)) return ServiceRules::serves(machine, request);
-    const kv::Session* session = machine.sessions.find(request.session);
-    return session == nullptr || session->serial != request.serial;
+  void forward_to_raft(raft::Server& server, Context& context, NodeId from, const Message& message) const override {
+    if (const auto* request = message.as<kv::Request>(); request != nullptr && on(LockMutant::ignores_repeats)) {
+      const kv::Session* session = server.state.machine.sessions.find(request->session);
+      if (session != nullptr && session->serial == request->serial) return;
+    }
+    ServiceRules::forward_to_raft(server, context, from, message);
   }
   bool has_timed_out(const LockSession& session, Duration silent, bool is_new) const override {
     return (on(LockMutant::expires_at_once) && is_new) || ServiceRules::has_timed_out(session, silent, is_new);
@@ -35,7 +39,9 @@ class MutatedServiceRules final : public ServiceRules {
   std::optional<Monotonic> session_deadline(const LockClientState& state) const override {
     return on(LockMutant::never_doubts) ? std::nullopt : ServiceRules::session_deadline(state);
   }
-  bool suspends_locks_in_jeopardy() const override { return !on(LockMutant::acts_in_jeopardy); }
+  void suspend_locks(LockClient& client, Context& context) const override {
+    if (!on(LockMutant::acts_in_jeopardy)) ServiceRules::suspend_locks(client, context);
+  }
   bool may_wait_in_session(const LockClientState& state) const override {
     // A client that never checks its session does not check it while it waits either.
     return on(LockMutant::waits_in_vain) || on(LockMutant::no_session_check) ||
@@ -44,7 +50,10 @@ class MutatedServiceRules final : public ServiceRules {
   bool may_accept_lock(const LockClientState& state) const override {
     return on(LockMutant::no_session_check) || ServiceRules::may_accept_lock(state);
   }
-  bool awaits_release_reply() const override { return !on(LockMutant::forgets_release); }
+  void request_release(LockClient& client, Context& context, Message release) const override {
+    ServiceRules::request_release(client, context, std::move(release));
+    if (on(LockMutant::forgets_release)) finish_release(client, context);
+  }
 
   Token key_to_resume_with(const Attempt& attempt) const override {
     return on(RecipeMutant::keeps_old_place) ? attempt.place : ServiceRules::key_to_resume_with(attempt);
@@ -115,7 +124,9 @@ class MutatedLockTableRules final : public LockTableRules {
   std::uint64_t count_after_drop(const LockHolder& holder) const override {
     return on(TableMutant::drops_all_at_once) ? 0 : LockTableRules::count_after_drop(holder);
   }
-  bool removes_expired_waiters() const override { return !on(TableMutant::dead_keep_their_place); }
+  void dequeue(LockChange& change, LockRecord& lock, kv::SessionId session, bool expired) const override {
+    if (!on(TableMutant::dead_keep_their_place) || !expired) LockTableRules::dequeue(change, lock, session, expired);
+  }
   std::uint64_t wake(LockChange& change, LockRecord& lock) const override {
     if (!on(TableMutant::wakes_everybody)) return LockTableRules::wake(change, lock);
     const std::uint64_t woken = lock.queue.size();

@@ -48,12 +48,12 @@ std::vector<LockRow> common_rows() {
         "a new leader immediately expires the sessions of clients that have not yet contacted it", "lock.session_kept",
         "violates a rule in Chubby (2006), §2.9, where a new master waits out the leases of the old one"}},
       {on(acts_in_jeopardy),
-       "LockClientRules::suspends_locks_in_jeopardy",
+       "LockClientRules::suspend_locks",
        {"lock.acts_in_jeopardy",
         "a client keeps using its locks after its session may have expired (Chubby's jeopardy)",
         "lock.belief_exclusion", "violates a rule in Chubby (2006), §2.8"}},
       {on(forgets_release),
-       "LockClientRules::awaits_release_reply",
+       "LockClientRules::request_release",
        {"lock.forgets_release", "a client sends a release once and does not retry if it is lost", "lock.released",
         "CURATOR-678"}},
   };
@@ -92,7 +92,7 @@ std::vector<LockRow> table_rows() {
        {"lock.drops_all_at_once", "one release undoes several reentrant acquisitions", "lock.reentrancy",
         "invented for Orrery, not taken from a bug report"}},
       {on(dead_keep_their_place),
-       "LockTableRules::removes_expired_waiters",
+       "LockTableRules::dequeue",
        {"lock.dead_keep_their_place", "an expired session stays in the wait queues and is granted the lock",
         "lock.only_the_living", "compare CURATOR-678: an orphaned node that blocks all other clients"}},
       {on(leaver_wakes_nobody),
@@ -206,7 +206,7 @@ std::vector<LockRow> session_rows(LockService service) {
 std::vector<LockRow> step_rows(LockService service) {
   std::vector<LockRow> rows{
       {on(LockMutant::ignores_repeats),
-       "LockServerRules::serves",
+       "LockServerRules::forward_to_raft",
        {"lock.ignores_repeats", "a retried request is dropped as a duplicate and never answered", "lock.request_served",
         "invented for Orrery, not taken from a bug report"}},
       {on(LockMutant::delay_cut_short),

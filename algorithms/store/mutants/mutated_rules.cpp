@@ -62,7 +62,9 @@ class MutatedRules final : public Rules {
   bool must_write_back(bool is_on_majority) const override {
     return !on(Mutant::no_read_repair) && Rules::must_write_back(is_on_majority);
   }
-  bool resends_to_replicas() const override { return !on(Mutant::replicas_asked_once); }
+  void resend_to_replicas(Router& router, Context& context) const override {
+    if (!on(Mutant::replicas_asked_once)) Rules::resend_to_replicas(router, context);
+  }
   bool repeats_reply(const Asked& request) const override {
     return !on(Mutant::answer_not_kept) && Rules::repeats_reply(request);
   }

@@ -26,8 +26,7 @@ void Router::on_timer(Context& context, TimerId timer) {
     return;
   }
   std::erase_if(state.operations, [&](const Routed& operation) { return operation.given_up <= context.now(); });
-  if (config_->rules->resends_to_replicas())
-    for (const Routed& operation : state.operations) ask(context, operation);
+  config_->rules->resend_to_replicas(*this, context);
   if (state.view.empty()) context.send_now(config_->coordinator, Message::of(GetRing{}));
   context.set_timer(retry_timer, config_->options.retry);
 }

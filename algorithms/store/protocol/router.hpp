@@ -103,6 +103,8 @@ class Router final : public ProcessOf<Router, RouterWire> {
   RouterState state;
 
  private:
+  friend class RouterRules;
+
   void adopt(Context& context, const View& view);
   void begin(Context& context, Routed& operation);
   /// Asks those replicas that this round needs and that have not answered.

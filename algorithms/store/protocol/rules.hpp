@@ -80,7 +80,9 @@ class RouterRules {
   /// ABD: a read returns a value only once a majority has it, or a later read could return an older one.
   [[nodiscard]] virtual bool must_write_back(bool is_on_majority) const { return !is_on_majority; }
   /// A client's retry starts nothing new, so the router itself resends to silent replicas.
-  [[nodiscard]] virtual bool resends_to_replicas() const { return true; }
+  virtual void resend_to_replicas(Router& router, Context& context) const {
+    for (const Routed& operation : router.state.operations) router.ask(context, operation);
+  }
   /// For the same reason, a retry of a finished operation gets its stored reply.
   [[nodiscard]] virtual bool repeats_reply(const Asked& request) const { return !request.answer.empty(); }
 };

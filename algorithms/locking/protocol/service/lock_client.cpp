@@ -108,7 +108,7 @@ void LockClient::doubt(Context& context) {
   if (context.now() >= end) return lose_session(context, "session over");
   if (state.jeopardy) return;
   state.jeopardy = true;
-  if (rules().suspends_locks_in_jeopardy()) lose_beliefs(context, "jeopardy");
+  rules().suspend_locks(*this, context);
   context.set_timer(lapse_timer, end - context.now());
 }
 
@@ -220,8 +220,7 @@ void LockClient::begin_release(Context& context, const std::string& lock) {
     std::erase_if(state.held, [&](const LockHeld& each) { return each.lock == lock; });
   }
   if (!believes && !state.jeopardy) return refuse(context, "lost");
-  ask(context, std::move(release));
-  if (!rules().awaits_release_reply()) finish_release(context);
+  rules().request_release(*this, context, std::move(release));
 }
 
 void LockClient::begin_write(Context& context, const WriteTo& write) {

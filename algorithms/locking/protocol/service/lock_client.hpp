@@ -97,6 +97,8 @@ class LockClient final : public ProcessOf<LockClient, LockClientWire> {
   LockClientState state;
 
  private:
+  friend class LockClientRules;
+
   [[nodiscard]] const ServiceRules& rules() const { return *config_->rules; }
   [[nodiscard]] LockHeld* find(std::string_view lock);
   [[nodiscard]] kv::SessionId session(NodeId self) const;

@@ -26,10 +26,8 @@ void LockServer::on_start(Context& context, const Durable& durable) {
 }
 
 void LockServer::on_message(Context& context, NodeId from, const Message& message) {
-  const auto* request = message.as<kv::Request>();
-  if (request != nullptr && !rules().serves(raft_.state.machine, *request)) return;
   // What it has put into its own log is answered to itself.
-  if (message.as<kv::Reply>() == nullptr) raft_.on_message(context, from, message);
+  if (message.as<kv::Reply>() == nullptr) rules().forward_to_raft(raft_, context, from, message);
   look(context);
 }
 

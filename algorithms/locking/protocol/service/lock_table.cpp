@@ -122,11 +122,7 @@ void LockChange::remove_waiter(LockRecord& lock, kv::SessionId session, bool exp
 }
 
 void LockChange::leave(LockRecord& lock, kv::SessionId session, bool expired) {
-  if (find_session(lock.queue, session) != lock.queue.end()) {
-    if (expired && !rules().removes_expired_waiters()) return;
-    remove_waiter(lock, session, expired);
-    return rules().wake_after_waiter_left(*this, lock);
-  }
+  if (find_session(lock.queue, session) != lock.queue.end()) return rules().dequeue(*this, lock, session, expired);
   const auto holder = find_session(lock.holders, session);
   if (holder == lock.holders.end()) return;
   holder->count = expired ? 0 : rules().count_after_drop(*holder);

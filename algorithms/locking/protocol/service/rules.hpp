@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "algorithms/kv/machine.hpp"
@@ -16,6 +17,7 @@
 #include "algorithms/locking/protocol/service/recipe.hpp"
 #include "algorithms/locking/protocol/service/sessions.hpp"
 #include "algorithms/locking/protocol/storage_rules.hpp"
+#include "algorithms/raft/server.hpp"
 
 namespace orrery::locking {
 
@@ -24,8 +26,8 @@ class LockServerRules {
   virtual ~LockServerRules() = default;
 
   /// Raft also gets a request that it has already applied: the reply may have been lost, and Raft repeats it.
-  [[nodiscard]] virtual bool serves(const kv::Machine& /*machine*/, const kv::Request& /*request*/) const {
-    return true;
+  virtual void forward_to_raft(raft::Server& server, Context& context, NodeId from, const Message& message) const {
+    server.on_message(context, from, message);
   }
   /// Chubby §2.9: a session gets its whole ttl, even if this leader has just found it in the table (`is_new`), because
   /// the previous leader may have renewed it a moment ago.
@@ -57,13 +59,20 @@ class LockClientRules {
     return state.open ? std::optional(state.until) : std::nullopt;
   }
   /// Chubby §2.8: in jeopardy, the service may already have granted the client's locks to others.
-  [[nodiscard]] virtual bool suspends_locks_in_jeopardy() const { return true; }
+  virtual void suspend_locks(LockClient& client, Context& context) const { client.lose_beliefs(context, "jeopardy"); }
   /// Nobody renews a session that the client has given up, so waiting in it could last forever (etcd#19597).
   [[nodiscard]] virtual bool may_wait_in_session(const LockClientState& state) const { return state.open; }
   /// A session can end while its client waits, and the grant ends with it (etcd#11456).
   [[nodiscard]] virtual bool may_accept_lock(const LockClientState& state) const { return state.open; }
   /// A release can be lost, and the lock would then stay held for as long as the session is renewed.
-  [[nodiscard]] virtual bool awaits_release_reply() const { return true; }
+  /// So the operation stays open, and the request is retried, until the reply arrives.
+  virtual void request_release(LockClient& client, Context& context, Message release) const {
+    client.ask(context, std::move(release));
+  }
+
+ protected:
+  /// For overrides, which do not inherit this class's access to the client.
+  static void finish_release(LockClient& client, Context& context) { client.finish_release(context); }
 };
 
 class RecipeRules {

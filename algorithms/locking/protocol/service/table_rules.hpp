@@ -43,8 +43,11 @@ class LockTableRules : public SessionRules {
   }
   /// One release undoes one acquisition, because the holder's outer critical section is still running.
   [[nodiscard]] virtual std::uint64_t count_after_drop(const LockHolder& holder) const { return holder.count - 1; }
-  /// An expired session would never release a lock that it was granted.
-  [[nodiscard]] virtual bool removes_expired_waiters() const { return true; }
+  /// A waiter also leaves the queue when its session expires: it would never release a lock that it was granted.
+  virtual void dequeue(LockChange& change, LockRecord& lock, kv::SessionId session, bool expired) const {
+    change.remove_waiter(lock, session, expired);
+    wake_after_waiter_left(change, lock);
+  }
 
   /// Only the waiters that get the lock are woken, which avoids the herd effect (ZooKeeper's Recipes and Solutions).
   /// Returns how many were woken.
