@@ -216,7 +216,9 @@ def units_of(build: pathlib.Path, folder: str) -> list[tuple[str, list[str]]]:
     """Returns the translation units of a source directory, each with the flags that the parser needs."""
     units = []
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
-        if not os.path.normpath(entry["output"]).startswith(folder + "/"):
+        source = build / entry["file"]
+        sources = read(source) if "-unity" in source.name and source.is_file() else entry["file"]
+        if f"../{folder}/" not in sources:  # a unity file includes the sources of a whole library
             continue
         words = shlex.split(entry["command"])
         options = [word for word in words if re.match(r"-(I|D|std=|isystem.)", word)]
