@@ -18,7 +18,8 @@
 namespace orrery::campaign {
 namespace {
 
-constexpr std::size_t most_runs = 8;           // reruns per group
+constexpr std::size_t usual_runs = 8;          // reruns per group
+constexpr std::size_t most_runs = 32;          // a frequent failure often follows by chance, so it takes more evidence
 constexpr std::size_t most_groups = 16;        // groups whose runs are repeated
 constexpr std::size_t most_claims = 6;         // consecutive violations in one run
 constexpr std::chrono::milliseconds soon{50};  // a few messages later; unrelated bugs are further apart
@@ -73,7 +74,7 @@ std::vector<sim::Attempt> attempts_of(const Report& report, const Group& group) 
     return each.group == group.id && each.scenario == group.scenario;
   });
   std::ranges::stable_sort(own, [](const auto& a, const auto& b) { return a.events < b.events; });
-  if (own.size() > most_runs) own.resize(most_runs);
+  own.resize(std::min(own.size(), std::clamp(own.size() / 3, usual_runs, most_runs)));
   std::vector<sim::Attempt> attempts;
   attempts.reserve(own.size());
   for (const FailedSeed& each : own) attempts.push_back({each.seed, {}});
@@ -165,8 +166,12 @@ void join_same_cause(const std::vector<scenario::Scenario>& scenarios, const Cam
       const Group& more = report.groups.at(other);
       if (more.scenario != group.scenario) continue;
       if (!is_followed_by(followed[other], group, tally) && !is_followed_by(followed[id], more, tally)) continue;
-      cause[id] = cause[other];
-      break;
+      // A rare group may be the link between two frequent ones. The most frequent of them all is kept.
+      std::string kept = cause[other];
+      std::string merged = cause[id];
+      if (std::ranges::find(ids, merged) < std::ranges::find(ids, kept)) std::swap(kept, merged);
+      for (auto& each : cause)
+        if (each.second == merged) each.second = kept;
     }
   }
   for (const std::string& id : ids)
