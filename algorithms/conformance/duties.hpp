@@ -227,17 +227,17 @@ class Duties {
   }
 
   /// Only the first mismatch of a step is reported, because the others may be consequences of it.
-  [[gnu::cold]] void fail(Rule rule, std::string what) {
+  void fail(Rule rule, std::string what) {
     if (conduct_.conforms) broken_.emplace(rule, std::move(what));
     conduct_.conforms = false;
   }
-  [[gnu::cold]] void miss(Rule rule, std::string_view verb, const Message& owed, const Message& done) {
+  void miss(Rule rule, std::string_view verb, const Message& owed, const Message& done) {
     if (done.empty()) return fail(rule, fmt::format("does not {} {}", verb, text_of(owed)));
     if (&done.type() != &owed.type())
       return fail(rule, fmt::format("{}s {} instead of {}", verb, text_of(done), text_of(owed)));
     fail(rule, fmt::format("{}s {} {}", verb, done.type().name, difference(done, owed, step_.world)));
   }
-  [[gnu::cold]] void miss_send(Rule rule, const Send& owed, const Send* sent) {
+  void miss_send(Rule rule, const Send& owed, const Send* sent) {
     if (sent == nullptr) return fail(rule, "does not send " + text_of(owed));
     const Type& type = sent->message.type();
     if (&type != &owed.message.type())
@@ -247,7 +247,7 @@ class Duties {
     fail(terms_.blame == nullptr ? rule : terms_.blame(rule, owed.to, owed.message, sent->message),
          what + " " + difference(sent->message, owed.message, step_.world));
   }
-  [[gnu::cold]] void fail_unowed(const Effect& effect) {
+  void fail_unowed(const Effect& effect) {
     std::string what = "halts or checkpoints its write-ahead log";
     if (const auto* send = std::get_if<Send>(&effect)) what = "sends " + text_of(*send);
     if (const auto* append = std::get_if<Append>(&effect)) what = "writes " + text_of(append->record);
@@ -257,10 +257,10 @@ class Duties {
       if (const Rule rule = terms_.rule_of(governs_, event_, observe->fact); rule != governs_) under(rule);
     forbid(what);
   }
-  [[gnu::cold]] void forbid(const std::string& what) {
+  void forbid(const std::string& what) {
     fail(governs_, why_ == nullptr ? what + ", which is not allowed" : what + ", although " + why_);
   }
-  [[gnu::cold]] void fail_timer(std::uint32_t timer) {
+  void fail_timer(std::uint32_t timer) {
     const Alarm& alarm = conduct_.alarms.at(timer);
     const auto in = [&](Monotonic at) { return at == never ? "never" : "in " + print_duration(at - event_.now); };
     fail((wanted_ >> timer & 1U) != 0 ? wanted_by_.at(timer) : governs_,

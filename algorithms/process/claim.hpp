@@ -147,6 +147,10 @@ class Verdicts {
     NodeId node;
     std::string evidence;
   };
+  struct Commit {
+    NodeId client;
+    Message command;
+  };
 
   explicit Verdicts(std::vector<Mark> marks) : marks_(std::move(marks)) {}
 
@@ -192,15 +196,22 @@ class Verdicts {
     marks_.push_back({.ignored = marks_[like].ignored});
     return marks_.size() - 1;
   }
+  /// Reports that a client's command has just taken effect. This is optional: it gives the linearizability checker an
+  /// order to verify before it searches for one.
+  void commit(NodeId client, const Message& command) {
+    if (commits_) commits_->push_back({client, command});
+  }
+  /// For the simulator: the commits that it has not read yet. They are collected only while this has a value.
+  [[nodiscard]] std::optional<std::vector<Commit>>& commits() { return commits_; }
+  [[nodiscard]] bool has_commits() const { return commits_ && !commits_->empty(); }
   [[nodiscard]] std::span<const Mark> marks() const { return marks_; }
   [[nodiscard]] std::span<Mark> marks() { return marks_; }
   /// The first that broke: the others, perhaps of the same event, have their marks.
   [[nodiscard]] const std::optional<Broken>& broken() const { return broken_; }
 
  private:
-  /// Out of line, so that the code that formats evidence does not weigh on every check.
   template <class Evidence>
-  [[gnu::cold, gnu::noinline]] void note_violation(std::size_t claim, NodeId node, Evidence&& evidence) {
+  void note_violation(std::size_t claim, NodeId node, Evidence&& evidence) {
     if (marks_[claim].ignored) return;
     marks_[claim].broken = true;
     if (!broken_) broken_.emplace(Broken{claim, node, std::forward<Evidence>(evidence)()});
@@ -208,6 +219,7 @@ class Verdicts {
 
   std::vector<Mark> marks_;
   std::optional<Broken> broken_;
+  std::optional<std::vector<Commit>> commits_;
 };
 
 class Remembered;

@@ -215,7 +215,7 @@ class NumberRow {
  public:
   explicit NumberRow(Sink& sink) : sink_(sink) { begin(); }
   template <class T>
-  [[gnu::always_inline]] void put(const T& value) {
+  void put(const T& value) {
     if constexpr (Numeric<T>) {
       const auto number = as_number(value);
       std::memcpy(at_, &number, sizeof number);
@@ -225,7 +225,7 @@ class NumberRow {
     }
   }
   void begin() { begin_ = at_ = sink_.place(); }
-  [[gnu::always_inline]] void end() { sink_.wrote(static_cast<std::size_t>(at_ - begin_)); }
+  void end() { sink_.wrote(static_cast<std::size_t>(at_ - begin_)); }
 
  private:
   Sink& sink_;
@@ -239,7 +239,7 @@ struct EncodeField {
   Sink& sink;
   NumberRow& row;
   template <class Member>
-  [[gnu::always_inline]] void operator()(std::string_view, const Member& member) const {
+  void operator()(std::string_view, const Member& member) const {
     static_assert(Encodable<Member>,
                   "this field has an unsupported type: use bool, int, a 32-bit or 64-bit integer of <cstdint>, an enum "
                   "class, std::string, a duration, NodeId, a struct with ORRERY_DESCRIBE, or an ordered standard "

@@ -53,9 +53,9 @@ class Context {
   /// already durable or asked for.
   void sync() { effects_.emplace_back(Sync{appended_}); }
   /// Sends once all that this node has appended so far is durable (implies sync).
-  [[gnu::always_inline]] void send(NodeId to, Message message) { send_after(to, std::move(message), appended_); }
+  void send(NodeId to, Message message) { send_after(to, std::move(message), appended_); }
   /// Sends at once: promises nothing that is not yet on disk.
-  [[gnu::always_inline]] void send_now(NodeId to, Message message) { send_after(to, std::move(message), Lsn{}); }
+  void send_now(NodeId to, Message message) { send_after(to, std::move(message), Lsn{}); }
   template <Described M>
   void send(NodeId to, M message) {
     send(to, Message::of(std::move(message)));

@@ -26,12 +26,12 @@
 #include "algorithms/process/enum_names.hpp"
 
 #define ORRERY_DESCRIBE(Type, ...) ORRERY_DESCRIBE_AS(#Type, Type, __VA_ARGS__)
-#define ORRERY_DESCRIBE_AS(name, Type, ...)                                                                            \
-  static constexpr std::string_view type_name = name;                                                                  \
-  static constexpr std::string_view member_names = #__VA_ARGS__;                                                       \
-  static constexpr ::orrery::detail::NamedMembers<Type> fields() { return {}; }                                        \
-  [[gnu::always_inline]] constexpr auto with_members(const auto& orrery_use) const { return orrery_use(__VA_ARGS__); } \
-  [[gnu::always_inline]] constexpr auto with_members(const auto& orrery_use) { return orrery_use(__VA_ARGS__); }       \
+#define ORRERY_DESCRIBE_AS(name, Type, ...)                                                     \
+  static constexpr std::string_view type_name = name;                                           \
+  static constexpr std::string_view member_names = #__VA_ARGS__;                                \
+  static constexpr ::orrery::detail::NamedMembers<Type> fields() { return {}; }                 \
+  constexpr auto with_members(const auto& orrery_use) const { return orrery_use(__VA_ARGS__); } \
+  constexpr auto with_members(const auto& orrery_use) { return orrery_use(__VA_ARGS__); }       \
   bool operator==(const Type&) const = default
 
 namespace orrery {
@@ -118,7 +118,7 @@ struct NamedMembers {
   static constexpr auto names = split_names<TypesOf<T>::count>(member_letters<T>.data());
 
   static constexpr auto all(const auto& use) { return TypesOf<Owner>::name_all(names<Owner>, use); }
-  [[gnu::always_inline]] static constexpr void each(auto& object, const auto& visit) {
+  static constexpr void each(auto& object, const auto& visit) {
     object.with_members([&](auto&... members) __attribute__((always_inline)) {
       const std::string_view* name = names<Owner>.data();
       (visit(*name++, members), ...);
@@ -170,7 +170,7 @@ concept Described = std::is_class_v<T> && requires {
 
 /// Calls `visit(name, value)` for each field of `object`, in the order of their declaration.
 template <Described T, class Visit>
-[[gnu::always_inline]] constexpr void for_each_field(T& object, const Visit& visit) {
+constexpr void for_each_field(T& object, const Visit& visit) {
   using Plain = typename detail::CheckedFields<std::remove_const_t<T>>::Type;
   detail::declared<Plain>.each(object, visit);
 }

@@ -93,7 +93,7 @@ struct NoState {
 
 /// Without a face(), a process shows its whole state if that is small and flat, and otherwise nothing.
 template <class P>
-[[gnu::always_inline]] inline auto face_of(const P& process) {
+inline auto face_of(const P& process) {
   if constexpr (requires { process.face(); })
     return process.face();
   else if constexpr (FaceType<decltype(P::state)>)

@@ -53,7 +53,7 @@ class Cow {
     T value{};
   };
   // A call, since nearly every write finds the value its own: code in its way would cost more.
-  [[gnu::noinline]] void part() {
+  void part() {
     Box* own = new Box(box_->value);
     --box_->references;
     box_ = own;
@@ -70,7 +70,7 @@ class Chunked {
   [[nodiscard]] std::size_t size() const { return end_ - begin_; }
   [[nodiscard]] bool empty() const { return end_ == begin_; }
   /// REQUIRES: index < size(). Valid until the sequence changes.
-  [[gnu::always_inline]] const T& operator[](std::size_t index) const {
+  const T& operator[](std::size_t index) const {
     const std::size_t at = begin_ + index;
     if (at >= tail_begin_) [[likely]]
       return (*tail_)[at - tail_begin_];
@@ -124,7 +124,7 @@ class Chunked {
   static constexpr std::size_t chunk_size = std::clamp<std::size_t>(std::bit_floor(960 / sizeof(T)), 4, 32);
   using Chunk = std::array<T, chunk_size>;
 
-  [[gnu::noinline]] void begin_tail() {
+  void begin_tail() {
     full_.write().push_back(std::exchange(tail_, Cow<Chunk>()));
     tail_begin_ = end_;
   }

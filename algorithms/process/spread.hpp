@@ -43,7 +43,7 @@ class Spread {
   [[nodiscard]] Duration second() const { return Duration{second_}; }
 
   /// The duration of the pick `u`; see the head of this file. Never falls as u goes from 2^31 over 0 to 2^31 - 1.
-  [[nodiscard, gnu::always_inline]] Duration at(std::uint32_t u) const {
+  [[nodiscard]] Duration at(std::uint32_t u) const {
     const std::uint32_t position = u + 0x80000000u;
     if (kind_ == Kind::fixed) [[unlikely]]
       return Duration{first_};

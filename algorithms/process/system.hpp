@@ -91,7 +91,12 @@ struct MutantSpec {
   std::string breaks;  ///< the claim that should fall first
   std::string source;
   PublishedEffort published{};
+  std::string rule{};  ///< the function that it overrides, so that `orrery describe` leads to the code
 };
+[[nodiscard]] inline MutantSpec replacing(std::string_view rule, MutantSpec spec) {
+  spec.rule = rule;
+  return spec;
+}
 /// A named set of claims.
 struct BundleSpec {
   std::string name;

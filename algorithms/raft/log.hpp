@@ -31,7 +31,7 @@ struct Slot {
 };
 
 struct Log {
-  LogIndex base_index{};  ///< the entries up to here are not kept; of the last of them, term and hash are
+  LogIndex base_index{};  ///< the last compacted entry; only its term and hash are kept
   Term base_term{};
   std::uint64_t base_hash = 0;
   std::uint64_t base_bytes = 0;
@@ -43,18 +43,18 @@ struct Log {
   [[nodiscard]] Term last_term() const { return slots.empty() ? base_term : slots.back().entry.term; }
   [[nodiscard]] std::uint64_t last_hash() const { return slots.empty() ? base_hash : slots.back().prefix_hash; }
   /// REQUIRES: first_index() <= index <= last_index(). Valid until the log changes.
-  [[nodiscard, gnu::always_inline]] const Slot& at(LogIndex index) const {
+  [[nodiscard]] const Slot& at(LogIndex index) const {
     ENSURE(index > base_index && index - base_index <= slots.size());
     return slots[index - base_index - 1];
   }
   /// REQUIRES: base_index <= index <= last_index().
-  [[nodiscard, gnu::always_inline]] Term term_at(LogIndex index) const {
+  [[nodiscard]] Term term_at(LogIndex index) const {
     if (index == base_index) [[unlikely]]
       return base_term;
     return at(index).entry.term;
   }
   /// Equal for two logs exactly if all their entries up to `index` are. REQUIRES: base_index <= index <= last_index().
-  [[nodiscard, gnu::always_inline]] std::uint64_t hash_at(LogIndex index) const {
+  [[nodiscard]] std::uint64_t hash_at(LogIndex index) const {
     if (index == base_index) [[unlikely]]
       return base_hash;
     return at(index).prefix_hash;

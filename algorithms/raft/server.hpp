@@ -1,8 +1,8 @@
 // A Raft server (Ongaro's thesis, chapters 3, 4, 5, 6 and 9.6) with the replicated state machine behind it. Pure:
 // events in, effects out. What makes it safe: a promise (a vote, an acknowledgement) leaves only once the journal holds
 // it; a leader counts its own copy of an entry only when that is durable too, though it sends the entry at once; only
-// entries of the leader's own term are committed by counting; and two configurations that follow each other have no
-// majorities apart.
+// entries of the leader's own term are committed by counting; and the quorums of two consecutive configurations
+// always overlap.
 //
 // `context.send` holds a message until all of this server's earlier writes are on disk; `context.send_now` does not.
 // A server's `rank` is its index in Config::servers. A bare § or Figure cites the extended Raft paper.

@@ -51,17 +51,17 @@ struct Face {
                      applied_index, log, config);
 };
 
-/// How a leader feeds one follower.
+/// A leader's view of one follower. protocol/tracker.hpp has its invariants and transitions.
 struct Progress {
   enum class Mode : std::uint8_t {
     probe,      ///< looks for the place where the logs agree: one message at a time
-    replicate,  ///< they agreed: sends ahead of the answers
+    replicate,  ///< the logs match, so entries are pipelined
     snapshot,   ///< needs entries that are gone: gets a snapshot, a piece at a time
   };
   Mode mode{};
-  bool awaiting = false;        ///< probe, snapshot: one is on its way
-  std::uint8_t unanswered = 0;  ///< heartbeats since it last said anything; stays at 255
-  bool active = false;          ///< since the leader last looked for its quorum
+  bool awaiting = false;        ///< probe, snapshot: sending is paused until a reply or the next heartbeat
+  std::uint8_t unanswered = 0;  ///< heartbeats since its last reply; stays at 255
+  bool active = false;          ///< it has replied since the last quorum check
   LogIndex next_index{};        ///< the next entry to send; always above the match index
   std::uint32_t room = 0;       ///< the window: entries allowed in flight; 0: max_entries_in_flight
   LogIndex commit_sent{};       ///< the commit index that it was last told

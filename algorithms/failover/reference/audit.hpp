@@ -110,7 +110,7 @@ class Audit {
 
  private:
   template <class... Values>
-  [[gnu::cold, gnu::noinline]] void refute(Rule rule, bool timed, std::string_view evidence, const Values&... values) {
+  void refute(Rule rule, bool timed, std::string_view evidence, const Values&... values) {
     fall(rule, timed, evidence, {shown(values)...});
   }
   void fall(Rule rule, bool timed, std::string_view evidence, const std::vector<std::string>& values);

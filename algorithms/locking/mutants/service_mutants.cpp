@@ -5,8 +5,6 @@
 #include <string_view>
 #include <utility>
 
-#include "algorithms/locking/mutants/replacing.hpp"
-
 namespace orrery::locking {
 
 namespace {

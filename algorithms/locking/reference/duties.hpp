@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "algorithms/conformance/event.hpp"
+#include "algorithms/locking/reference/field_check.hpp"
 #include "algorithms/locking/reference/rules.hpp"
 #include "algorithms/process/shared.hpp"
 
@@ -116,7 +117,8 @@ class Duties {
 };
 
 /// The nodes that one reference model checks. Needs `step(setting, State&, Event, Duties&)` and `State::timers`. If
-/// there is a `compare(State, Process, Duties&)`, it is called after each step.
+/// there is a `compare(State, Process, Duties&)`, it is called after each step. Then follows `compare_fields(State,
+/// Step, FieldCheck)`, which every model has.
 template <class State>
 class Followed {
  public:
@@ -130,6 +132,7 @@ class Followed {
     if (duties.begin()) step(setting, node.state, Event(seen), duties);
     duties.end();
     if constexpr (requires { compare(node.state, seen.process, duties); }) compare(node.state, seen.process, duties);
+    if (!node.conduct.astray) compare_fields(node.state, seen, FieldCheck(seen, rules, verdicts));
   }
 
  private:

@@ -6,6 +6,7 @@
 
 #include "algorithms/locking/protocol/messages.hpp"
 #include "algorithms/locking/protocol/records.hpp"
+#include "algorithms/locking/protocol/storage.hpp"
 
 namespace orrery::locking::reference {
 
@@ -17,13 +18,13 @@ void step(bool fencing, Store& store, const Event& event, Duties& must) {
     if (!inspect(journal).broken.empty()) return must.halt(writes_kept);
     for (const JournalRecord& record : journal.records)
       if (const auto* kept = record.content.as<ResourceKept>())
-        store.newest[kept->resource.name] = kept->resource.max_token;
+        store.resources[kept->resource.name] = {kept->resource.max_token, kept->resource.value, kept->resource.writer};
   } else if (const auto* write = event.brings<Write>()) {
-    Token& newest = store.newest[write->resource];
-    if (fencing && write->token < newest)
+    Store::Written& written = store.resources[write->resource];
+    if (fencing && write->token < written.newest)
       return must.send(fences_older_tokens, event.from, WriteReply{write->round, false});
-    newest = std::max(newest, write->token);
-    must.append(writes_kept, ResourceKept{{write->resource, write->value, newest, event.from, {}}});
+    written = {std::max(written.newest, write->token), write->value, event.from};
+    must.append(writes_kept, ResourceKept{{write->resource, write->value, written.newest, event.from, {}}});
     must.sync(writes_kept);
     store.unanswered.push_back({must.appended(), event.from, write->round});
   } else if (event.kind == EventKind::durable) {
@@ -32,6 +33,31 @@ void step(bool fencing, Store& store, const Event& event, Duties& must) {
       if (is_kept(each)) must.send(writes_kept, each.client, WriteReply{each.round, true});
     std::erase_if(store.unanswered, is_kept);
   }
+}
+
+void compare_fields(const Store& model, const Step& step, const FieldCheck& same) {
+  using enum Rule;
+  const auto* node = step.process.as<Storage>();
+  if (node == nullptr || !same(writes_kept, "resources.size", node->state.size(), model.resources.size())) return;
+  const auto* write = Event(step).brings<Write>();
+  auto next = node->state.begin();
+  std::size_t pending = 0;
+  for (const auto& [name, written] : model.resources) {
+    const Resource& resource = *next++;
+    pending += resource.pending.size();
+    if (step.kind != EventKind::start && (write == nullptr || write->resource != name)) continue;
+    same(writes_kept, "name", resource.name, name);
+    same(write == nullptr ? writes_kept : fences_older_tokens, "max_token", resource.max_token, written.newest);
+    same(writes_kept, "value", resource.value, written.value);
+    same(writes_kept, "writer", resource.writer, written.writer);
+    if (resource.pending.empty() || model.unanswered.empty()) continue;
+    const Store::Unanswered& last = model.unanswered.back();
+    if (last.record <= step.inputs.appended) continue;  // this write was rejected
+    same(writes_kept, "pending.lsn", resource.pending.back().lsn, last.record);
+    same(writes_kept, "pending.client", resource.pending.back().client, last.client);
+    if (write != nullptr) same(writes_kept, "pending.write", resource.pending.back().write, *write);
+  }
+  same(writes_kept, "pending.size", pending, model.unanswered.size());
 }
 
 }  // namespace orrery::locking::reference

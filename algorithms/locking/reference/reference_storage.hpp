@@ -22,10 +22,16 @@ struct Store {
     NodeId client = no_node;
     std::uint64_t round = 0;
   };
-  std::map<std::string, Token> newest;  ///< by resource
+  struct Written {
+    Token newest{};
+    std::string value;
+    NodeId writer = no_node;
+  };
+  std::map<std::string, Written> resources;  ///< by name
   std::vector<Unanswered> unanswered;
 };
 
 void step(bool fencing, Store& store, const Event& event, Duties& must);
+void compare_fields(const Store& model, const Step& step, const FieldCheck& same);
 
 }  // namespace orrery::locking::reference

@@ -76,6 +76,7 @@ void ApplyChecker::extend_applied(const ServerEvent& event, LogIndex upto) {
     const bool takes_effect = counts && request->serial > highest_serial(request->session);
     if (takes_effect) {
       ++distinct;
+      event.verdicts.commit(request->session.client, request->command);
       set_highest({request->session, request->serial, index});
       const bool failed = std::any_of(failed_->begin(), failed_->end(), [&](const SerialOf& each) {
         return each.session == request->session && each.serial == request->serial;

@@ -32,11 +32,11 @@ struct MutatedElection final : Mutated<ElectionRules> {
   void persist_term_and_vote(State& state, Context& context) const override {
     if (!on(Mutant::vote_not_durable)) Correct::persist_term_and_vote(state, context);
   }
-  void check_reply_term(const Actions& server, Term term) const override {
-    if (!on(Mutant::reply_term_inverted)) Correct::check_reply_term(server, term);
+  void step_down_if_newer_term(const Actions& server, Term term) const override {
+    if (!on(Mutant::reply_term_inverted)) Correct::step_down_if_newer_term(server, term);
   }
-  void start_candidate_timer(const Actions& candidate) const override {
-    if (!on(Mutant::candidate_waits_forever)) Correct::start_candidate_timer(candidate);
+  void reset_election_timer(const Actions& candidate) const override {
+    if (!on(Mutant::candidate_waits_forever)) Correct::reset_election_timer(candidate);
   }
   void stop_election_timer(Context& context) const override {
     if (!on(Mutant::leader_keeps_election_timer)) Correct::stop_election_timer(context);
@@ -50,9 +50,9 @@ struct MutatedElection final : Mutated<ElectionRules> {
     if (on(Mutant::no_timer_after_leading) && before == Role::leader) return;
     Correct::reset_timer_after_stepping_down(follower, before, options);
   }
-  RequestVote sync_and_build_vote_request(const Actions& candidate, bool is_transfer) const override {
+  RequestVote vote_request(const Actions& candidate, bool is_transfer) const override {
     if (on(Mutant::candidate_appends)) candidate.append({candidate.state.term, EntryKind::noop, {}});
-    RequestVote request = Correct::sync_and_build_vote_request(candidate, is_transfer);
+    RequestVote request = Correct::vote_request(candidate, is_transfer);
     if (on(Mutant::candidate_asks_ahead)) ++request.term;
     return request;
   }
@@ -233,10 +233,10 @@ struct MutatedStorage final : Mutated<StorageRules> {
     if (on(Mutant::snapshot_without_sessions)) snapshot.machine.sessions = {};
     return snapshot;
   }
-  void replace_discarded_entries(const Actions& leader, std::uint32_t follower, bool heartbeat) const override {
+  void send_snapshot(const Actions& leader, std::uint32_t follower, bool heartbeat) const override {
     const State& state = leader.state;
     if (!on(Mutant::snapshot_boundary_ae) || state.progress[follower].next_index != state.log.base_index)
-      return Correct::replace_discarded_entries(leader, follower, heartbeat);
+      return Correct::send_snapshot(leader, follower, heartbeat);
     leader.context.send_now(
         leader.server.config().servers[follower],
         AppendEntries{state.term, leader.context.self(), state.log.base_index - 1, {}, {}, {}, state.round});

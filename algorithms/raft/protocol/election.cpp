@@ -61,8 +61,9 @@ void Server::become_candidate(Context& context, bool transfer) {
   rules_->election->persist_term_and_vote(state, context);
   context.observe(BecameCandidate{state.term});
   draw_election_timeout(context);
-  rules_->election->start_candidate_timer({*this, context});
-  const Message request = Message::of(rules_->election->sync_and_build_vote_request({*this, context}, transfer));
+  rules_->election->reset_election_timer({*this, context});
+  const Message request = Message::of(rules_->election->vote_request({*this, context}, transfer));
+  context.sync();  // the own vote counts once it is on disk
   for (std::uint32_t rank = 0; rank < servers(); ++rank)
     if (rank != rank_ && state.membership->voters.all().has(rank)) context.send(config_->servers[rank], request);
   count_own_vote(context);
@@ -93,6 +94,9 @@ void Server::become_leader(Context& context) {
 }
 
 /// Figure 2, all servers (§5.1): a higher term in a request or reply means that this server's term is over.
+/// Handlers call this first, those of a leader's requests through follow(), and those of a follower's replies through
+/// record_reply(). The exceptions are pre-votes, whose term is only proposed, and messages that are ignored as if lost:
+/// a RequestVote while a leader is active, and a TimeoutNow of another term.
 void Server::step_down_if_newer_term(Context& context, Term term) {
   if (term > state.term) step_down(context, term);
 }
@@ -144,7 +148,7 @@ void Server::on(Context& context, NodeId from, const RequestVote& request) {
 /// wins. Any other reply is ignored: only a voter's promise for this term rules out a second leader.
 void Server::on(Context& context, NodeId from, const RequestVoteReply& reply) {
   const ElectionRules& rules = *rules_->election;
-  rules.check_reply_term({*this, context}, reply.term);
+  rules.step_down_if_newer_term({*this, context}, reply.term);
   if (!rules.counts_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
   rules.record_vote(state, *config_, from);
   if (rules.has_won(state.membership->voters, state.votes)) win_campaign(context);

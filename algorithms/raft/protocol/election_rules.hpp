@@ -20,10 +20,10 @@ class ElectionRules {
   }
 
   /// Figure 2, all servers: a higher term in a reply ends this server's term, as one in a request does (§5.1).
-  virtual void check_reply_term(const Actions& server, Term term) const { server.step_down_if_newer_term(term); }
+  virtual void step_down_if_newer_term(const Actions& server, Term term) const { server.step_down_if_newer_term(term); }
 
   /// Figure 2, candidates (§5.2): if the vote is split, this timer starts the next election.
-  virtual void start_candidate_timer(const Actions& candidate) const { candidate.reset_election_timer(); }
+  virtual void reset_election_timer(const Actions& candidate) const { candidate.reset_election_timer(); }
   /// Figure 4: a leader does not time out into another election.
   virtual void stop_election_timer(Context& context) const { context.cancel_timer(Server::election_timer); }
   /// Figure 2, followers (§5.2). If refusals reset the timer too, a candidate that cannot win could hold back those
@@ -39,10 +39,9 @@ class ElectionRules {
     follower.reset_election_timer();
   }
 
-  /// Figure 2, candidates: flush the new term and the own vote, and ask for votes in that term with the log as it is.
-  [[nodiscard]] virtual RequestVote sync_and_build_vote_request(const Actions& candidate, bool is_transfer) const {
+  /// Figure 2, candidates: ask for votes in the new term, with the log as it is.
+  [[nodiscard]] virtual RequestVote vote_request(const Actions& candidate, bool is_transfer) const {
     const State& state = candidate.state;
-    candidate.context.sync();
     return {state.term, candidate.context.self(), state.log.last_index(), state.log.last_term(), is_transfer};
   }
 

@@ -1,6 +1,6 @@
-// Replication (§5.3, §5.4.2): a follower takes entries only after one that it shares with the leader, so logs that
-// agree at an index agree below it; it acknowledges what it compared, no more, once that is on disk. The leader sends
-// ahead of the answers while they agree, and goes back to one message at a time when a follower does not follow.
+// Replication (§5.3, §5.4.2). A follower accepts entries only if the entry before them matches, so logs that agree at
+// an index agree below it. It acknowledges only what it has compared, once that is on disk. The leader pipelines its
+// requests, and probes with one at a time after a rejection or a timeout.
 #include <algorithm>
 #include <span>
 
@@ -35,10 +35,10 @@ void Server::replicate_to_all(Context& context, bool heartbeat) {
 }
 
 /// Figure 2, leaders: send a follower the entries from its next index on, as far as flow control allows.
-/// With `heartbeat`, one message is sent even if there is nothing new.
+/// With `heartbeat`, one message is sent even if there is nothing new, unless probing is paused.
 void Server::replicate(Context& context, std::uint32_t rank, Batch& batch, bool heartbeat) {
   Tracker follower(state, rank, options());
-  if (follower.needs_snapshot()) return rules_->storage->replace_discarded_entries({*this, context}, rank, heartbeat);
+  if (follower.needs_snapshot()) return rules_->storage->send_snapshot({*this, context}, rank, heartbeat);
   // A heartbeat that probes carries no entries, because the follower may be down (thesis §3.5).
   if (heartbeat && !follower.is_paused())
     send_append(context, rank, follower.is_probing() ? 0 : entries_to_send(context, follower), batch);
@@ -117,8 +117,8 @@ bool Server::follow(Context& context, Term term, NodeId leader) {
 /// - rejected, if its term is old. The reply makes the deposed leader step down;
 /// - dropped, while an installed snapshot is still being written. The leader will send it again;
 /// - rejected with a hint, if this log lacks the entry that precedes the new ones;
-/// - accepted otherwise. The logs then agree up to the request's last entry, and nothing beyond it is committed or
-///   acknowledged. Deleting conflicting entries is safe, because the leader has every committed one (§5.4).
+/// - accepted otherwise. The logs then agree up to the request's last entry, and it commits and acknowledges
+///   nothing beyond. Deleting conflicting entries is safe, because the leader has every committed one (§5.4).
 void Server::on(Context& context, NodeId from, const AppendEntries& request) {
   const ReplicationRules& rules = *rules_->replication;
   if (request.term < state.term) return rules.reject_old_leader({*this, context}, from, request);
@@ -160,7 +160,7 @@ AppendEntriesReply Server::rejection_of(const AppendEntries& request) const {
 /// Returns null if this server does not lead in `term`, or if the sender is not a member.
 Progress* Server::record_reply(Context& context, std::uint32_t rank, Term term, std::uint64_t round,
                                ReplicaId replica) {
-  rules_->election->check_reply_term({*this, context}, term);
+  rules_->election->step_down_if_newer_term({*this, context}, term);
   if (state.role != Role::leader || term != state.term || !state.membership->members.has(rank)) [[unlikely]]
     return nullptr;
   Progress& progress = state.progress[rank];
@@ -179,7 +179,7 @@ Progress* Server::record_reply(Context& context, std::uint32_t rank, Term term, 
 }
 
 /// A higher term deposes this leader. A reply from an older term is ignored, because the logs may have changed since.
-/// Any other updates the follower's progress, which may unblock a transfer, a membership change or reads.
+/// Any other may update the follower's progress, which may unblock a transfer, a membership change or reads.
 void Server::on(Context& context, NodeId from, const AppendEntriesReply& reply) {
   const std::uint32_t rank = config_->rank_of(from);
   if (record_reply(context, rank, reply.term, reply.round, reply.replica) == nullptr) [[unlikely]]

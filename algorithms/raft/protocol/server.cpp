@@ -116,6 +116,7 @@ void Server::on_durable(Context& context, Lsn upto) {
   if (state.role == Role::leader && advance_commit(context)) replicate_to_all(context);
 }
 
+/// Figure 2, leaders: append the command, and reply once it is applied.
 void Server::on(Context& context, NodeId, const kv::Request& request) {
   const kv::Asker asker{request.session, request.serial};
   if (request.command.as<kv::Get>() != nullptr) {
@@ -174,7 +175,7 @@ void Server::apply_committed(Context& context) {
 }
 
 void Server::answer(Context& context, const kv::Asker& asker, kv::Status status, Message result) const {
-  // At once: what is committed is on a majority's disks, whatever this one's does.
+  // The entry is durable on a quorum, so the reply need not wait for this disk.
   context.send_now(asker.session.client,
                    Message::of(kv::Reply{asker.session, asker.serial, status, std::move(result), state.leader}));
 }

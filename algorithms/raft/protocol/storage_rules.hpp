@@ -39,7 +39,7 @@ class StorageRules {
     return {index, state.log.term_at(index), state.log.hash_at(index), *in_force, state.machine};
   }
   /// §7: once the next entry for a follower has been discarded, only a snapshot can bring it up to date.
-  virtual void replace_discarded_entries(const Actions& leader, std::uint32_t follower, bool heartbeat) const {
+  virtual void send_snapshot(const Actions& leader, std::uint32_t follower, bool heartbeat) const {
     leader.send_snapshot(follower, heartbeat);
   }
 

@@ -33,7 +33,7 @@ class Tracker {
         options_(options) {}
 
   [[nodiscard]] bool is_probing() const { return progress_.mode == Mode::probe; }
-  /// A probe is outstanding: nothing is sent until its reply or the next heartbeat interval.
+  /// Nothing is sent until the next reply or the next heartbeat interval.
   [[nodiscard]] bool is_paused() const { return is_probing() && progress_.awaiting; }
   [[nodiscard]] bool needs_snapshot() const {
     return progress_.next_index <= state_.log.base_index || progress_.mode == Mode::snapshot;

@@ -1,6 +1,7 @@
 # The reference model, which says what each step may do.
 raft_sources += files(
   'referee.cpp',
+  'referee_fields.cpp',
   'referee_journal.cpp',
   'referee_state.cpp',
   'reference.cpp',

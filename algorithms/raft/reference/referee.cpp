@@ -10,6 +10,7 @@
 
 #include "algorithms/kv/client.hpp"
 #include "algorithms/raft/claims.hpp"
+#include "algorithms/raft/reference/referee_fields.hpp"
 #include "algorithms/raft/reference/referee_state.hpp"
 #include "algorithms/raft/reference/reference_leader.hpp"
 #include "algorithms/raft/server.hpp"
@@ -81,7 +82,7 @@ class Referee::Review {
   }
 
   /// Records the ruling, and returns whether the action is allowed.
-  [[gnu::always_inline]] bool rule(Ruling ruling, const Message* done = nullptr, const Message* owed = nullptr) {
+  bool rule(Ruling ruling, const Message* done = nullptr, const Message* owed = nullptr) {
     if (ruling.objection != nullptr) [[unlikely]] {
       object(ruling, done, owed);
       return false;
@@ -89,7 +90,7 @@ class Referee::Review {
     ++verdicts_.marks()[mark_of(ruling.rule)].checks;
     return true;
   }
-  [[gnu::cold]] void object(Ruling ruling, const Message* done, const Message* owed);
+  void object(Ruling ruling, const Message* done, const Message* owed);
 
   void take_message(const Message& message);
   void take_disks_answer();
@@ -112,7 +113,7 @@ class Referee::Review {
   void take(const CancelTimer& cancel);
   void settle_duty();
   void settle_choices();
-  [[gnu::cold]] void report_departure(const StateDifference& difference);
+  void report_departure(const StateDifference& difference);
 
   Referee& referee_;
   const Step& step_;
@@ -162,7 +163,7 @@ void Referee::Review::start(const Config& config) {
   duty_.restarts_timer = true;
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take_event() {
+inline void Referee::Review::take_event() {
   const bool led = leads();
   const Term term = server_.term;
   if (step_.message != nullptr) {
@@ -189,7 +190,7 @@ void Referee::Review::start(const Config& config) {
     referee_.history_.write().extend(server_.at(history().last_index() + 1).entry, server_.options().sessions_max);
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take_message(const Message& message) {
+inline void Referee::Review::take_message(const Message& message) {
   using reference::on;
   const NodeId from = step_.from;
   if (const auto* entries = message.as<AppendEntries>()) {
@@ -223,7 +224,7 @@ void Referee::Review::start(const Config& config) {
   }
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take_disks_answer() {
+inline void Referee::Review::take_disks_answer() {
   SeenJournal& journal = node_.journal;
   const Lsn durable = step_.world.truly_durable(step_.node);
   node_.in_doubt = durable == journal.durable();
@@ -261,7 +262,7 @@ bool Referee::Review::hears_leader(const PreVote& question) {
 
 // Its effects ---------------------------------------------------------------------------------------------------------
 
-[[gnu::always_inline]] inline void Referee::Review::take_effects(const State& state) {
+inline void Referee::Review::take_effects(const State& state) {
   // A wrong belief about what is replicated is the cause of the effects that follow from it.
   if (leads())
     if (const auto difference = difference_in_replication(state, server_, elected_, step_)) [[unlikely]]
@@ -295,14 +296,20 @@ bool Referee::Review::hears_leader(const PreVote& question) {
     }
   }
   if (referee_.follows_) settle_duty();
-  if (const Face& face = *step_.after.get<Face>(); !matches_model(face, server_)) [[unlikely]]
+  const Face& face = *step_.after.get<Face>();
+  const bool matches = matches_model(face, server_);
+  if (!matches) [[unlikely]]
     report_departure(difference_from_model(face, server_, elected_, step_.world));
   if (may_load_snapshot(step_)) [[unlikely]]
     if (const auto difference = difference_from_snapshot(state, server_, step_)) report_departure(*difference);
   if (referee_.follows_) settle_choices();
+  if (!referee_.follows_ || !matches) return;
+  const ExpectedFields expected{server_, history(), occasion_, node_.journal.durable(), node_.written_at, elected_};
+  if (const auto difference = difference_in_fields(state, expected, step_, verdicts_.marks().subspan(claim_count)))
+    report_departure(*difference);
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take(const Send& send) {
+inline void Referee::Review::take(const Send& send) {
   const Message& message = send.message;
   if (const auto* entries = message.as<AppendEntries>()) {
     const bool known = entries == allowed_ && send.to != server_.self && server_.member(send.to) != nullptr;
@@ -333,7 +340,7 @@ bool Referee::Review::hears_leader(const PreVote& question) {
   }
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take_due(const Send& send) {
+inline void Referee::Review::take_due(const Send& send) {
   const Message& message = send.message;
   const Ruling wrong = about(message);
   if (wrong.rule == Rule::stands_when_due) {
@@ -362,7 +369,7 @@ bool Referee::Review::hears_leader(const PreVote& question) {
   synced_ = std::max(synced_, send.after);
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take(const Append& append) {
+inline void Referee::Review::take(const Append& append) {
   if (append.lsn != node_.journal.appended() + 1) {
     referee_.follows_ = false;  // the disk was wiped
     return;
@@ -436,7 +443,7 @@ void Referee::Review::take(const Checkpoint& checkpoint) {
   reference::compact(server_, saved->snapshot, 0);
 }
 
-[[gnu::always_inline]] inline void Referee::Review::take(const SetTimer& set) {
+inline void Referee::Review::take(const SetTimer& set) {
   const Options& options = server_.options();
   node_.due = step_.now + set.after;
   if (set.timer == Server::heartbeat_timer) {
@@ -466,7 +473,7 @@ void Referee::Review::take(const CancelTimer& cancel) {
 
 // What is left --------------------------------------------------------------------------------------------------------
 
-[[gnu::always_inline]] inline void Referee::Review::settle_duty() {
+inline void Referee::Review::settle_duty() {
   const Ballot due{server_.term, server_.vote};
   if (node_.written != due) {
     const Message written = Message::of(node_.written);
@@ -506,7 +513,7 @@ void Referee::Review::take(const CancelTimer& cancel) {
           restarted_ ? "resets its election timer without a reason" : "does not reset its election timer"});
 }
 
-[[gnu::always_inline]] inline void Referee::Review::settle_choices() {
+inline void Referee::Review::settle_choices() {
   if (!server_.reads.empty()) rule(reference::owes_reads(server_, occasion_));
   if (occasion_.request != nullptr) rule(reference::owes_service(server_, occasion_, history()));
   if (!leads()) return;

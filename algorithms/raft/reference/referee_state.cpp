@@ -8,14 +8,14 @@
 namespace orrery::raft {
 namespace {
 
-[[gnu::cold]] StateDifference difference_in_commit(LogIndex commit, const reference::Server& model) {
+StateDifference difference_in_commit(LogIndex commit, const reference::Server& model) {
   return {Rule::commits_what_a_quorum_has,
           fmt::format("has commit index {} instead of {}", commit.value,
                       (commit < model.commit ? model.commit : model.committable).value)};
 }
 
-[[gnu::cold]] StateDifference difference_in_match(LogIndex match, const reference::Server& model, NodeId follower,
-                                                  const WorldView& world) {
+StateDifference difference_in_match(LogIndex match, const reference::Server& model, NodeId follower,
+                                    const WorldView& world) {
   return {Rule::commits_what_a_quorum_has,
           fmt::format("has match index {} for {}, which has acknowledged only index {} in term {}", match.value,
                       world.name(follower), model.office.peers[follower.value].match.value, model.term.value)};

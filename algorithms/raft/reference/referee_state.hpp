@@ -17,7 +17,7 @@ static_assert(role_in_face(reference::Role::pre_candidate) == Role::pre_candidat
               role_in_face(reference::Role::candidate) == Role::candidate &&
               role_in_face(reference::Role::leader) == Role::leader);
 
-[[nodiscard, gnu::always_inline]] inline bool matches_model(const Face& face, const reference::Server& model) {
+[[nodiscard]] inline bool matches_model(const Face& face, const reference::Server& model) {
   return face.term == model.term && face.voted_for == model.vote && face.role == role_in_face(model.role) &&
          face.last_index == model.last_index() && face.commit_index >= model.commit &&
          face.commit_index <= model.committable;
@@ -29,8 +29,8 @@ struct StateDifference {
 };
 
 /// The first difference. `elected`: the model became leader in this step. REQUIRES: !matches_model(face, model).
-[[nodiscard, gnu::cold]] StateDifference difference_from_model(const Face& face, const reference::Server& model,
-                                                               bool elected, const WorldView& world);
+[[nodiscard]] StateDifference difference_from_model(const Face& face, const reference::Server& model, bool elected,
+                                                    const WorldView& world);
 
 /// Whether a leader counts more of a follower's log, or of its own as committed, than the model does after this step's
 /// event. REQUIRES: the model is a leader.
@@ -38,7 +38,7 @@ struct StateDifference {
                                                                        const reference::Server& model, bool elected,
                                                                        const Step& step);
 
-[[nodiscard, gnu::always_inline]] inline bool may_load_snapshot(const Step& step) {
+[[nodiscard]] inline bool may_load_snapshot(const Step& step) {
   return step.kind == EventKind::start || (step.message != nullptr && step.message->as<InstallSnapshot>() != nullptr);
 }
 

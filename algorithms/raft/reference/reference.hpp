@@ -115,7 +115,7 @@ struct Server {
   [[nodiscard]] const Options& options() const { return config->options; }
   [[nodiscard]] LogIndex last_index() const { return base + log.size(); }
   /// REQUIRES: base < index <= last_index().
-  [[nodiscard, gnu::always_inline]] const Stored& at(LogIndex index) const { return log[index - base - 1]; }
+  [[nodiscard]] const Stored& at(LogIndex index) const { return log[index - base - 1]; }
   /// REQUIRES: base <= index <= last_index().
   [[nodiscard]] Term term_at(LogIndex index) const { return index == base ? base_term : at(index).entry.term; }
   [[nodiscard]] bool has(LogIndex index, Term of) const {

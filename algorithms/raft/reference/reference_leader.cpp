@@ -56,12 +56,12 @@ Peer* record_reply(Server& server, NodeId from, const Reply& reply, Occasion& oc
 }
 
 /// Whether the server may send a leader's message to `to`.
-[[gnu::always_inline]] inline bool leads(const Server& server, NodeId to, Term term, NodeId leader) {
+inline bool leads(const Server& server, NodeId to, Term term, NodeId leader) {
   return server.role == Role::leader && term == server.term && leader == server.self && to != server.self &&
          server.member(to) != nullptr;
 }
 
-[[gnu::always_inline]] inline Peer& speak_to(Server& server, NodeId to, std::uint64_t round, Duration now) {
+inline Peer& speak_to(Server& server, NodeId to, std::uint64_t round, Duration now) {
   Office& office = server.office;
   if (round > office.round && server.options().reads == Reads::lease) office.rounds.push_back({round, now});
   office.round = round;

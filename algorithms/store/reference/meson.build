@@ -3,5 +3,6 @@ store_sources += files(
   'reference.cpp',
   'reference_client.cpp',
   'reference_coordinator.cpp',
+  'reference_fields.cpp',
   'reference_judge.cpp',
 )

@@ -13,6 +13,7 @@
 #include "algorithms/store/protocol/router.hpp"
 #include "algorithms/store/protocol/storage.hpp"
 #include "algorithms/store/reference/reference.hpp"
+#include "algorithms/store/reference/reference_fields.hpp"
 
 namespace orrery::store {
 
@@ -165,6 +166,7 @@ class ReferenceJudge final : public Judge {
           duties.close();
           compare(step.after, state, duties);
           duties.pronounce(verdicts);
+          if (node.conduct.conforms) reference::compare_fields(state, step, verdicts);
         },
         node.state);
   }

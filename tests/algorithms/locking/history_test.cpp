@@ -56,11 +56,11 @@ TEST_CASE("locking: what is a call on a lock, and what is none") {
   CHECK(spec.model == "fenced-mutex");
   const auto acquire = spec.call(Message::of(locking::Acquire{"L"}));
   REQUIRE(acquire);
-  CHECK(acquire->call == Call::acquire);
+  CHECK(acquire->call == orrery::Call::acquire);
   CHECK(acquire->key == "L");
   CHECK(acquire->argument == HistoryValue());
   CHECK(spec.call(Message::of(locking::Share{"L"}))->argument == HistoryValue("shared"));
-  CHECK(spec.call(Message::of(locking::Release{"L"}))->call == Call::release);
+  CHECK(spec.call(Message::of(locking::Release{"L"}))->call == orrery::Call::release);
   CHECK_FALSE(spec.call(Message::of(locking::Hold{"L", {}})));
   CHECK_FALSE(spec.call(Message::of(locking::WriteTo{"R", "v"})));
   CHECK(spec.result(Message::of(locking::Acquired{locking::Token{7}})) == HistoryValue(std::int64_t{7}));

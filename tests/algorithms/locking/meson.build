@@ -2,6 +2,7 @@ runners += {'locking': [files(
   'chaos_test.cpp',
   'deceived_test.cpp',
   'failover_test.cpp',
+  'fields_test.cpp',
   'history_test.cpp',
   'lease_table_test.cpp',
   'lease_test.cpp',

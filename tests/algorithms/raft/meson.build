@@ -3,6 +3,7 @@ runners += {'raft': [files(
   'chaos_test.cpp',
   'cluster.cpp',
   'codec_test.cpp',
+  'fields_test.cpp',
   'initial_test.cpp',
   'messages_test.cpp',
   'mutants_test.cpp',

@@ -1,3 +1,8 @@
-runners += {
-  'store' : [ files('chaos_test.cpp', 'layout_test.cpp', 'protocol_test.cpp', 'reference_test.cpp', 'rules_test.cpp', ), [tools_dep] ]
-}
+runners += {'store': [files(
+  'chaos_test.cpp',
+  'fields_test.cpp',
+  'layout_test.cpp',
+  'protocol_test.cpp',
+  'reference_test.cpp',
+  'rules_test.cpp',
+), [tools_dep]]}

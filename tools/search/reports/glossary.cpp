@@ -187,6 +187,7 @@ void add_mutant_specs(Terms& terms, const System& system) {
   for (const MutantSpec& mutant : system.mutants) {
     const PublishedEffort& published = mutant.published;
     Term term{"mutant", mutant.name, system.name, mutant.about, {{"breaks", mutant.breaks}, {"source", mutant.source}}};
+    if (!mutant.rule.empty()) term.details.emplace_back("rule", mutant.rule);
     if (!published.who.empty())
       term.details.emplace_back(
           "published", fmt::format("{} found this bug in {}: {}", published.who, published.effort, published.source));

@@ -233,7 +233,7 @@ void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& ve
                        step.world.name(books.said.front().backend));
   });
   judge_overdue(step, books, verdicts);
-  if (client != no_node) judge_passing(step, books, *served, client, verdicts);
+  if (served != nullptr && client != no_node) judge_passing(step, books, *served, client, verdicts);
 }
 
 /// The client that a good answer is owed to; no_node: it is no good one, or its attempt is over.

@@ -9,8 +9,8 @@
 namespace orrery::balancing {
 namespace {
 
-constexpr std::int64_t log2_e_q24 = 24204406;              // log2(e) * 2^24
-constexpr std::uint64_t penalty = 0x7fff'ffff'ffff;        // nanoseconds: Finagle's Long.MaxValue >> 16
+constexpr std::int64_t log2_e_q24 = 24204406;        // log2(e) * 2^24
+constexpr std::uint64_t penalty = 0x7fff'ffff'ffff;  // nanoseconds: Finagle's Long.MaxValue >> 16
 constexpr std::uint64_t q32 = std::uint64_t{1} << 32;
 
 /// value * share / 2^32 for a share of at most 1.

@@ -70,6 +70,7 @@ class LockServer final : public Process {
   [[nodiscard]] const std::vector<EndDelay>& delayed() const {
     return lock_table() != nullptr ? lock_table()->delayed : key_table()->delayed;
   }
+  [[nodiscard]] const Watch& watch_state() const { return watch_; }
   [[nodiscard]] static ProcessSpec spec();
 
  private:

@@ -49,6 +49,7 @@ struct Lessor {
 };
 
 void step(const LeaseConfig& config, Lessor& server, const Event& event, Duties& must);
+void compare_fields(const Lessor& model, const Step& step, const FieldCheck& same);
 /// Reports where the server's role, epoch or leases differ from the model's.
 void compare(const Lessor& model, const Process& process, Duties& must);
 

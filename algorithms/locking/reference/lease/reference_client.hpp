@@ -52,5 +52,6 @@ struct Lessee {
 };
 
 void step(const LeaseConfig& config, Lessee& client, const Event& event, Duties& must);
+void compare_fields(const Lessee& model, const Step& step, const FieldCheck& same);
 
 }  // namespace orrery::locking::reference

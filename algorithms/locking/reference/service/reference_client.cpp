@@ -235,7 +235,7 @@ class ClientStep {
     task.key = {};
     if (has_table) return ask(follows_recipe, *task.wanted);
     if (by(RecipeKind::ownership)) return ask(follows_recipe, Own{lock()});
-    by(RecipeKind::sequence) && task.may_have_key ? list() : create();
+    task.may_have_key ? list() : create();
   }
   void go_on(const Message& asked, const Message& result) {
     const Take& wanted = *task.wanted;
@@ -285,7 +285,7 @@ class ClientStep {
                                         : ask(follows_recipe, RaiseFlag{lock()});
   }
   void create() {
-    task.may_have_key = true;
+    task.may_have_key = by(RecipeKind::sequence);
     ask(follows_recipe,
         Create{lock(), task.wanted->mode, task.operation.value, task.wanted->permits, by(RecipeKind::revision)});
   }

@@ -35,7 +35,7 @@ struct Client {
     Message command;               ///< empty: there is none
     std::optional<Take> wanted{};  ///< if it takes a lock
     Token key{};                   ///< the key created for it, if known
-    bool may_have_key = false;     ///< it has asked for one
+    bool may_have_key = false;     ///< it has asked for a sequential key
     bool leaving = false;          ///< it has timed out
     std::optional<std::uint64_t> write{};
     std::optional<Question> call{};
@@ -60,5 +60,6 @@ struct Setting {
 };
 
 void step(const Setting& setting, Client& client, const Event& event, Duties& must);
+void compare_fields(const Client& model, const Step& step, const FieldCheck& same);
 
 }  // namespace orrery::locking::reference

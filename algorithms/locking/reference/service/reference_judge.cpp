@@ -144,6 +144,10 @@ class ServerStep {
   void check_locks(const LockServer& server) {
     for (const auto& each : touched_)
       report(reference::compare_lock(truth_.service, server, each.first, each.second, step_.world));
+    if (truth_.astray) return;
+    const FieldCheck same(step_, rules_, verdicts_);
+    reference::compare_counters(options_, truth_.service, server, same);
+    for (const auto& each : touched_) reference::compare_bookkeeping(truth_.service, server, each.first, same);
   }
   /// Call this before the model applies the command, which makes it forget what the session had.
   void note_locks_of_expiry(const Message& command) {
@@ -285,6 +289,11 @@ class ServerStep {
             return fmt::format("is the leader, but has no timer to check its sessions within {}",
                                print_duration(period));
           });
+    const auto* server = step_.process.as<LockServer>();
+    if (server == nullptr || truth_.astray) return;
+    const FieldCheck same(step_, rules_, verdicts_);
+    same(Rule::expires_on_time, "watch.term", server->watch_state().term, server_.leads);
+    same(Rule::time_left_noted, "watch.noted", server->watch_state().noted, server_.clock.noted);
   }
 
   const LockOptions& options_;

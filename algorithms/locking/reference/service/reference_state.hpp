@@ -6,6 +6,7 @@
 #include <string>
 
 #include "algorithms/locking/protocol/service/lock_server.hpp"
+#include "algorithms/locking/reference/field_check.hpp"
 #include "algorithms/locking/reference/service/reference.hpp"
 #include "algorithms/process/claim.hpp"
 
@@ -27,5 +28,12 @@ struct Departure {
 /// command that concerned it.
 [[nodiscard]] std::optional<Departure> compare_lock(const Service& model, const LockServer& server,
                                                     const std::string& lock, Rule rule, const WorldView& world);
+
+/// Compares the counters of tokens and lock-delays, and the list of lock-delays (reference_fields.cpp).
+void compare_counters(const LockOptions& options, const Service& model, const LockServer& server,
+                      const FieldCheck& same);
+/// Compares what the table stores about a lock besides what compare_lock() covers.
+void compare_bookkeeping(const Service& model, const LockServer& server, const std::string& lock,
+                         const FieldCheck& same);
 
 }  // namespace orrery::locking::reference
