@@ -64,6 +64,11 @@ struct History {
 /// An operation in words: `put "x" 1 -> ok`, `read -> 4`, `cas 1 2 -> unknown`.
 [[nodiscard]] std::string text_of(const History& history, const Operation& operation);
 
+/// Identifies the object of a call. Objects of different models may have the same key.
+[[nodiscard]] inline std::string object_name(const HistoryCall& call) {
+  return call.model.empty() ? call.key : std::string(call.model) + ' ' + call.key;
+}
+
 /// Whether the call changes nothing, whatever it finds. One whose outcome is unknown then says nothing at all.
 [[nodiscard]] constexpr bool only_reads(Call call) { return call == Call::read || call == Call::contains; }
 

@@ -9,6 +9,7 @@ history_sources = files(
   'monitor.cpp',
   'search.cpp',
   'values.cpp',
+  'witness.cpp',
 )
 # What checks and explains a recorded history.
 recorded_history_sources = files(

@@ -14,16 +14,16 @@ namespace {
 constexpr std::size_t states_shown = 4;
 constexpr std::uint64_t limit_per_operation = 2;
 constexpr std::uint64_t limit_most = 1'000'000;  // 56 bytes each
+constexpr std::size_t witnessed_events_max = 100'000;  // a witness keeps them all, and the search does not
 
 }  // namespace
 
 void Monitor::invoke(std::uint32_t process, const HistoryCall& call, Duration now) {
   if (broken_) return;
   if (process >= open_.size()) open_.resize(process + 1, nobody);
+  if (witness_) return witness_->invoke(process, call, now);
   ENSURE(open_[process] == nobody);
-  // Where objects of several kinds are, each kind has names of its own.
-  const std::string full = call.model.empty() ? std::string() : fmt::format("{} {}", call.model, call.key);
-  const std::string& name_of_object = full.empty() ? call.key : full;
+  const std::string name_of_object = object_name(call);
   const auto name = objects_by_name_.find(name_of_object);
   std::uint32_t key = 0;
   if (name != objects_by_name_.end()) {
@@ -57,6 +57,12 @@ void Monitor::invoke(std::uint32_t process, const HistoryCall& call, Duration no
 
 void Monitor::finish(std::uint32_t process, Outcome outcome, const HistoryValue& result, Duration now) {
   if (broken_ || !has_open(process)) return;
+  if (witness_) {
+    ++judged_;
+    if (!witness_->finish(process, {outcome, result}, now) || witness_->events().size() > witnessed_events_max)
+      begin_search();
+    return;
+  }
   const std::uint32_t entry = std::exchange(open_[process], nobody);
   Entry& ended = entries_[entry];
   Object& object = objects_[ended.operation.key];
@@ -74,7 +80,20 @@ void Monitor::finish(std::uint32_t process, Outcome outcome, const HistoryValue&
 
 void Monitor::settle() {
   for (std::uint32_t process = 0; process < open_.size() && !broken_; ++process)
-    if (open_[process] != nobody) finish(process, Outcome::unknown, {}, no_time);
+    finish(process, Outcome::unknown, {}, no_time);
+}
+
+/// From the start of the history, because another order may explain all of it.
+void Monitor::begin_search() {
+  const Chunked<Witness::Event> events = std::exchange(witness_, std::nullopt)->events();
+  judged_ = 0;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    const Witness::Event& event = events[i];
+    if (const auto* response = std::get_if<Witness::Response>(&event.what))
+      finish(event.process, response->outcome, response->result, event.at);
+    else
+      invoke(event.process, std::get<HistoryCall>(event.what), event.at);
+  }
 }
 
 void Monitor::advance(Object& object) {

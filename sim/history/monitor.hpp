@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/history/frontier.hpp"
+#include "sim/history/witness.hpp"
 
 namespace orrery::history {
 
@@ -20,11 +21,20 @@ class Monitor {
   /// long run a return that takes a second is no loss, in a short one it would be most of its time.
   explicit Monitor(const Model& model, std::uint64_t limit = 20'000) : model_(&model), limit_(limit) {}
 
+  /// Puts off the search for as long as the order of commit() calls explains the history. That can only turn an
+  /// undecided verdict into `yes`. REQUIRES: nothing has been invoked yet.
+  void try_commit_order() { witness_.emplace(*model_); }
+  [[nodiscard]] bool follows_commit_order() const { return witness_.has_value(); }
+  /// The system says that this call of the process takes effect now.
+  void commit(std::uint32_t process, const HistoryCall& call) {
+    if (witness_) witness_->commit(process, call);
+  }
+
   /// An operation begins. What an object is, its first call says. REQUIRES: the process has none that is open.
   void invoke(std::uint32_t process, const HistoryCall& call, Duration now);
   /// Whether an operation of the process is open.
   [[nodiscard]] bool has_open(std::uint32_t process) const {
-    return process < open_.size() && open_[process] != nobody;
+    return witness_ ? witness_->has_open(process) : process < open_.size() && open_[process] != nobody;
   }
   /// The open operation of the process ends; nothing if it has none.
   void finish(std::uint32_t process, Outcome outcome, const HistoryValue& result, Duration now);
@@ -66,12 +76,14 @@ class Monitor {
     std::deque<Event> waiting;
     bool gave_up = false;
   };
+  void begin_search();
   void advance(Object& object);
   void tell_broken(const Object& object, const Operation& operation, std::uint32_t slot);
   void make_room();
 
   const Model* model_;
   std::uint64_t limit_;
+  std::optional<Witness> witness_;
   Values values_;
   Values spare_;  // empty but while values move: memory that was paid for
   std::map<std::string, std::uint32_t, std::less<>> objects_by_name_;

@@ -80,7 +80,7 @@ MeasureRecorder::MeasureRecorder(std::shared_ptr<const Plan> plan) : plan_(std::
   std::sort(taking_.begin(), taking_.end(), TypeFirst{});
 }
 
-[[gnu::flatten]] void MeasureRecorder::after(const World& world, const Director::Happening& happening) {
+void MeasureRecorder::after(const World& world, const Director::Happening& happening) {
   if (happening.event == nullptr) return;
   const bool is_fault = happening.event->kind == EventKind::fault;
   const std::uint32_t first = is_fault ? 0 : happening.node.value;

@@ -121,7 +121,7 @@ class Repetitions {
     std::uint64_t key = 0;
     std::uint32_t count = 0;
   };
-  [[gnu::cold, gnu::noinline]] void grow() {
+  void grow() {
     const std::vector<Slot> old = std::exchange(slots_, std::vector<Slot>(slots_.size() * 2));
     mask_ = slots_.size() - 1;
     left_ = old.size() / 2;

@@ -73,14 +73,14 @@ class KeyQueue {
     order_[place] = key.order;
   }
   /// Half of a full row goes to the heap.
-  [[gnu::noinline]] void make_room() {
+  void make_room() {
     first_ = room / 2;
     for (std::uint32_t i = room; i-- > first_;) {
       later_.push(in_row(i));
       put(i, in_row(i - first_));
     }
   }
-  [[gnu::noinline]] void refill() {
+  void refill() {
     first_ = room - static_cast<std::uint32_t>(std::min<std::size_t>(later_.size(), room / 2));
     for (std::uint32_t i = first_; i < room; ++i) {
       put(i, later_.top());

@@ -54,7 +54,8 @@ World::World(std::shared_ptr<const WorldSetup> setup, std::unique_ptr<Director> 
   if (setup_->linearizable) {
     const history::Model* model = history::model_named(setup_->system->history.model);
     ENSURE(model != nullptr);
-    monitor_.write().emplace(*model);
+    monitor_.write().emplace(*model).try_commit_order();
+    for (Cow<JudgeBox>& box : judges_) box.write().verdicts->commits().emplace();
   }
   if (*director_) director_.write()->begin(*this);
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) boot({i});
@@ -152,7 +153,7 @@ std::optional<PendingEvent> World::as_pending(Duration at, EventId id, const Eve
 }
 
 /// The common case of may_take(): no fault concerns the event.
-[[gnu::always_inline]] inline bool World::is_undisturbed(const Event& event) const {
+inline bool World::is_undisturbed(const Event& event) const {
   const Node& node = *nodes_[event.node.value];
   if (node.status != Status::up) return false;
   if (event.kind != EventKind::deliver) return event.boot == node.boot && node.disk.stalls == 0;
@@ -314,6 +315,12 @@ void World::set_quiet_since(Duration since, bool beside) {
   quiet_ = {since, quiet_.number + 1, beside};
   eventuals_open_ = !eventuals_.empty();
   if (eventuals_open_ && since <= now_ && !nodes_.empty()) judge_status({0});
+}
+
+bool World::awaits_liveness() const {
+  return std::ranges::any_of(eventuals_, [&](const Eventual& each) {
+    return !each.coming.is_settled(quiet_) && !judges_[each.judge]->verdicts->marks()[each.claim].excused;
+  });
 }
 
 void World::judge_eventually() {

@@ -255,6 +255,8 @@ class World final : public WorldView {
   void set_quiet_since(Duration since, bool beside = false);
   [[nodiscard]] Duration quiet_since() const { return quiet_.since; }
   [[nodiscard]] const QuietTime& quiet() const { return quiet_; }
+  /// Whether a liveness property of the system is required, and has not become true since the faults ended.
+  [[nodiscard]] bool awaits_liveness() const;
   /// From now on the director is told which messages are sent and lost.
   void report_messages() { report_messages_ = true; }
   /// The `ordinal`-th pick of a duration by `node` at `site`, counted from now, is `to`, or the end of its range that
@@ -303,7 +305,7 @@ class World final : public WorldView {
   /// One event, or one call from outside: equal picks are counted from its beginning, also by what it causes at once.
   class Moment {
    public:
-    [[gnu::always_inline]] explicit Moment(Scratch& scratch) : scratch_(scratch), outermost_(!scratch.in_moment) {
+    explicit Moment(Scratch& scratch) : scratch_(scratch), outermost_(!scratch.in_moment) {
       if (!outermost_) return;
       scratch_.in_moment = true;
       scratch_.repetitions.begin();
@@ -388,6 +390,7 @@ class World final : public WorldView {
   void judge_eventually();
   /// Nothing: it stands in the queue, but will not happen.
   [[nodiscard]] std::optional<PendingEvent> as_pending(Duration at, EventId id, const Event& event) const;
+  void read_commits();
   void judge_history();
   void note_fault(std::uint64_t what, NodeId node);
   void tell_director(const Event* event, NodeId node, bool face_changed, std::span<const Effect> effects);
@@ -395,7 +398,7 @@ class World final : public WorldView {
   std::uint32_t next_repetition(std::uint64_t site, std::uint64_t subject, std::uint64_t type) {
     return counts_ordinals_ ? next_ordinal(site, subject, type) : scratch_->repetitions.next(site, subject, type);
   }
-  [[gnu::noinline]] std::uint32_t next_ordinal(std::uint64_t site, std::uint64_t subject, std::uint64_t type);
+  std::uint32_t next_ordinal(std::uint64_t site, std::uint64_t subject, std::uint64_t type);
   /// The address of the random choices about a message that is sent now.
   PickAddress next_address(Link link, const Message& message);
   std::uint32_t pick_at(const Site& site, std::uint64_t subject, std::uint64_t type, std::uint32_t repetition,

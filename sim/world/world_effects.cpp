@@ -19,7 +19,7 @@ constexpr std::string_view disk_is_full = "the disk is full";
 std::uint64_t subject_of(Link link) { return std::uint64_t{link.from.value} << 32U | link.to.value; }
 
 /// How long the node needs for what takes others so long.
-[[gnu::always_inline]] inline Duration slowed(Duration took, const Node& node) {
+inline Duration slowed(Duration took, const Node& node) {
   if (node.slowness == 1000) [[likely]]
     return took;
   return took / 1000 * node.slowness + took % 1000 * node.slowness / 1000;
@@ -55,7 +55,7 @@ class EffectDigest {
   void add(const Halt& halt) { numbers(name_hash(halt.reason)); }
 
  private:
-  [[gnu::always_inline]] void numbers(const auto&... each) {
+  void numbers(const auto&... each) {
     (row_.put(each), ...);
     row_.end();
   }
@@ -188,7 +188,7 @@ void World::apply(NodeId id, Node& node) {
   if (wants_sync) request_sync(id, node, must_sync);
 }
 
-[[gnu::flatten]] void World::transmit(NodeId from, NodeId to, const Message& message) {
+void World::transmit(NodeId from, NodeId to, const Message& message) {
   ENSURE(to.value < nodes_.size());
   ENSURE(!message.empty());
   const Link link{from, to};
@@ -216,8 +216,8 @@ void World::schedule_delivery(Link link, const Message& message, SendId send, Du
 }
 
 /// As schedule_delivery(), where messages may be lost, doubled or overtaken, or wait for their turn.
-[[gnu::noinline]] void World::schedule_on_faulty(Link link, const Message& message, SendId send, Duration delay,
-                                                 const PickAddress& address) {
+void World::schedule_on_faulty(Link link, const Message& message, SendId send, Duration delay,
+                               const PickAddress& address) {
   const LinkParameters& parameters = network_->link(link.from, link.to);
   const auto happens = [&](const Site& site, std::uint32_t chance) {
     return chance > 0 && choices_->pick(site, address, billion) >= billion - chance;
@@ -248,7 +248,7 @@ void World::schedule_delivery(Link link, const Message& message, SendId send, Du
   queue_delivery(link, message, send, at);
 }
 
-[[gnu::noinline]] void World::lose_at_sender(Link link, const Message& message, SendId send, Loss why) {
+void World::lose_at_sender(Link link, const Message& message, SendId send, Loss why) {
   if (const LinkParameters& parameters = network_->link(link.from, link.to); parameters.ordered) {
     const Duration until = now_ + 2 * parameters.latency.usual();  // a connection begins with a round trip
     Network& network = network_.write();
@@ -282,7 +282,7 @@ void World::queue_delivery(Link link, const Message& message, SendId send, Durat
   queue_.push(at, std::move(event));
 }
 
-[[gnu::noinline]] bool World::pass_rules(Link link, const Message& message, SendId send, Duration& delay) {
+bool World::pass_rules(Link link, const Message& message, SendId send, Duration& delay) {
   bool passes = true;
   for (MessageRule& rule : network_.write().rules()) {
     const std::size_t index = std::size_t{link.from.value} * nodes_.size() + link.to.value;

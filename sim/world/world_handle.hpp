@@ -46,8 +46,7 @@ class World::NodePicker final : public Picker {
   NodeId node_;
 };
 
-[[gnu::always_inline]] inline void World::judge(const Event& event, const Inputs& inputs, const Node& node,
-                                                bool face_changed) {
+inline void World::judge(const Event& event, const Inputs& inputs, const Node& node, bool face_changed) {
   if (judges_.empty()) return;
   const Scratch& scratch = *scratch_;
   judge({event.kind, event.node, events_, now_, event.from, event.kind == EventKind::deliver ? &event.message : nullptr,
@@ -55,7 +54,7 @@ class World::NodePicker final : public Picker {
 }
 
 /// Of the event and what it shows of the node; its effects follow as they are applied.
-[[gnu::always_inline]] inline void World::fold_digest(const Event& event, const Node& node, bool face_changed) {
+inline void World::fold_digest(const Event& event, const Node& node, bool face_changed) {
   NumberRow row(digest_);
   row.put(now_);
   row.put(static_cast<std::uint64_t>(event.kind) << 56U | std::uint64_t{event.node.value} << 28U |
@@ -66,7 +65,7 @@ class World::NodePicker final : public Picker {
   if (face_changed) node.face.digest(digest_);
 }
 
-[[gnu::always_inline]] inline void World::judge(const orrery::Step& step) {
+inline void World::judge(const orrery::Step& step) {
   whereabouts->doing = Whereabouts::Doing::judging;
   const JudgeBox* reported = nullptr;
   std::uint32_t place = 0;
@@ -88,8 +87,7 @@ class World::NodePicker final : public Picker {
     report_violation(*reported);
 }
 
-[[gnu::always_inline]] inline void World::tell_director(const Event* event, NodeId node, bool face_changed,
-                                                        std::span<const Effect> effects) {
+inline void World::tell_director(const Event* event, NodeId node, bool face_changed, std::span<const Effect> effects) {
   director_.write()->after(*this, {event, node, face_changed, effects, scratch_->sent, scratch_->lost});
   if (!report_messages_) return;
   scratch_->sent.clear();
@@ -97,7 +95,7 @@ class World::NodePicker final : public Picker {
 }
 
 template <class Run>
-[[gnu::always_inline]] inline void World::handle(const Event& event, Inputs inputs, Run&& run) {
+inline void World::handle(const Event& event, Inputs inputs, Run&& run) {
   Node& node = nodes_[event.node.value].write();
   Scratch& scratch = *scratch_;
   const Moment moment(scratch);

@@ -162,9 +162,11 @@ void World::begin_operation(NodeId client, Message command, Duration timeout, No
   }
   Node& node = nodes_[client.value].write();
   node.outstanding.push_back({id, stream, now_});
-  if (*monitor_)
+  if (*monitor_) {
+    read_commits();
     if (const std::optional<HistoryCall> call = setup_->system->history.call(command))
       monitor_.write()->invoke(client.value, *call, now_);
+  }
   const Operation operation{id, std::move(command), timeout, to, retry};
   Event event;
   event.kind = EventKind::arrival;
@@ -188,6 +190,7 @@ void World::finish_operation(NodeId client, Node& node, const Finish& finish) {
     record.result = finish.result;
   }
   if (*monitor_ && (*monitor_)->has_open(client.value)) {
+    read_commits();
     const HistorySpec& spec = setup_->system->history;
     const bool told = finish.outcome == Outcome::ok && !finish.result.empty();
     monitor_.write()->finish(client.value, finish.outcome, told ? spec.result(finish.result) : HistoryValue(), now_);
@@ -211,6 +214,19 @@ void World::count_retry(const Node& client, const AskAgain& again) {
   const std::uint32_t stream = outstanding_of(client, again.operation)->stream;
   if (setup_->keep_history) ++history_.write(again.operation.value - 1).retries;
   if (stream != no_stream) ++operation_counts_.write()[stream].retries;
+}
+
+/// Only their order relative to invocations and responses matters, so commits wait for the next of those.
+void World::read_commits() {
+  for (Cow<JudgeBox>& box : judges_) {
+    if (!box->verdicts->has_commits()) continue;
+    auto& commits = box.write().verdicts->commits();
+    for (const Verdicts::Commit& commit : *commits)
+      if (const std::optional<HistoryCall> call = setup_->system->history.call(commit.command))
+        monitor_.write()->commit(commit.client.value, *call);
+    commits->clear();
+    if (!(*monitor_)->follows_commit_order()) commits.reset();
+  }
 }
 
 void World::judge_history() {

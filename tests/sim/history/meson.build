@@ -8,4 +8,5 @@ runners += {'history': [files(
   'monitor_test.cpp',
   'structure_test.cpp',
   'weaker_test.cpp',
+  'witness_test.cpp',
 ), [tools_dep]]}

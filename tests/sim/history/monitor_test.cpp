@@ -35,7 +35,8 @@ HistoryValue value_of(const Values& values, ValueId id) {
 }
 
 /// Tells the monitor what happened, in its order; one process a name, so that unknown ones may stay open.
-Verdict follow(Monitor& monitor, const History& history) {
+/// With `commits`, random operations are reported as committed between the events.
+Verdict follow(Monitor& monitor, const History& history, Dice* commits = nullptr) {
   struct Event {
     Position at;
     std::size_t operation;
@@ -50,13 +51,18 @@ Verdict follow(Monitor& monitor, const History& history) {
     if (each.outcome == Outcome::fail) events.push_back({each.invoked, i, true});
   }
   std::stable_sort(events.begin(), events.end(), [](const Event& a, const Event& b) { return a.at < b.at; });
+  const auto call_of = [&](const history::Operation& each) {
+    return HistoryCall{each.call, "x", value_of(history.values, each.argument), value_of(history.values, each.second)};
+  };
   for (const Event& event : events) {
+    while (commits != nullptr && !commits->in(6)) {
+      const std::uint32_t which = commits->below(static_cast<std::uint32_t>(history.operations.size()));
+      monitor.commit(which, call_of(history.operations[which]));
+    }
     const history::Operation& each = history.operations[event.operation];
     const auto process = static_cast<std::uint32_t>(event.operation);
     if (!event.ends)
-      monitor.invoke(process,
-                     {each.call, "x", value_of(history.values, each.argument), value_of(history.values, each.second)},
-                     Duration(0));
+      monitor.invoke(process, call_of(each), Duration(0));
     else
       monitor.finish(process, each.outcome, value_of(history.values, each.result), Duration(0));
   }
@@ -65,6 +71,23 @@ Verdict follow(Monitor& monitor, const History& history) {
 }
 
 }  // namespace
+
+TEST_CASE("whatever order a system claims to have committed in, the verdict is that of trying all orders") {
+  for (const std::string_view model : {"cas-register", "key-value", "queue"}) {
+    std::uint32_t without_search = 0;
+    for (std::uint64_t seed = 1; seed <= 3000; ++seed) {
+      History history = small_history(model, seed, 6);
+      history.initial = Values::nil;  // as in a simulation
+      CAPTURE(listing(history));
+      Monitor monitor(*model_named(model));
+      monitor.try_commit_order();
+      Dice dice(seed);
+      REQUIRE(follow(monitor, history, &dice) == (has_an_order(history, model) ? Verdict::yes : Verdict::no));
+      if (monitor.follows_commit_order()) ++without_search;
+    }
+    CHECK(without_search > 100);
+  }
+}
 
 TEST_CASE("going along gives the verdict of trying all orders") {
   for (const std::string_view model : {"register", "cas-register", "key-value", "queue"}) {

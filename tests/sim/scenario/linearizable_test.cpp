@@ -87,6 +87,7 @@ TEST_CASE("a fork goes on judging by itself") {
   fork.run_until(std::chrono::seconds(5));
   CHECK(world.monitor()->judged() == before);
   CHECK(fork.monitor()->judged() > before);
+  CHECK(fork.monitor()->follows_commit_order());
   world.run_until(std::chrono::seconds(5));
   CHECK(world.monitor()->judged() == fork.monitor()->judged());
 }
