@@ -51,7 +51,7 @@ void Mover::take(World& world, const Move& move, std::vector<Act>* acts) const {
   };
   try {
     take_alone(world, move, acts);
-    while (budget_.instant_disks && !world.stopped() && sim::pending_sync(world, move.node))
+    while (budget_.instant_disks && world.violation() == nullptr && sim::pending_sync(world, move.node))
       take_alone(world, {Move::Kind::persist, move.node}, acts);
   } catch (const EnsureFailure&) {
     tell_picks();

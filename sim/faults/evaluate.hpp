@@ -96,8 +96,7 @@ class Evaluator {
 };
 
 /// Whether a condition about faces and roles can have changed.
-[[nodiscard, gnu::always_inline]] inline bool faces_may_differ(const World& world,
-                                                               const Director::Happening& happening) {
+[[nodiscard]] inline bool faces_may_differ(const World& world, const Director::Happening& happening) {
   if (happening.event == nullptr) return happening.face_changed;
   const EventKind kind = happening.event->kind;
   const bool halted = kind != EventKind::fault && world.node(happening.node).status != Status::up;

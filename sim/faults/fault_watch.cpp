@@ -9,7 +9,7 @@
 namespace orrery::sim {
 
 /// A fault's message ordinals (#k) count from when it was armed.
-[[gnu::noinline]] void Faults::count_messages(const World& world, const Happening& happening) {
+void Faults::count_messages(const World& world, const Happening& happening) {
   const Evaluator evaluator(world, *plan_, state_);
   state_.messages.count([&](const MessageAtom& atom) { return evaluator.count(atom, happening); },
                         [&](std::uint32_t action) { return actions_[action].armed; });
@@ -28,12 +28,12 @@ void Faults::take_down(World& world, const Happening& happening) {
   if (!plan_->scripts.empty()) scripts_.follow(world, state_, happening);
 }
 
-[[gnu::noinline]] void Faults::note_delivered(const Type& type) {
+void Faults::note_delivered(const Type& type) {
   lately_delivered_[type.id % lately_delivered_.size()] = &type;
   if (std::ranges::find(state_.delivered, &type) == state_.delivered.end()) state_.delivered.push_back(&type);
 }
 
-[[gnu::noinline]] void Faults::note_fact(World& world, NodeId node, const Message& fact) {
+void Faults::note_fact(World& world, NodeId node, const Message& fact) {
   if (const auto* reached = trapping_.empty() ? nullptr : fact.as<SyscallReached>())
     world.schedule_fault(world.now(), code_of(DirectorEvent::syscall_reached, reached->trap, node.value));
   const Type* type = &fact.type();

@@ -1,6 +1,7 @@
 # The fault injector: a plan's faults, scripts, steps and questions, and the conditions that they wait for.
 sim_faults_sources = files(
   'budget.cpp',
+  'early_end.cpp',
   'evaluate.cpp',
   'explain.cpp',
   'fault_effects.cpp',

@@ -26,7 +26,12 @@ std::uint64_t roles_of(const System& system, const FaceBox& face) {
 }  // namespace
 
 PlanDirector::PlanDirector(std::shared_ptr<const Plan> plan, bool in_time)
-    : plan_(std::move(plan)), faults_(plan_, in_time), questions_(plan_), written_(plan_), held_(plan_->nodes.size()) {}
+    : plan_(std::move(plan)),
+      faults_(plan_, in_time),
+      questions_(plan_),
+      written_(plan_),
+      early_end_(*plan_),
+      held_(plan_->nodes.size()) {}
 
 void PlanDirector::begin(World& world) {
   const auto asks = [](const std::optional<Condition>& condition) {
@@ -98,6 +103,7 @@ void PlanDirector::after(World& world, const Happening& happening) {
     held_is_stale_ = true;
   else
     watch_conditions(world, happening);
+  early_end_.after(world, written_);
 }
 
 void PlanDirector::watch_conditions(World& world, const Happening& happening) {

@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "sim/faults/early_end.hpp"
 #include "sim/faults/faults.hpp"
 #include "sim/faults/phase_follower.hpp"
 #include "sim/faults/watched_questions.hpp"
@@ -30,6 +31,7 @@ class PlanDirector final : public Director {
   [[nodiscard]] const Faults& faults() const { return faults_; }
   [[nodiscard]] const std::vector<WrittenClaims::State>& written() const { return written_.states(); }
   [[nodiscard]] const std::vector<QuestionState>& questions() const { return questions_.states(); }
+  [[nodiscard]] const EarlyEnd& early_end() const { return early_end_; }
 
   // --- for the step follower
   /// Codes of the events that begin a step: to watch its condition, to do it.
@@ -42,7 +44,7 @@ class PlanDirector final : public Director {
   void begin_step(World& world, const Step& step);
   void watch(const Condition& condition);
   void refresh_roles(const World& world);
-  [[gnu::noinline]] void watch_conditions(World& world, const Happening& happening);
+  void watch_conditions(World& world, const Happening& happening);
   /// Called once after every event while a condition is watched.
   [[nodiscard]] bool roles_may_differ(const World& world, const Happening& happening);
 
@@ -51,6 +53,7 @@ class PlanDirector final : public Director {
   PhaseFollower phases_;
   WatchedQuestions questions_;
   WrittenClaims written_;
+  EarlyEnd early_end_;
   std::vector<std::uint64_t> held_;     // by node: a bit for each role that it holds
   const Condition* watched_ = nullptr;  // owned by the plan: what the current step waits for
   bool came_true_ = false;

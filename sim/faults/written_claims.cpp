@@ -10,19 +10,50 @@
 
 #include "algorithms/process/visit.hpp"
 #include "sim/faults/explain.hpp"
+#include "sim/measure/statistic_names.hpp"
 
 namespace orrery::sim {
 namespace {
 
+bool is_news(const ConditionLiteral& literal) {
+  return std::holds_alternative<FaultAtom>(literal.atom) || std::holds_alternative<OperationAtom>(literal.atom) ||
+         std::holds_alternative<HealedAtom>(literal.atom);
+}
+
+/// Such as `facts.Committed >= 5`, or a system's statistic that counts facts.
+bool compares_count_of_facts(const ConditionLiteral& literal, const Plan& plan) {
+  const auto* comparison = std::get_if<ComparisonAtom>(&literal.atom);
+  const auto* path = comparison == nullptr ? nullptr : std::get_if<Path>(&comparison->left);
+  if (path == nullptr || !std::holds_alternative<Decimal>(comparison->right) || !is_statistic(plan, *path))
+    return false;
+  const auto& measures = plan.system->measures;
+  const std::size_t measure = measure_called(*plan.system, path->dotted().value_or(""));
+  return measure < measures.size() ? measures[measure].kind == MeasureSpec::Kind::count
+                                   : path->root.name.text == "facts";
+}
+
+bool needs_fact_or_news(const Condition& condition, const Plan& plan) {
+  const auto is_fact = [](const ConditionLiteral& each) {
+    return !each.negated && std::holds_alternative<FactAtom>(each.atom);
+  };
+  const auto is_rare = [&](const ConditionLiteral& each) {
+    return is_news(each) || compares_count_of_facts(each, plan);
+  };
+  return std::ranges::all_of(condition.any_of, [&](const Conjunction& all_of) {
+    return std::ranges::any_of(all_of, is_fact) || std::ranges::all_of(all_of, is_rare);
+  });
+}
+
+bool has_fact(const Director::Happening& happening) {
+  return std::ranges::any_of(happening.effects,
+                             [](const Effect& each) { return std::holds_alternative<Observe>(each); });
+}
+
 /// Whether the condition cannot become true until a fault or an operation changes state.
 bool waits_for_fault_or_operation(const Condition& condition, const Evaluator& evaluator) {
   return std::ranges::all_of(condition.any_of, [&](const Conjunction& all_of) {
-    return std::ranges::any_of(all_of, [&](const ConditionLiteral& literal) {
-      const bool is_news = std::holds_alternative<FaultAtom>(literal.atom) ||
-                           std::holds_alternative<OperationAtom>(literal.atom) ||
-                           std::holds_alternative<HealedAtom>(literal.atom);
-      return is_news && !evaluator.is_true(literal, {});
-    });
+    return std::ranges::any_of(
+        all_of, [&](const ConditionLiteral& literal) { return is_news(literal) && !evaluator.is_true(literal, {}); });
   });
 }
 
@@ -30,35 +61,38 @@ bool waits_for_fault_or_operation(const Condition& condition, const Evaluator& e
 
 WrittenClaims::WrittenClaims(std::shared_ptr<const Plan> plan) : plan_(std::move(plan)) {
   states_.resize(plan_->written_claims.size());
-  for (const WrittenClaim& claim : plan_->written_claims) {
-    of_faces_.push_back(only_of_faces(claim.condition, *plan_));
-    of_roles_.push_back(only_of_roles(claim.condition));
-  }
+  for (const WrittenClaim& claim : plan_->written_claims)
+    depends_.push_back({only_of_faces(claim.condition, *plan_), only_of_roles(claim.condition),
+                        needs_fact_or_news(claim.condition, *plan_)});
 }
 
 void WrittenClaims::judge(World& world, const RunState& run, const Director::Happening& happening, bool roles_differ) {
   if (!all_have_booted(world)) return;
   const Evaluator evaluator(world, *plan_, run);
   const bool faces = faces_may_differ(world, happening);
+  const bool has_news = std::exchange(has_news_, false);
   for (std::size_t i = 0; i < states_.size(); ++i) {
     const WrittenClaim& claim = plan_->written_claims[i];
     State& state = states_[i];
     if (claim.kind == WrittenClaim::Kind::settles) {
-      judge_settling(world, run, happening, i, faces || !of_faces_[i]);
+      judge_settling(world, run, happening, i, faces || !depends_[i].on_faces);
       continue;
     }
     const bool eventually = claim.kind == WrittenClaim::Kind::eventually;
     const bool settled = state.coming.is_settled(world.quiet());
-    if (!faces && (!eventually || settled) && of_faces_[i]) continue;  // a pending time limit may expire at any event
+    if (!faces && (!eventually || settled) && depends_[i].on_faces)
+      continue;  // a pending time limit may expire at any event
     ++state.checks;
     // A reachability property that was reached needs no further checks.
     if (claim.kind == WrittenClaim::Kind::sometimes && (state.holds || state.asleep)) continue;
+    const bool waits = claim.kind == WrittenClaim::Kind::sometimes || claim.kind == WrittenClaim::Kind::never;
+    if (waits && depends_[i].on_facts && !has_news && !has_fact(happening)) continue;
     if (eventually) state.holds = state.coming.holds(world.quiet());
     if (eventually && world.quiet_since() > world.now() && is_momentary(claim.condition) &&
         evaluator.holds(claim.condition, happening))
       state.too_early = world.now();
     if (eventually && (settled || world.quiet_since() > world.now())) continue;
-    if (!eventually && of_roles_[i] && !roles_differ) continue;  // as at the event before
+    if (!eventually && depends_[i].on_roles && !roles_differ) continue;  // as at the event before
     const bool holds = evaluator.holds(claim.condition, happening);
     const auto fall = [&](NodeId node, const std::string& how) {
       const auto why = holds ? why_true : why_false;
@@ -83,7 +117,17 @@ void WrittenClaims::judge(World& world, const RunState& run, const Director::Hap
   }
 }
 
+bool WrittenClaims::awaits_liveness(const World& world) const {
+  for (std::size_t i = 0; i < states_.size(); ++i) {
+    const WrittenClaim& claim = plan_->written_claims[i];
+    if (claim.kind == WrittenClaim::Kind::eventually && !states_[i].coming.is_settled(world.quiet())) return true;
+    if (claim.kind == WrittenClaim::Kind::settles && world.now() - world.quiet_since() <= claim.within) return true;
+  }
+  return false;
+}
+
 void WrittenClaims::hear_news(const World& world, const RunState& run) {
+  has_news_ = true;
   const Evaluator evaluator(world, *plan_, run);
   for (std::size_t i = 0; i < states_.size(); ++i)
     states_[i].asleep = waits_for_fault_or_operation(plan_->written_claims[i].condition, evaluator);

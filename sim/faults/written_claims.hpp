@@ -29,17 +29,25 @@ class WrittenClaims {
   void judge(World& world, const RunState& run, const Director::Happening& happening, bool roles_differ);
   /// Call before judge() whenever RunState::news is not empty.
   void hear_news(const World& world, const RunState& run);
+  /// Whether a liveness property has not been decided yet. REQUIRES: the faults have ended.
+  [[nodiscard]] bool awaits_liveness(const World& world) const;
   /// In the order of Plan::written_claims.
   [[nodiscard]] const std::vector<State>& states() const { return states_; }
 
  private:
+  struct Dependence {
+    bool on_faces = false;  ///< the condition can change only when observable state does
+    bool on_roles = false;  ///< it can change only when a role is taken or left
+    bool on_facts = false;  ///< it can become true only with a fact, or when a fault or an operation changes state
+  };
+
   void judge_settling(World& world, const RunState& run, const Director::Happening& happening, std::size_t claim,
                       bool may_differ);
 
   std::shared_ptr<const Plan> plan_;
   std::vector<State> states_;
-  std::vector<bool> of_faces_;  // by property: it can change only when observable state does
-  std::vector<bool> of_roles_;  // by property: it can change only when a role is taken or left
+  std::vector<Dependence> depends_;  // by property
+  bool has_news_ = true;             // since the last judge()
 };
 
 }  // namespace orrery::sim

@@ -80,6 +80,9 @@ struct Plan : WorldSetup {
   Expectation expect;
   /// Set by scenario::load() if the plan holds values that `seed` picked. run() then refuses any other seed.
   bool is_for_one_seed = false;
+  std::optional<Duration> after_recovery{};  ///< the run ends this long after the system has recovered
+  /// The part of `duration`, of `calm` and of each liveness limit that is used only until the system has recovered.
+  Duration grace{};
 };
 
 /// The names of the statistics that somebody wants to know: expected ones, and those of the picture.

@@ -45,6 +45,22 @@ void add_written_claims(const Plan& plan, const PlanDirector& director, std::vec
   }
 }
 
+/// A time limit that is longer than the recovery period cannot expire, so a stuck system would pass silently.
+void warn_of_late_recovery(const Plan& plan, const World& world, RunResult& result) {
+  if (plan.calm == Duration(0) || plan.system->runs_programs || world.quiet_since() > world.now()) return;
+  const auto is_open = [&](const ClaimReport& claim) {
+    const bool is_written = std::ranges::count(plan.written_claims, claim.info.name, &WrittenClaim::id) > 0;
+    return claim.info.kind == ClaimKind::eventually && !claim.ignored && !claim.holds && claim.checks > 0 &&
+           (is_written || world.awaits_liveness());
+  };
+  if (const auto open = std::ranges::find_if(result.claims, is_open); open != result.claims.end())
+    result.remarks.warnings.push_back(fmt::format(
+        "{} was still false when the run ended, before its time limit; use a longer \"recovery\"", open->info.name));
+  else if (director_of(world).early_end().needed_grace())
+    result.remarks.warnings.emplace_back(
+        "the system recovered only in the grace period; if many seeds do, it is too slow");
+}
+
 /// Warnings are doubts about a pass, so no other outcome has them.
 void add_remarks(const Plan& plan, const World& world, RunResult& result) {
   if (world.setup().parts.remark) world.setup().parts.remark(world, result.remarks);
@@ -52,6 +68,7 @@ void add_remarks(const Plan& plan, const World& world, RunResult& result) {
     result.remarks.warnings.emplace_back(
         "linearizability is undecided: too many operations on one key overlap or have an unknown outcome; use more "
         "keys");
+  warn_of_late_recovery(plan, world, result);
   if (const auto named = plan.system_setup.options.find(assertions_option); named != plan.system_setup.options.end())
     for (const ClaimReport& claim : result.claims) {
       if (!is_assertion(claim.info.name) || claim.info.kind != ClaimKind::always || claim.ignored || claim.checks > 0)

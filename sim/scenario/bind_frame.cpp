@@ -5,6 +5,7 @@
 
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/meant_values.hpp"
+#include "sim/scenario/variable_length.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -85,8 +86,9 @@ void bind_pace(Binding& binding) {
 void bind_times(Binding& binding) {
   const JsonValue& root = binding.root;
   sim::Plan& plan = binding.plan;
-  if (const JsonValue* value = given(root, "duration")) {
-    if (const auto duration = binding.read.duration(*value)) {
+  if (const JsonValue* written = given(root, "duration")) {
+    const JsonValue* value = length_in(*written, binding.read);
+    if (const auto duration = value == nullptr ? std::nullopt : binding.read.duration(*value)) {
       if (*duration <= Duration(0)) binding.read.fail(*value, "the duration must be above 0s");
       plan.duration = *duration;
     }

@@ -367,7 +367,7 @@ class SystemBinder {
     const Parts parts = binding_.system.bind(setup);
     for (const std::unique_ptr<Judge>& judge : parts.judges())
       for (const ClaimInfo& claim : judge->claims())
-        binding_.claims.push_back({std::string(claim.name), claim.kind, claim.early});
+        binding_.claims.push_back({std::string(claim.name), claim.kind, claim.early, claim.within});
     if (!binding_.system.history.model.empty())
       binding_.claims.push_back({std::string(linearizable_claim.name), linearizable_claim.kind});
   }

@@ -54,6 +54,7 @@ struct Binding {
     std::string name;
     ClaimKind kind;
     bool early = false;  ///< as ClaimInfo has it
+    Duration within{};   ///< likewise
   };
   std::vector<KnownClaim> claims;
 

@@ -11,6 +11,7 @@
 #include "sim/plan/bind_names.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/meant.hpp"
+#include "sim/scenario/variable_length.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -65,6 +66,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
   const Reader read(errors, &result.warnings);
   resolve_picks(own.root, luck, errors);
   if (errors.errors().size() != before) return {};
+  shorten_run(own.root);
   const bool is_elsewhere = tell_meant_system(own.root, systems, read);
   read.check_keys(own.root, top_level_keys());
   if (!is_elsewhere) result.system = find_system(own, systems, read);
@@ -89,6 +91,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
     bind_expectation(binding);
     bind_draw(binding);
     if (errors.errors().size() == before) check_calm(binding);
+    if (errors.errors().size() == before) bind_variable_end(binding);
     if (errors.errors().size() == before) {
       result.plan = std::move(binding.plan);
       sim::bind_names(*result.plan);
@@ -158,6 +161,7 @@ JsonValue resolved(const Scenario& scenario) {
   Luck luck = own_luck(scenario.document, std::nullopt);
   resolve_picks(root, luck, errors);
   errors.throw_if_any();
+  shorten_run(root);
   return root;
 }
 

@@ -35,5 +35,6 @@ scenario_sources = files(
   'source_text.cpp',
   'standard_keys.cpp',
   'values.cpp',
+  'variable_length.cpp',
   'vocabulary.cpp',
 )

@@ -201,6 +201,8 @@ class Schema {
         return list_of_objects(action());
       case Value::steps:
         return list_of_objects(step());
+      case Value::run_length:
+        return one_of({reference("duration"), whole_keys(duration_keys())});
       case Value::budget:
         return one_of({words({"none"}), whole_keys(budget_keys())});
       case Value::rare_paths:

@@ -184,12 +184,14 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "[VALUE | {text, if}, ...]", "[{\"text\": \"yes\", \"if\": \"op w1 ok\"}, \"no\"]", ""},
     {Value::shrink, "shrink", "what the shrinker may lower", "{nodes, counts, lists, seconds, duration}",
      "{\"counts\": \"REQUESTS\"}", ""},
+    {Value::run_length, "run_length", "the length of a run, fixed or variable",
+     "DURATION | {max, faults, after_recovery, grace}", "10s", ""},
 });
 
 consteval bool in_order() {
   for (std::size_t i = 0; i < kValues.size(); ++i)
     if (static_cast<std::size_t>(kValues[i].value) != i) return false;
-  return kValues.size() == static_cast<std::size_t>(Value::shrink) + 1;
+  return kValues.size() == static_cast<std::size_t>(Value::run_length) + 1;
 }
 static_assert(in_order(), "value_specs() has each Value once, in their order");
 

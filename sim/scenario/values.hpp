@@ -94,6 +94,7 @@ enum class Value : std::uint8_t {
   ask,
   answers,
   shrink,
+  run_length,
 };
 
 struct ValueSpec {

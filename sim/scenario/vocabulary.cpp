@@ -40,7 +40,7 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"extends", Value::files, "a base file, or a list of them, that this file overrides"},
     {"seed", Value::whole, "the first seed (default: 1)"},
     {"runs", Value::count, "how many consecutive seeds to run (default: 1)"},
-    {"duration", Value::duration, "the length of the run in simulated time; required unless `stop` is given"},
+    {"duration", Value::run_length, "the length of the run in simulated time; required unless `stop` is given"},
     {"pace", Value::pace,
      "what drives the run: simulated time (\"timed\"), or only the script (\"steps\"), so that nothing happens unless "
      "a step causes it"},
@@ -72,6 +72,15 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"draw", Value::draw, "diagram options"},
     {"explore", Value::explore, "the bounds for model checking with `orrery explore`"},
     {"shrink", Value::shrink, "what the shrinker may lower when it minimizes a failure"},
+});
+constexpr std::array kRunLength = with_note({
+    {"max", Value::duration, "the length of the longest run, for which the times in the scenario are written"},
+    {"faults", Value::duration,
+     "when the recovery period begins in this run, usually a `pick`; earlier times are compressed to fit"},
+    {"after_recovery", Value::duration, "end the run this long after every liveness property has become true"},
+    {"grace", Value::duration,
+     "extra time for liveness properties, used only by a run that needs it: a random delay ends, and a livelock does "
+     "not"},
 });
 constexpr std::array kShrink = with_note({
     {"nodes", Value::count,
@@ -387,6 +396,7 @@ std::span<const Keyword> teach_keys() { return kTeach; }
 std::span<const Keyword> draw_keys() { return kDraw; }
 std::span<const Keyword> explore_keys() { return kExplore; }
 std::span<const Keyword> shrink_keys() { return kShrink; }
+std::span<const Keyword> duration_keys() { return kRunLength; }
 std::span<const Keyword> network_keys() { return kNetwork; }
 std::span<const Keyword> link_keys() { return kLink; }
 std::span<const Keyword> disk_keys() { return kDisk; }
@@ -417,7 +427,7 @@ std::vector<KeyTable> key_tables() {
           {"check", kClaim},        {"expect", kExpect},        {"steps", kStepVerbs},
           {"steps", kStepKeys},     {"steps", kStepParameters}, {"ask", kQuestion},
           {"ask.options", kOption}, {"workload.retry", kRetry}, {"expect.stats", kPublished},
-          {"explore", kExplore},    {"shrink", kShrink}};
+          {"explore", kExplore},    {"shrink", kShrink},        {"duration", kRunLength}};
 }
 
 bool has_word(std::string_view list, std::string_view word) { return sim::has_word(list, word); }

@@ -29,6 +29,7 @@ struct Keyword {
 [[nodiscard]] std::span<const Keyword> draw_keys();
 [[nodiscard]] std::span<const Keyword> explore_keys();
 [[nodiscard]] std::span<const Keyword> shrink_keys();
+[[nodiscard]] std::span<const Keyword> duration_keys();  ///< of a run of variable length
 [[nodiscard]] std::span<const Keyword> network_keys();
 [[nodiscard]] std::span<const Keyword> link_keys();  ///< of one element of `network.links`
 [[nodiscard]] std::span<const Keyword> disk_keys();

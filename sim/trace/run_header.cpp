@@ -98,7 +98,7 @@ TraceHeader header_of(const sim::Plan& plan, const TraceOrigin& origin) {
   header.seed = origin.seed;
   header.mutants = plan.mutants;
   for (const std::string& each : origin.overrides) header.overrides.push_back(as_utf8(each));
-  header.duration = plan.duration == Duration::max() ? 0 : plan.duration.count();
+  header.duration = plan.duration == Duration::max() ? 0 : (plan.duration - plan.grace).count();
   const auto& handover = origin.showing.handover;
   for (std::uint32_t i = 0; i < plan.nodes.size(); ++i) {
     const bool is_known = handover && handover->capacity != nullptr;

@@ -33,14 +33,16 @@ inline std::vector<MutantSpec> of_harm(std::span<const MutantSpec> mutants, std:
 /// What is run with a mutant and a seed.
 using Plans = std::function<sim::Plan(const std::string& mutant, std::uint64_t seed)>;
 inline Plans of_swarm(const std::string& path) {
-  return [path](const std::string& mutant, std::uint64_t seed) {
-    return scenario::plan_of(swarm::load(path, {mutant}), seed);
+  return [path, loaded = std::map<std::string, scenario::Scenario>()](const std::string& mutant,
+                                                                      std::uint64_t seed) mutable {
+    if (!loaded.contains(mutant)) loaded.emplace(mutant, swarm::load(path, {mutant}));
+    return scenario::plan_of(loaded.at(mutant), seed);
   };
 }
 
 /// Whether the mutant violates this rule first with one of the first seeds.
 inline bool falls(const Plans& plans, const std::string& mutant, const std::string& rule) {
-  for (std::uint64_t seed = 1; seed <= 120; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 600; ++seed) {
     sim::Plan plan = plans(mutant, seed);
     std::erase_if(plan.claims, [&](const sim::ClaimSetup& setup) { return setup.name == rule; });
     const sim::RunResult result = sim::run(plan, seed);

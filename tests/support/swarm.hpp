@@ -2,6 +2,7 @@
 // seen is seen; and a known mistake makes the claim fall that it says it breaks.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <fstream>
 #include <functional>
@@ -40,14 +41,27 @@ inline scenario::Scenario load(const std::string& path, const std::vector<std::s
   return scenario::load_scenarios(path, *text_of(path), catalog(), text_of, options).at(0);
 }
 
-/// Runs 40 seeds, a few under sanitizers, which look for mistakes of memory and leave the counting to other builds.
+/// For a seed that is known to reach something in the swarm's longest run. Use the result with plan_of().
+inline scenario::Scenario load_at_full_length(const std::string& path, const std::string& variant = "") {
+  scenario::Scenario swarm = load(path, {}, variant);
+  scenario::JsonValue& duration = *swarm.document.root.members.value_of("duration");
+  if (const scenario::JsonValue* longest = duration.find("max")) duration = scenario::JsonValue(*longest);
+  return swarm;
+}
+
+/// Runs 60 seeds, and more until every property has been exercised. Sanitized builds run only a few.
 /// Claims whose names begin with `but` are another swarm's to judge and to reach.
 inline void comes_through(const std::string& path, std::string_view but = "-") {
   std::map<std::string, std::uint64_t> checks;
   std::map<std::string, ClaimKind> kinds;
   std::set<std::string> reached;
   const scenario::Scenario swarm = load(path);
-  for (std::uint64_t seed = 1; seed <= (sanitized ? 4 : 40); ++seed) {
+  const auto is_missing = [&](const auto& each) {
+    const auto& [name, kind] = each;
+    return !name.starts_with(but) && (checks[name] == 0 || (kind == ClaimKind::sometimes && !reached.contains(name)));
+  };
+  const auto needs_more = [&](std::uint64_t seed) { return seed <= 600 && std::ranges::any_of(kinds, is_missing); };
+  for (std::uint64_t seed = 1; sanitized ? seed <= 4 : seed <= 60 || needs_more(seed); ++seed) {
     CAPTURE(seed);
     const sim::Plan plan = scenario::plan_of(swarm, seed);  // has the names of the claims that it writes
     const sim::RunResult result = sim::run(plan, seed);
@@ -72,7 +86,7 @@ inline void comes_through(const std::string& path, std::string_view but = "-") {
 
 /// The same where events come in the order of random priorities: processes run late, as busy ones do.
 inline void comes_through_late(const std::string& path, std::initializer_list<std::uint64_t> seeds) {
-  const scenario::Scenario swarm = load(path);
+  const scenario::Scenario swarm = load_at_full_length(path);
   for (const std::uint64_t seed : seeds) {
     CAPTURE(seed);
     const sim::Attempted late = sim::run_attempt({sim::StrategyKind::pct}, scenario::plan_of(swarm, seed), {seed, {}});
@@ -83,7 +97,7 @@ inline void comes_through_late(const std::string& path, std::initializer_list<st
 /// Runs seeds with each mutant until the claim that it says it breaks falls: where several fall to one mistake, the
 /// seed decides which is first. Returns the claims that fell so.
 inline std::set<std::string> finds(const std::string& path, std::span<const MutantSpec> mutants,
-                                   std::uint64_t most_seeds = 60) {
+                                   std::uint64_t most_seeds = 600) {
   std::set<std::string> fallen;
   for (const MutantSpec& mutant : mutants) {
     CAPTURE(mutant.name);

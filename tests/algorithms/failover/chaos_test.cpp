@@ -37,5 +37,5 @@ TEST_CASE("a monitor may campaign against a primary before it learns of that pri
 
 TEST_CASE("the swarm test finds every mutant of failover") {
   NEEDS(need::no_sanitizer());
-  swarm::finds(failover_swarm, rules::of_harm(failover::mutant_specs(), failover::rule_infos()), 150);
+  swarm::finds(failover_swarm, rules::of_harm(failover::mutant_specs(), failover::rule_infos()));
 }

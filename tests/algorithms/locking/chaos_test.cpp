@@ -42,14 +42,14 @@ TEST_CASE("chaos of the lock service breaks nothing, judges everything and reach
 TEST_CASE("chaos of locks made of keys breaks nothing") { swarm::comes_through(swarm_of("session-lock"), "raft."); }
 TEST_CASE("a waiter whose session has lapsed begins another, though the service still answers the old one") {
   constexpr std::uint64_t seed = 1'020'146;
-  CHECK(sim::run(scenario::plan_of(swarm::load(swarm_of("session-lock")), seed), seed).as_expected);
+  CHECK(sim::run(scenario::plan_of(swarm::load_at_full_length(swarm_of("session-lock")), seed), seed).as_expected);
 }
 TEST_CASE("a client that runs late is not accused of waiting in vain") {
   swarm::comes_through_late(swarm_of("session-lock"), {200'015});
 }
 TEST_CASE("on wall clocks that jump, a campaign soon finds Redlock broken") {
   NEEDS(need::no_sanitizer());
-  const scenario::Scenario loaded = swarm::load(swarm_of("redlock-wall-clocks"), {}, "wall");
+  const scenario::Scenario loaded = swarm::load_at_full_length(swarm_of("redlock-wall-clocks"), "wall");
   std::uint64_t broken = 0;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     const sim::RunResult result = sim::run(scenario::plan_of(loaded, seed), seed);

@@ -34,7 +34,7 @@ TEST_CASE("chaos finds every mutant, and every claim that can fall falls") {
     if (mutant.name == "store.answers_of_any_round") continue;  // chaos takes longer: see protocol_test.cpp
     bool found = false;
     const scenario::Scenario loaded = swarm::load(store_swarm, {mutant.name});
-    for (std::uint64_t seed = 1; seed <= 60 && !found; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 600 && !found; ++seed) {
       const sim::RunResult result = sim::run(scenario::plan_of(loaded, seed), seed);
       found = result.violation.has_value();
       if (found) fallen.insert(result.violation->claim);

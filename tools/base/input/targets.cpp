@@ -81,7 +81,7 @@ std::string why_no_scenario(const nlohmann::json& json) {
     shared += known ? 1 : 0;
     if (!known) keys.push_back(key);
   }
-  const bool is_timed = json.contains("duration") && json["duration"].is_string();
+  const bool is_timed = json.contains("duration") && (json["duration"].is_string() || json["duration"].contains("max"));
   if (!is_timed || shared < 2) return "";
   const auto near = sim::nearest("system", keys);
   return "it has no \"system\"" + (near ? fmt::format("; is \"{}\" a misspelling of it?", *near) : std::string());

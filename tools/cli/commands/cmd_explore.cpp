@@ -253,7 +253,7 @@ Action add_explore(Program& program) {
   Arguments command = program.command(
       "explore", "model checking: try all interleavings within bounds, or find the shortest counterexample",
       "  orrery explore scenarios/raft/every-order.json#correct\n"
-      "  orrery explore scenarios/raft/chaos.json --seed 7 --at 12s --crashes 1 --order novelty");
+      "  orrery explore scenarios/raft/chaos.json --seed 7 --at 3s --crashes 1 --order novelty");
   command.list("TARGET", options->selection.targets, "one scenario: FILE, FILE#variant or - for standard input");
   add_overrides(command, options->selection.overrides);
   for (std::size_t i = 0; i < budget_flags.size(); ++i)

@@ -160,7 +160,7 @@ Action add_shrink(Program& program) {
   const auto options = std::make_shared<ShrinkOptions>();
   Arguments command = program.command("shrink", "minimize a failing run to a scenario of a few steps",
                                       "  orrery shrink 'scenarios/raft/figure-8.json#by-count'\n"
-                                      "  orrery shrink scenarios/raft/chaos.json --seed 7 --mutant "
+                                      "  orrery shrink scenarios/raft/chaos.json --seed 1 --mutant "
                                       "raft.commit_old_term -o small.json");
   command.list("TARGET", options->selection.targets, "one scenario: FILE, FILE#variant or - for standard input");
   add_overrides(command, options->selection.overrides);

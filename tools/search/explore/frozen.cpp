@@ -67,6 +67,7 @@ ordered_json frozen_at(ordered_json file, const sim::Plan& plan, std::size_t ste
   for (const char* key : {"teach", "ask", "draw", "explore", "runs", "origin", "stop"}) file.erase(key);
   // The scenario used `stop` instead.
   if (plan.duration == Duration::max() && !plan.steps_only) file["duration"] = "1000h";
+  if (file.contains("duration") && file["duration"].is_object()) file["duration"].erase("after_recovery");
   file["seed"] = plan.seed;
   keep_expected_harm(plan, file);
   ordered_json kept = ordered_json::array();

@@ -40,7 +40,8 @@ bool shift_faults(trace::Json& file, Duration by) {
     if (!shift_time(fault, "at", by)) return false;
     shift_time(fault, "until", by);
   }
-  return shift_time(file, "duration", std::max(by, Duration(0)));
+  const Duration more = std::max(by, Duration(0));
+  return shift_time(file, "duration", more) || (file.contains("duration") && shift_time(file["duration"], "max", more));
 }
 
 /// Splits `FILE#variant [sweep point]`. Nothing if there is no such file.

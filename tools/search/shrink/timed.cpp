@@ -26,7 +26,7 @@ using Pointer = Json::json_pointer;
 constexpr std::array<std::string_view, 6> always_kept{"orrery", "name", "system", "mutants", "check", "expect"};
 /// Kept for liveness failures. Without these, a deadline could be missed that was never promised, or for work that was
 /// never requested.
-constexpr std::array<std::string_view, 5> kept_for_eventually{"calm", "budget", "duration", "for", "workload"};
+constexpr std::array<std::string_view, 6> kept_for_eventually{"calm", "budget", "duration", "grace", "for", "workload"};
 
 bool is_kept(const Reduction& reduction, const Pointer& path, std::string_view key) {
   if (path.empty() && sim::contains(always_kept, key)) return true;

@@ -72,8 +72,9 @@ class QuestionsTest(unittest.TestCase):
         self.assertEqual([group["failure"]["trail"] for group in report["groups"]], [["state n1.heard"]])
 
     def test_raft_swarm_passes_when_no_leader_exists_at_the_time_of_its_question(self):
-        self.expect(0, "fuzz", "scenarios/raft/chaos.json", "--seeds", "165..165", "--jobs", "1")
-        result = json.loads(self.expect(0, "run", "scenarios/raft/chaos.json", "--seed", "165", "--json"))["results"][0]
+        swarm = ["scenarios/raft/chaos.json", "--set", "duration=60s"]
+        self.expect(0, "fuzz", *swarm, "--seeds", "165..165", "--jobs", "1")
+        result = json.loads(self.expect(0, "run", *swarm, "--seed", "165", "--json"))["results"][0]
         self.assertEqual(result["questions"][0]["right"], [])
 
 

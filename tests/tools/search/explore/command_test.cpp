@@ -190,9 +190,9 @@ TEST_CASE("a node's timers fire in deadline order") {
 TEST_CASE("a replaced primary whose fast clock expired a lease may grant and release that lock") {
   NEEDS(need::no_sanitizer());
   const Folder folder;
-  const Explored two_deep =
-      explored("scenarios/locking/lease-failover-chaos.json",
-               {"--seed", "14", "--at", "12.332006988s", "--depth", "2", "-o", folder.at("found.json")});
+  const Explored two_deep = explored("scenarios/locking/lease-failover-chaos.json",
+                                     {"--set", "duration=40s", "--seed", "14", "--at", "12.332006988s", "--depth", "2",
+                                      "-o", folder.at("found.json")});
   INFO(two_deep.report.dump());
   CHECK(two_deep.status == 4);
   CHECK(two_deep.report.at("end") == "depth");

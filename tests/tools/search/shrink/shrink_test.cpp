@@ -239,6 +239,7 @@ TEST_CASE("what should have come true in time is shrunk too") {
 TEST_CASE("nodes that the system adds itself stay, between servers and clients") {
   NEEDS(need::no_sanitizer());
   Json file = Json::parse(content_of("scenarios/locking/redlock-chaos.json"));
+  file["duration"] = "40s";
   file["system"]["delayed_restart"] = false;
   file["system"]["persistence"] = "none";
   const scenario::Scenario scenario = scenario::load_scenarios("chaos.json", file.dump(), catalog(), {}).front();
@@ -398,6 +399,7 @@ TEST_CASE("where there is no time it says so, and is not long about it") {
 TEST_CASE("of a long run a shorter one is taken, and however many processes shorten it makes no difference") {
   NEEDS(need::no_sanitizer());  // under sanitizers other seeds take half a minute
   Json file = Json::parse(content_of("scenarios/raft/chaos.json"));
+  file["duration"] = "60s";
   file["mutants"] = {"raft.ack_too_much"};
   const scenario::Scenario scenario = scenario::load_scenarios("chaos.json", file.dump(), catalog(), {}).front();
   ShrinkRequest request;

@@ -58,7 +58,7 @@ TEST_CASE("a rare failure is given time to occur, and then reproduces under most
   const Folder folder;
   const std::string small = folder.at("small.json");
   const Ran shrunk = orrery({"shrink", "scenarios/cluster/failover-chaos.json", "--mutant", "failover.lease_wait_short",
-                             "--seed", "14", "-o", small, "--jobs", "1"});
+                             "--set", "duration=40s", "--seed", "14", "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   CHECK(Json::parse(read_file(small).value()).at("faults").size() <= 2);
   const Ran others = orrery({"fuzz", small, "--seeds", "1001..1100", "--jobs", "1", "--json"});
@@ -96,7 +96,7 @@ TEST_CASE("a failure that needs many steps keeps its clock, lists its operations
   const Folder folder;
   const std::string small = folder.at("small.json");
   const Ran shrunk = orrery({"shrink", "scenarios/locking/raft-lock-chaos.json", "--mutant", "lock.acts_in_jeopardy",
-                             "--seed", "32", "--time", "20s", "-o", small, "--jobs", "1"});
+                             "--set", "duration=40s", "--seed", "32", "--time", "20s", "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   const Json file = Json::parse(read_file(small).value());
   CHECK(file.at("luck") == "quiet");
