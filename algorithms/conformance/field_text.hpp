@@ -32,3 +32,14 @@ template <class T>
 }
 
 }  // namespace orrery::conformance
+
+#if defined(__wasm32__)  // there, sizes have none of the fixed-width types that print() accepts
+template <>
+inline std::string orrery::conformance::field_text(const std::size_t& value, const WorldView&) {
+  return std::to_string(value);
+}
+template <>
+inline std::string orrery::conformance::field_text(const std::ptrdiff_t& value, const WorldView&) {
+  return std::to_string(value);
+}
+#endif
