@@ -95,8 +95,8 @@ void Server::become_leader(Context& context) {
 
 /// Figure 2, all servers (§5.1): a higher term in a request or reply means that this server's term is over.
 /// Handlers call this first, those of a leader's requests through follow(), and those of a follower's replies through
-/// record_reply(). The exceptions are pre-votes, whose term is only proposed, and messages that are ignored as if lost:
-/// a RequestVote while a leader is active, and a TimeoutNow of another term.
+/// record_reply(). The exceptions are the terms that pre-votes only propose, and messages that are ignored as if lost:
+/// a RequestVote for which ignores_candidate() holds, and a TimeoutNow of another term.
 void Server::step_down_if_newer_term(Context& context, Term term) {
   if (term > state.term) step_down(context, term);
 }
@@ -123,7 +123,8 @@ void Server::step_down(Context& context, Term term) {
 }
 
 /// Figure 2, RequestVote receiver. The request is:
-/// - ignored, if check-quorum or a lease protects an active leader. That is as safe as a lost message;
+/// - ignored, if it would depose an active leader that check-quorum or a lease protects, except in a transfer. That is
+///   as safe as a lost message;
 /// - granted, if its term is current, no other candidate has this server's vote, and its log is up to date;
 /// - refused otherwise. The reply carries this server's term, so an outdated candidate steps down.
 /// The reply waits for the disk, so a crash cannot make the server forget a vote that was counted.

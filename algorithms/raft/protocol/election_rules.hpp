@@ -83,7 +83,7 @@ class ElectionRules {
     state.strangers = {};
   }
 
-  /// Thesis §4.2.3: in a transfer the leader is alive, so a pre-vote or an ordinary election would be refused.
+  /// Thesis §4.2.3: in a transfer the leader is alive, so a pre-vote or an ordinary election may be turned down.
   [[nodiscard]] virtual Campaign campaign_for(const Options& options, bool is_transfer) const {
     if (is_transfer) return Campaign::transfer;
     return options.pre_vote ? Campaign::pre_vote : Campaign::election;
@@ -93,7 +93,7 @@ class ElectionRules {
     state.role = Role::pre_candidate;
     state.leader = no_node;
   }
-  /// A pre-candidate never raises its term by itself, so only this refusal lets one that is behind catch up.
+  /// A pre-candidate never raises its term by itself, so one that is behind may need this refusal to catch up.
   virtual void refuse_stale_pre_vote(const State& state, Context& context, NodeId candidate) const {
     context.send_now(candidate, Message::of(PreVoteReply{state.term, false, state.replica}));
   }

@@ -10,6 +10,18 @@
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
+namespace {
+
+/// For traces and diagrams.
+ConflictBackup backup_fact(const Log& log, NodeId follower, const AppendEntriesReply& rejection, LogIndex next_index) {
+  const auto term_at = [&](LogIndex index) {
+    return index >= log.base_index && index <= log.last_index() ? log.term_at(index) : Term{};
+  };
+  const LogIndex rejected_index = std::min(rejection.prev_log_index, log.last_index());
+  return {follower, rejected_index, term_at(rejected_index), next_index, term_at(next_index), rejection.conflict_term};
+}
+
+}  // namespace
 
 void Server::append(Context& context, Entry entry) {
   const LogIndex index = state.log.last_index() + 1;
@@ -34,8 +46,10 @@ void Server::replicate_to_all(Context& context, bool heartbeat) {
     if (rank != rank_ && state.membership->members.has(rank)) replicate(context, rank, batch, heartbeat);
 }
 
-/// Figure 2, leaders: send a follower the entries from its next index on, as far as flow control allows.
+/// Figure 2, leaders: send a follower the entries from its next index on, as far as flow control allows. Unlike in
+/// Figure 2, sending already advances the next index, so that requests are pipelined (thesis §10.2.2).
 /// With `heartbeat`, one message is sent even if there is nothing new, unless probing is paused.
+/// `batch` only saves building the same message for several followers.
 void Server::replicate(Context& context, std::uint32_t rank, Batch& batch, bool heartbeat) {
   Tracker follower(state, rank, options());
   if (follower.needs_snapshot()) return rules_->storage->send_snapshot({*this, context}, rank, heartbeat);
@@ -156,8 +170,9 @@ AppendEntriesReply Server::rejection_of(const AppendEntries& request) const {
   return reply;
 }
 
-/// Marks the sender of a reply as active and returns its progress, which starts over if it has lost its disk.
-/// Returns null if this server does not lead in `term`, or if the sender is not a member.
+/// The first step for any reply to a leader. A higher term deposes this server. If it does not lead in `term`, or the
+/// sender is not a member, the result is null. Otherwise it marks the sender as active and returns its progress, which
+/// starts over if the sender has lost its disk.
 Progress* Server::record_reply(Context& context, std::uint32_t rank, Term term, std::uint64_t round,
                                ReplicaId replica) {
   rules_->election->step_down_if_newer_term({*this, context}, term);
@@ -193,7 +208,11 @@ void Server::on(Context& context, NodeId from, const AppendEntriesReply& reply) 
     count_rounds(context);
 }
 
-/// Figure 2, leaders: on success, advance the follower's indices; on a rejection, go back and retry.
+/// Figure 2, leaders. The reply is:
+/// - a rejection of a request that has been superseded, and ignored;
+/// - any other rejection. The next index moves to where the follower suggests, and the leader probes there. The
+///   match index stays, so a wrong guess costs a round trip, but commits nothing;
+/// - an acknowledgment. The match index advances, which may commit entries.
 void Server::update_progress(Context& context, NodeId from, std::uint32_t rank, const AppendEntriesReply& reply) {
   const ReplicationRules& rules = *rules_->replication;
   const LogIndex match = state.match_index[rank];
@@ -215,16 +234,10 @@ void Server::update_progress(Context& context, NodeId from, std::uint32_t rank, 
 
 /// Probes again where the rejection suggests, but after the match index and within the leader's log.
 void Server::back_up(Context& context, NodeId follower, std::uint32_t rank, const AppendEntriesReply& rejection) {
-  const LogIndex last_index = state.log.last_index();
-  const LogIndex rejected_index = std::min(rejection.prev_log_index, last_index);
   const LogIndex hint = next_index_hint(state.log, rejection);
-  const LogIndex next_index =
-      std::min(rules_->replication->next_index_after_rejection(state.match_index[rank], hint), last_index + 1);
-  const auto term_at = [&](LogIndex index) {
-    return index >= state.log.base_index && index <= state.log.last_index() ? state.log.term_at(index) : Term{};
-  };
-  context.observe(ConflictBackup{follower, rejected_index, term_at(rejected_index), next_index, term_at(next_index),
-                                 rejection.conflict_term});
+  const LogIndex after_match = rules_->replication->next_index_after_rejection(state.match_index[rank], hint);
+  const LogIndex next_index = std::min(after_match, state.log.last_index() + 1);
+  context.observe(backup_fact(state.log, follower, rejection, next_index));
   Tracker(state, rank, options()).on_rejected(next_index);
 }
 
@@ -236,7 +249,7 @@ bool Server::advance_commit(Context& context) {
   const LogIndex reached = std::min(quorum_has(state.membership->voters, match, state.strangers, state.commit_index),
                                     state.log.last_index());
   if (reached <= state.commit_index || !rules_->replication->may_commit(state, reached)) return false;
-  // A delayed commit is made up for at the next reply. A sole voter may get no reply, so it never delays.
+  // A delayed commit is made up for at the next acknowledgment. A sole voter may get none, so it never delays.
   if (state.membership->voters.all().count() > 1 && buggify(context, Rare::late_commit)) return false;
   state.commit_index = reached;
   context.observe(Committed{reached, state.log.term_at(reached)});

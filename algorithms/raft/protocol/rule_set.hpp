@@ -1,5 +1,5 @@
-// Every decision that Raft's correctness depends on is a named rule, with its source and its reason. "§5.2" and "Figure
-// 2" refer to the extended paper (Ongaro and Ousterhout, 2014), and "thesis" to Ongaro's dissertation.
+// The decisions that Raft's handlers take, as named rules with their sources and reasons. "§5.2" and "Figure 2" refer
+// to the extended paper (Ongaro and Ousterhout, 2014), and "thesis" to Ongaro's dissertation.
 //
 // Rules are virtual only so that a test can replace one with a bug. A parameter without a name is something that the
 // rule must not depend on.

@@ -175,7 +175,7 @@ void Server::apply_committed(Context& context) {
 }
 
 void Server::answer(Context& context, const kv::Asker& asker, kv::Status status, Message result) const {
-  // The entry is durable on a quorum, so the reply need not wait for this disk.
+  // A result rests on entries that are durable on a quorum, and a refusal on none, so neither waits for this disk.
   context.send_now(asker.session.client,
                    Message::of(kv::Reply{asker.session, asker.serial, status, std::move(result), state.leader}));
 }
