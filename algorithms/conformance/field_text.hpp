@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 #include <fmt/format.h>
 
@@ -17,7 +18,10 @@ namespace orrery::conformance {
 }
 template <class T>
 [[nodiscard]] std::string field_text(const T& value, const WorldView&) {
-  return print(value);
+  if constexpr (std::is_integral_v<T>)  // print() takes only fixed-width types, which size_t is not everywhere
+    return fmt::to_string(value);
+  else
+    return print(value);
 }
 
 [[nodiscard]] inline std::string cause_text(const Step& step) {
@@ -32,14 +36,3 @@ template <class T>
 }
 
 }  // namespace orrery::conformance
-
-#if defined(__wasm32__)  // there, sizes have none of the fixed-width types that print() accepts
-template <>
-inline std::string orrery::conformance::field_text(const std::size_t& value, const WorldView&) {
-  return std::to_string(value);
-}
-template <>
-inline std::string orrery::conformance::field_text(const std::ptrdiff_t& value, const WorldView&) {
-  return std::to_string(value);
-}
-#endif
