@@ -43,6 +43,9 @@ struct JudgeConfig {
   std::uint32_t quorum = 1;             ///< so many must extend a lease
   Duration drift{};                     ///< what a client takes off its lease
   std::vector<NodeId> indispensable{};  ///< no progress is promised while one of these is down
+  /// How long a wait that has timed out still counts. Only for servers with heartbeats: without another event, the
+  /// checker could not notice that the client has stopped trying.
+  Duration retry_time{};
 };
 [[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const JudgeConfig> config);
 

@@ -79,6 +79,7 @@ void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
   if (step.message != nullptr) checkers.leases.arrive(step);
   if (step.received<Write>() != nullptr) checkers.writes.on_write(step);
 
+  checkers.progress.before_step(step.now);
   const std::string awaited = checkers.progress.awaited_lock(step.world);
   bool taken = false;
   for (const Effect& effect : step.effects) {
@@ -122,9 +123,12 @@ void LockJudge::on_fact(const LockStep& step, const Message& fact) {
   if (const auto* expired = fact.as<Expired>()) return checkers.grants.on_expired(step, *expired);
   if (fact.as<TookOver>() != nullptr) return checkers.grants.on_takeover(step.node);
   if (const auto* wanted = fact.as<Wanted>()) return checkers.progress.on_wanted(step.node, wanted->lock);
-  if (fact.as<Forgone>() != nullptr) return checkers.progress.end_wait(step.node);
+  if (const auto* forgone = fact.as<Forgone>()) {
+    if (forgone->why != "timeout" || config_->retry_time == Duration(0)) return checkers.progress.end_wait(step.node);
+    return checkers.progress.on_timed_out(step, step.now + config_->retry_time);
+  }
   if (const auto* began = fact.as<HoldBegan>()) {
-    checkers.progress.end_wait(step.node);
+    checkers.progress.on_acquired(step.node, began->lock);
     return checkers.writes.on_began(*began, checkers.beliefs.on_began(step, *began));
   }
   if (const auto* ended = fact.as<HoldEnded>()) return checkers.beliefs.end_belief(step.node, ended->lock);

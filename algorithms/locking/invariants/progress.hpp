@@ -19,9 +19,24 @@ class ProgressChecker {
     waiting_.push_back({client, lock});
     wanted_ = true;
   }
-  /// The client has acquired its lock, given up or restarted.
+  /// The client has given up or restarted.
   void end_wait(NodeId client) {
     std::erase_if(waiting_, [&](const Waiter& each) { return each.client == client; });
+  }
+  /// A timeout is no progress, so the wait goes on until `until`, by when a client that retries has done so. That
+  /// does not hold for a client that a fault keeps from a node.
+  void on_timed_out(const LockStep& step, Duration until) {
+    for (NodeId other{0}; other.value < step.world.node_count(); ++other.value)
+      if (step.world.up(other) && step.world.parted(step.node, other)) return end_wait(step.node);
+    for (Waiter& each : waiting_)
+      if (each.client == step.node) each.until = std::min(each.until, until);
+  }
+  void on_acquired(NodeId client, const std::string& lock) {
+    std::erase_if(waiting_,
+                  [&](const Waiter& each) { return each.has_timed_out() ? each.lock == lock : each.client == client; });
+  }
+  void before_step(Duration now) {
+    std::erase_if(waiting_, [&](const Waiter& each) { return each.until <= now; });
   }
   /// The lock that has been waited for longest; empty if nobody waits.
   [[nodiscard]] std::string awaited_lock(const WorldView& world) const {
@@ -47,6 +62,8 @@ class ProgressChecker {
   struct Waiter {
     NodeId client = no_node;
     std::string lock;
+    Duration until = Duration::max();
+    [[nodiscard]] bool has_timed_out() const { return until != Duration::max(); }
   };
 
   /// Among the clients that are up: one that is down may never come back.

@@ -1,5 +1,6 @@
 // Raft's words and claims, and those of locks on top; the two kinds differ in their table and in what clients say to
 // it.
+#include <chrono>
 #include <map>
 #include <memory>
 #include <string>
@@ -134,6 +135,7 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
 
   auto judged = std::make_shared<JudgeConfig>();
   judged->claims.assign(client_claims.begin(), client_claims.end());
+  judged->retry_time = std::chrono::seconds(1);
 
   Parts parts;
   const std::shared_ptr<const LockConfig> shared = config;

@@ -40,8 +40,10 @@ class OwedChecks(ImageRuns):
         self.orrery = str(wrapper)
 
     def test_a_history_that_the_checker_gives_up_on_gets_a_warning(self) -> None:
-        for keys, warns in [(1, True), (64, False)]:
-            self.write({"kind": "raft", "client_timeout": "10ms"}, duration="5s", faults=[{"drop": "Reply"}],
+        # Raft's commit order decides what is too much for the search.
+        for kind, reply, keys, warns in [("sharded-kv", "Answer", 1, True), ("sharded-kv", "Answer", 64, False),
+                                         ("raft", "Reply", 1, False)]:
+            self.write({"kind": kind, "client_timeout": "20ms"}, duration="5s", faults=[{"at": "1s", "drop": reply}],
                        workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}], check=["linearizable"])
             self.assertEqual("linearizability is undecided" in self.call("run", "s.json", status=0), warns)
 
@@ -131,6 +133,15 @@ class OwedChecks(ImageRuns):
     def test_the_summary_shows_scripted_operations_that_failed(self) -> None:
         self.write({"kind": "lease-lock"}, check=["lock"], workload=[{"clients": "c1", "ops": [{"op": "write R v"}]}])
         self.assertIn("`write R v` by c1: fail not_held", self.call("run", "s.json", status=0))
+
+    def test_timing_out_on_a_stuck_lock_is_no_progress(self) -> None:
+        workload = [{"clients": "c1", "ops": [{"at": "1s", "op": "acquire L0"}]},
+                    {"kind": "locks", "clients": "c2", "keys": 1, "think": "50ms", "from": "2s"}]
+        for kind in ("raft-lock", "session-lock"):
+            self.write({"kind": kind}, duration="30s", check=["lock.progress"], workload=workload,
+                       faults=[{"at": "3s", "crash": "c1", "for": "100ms"}])
+            self.call("run", "s.json", status=0)
+            self.assertIn("no client holds", self.call("run", "s.json", "--mutant", "lock.never_expires", status=1))
 
     def test_the_header_of_a_table_is_no_list_of_nodes(self) -> None:
         (self.directory / "nodes.csv").write_text("Node,weight,zone\r\n")
