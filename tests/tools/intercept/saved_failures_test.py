@@ -142,7 +142,7 @@ class SavedFailures(ScenarioRuns):
         self.call("fuzz", "raft/chaos", "--mutant", "raft.no_uptodate_check", "--max-failures", "1", "--shrink-time",
                   "5s", "--out", "out", status=1)
         self.call("recheck", "out", status=1)
-        self.call("recheck", "out", "--set", "mutants=[]", "--seeds", "3", status=0)
+        self.call("recheck", "out", "--set", "mutants=null", "--seeds", "3", status=0)
 
     def test_a_pack_replays_without_the_project_and_the_programs(self):
         (self.directory / ".env").write_text("KEY=1\n")

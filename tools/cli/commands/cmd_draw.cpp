@@ -149,7 +149,7 @@ int draw_command(Console& console, DrawOptions options) {
   if (options.as != nullptr) warn_of_unmatched_names(drawing, subjects, console);
   if (picture)
     draw_to(options.output, drawing, subjects, &console);
-  else if (of_results)
+  else if (options.as != nullptr && of_results)
     throw BadInput(
         fmt::format("--as {} needs many runs, but {} is a single run", options.as->name, subjects.front().name));
   else if (subjects.size() == 1)

@@ -96,13 +96,15 @@ void write_words(Console& console, const Shrunk& shrunk, const std::string& file
                                  shrunk.seed);
     console.out << fmt::format("before: {}, {}\n", counted(shrunk.before.actions, "action"),
                                counted(shrunk.before.events, "event"));
-    const char* const state = !shrunk.minimal    ? "; the budget ran out before it was minimal"
+    const bool was_interrupted = InterruptWatch::interrupted();
+    const char* const state = was_interrupted    ? "; interrupted"
+                              : !shrunk.minimal  ? "; the budget ran out before it was minimal"
                               : shrunk.has_steps ? "; no further step can be removed"
                                                  : "";
     console.out << fmt::format("after:  {}, {}{}\n", size_after(shrunk, ", "), counted(shrunk.nodes, "node"), state);
-    if (shrunk.timed_out)
+    if (shrunk.timed_out && !was_interrupted)
       console.out << "the time limit cut the work short, so another machine may give another file\n";
-    if (!shrunk.minimal || shrunk.timed_out) console.out << more_time(time) << '\n';
+    if ((!shrunk.minimal || shrunk.timed_out) && !was_interrupted) console.out << more_time(time) << '\n';
     if (!shrunk.depends.empty()) console.out << fmt::format("depends on {}\n", shrunk.depends);
     if (!shrunk.fewer_faults.empty()) console.out << visible_lines(shrunk.fewer_faults) << '\n';
     if (!shrunk.without_mutants.empty())

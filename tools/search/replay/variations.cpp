@@ -108,7 +108,7 @@ std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved, 
     for (const auto& [key, value] : own.at("system").items())
       if (key == "environment" || !file["system"].contains(key)) file["system"][key] = value;
   file["mutants"] = saved.plan.mutants;
-  if (saved.plan.mutants.empty()) file.erase("mutants");
+  if (saved.plan.mutants.empty() && set.empty()) file.erase("mutants");  // `--set mutants=null` needs the key
   const auto load = [&](const trace::Json& json) {
     return expecting_pass(scenario_from(json, saved, load_options({}, {set, {}, {}, {}, {}})));
   };
