@@ -209,7 +209,7 @@ foreach name : ['doctor', 'images']
 endforeach
 # From histories and the output of programs to verdicts.
 test('workloads', python, args: [files('tools/check/workloads_test.py'), orrery], suite: 'unit', timeout: test_time)
-foreach name : ['driver_kit', 'printed_history', 'printed_records', 'process_ends', 'owed_checks']
+foreach name : ['driver_kit', 'printed_history', 'printed_records', 'process_ends', 'owed_checks', 'client_answers']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The built-in clients, the faults and the shortcuts of unmodified binaries.

@@ -19,6 +19,7 @@ programs_sources = files(
   'checks/process_ends.cpp',
   'checks/record_reader.cpp',
   'checks/record_syntax.cpp',
+  'checks/reply_reader.cpp',
   'checks/run_notes.cpp',
   'checks/unflushed_assertions.cpp',
   'clients/client.cpp',

@@ -129,11 +129,27 @@ class ProcessEnds(ScenarioRuns):
             code = "try { %s } catch (e) { console.error(" + logged + ") }"
             self.violates(NO_CRASH, worker(code % "require('assert').strictEqual(290, 300)", "node"))
         self.passes(worker(code % "throw new Error('refused')", "node"))
+        self.assertIn("a failed assertion", str(self.passes(worker("console.assert(false)", "node"))["warnings"]))
 
     def test_a_handled_programming_error_is_a_warning_in_any_log_format(self) -> None:
         code = "import logging\nlogging.basicConfig(format='%(message)s')\ntry: {}[1]\nexcept KeyError as e: logging."
         for call in ("exception('skipped')", "error(repr(e))"):
             self.assertIn("mentions KeyError", str(self.passes(worker(code + call))["warnings"]))
+
+    def test_a_handler_of_last_resort_hides_nothing(self) -> None:
+        java = "print('ERROR %s\\njava.lang.NullPointerException\\n\\tat Shop.run(Shop.java:3)')"
+        self.violates(NO_CRASH, worker(java % "Uncaught exception in thread worker-1"))
+        self.passes(worker(java % "skipping a record"))
+        hook = "import logging, sys\nsys.excepthook = lambda *e: logging.critical('fatal', exc_info=e)\nint('x')"
+        self.assertIn("after logging ValueError", str(self.passes(worker(hook))["warnings"]))
+        task = ("import asyncio\nasync def work(): raise RuntimeError\n"
+                "async def main(): asyncio.create_task(work()); await asyncio.sleep(1)\nasyncio.run(main())")
+        self.assertIn("uncaught exception", str(self.passes(worker(task))["warnings"]))
+
+    def test_only_multiprocessing_reports_the_death_of_a_process(self) -> None:
+        code = "import multiprocessing, traceback\ndef work():\n  try: int('x')\n  except ValueError: "
+        self.passes(worker(code + "print('Process order 1 failed:', flush=True); traceback.print_exc()\nwork()"))
+        self.violates(NO_CRASH, worker(code + "raise OSError\nmultiprocessing.Process(target=work).start()"))
 
     def test_a_filter_hides_no_crash_of_node(self) -> None:
         needs.program("node")

@@ -7,11 +7,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <variant>
 
 #include <fmt/format.h>
 
-#include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/nodes/facts.hpp"
 #include "tools/intercept/nodes/node.hpp"
 
@@ -21,6 +21,7 @@ namespace {
 constexpr std::uint32_t failures_to_count = 3;
 /// Enough for a driver that no fault has reached. A single timeout may be due to a lost packet.
 constexpr std::uint32_t timeouts_to_count = 2;
+constexpr std::uint32_t greetings_to_count = 3;
 /// Failures that are closer together are one burst.
 constexpr Duration shortest_outage = std::chrono::seconds(1);
 /// A client that closes its connection sooner did not wait for an answer.
@@ -28,16 +29,12 @@ constexpr Duration shortest_timeout = std::chrono::milliseconds(50);
 /// A client that has been idle for longer has stopped asking.
 constexpr Duration longest_pause = std::chrono::seconds(3);
 constexpr Duration longest_wait = std::chrono::seconds(5);
+/// An event loop watches its sockets even if the program never reads them, which looks like waiting.
+constexpr std::string_view one_way_advice = R"(. If it expects none, add "!programs.answers" to "check")";
 
-bool is_server_error(std::string_view bytes) {
-  return bytes.starts_with("HTTP/1.1 5") || bytes.starts_with("HTTP/1.0 5");
-}
-
-/// The size of `100 Continue` or `103 Early Hints` at the start of the bytes, which the real answer follows; else 0.
-std::size_t interim_response_size(std::string_view bytes) {
-  constexpr std::string_view end = "\r\n\r\n";
-  const bool is_interim = bytes.starts_with("HTTP/1.1 100") || bytes.starts_with("HTTP/1.1 103");
-  return is_interim && bytes.find(end) != std::string_view::npos ? bytes.find(end) + end.size() : 0;
+/// A TLS handshake, or the preface of HTTP/2.
+bool begins_opaque_protocol(const Segment& segment) {
+  return segment.first == 0 && (segment.bytes.starts_with("\x16\x03") || segment.bytes.starts_with("PRI * HTTP/2"));
 }
 
 }  // namespace
@@ -66,6 +63,7 @@ bool ClientAnswers::is_disturbed(const WorldView& world, NodeId client) const {
 
 void ClientAnswers::follow(const Step& step) {
   last_event_ = step.now;
+  if (step.kind == EventKind::fault) last_fault_ = step.now;
   if (!is_client(step.node)) return;
   if (const auto* const segment = step.message != nullptr ? step.message->as<Segment>() : nullptr)
     if (!segment->by_opener) received(step, *segment);
@@ -90,6 +88,8 @@ void ClientAnswers::measure_waits(Duration now, Asker& asker) {
 
 void ClientAnswers::begin_waits(const Step& step, Asker& asker) const {
   if (!asker.was_answered && is_disturbed(step.world, step.node)) asker.was_disturbed = true;
+  if (std::ranges::none_of(asker.connections, [&](const auto& each) { return asker.is_waiting_on(each.second); }))
+    asker.last_served = asker.last_answer;
   const Node* const node = step.process.as<Node>();
   const bool is_blocked =
       node != nullptr && !step.world.parted(step.node, step.node) && node->is_blocked_on_connection();
@@ -104,7 +104,9 @@ void ClientAnswers::begin_waits(const Step& step, Asker& asker) const {
 void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   Asker& asker = askers_[step.node];
   const std::pair key{to, segment.number};
-  if (segment.kind == Segment::Kind::open && asker.connections.try_emplace(key, Request{step.now}).second) {
+  if (segment.kind == Segment::Kind::open &&
+      asker.connections.try_emplace(key, Request{step.now, segment.port}).second) {
+    expire_half_closed(step, asker);
     asker.last_activity = asker.last_connect = step.now;
     if (asker.reconnects) ++*asker.reconnects;
   }
@@ -115,21 +117,41 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
       !segment.bytes.empty() && end > request.stream_end) {
     asker.has_sent_data = true;
     const bool goes_on = request.is_open && request.stream_end > 0 && step.now - request.sent >= shortest_timeout;
-    request = {.sent = step.now,
-               .stream_end = end,
-               .received_end = request.received_end,
-               .answer_begin = request.received_end,
-               .is_stream = is_driver(step.node) && goes_on,
-               .is_unwatched = is_driver(step.node)};
+    if (begins_opaque_protocol(segment)) asker.uses_opaque_protocol = true;
+    request.replies.add_request(segment.bytes);
+    request.sent = step.now;
+    request.stream_end = end;
+    request.is_open = true;
+    request.blocked_since.reset();
+    request.is_stream = is_driver(step.node) && goes_on;
+    request.is_unwatched = is_driver(step.node);
     asker.last_activity = step.now;
   }
   if (segment.kind != Segment::Kind::reset && !segment.ends) return;
+  if (request.replies.is_inside_reply() && step.now - request.last_data < shortest_timeout)
+    take_reply(step, to, request, {.is_http = true});  // it wanted only the status
   const bool only_sends = (request.is_stream || request.is_unwatched) && !asker.answered_by.contains(to);
   const bool has_waited = step.now - request.sent >= shortest_timeout && !only_sends;
   request.is_one_way = request.is_one_way || (segment.ends && request.is_open && !has_waited);
   if (request.is_one_way) return;  // an answer may still come
-  if (request.is_open && has_waited) fail(step, to, "did not answer");
+  if (request.is_open && has_waited) {
+    if (request.sent >= asker.last_answer) asker.given_up = {to, request.sent, step.now, request.replies.awaits_http()};
+    fail(step, to, request.replies.is_inside_reply() ? "did not finish its response" : "did not answer");
+  }
+  if (request.replies.is_inside_chunked_body()) ++asker.unfinished_bodies;
   asker.connections.erase(found);
+}
+
+/// A client that has already sent its FIN sends nothing when it times out. Only its next connection shows it.
+void ClientAnswers::expire_half_closed(const Step& step, Asker& asker) {
+  for (auto& [key, request] : asker.connections) {
+    const bool is_overdue = request.is_open && request.is_one_way && request.stream_end > 0 &&
+                            request.sent >= std::max(asker.last_answer, last_fault_) &&
+                            step.now - request.sent >= asker.slowest_answer + shortest_outage;
+    if (!is_overdue || !ports_[{key.first, request.port}].answers_after_fin) continue;
+    request.is_open = false;
+    fail(step, key.first, "did not answer");
+  }
 }
 
 void ClientAnswers::received(const Step& step, const Segment& segment) {
@@ -137,42 +159,56 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   const auto found = asker.connections.find({step.from, segment.number});
   if (found == asker.connections.end()) return;
   Request& request = found->second;
-  if (segment.kind == Segment::Kind::opened && request.stream_end == 0) {
-    request.is_open = false;
+  if (segment.kind == Segment::Kind::opened && !std::exchange(request.is_connected, true) && request.stream_end == 0) {
+    request.sent = step.now;
+    if (ports_[{step.from, request.port}].greetings < greetings_to_count) request.is_open = false;
     if (std::exchange(asker.was_refused, false)) {  // it may only have been waiting for the port
       asker.last_failed = false;
       asker.failures = asker.failures_by_server[step.from] = {};
     }
   }
-  const std::uint64_t end = segment.first + segment.bytes.size();
-  if (!segment.bytes.empty()) request.received_end = std::max(request.received_end, end);
-  if (segment.first == request.answer_begin && end == request.received_end)
-    request.answer_begin += interim_response_size(segment.bytes);
-  // A server may also speak first. The rest of an answer says nothing, and can overtake its beginning.
-  const bool begins_answer = segment.first <= request.answer_begin && request.answer_begin < end;
-  if (begins_answer && (std::exchange(request.is_open, false) || segment.first == 0)) {
-    const std::string_view answer = std::string_view(segment.bytes).substr(request.answer_begin - segment.first);
-    if (is_server_error(answer)) {
-      fail(step, step.from, fmt::format("answered \"{}\"", excerpt_of(answer.substr(0, answer.find('\r')), 80)));
-    } else {
-      asker.was_answered = true;
-      asker.answered_by.insert(step.from);
-      asker.last_failed = false;
-      asker.failures = asker.failures_by_server[step.from] = {};
-      asker.last_activity = asker.last_answer = step.now;
-    }
-  }
-  if (segment.kind != Segment::Kind::reset && !segment.ends) return;
-  if (segment.ends && request.is_open && segment.first > request.answer_begin) return;  // FIN has overtaken the answer
+  if (!segment.bytes.empty()) request.last_data = step.now;
+  ReplyReader& replies = request.replies;
+  if (const std::optional<ReplyReader::Reply> reply = replies.add(segment))
+    take_reply(step, step.from, request, *reply);
+  if (!segment.bytes.empty() && !request.is_open && !replies.is_inside_chunked_body()) asker.unfinished_bodies = 0;
+  if (segment.kind != Segment::Kind::reset && !replies.has_ended()) return;
   if (request.is_open && !request.is_one_way) {
-    const bool is_refusal = request.stream_end == 0;
-    fail(step, step.from, is_refusal ? "refused the connection" : "closed the connection without an answer");
+    const bool is_refusal = !request.is_connected && request.stream_end == 0;
+    fail(step, step.from,
+         is_refusal                  ? "refused the connection"
+         : replies.is_inside_reply() ? "closed the connection in the middle of its response"
+                                     : "closed the connection without an answer");
     asker.was_refused = is_refusal;
   }
+  if (replies.is_inside_chunked_body()) ++asker.unfinished_bodies;
   asker.connections.erase(found);
 }
 
+void ClientAnswers::take_reply(const Step& step, NodeId server, Request& request, const ReplyReader::Reply& reply) {
+  const bool was_open = std::exchange(request.is_open, false);
+  if (!reply.error.empty()) return fail(step, server, fmt::format("answered \"{}\"", reply.error));
+  const Duration waited = step.now - std::max(request.sent, last_fault_);
+  PortHabits& port = ports_[{server, request.port}];
+  // Data that comes later is an event for a subscriber, or the notice of an idle timeout.
+  if (request.stream_end == 0)
+    port.greetings = !reply.is_http && step.now - request.sent < shortest_timeout ? port.greetings + 1 : 0;
+  if (request.stream_end > 0 && request.is_one_way) port.answers_after_fin = true;
+
+  Asker& asker = askers_.at(step.node);
+  if (was_open) asker.slowest_answer = std::max(asker.slowest_answer, waited);
+  asker.was_answered = true;
+  asker.answered_by.insert(server);
+  asker.last_failed = false;
+  asker.failures = asker.failures_by_server[server] = {};
+  asker.given_up.reset();
+  if (reply.is_http) asker.last_served = step.now;
+  asker.last_activity = asker.last_answer = step.now;
+}
+
 void ClientAnswers::printed(NodeId node, const Message& fact) {
+  if (fact.as<Operated>() != nullptr || fact.as<Asserted>() != nullptr) askers_[node].checks_answers = true;
+  if (const auto* const ended = fact.as<JobEnded>()) askers_[node].has_succeeded = ended->status == 0;
   if (const auto* const entry = fact.as<Operated>())
     askers_[node].reconnects = entry->type == "info" ? std::optional(0U) : std::nullopt;
 }
@@ -194,9 +230,10 @@ std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const
     return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
   if (asker.reconnects.value_or(0) >= failures_to_count && now - asker.last_connect <= longest_pause)
     return fmt::format("{} keeps reconnecting, and has invoked no operation since one ended as info", world.name(node));
-  if (is_driver(node))
+  // Busy drivers are never all idle at once, so an open request does not count against one that has recovered.
+  if (is_driver(node) && asker.last_served <= last_fault_)
     for (const auto& [key, request] : asker.connections)
-      if (request.is_open && !request.is_one_way && request.sent >= asker.last_activity)
+      if (asker.is_waiting_on(request))
         return fmt::format("{} has been waiting for {} since {}", world.name(node), world.name(key.first),
                            print_duration(request.sent));
   return {};
@@ -228,8 +265,9 @@ std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& wo
     const std::uint32_t enough = asker.has_awaited && !asker.was_disturbed ? timeouts_to_count : failures_to_count;
     if (asker.failures.count >= enough && kept_asking)
       return {{answers_property, node,
-               fmt::format("{} never got an answer: {} requests failed while no fault was active; most recently, {}",
-                           world.name(node), asker.failures.count, asker.reason)}};
+               fmt::format("{} never got an answer: {} requests failed while no fault was active; most recently, {}{}",
+                           world.name(node), asker.failures.count, asker.reason,
+                           is_driver(node) && asker.given_up && !asker.given_up->is_http ? one_way_advice : "")}};
     if (!is_driver(node) || is_disturbed(world, node)) continue;
     for (const auto& [key, request] : asker.connections)
       if (request.is_open && !request.is_one_way && asker.runs && now - request.sent >= longest_wait)
@@ -240,9 +278,30 @@ std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& wo
   return std::nullopt;
 }
 
+std::optional<ClientAnswers::Stall> ClientAnswers::stall_of(const WorldView& world, NodeId node,
+                                                            const Asker& asker) const {
+  if (!is_driver(node) || !asker.was_answered || is_disturbed(world, node)) return std::nullopt;
+  std::optional<Stall> longest = asker.given_up;
+  for (const auto& [key, request] : asker.connections) {
+    const bool is_awaited = asker.runs && request.is_open && !request.is_one_way && !request.is_stream &&
+                            !request.is_unwatched && request.sent >= asker.last_answer;
+    if (is_awaited && (!longest || last_event_ - request.sent > longest->until - longest->from))
+      longest = {key.first, request.sent, last_event_, request.replies.awaits_http()};
+  }
+  return longest;
+}
+
 std::vector<Phases::Outage> ClientAnswers::outages(const WorldView& world) const {
   std::vector<Phases::Outage> all;
   for (const auto& [node, asker] : askers_) {
+    // In other protocols, the last thing sent may be an acknowledgment, to which no reply is due.
+    if (const std::optional<Stall> stall = stall_of(world, node, asker);
+        stall && stall->is_http && !asker.has_succeeded) {
+      std::string evidence = fmt::format(
+          R"({} got no more answers: it waited for {} from {} to {}. A client that may wait forever belongs in "nodes")",
+          world.name(node), world.name(stall->server), print_duration(stall->from), print_duration(stall->until));
+      all.push_back({{answers_property, node, std::move(evidence)}, stall->from + asker.slowest_answer, stall->until});
+    }
     if (!asker.was_answered || !is_client(node) || !asker.failures.is_outage()) continue;
     std::string evidence = fmt::format("{} got no more answers: {} requests failed from {} to {}; most recently, {}",
                                        world.name(node), asker.failures.count, print_duration(asker.failures.first),
@@ -262,6 +321,20 @@ std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) con
   return waits;
 }
 
+std::vector<std::string> ClientAnswers::doubts_about_answers(const WorldView& world, NodeId node) const {
+  const Asker& asker = askers_.at(node);
+  const std::string_view name = world.name(node);
+  std::vector<std::string> all;
+  if (const std::optional<Stall> stall = stall_of(world, node, asker);
+      stall && stall->until - std::max(stall->from, last_fault_) >= asker.slowest_answer + longest_wait)
+    all.push_back(fmt::format("{} never answered the last request of {}", world.name(stall->server), name));
+  if (asker.unfinished_bodies >= failures_to_count)
+    all.push_back(fmt::format("the last responses to {} began, but never ended", name));
+  if (is_driver(node) && asker.uses_opaque_protocol && !asker.checks_answers)
+    all.push_back(fmt::format("{} uses TLS or HTTP/2, where errors count as answers; let it print an assertion", name));
+  return all;
+}
+
 std::vector<std::string> ClientAnswers::warnings(const WorldView& world) const {
   std::vector<std::string> all;
   for (const auto& [node, asker] : askers_) {
@@ -269,6 +342,7 @@ std::vector<std::string> ClientAnswers::warnings(const WorldView& world) const {
     if (is_driver(node) && asker.has_sent_data && !asker.was_answered)
       all.push_back(fmt::format("{} sent data, but never got an answer", world.name(node)));
     if (!asker.was_answered) continue;
+    std::ranges::move(doubts_about_answers(world, node), std::back_inserter(all));
     if (is_driver(node) ? asker.failures.count >= failures_to_count : asker.failures.is_outage()) {
       all.push_back(fmt::format(
           "the last requests of {} all failed, so it never saw the servers recover; let it go on until one succeeds",

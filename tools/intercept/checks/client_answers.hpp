@@ -1,7 +1,7 @@
 // Whether clients get answers, judged from TCP segments, so that a client can be any program.
 //
 // A client is a driver, a built-in client, or a node that has never listened on a port. It asks when it connects or
-// sends data on a connection that it opened. Any data that comes back is an answer, except an HTTP status of 5xx.
+// sends data on a connection that it opened. Any reply is an answer, except an HTTP status of 5xx.
 // Other refusals show only in a printed history: the client loses an operation, and then does nothing but reconnect.
 #pragma once
 
@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "algorithms/process/phases.hpp"
+#include "tools/intercept/checks/reply_reader.hpp"
 #include "tools/intercept/linux/net/segment.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
@@ -36,6 +37,8 @@ class ClientAnswers {
 
   /// Call for every event of a node.
   void follow(const Step& step);
+  /// The run ends. If every program waits, that can be long after the last event.
+  void end_at(Duration now) { last_event_ = now; }
   /// The node has listened on a port, so it is no client unless it is a driver.
   void add_listener(NodeId node) { listeners_.insert(node); }
 
@@ -46,26 +49,40 @@ class ClientAnswers {
   [[nodiscard]] std::string why_not(const WorldView& world, Duration now) const;
   /// At the end of a run: a client that kept asking in the absence of faults, and never got a single answer.
   [[nodiscard]] std::optional<Phases::Overdue> never_answered(const WorldView& world, Duration now) const;
-  /// At the end of a run: the clients that were answered at first, and whose later requests all failed.
+  /// At the end of a run: the clients that were answered at first, and whose later requests all failed or hung.
   [[nodiscard]] std::vector<Phases::Outage> outages(const WorldView& world) const;
   /// At the end of a run: the clients that were left without an answer, whether or not that proves a failure.
   [[nodiscard]] std::vector<std::string> warnings(const WorldView& world) const;
   /// The requests of programs that have had no answer for several seconds.
   [[nodiscard]] std::vector<LongWait> long_waits(Duration now) const;
-  /// The time of the last event that it has followed.
+  /// The time of the last event that it has followed, or of the end of the run.
   [[nodiscard]] Duration last_event() const { return last_event_; }
 
  private:
   struct Request {
     Duration sent{};
+    std::uint16_t port = 0;
+    bool is_connected = false;
     std::uint64_t stream_end = 0;             // how much the client has sent on the connection
     bool is_open = true;                      // it waits for an answer
     bool is_one_way = false;                  // the client closed its side right after sending
-    std::uint64_t received_end = 0;           // how much of the server's stream has arrived
-    std::uint64_t answer_begin = 0;           // in that stream
     std::optional<Duration> blocked_since{};  // while a driver does nothing but wait for the answer
     bool is_stream = false;                   // a driver went on sending without an answer
     bool is_unwatched = false;                // a driver has waited for no file since
+    Duration last_data{};                     // from the server
+    ReplyReader replies{};
+  };
+  /// What a server's port has done before, and clients therefore wait for.
+  struct PortHabits {
+    std::uint32_t greetings = 0;  // in a row
+    bool answers_after_fin = false;
+  };
+  /// A driver's last request, which it waited for in vain.
+  struct Stall {
+    NodeId server;
+    Duration from{};
+    Duration until{};
+    bool is_http = false;
   };
   /// Requests that have failed in a row while no fault was active.
   struct Failures {
@@ -83,15 +100,25 @@ class ClientAnswers {
     bool has_awaited = false;    // it has blocked for an answer, for long enough to be a timeout
     bool was_disturbed = false;  // before its first answer
     bool runs = true;
-    Failures failures;  // since the last answer
+    bool has_succeeded = false;  // a driver has exited with status 0
+    Failures failures;           // since the last answer
     std::map<NodeId, Failures> failures_by_server;
     bool last_failed = false;
     bool was_refused = false;  // the last failure was that of a connection attempt
     Duration last_activity{};
     Duration last_answer{};
+    Duration last_served{};  // the last answer that was no mere handshake: HTTP, or it left no request open
+    Duration slowest_answer{};
+    std::optional<Stall> given_up;        // since the last answer
+    std::uint32_t unfinished_bodies = 0;  // chunked ones, in a row
+    bool uses_opaque_protocol = false;
+    bool checks_answers = false;              // it prints assertions or a history
     std::optional<std::uint32_t> reconnects;  // since its last history entry, if that was an `info`
     Duration last_connect{};
     std::string reason;  // of the last failure
+    [[nodiscard]] bool is_waiting_on(const Request& request) const {
+      return request.is_open && !request.is_one_way && request.sent >= last_activity;
+    }
   };
 
   [[nodiscard]] bool is_program(NodeId node) const { return config_.plans.contains(node); }
@@ -103,15 +130,21 @@ class ClientAnswers {
   void begin_waits(const Step& step, Asker& asker) const;
   void sent(const Step& step, NodeId to, const Segment& segment);
   void received(const Step& step, const Segment& segment);
+  void take_reply(const Step& step, NodeId server, Request& request, const ReplyReader::Reply& reply);
+  void expire_half_closed(const Step& step, Asker& asker);
   void printed(NodeId node, const Message& fact);
   void fail(const Step& step, NodeId server, std::string_view reason);
   /// What is wrong with the program's requests now; empty if nothing is.
   [[nodiscard]] std::string trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const;
+  [[nodiscard]] std::optional<Stall> stall_of(const WorldView& world, NodeId node, const Asker& asker) const;
+  [[nodiscard]] std::vector<std::string> doubts_about_answers(const WorldView& world, NodeId node) const;
 
   const Config& config_;
   std::map<NodeId, Asker> askers_;
   std::set<NodeId> listeners_;
+  std::map<std::pair<NodeId, std::uint16_t>, PortHabits> ports_;
   Duration last_event_{};
+  Duration last_fault_{};  // its start or its end
 };
 
 }  // namespace orrery::programs

@@ -40,6 +40,14 @@ bool is_death_heading(std::string_view line) {
   return line.ends_with(':') && has_any_prefix(line, {"Exception in thread ", "Process "});
 }
 
+/// Where they catch the exception. A program's own log line may look like their headings.
+bool is_bootstrap_frame(std::string_view line) { return has_any_part(line, {" in _bootstrap"}); }
+
+/// What the handlers of a runtime's last resort usually log.
+bool says_uncaught(std::string_view line) {
+  return has_any_part(line, {"ncaught exception", "ncaughtException", "nhandled exception", "nhandledRejection"});
+}
+
 /// Python draws a margin beside the traceback of an ExceptionGroup, as asyncio's TaskGroup raises it.
 std::string_view without_group_margin(std::string_view line) {
   const std::size_t bar = std::min(line.find_first_not_of(' '), line.size());
@@ -90,8 +98,8 @@ std::string_view from_thrown_bug(std::string_view line) {
 }  // namespace
 
 std::string_view programming_error_in(std::string_view line) {
-  if (has_any_part(line, {"ncaught exception", "ncaughtException", "nhandled exception", "nhandledRejection"}))
-    return "an uncaught exception";
+  if (says_uncaught(line) || has_any_part(line, {"Task exception was never retrieved"})) return "an uncaught exception";
+  if (line.starts_with("Assertion failed")) return "a failed assertion";  // console.assert() only prints
   if (!has_any_part(line, {"Error", "Exception"}) || has_any_part(line, {"fetch failed", "TypeError: terminated"}))
     return {};
   for (const char* const type :
@@ -113,6 +121,7 @@ void ExceptionWatch::add(std::string_view line, bool follows_in_write, std::uint
   add_version_of_node(line);
   if (line.empty()) return;
   if (!is_indented(line)) ++lines_since_top_level_;
+  if (!follows_in_write) logged_at_top_level_.clear();
   // A line that is not indented may be another thread's, but `python -c` has no source lines to go by.
   if (writes >= interpreter_writes_min && (is_indented(line) || frame_.starts_with("File \"<string>")))
     is_by_interpreter_ = true;
@@ -234,6 +243,7 @@ void ExceptionWatch::add_python(std::string_view line, bool follows_in_write) {
 void ExceptionWatch::add_python_frame(std::string_view line) {
   if (frame_.empty()) {
     is_top_level_ = is_top_level_frame(line) || is_frame_of_syntax_error(line);
+    is_caught_by_bootstrap_ = is_bootstrap_frame(line);
     is_caught_by_library_ = is_library_frame(line) && !is_top_level_ && !has_any_part(line, {"/concurrent/futures/"});
   }
   // gunicorn also raises an error itself, if the application returns the wrong type.
@@ -251,8 +261,10 @@ void ExceptionWatch::end_traceback(std::string_view line) {
     top_level_ = {excerpt_of(line, exception_size_max), frame_, is_by_interpreter_};
     lines_since_top_level_ = 0;
   }
+  if (is_top_level_ && is_logged_ && !is_stop_signal) logged_at_top_level_ = excerpt_of(line, exception_size_max);
   last_catcher_ = std::exchange(catcher_, Catcher::unknown);
-  const bool counts = last_catcher_ == Catcher::nobody || line.starts_with("AssertionError") ||
+  const bool counts = (last_catcher_ == Catcher::nobody && is_caught_by_bootstrap_) ||
+                      line.starts_with("AssertionError") ||
                       ((last_catcher_ == Catcher::framework || has_escaped_to_library_) && is_python_bug(line));
   found_by_last_traceback_ = counts && !is_stop_signal && !found_;
   if (found_by_last_traceback_) found_ = {excerpt_of(line, exception_size_max), frame_};
@@ -261,9 +273,11 @@ void ExceptionWatch::end_traceback(std::string_view line) {
 void ExceptionWatch::add_javascript_or_java(std::string_view line, bool follows_in_write) {
   if (!is_indented(line)) {
     if (found_ || line.starts_with("Emitted 'error' event")) return;
+    const bool is_uncaught = says_uncaught(previous_) || says_uncaught(line);
     previous_ = excerpt_of(line, exception_size_max);
     // A message may have several lines, as that of assert.strictEqual() does.
     if (!follows_in_write || has_frame_ || bug_.empty()) bug_ = excerpt_of(from_thrown_bug(line), exception_size_max);
+    if (is_uncaught && has_any_part(line, {".NullPointerException"})) bug_ = previous_;
     has_frame_ = false;
     if (has_any_part(line, {"Exception in thread \""})) found_ = thrown_ = {previous_, ""};
     return;

@@ -30,7 +30,7 @@ std::string unfinished_driver_text(const WorldView& world, NodeId driver) {
                      world.name(driver));
 }
 
-Coordinator::Coordinator(const Config& config, const ClientAnswers& answers, RunNotes& notes)
+Coordinator::Coordinator(const Config& config, ClientAnswers& answers, RunNotes& notes)
     : config_(config), answers_(answers), notes_(notes) {
   for (const auto& [node, plan] : config.plans) {
     members_.emplace(node, Member{&plan, Readiness(node, ready_command(config, node))});
@@ -286,6 +286,7 @@ Phases::Overdue Coordinator::overdue(const WorldView& world, Duration now) {
 }
 
 std::optional<Phases::Overdue> Coordinator::finish(const WorldView& world, Duration now) {
+  answers_.end_at(now);
   if (is_active_ && phase_ != Phase::over && (has_final_ || phase_ == Phase::setup)) return overdue(world, now);
   for (const NodeId driver : unfinished_drivers()) {
     if (!config_.own.at(driver).drivers_must_end) continue;

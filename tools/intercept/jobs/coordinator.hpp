@@ -33,7 +33,7 @@ inline constexpr std::string_view jobs_finish_property = "programs.jobs_finish";
 class Coordinator final : public Phases {
  public:
   /// The arguments must outlive it. Throws OptionError.
-  Coordinator(const Config& config, const ClientAnswers& answers, RunNotes& notes);
+  Coordinator(const Config& config, ClientAnswers& answers, RunNotes& notes);
 
   [[nodiscard]] bool is_active() const override { return is_active_; }
   [[nodiscard]] Requests advance(const WorldView& world, const Progress& progress) override;
@@ -104,7 +104,7 @@ class Coordinator final : public Phases {
   [[nodiscard]] std::string blame(const WorldView& world, NodeId job, const Hang& hang);
 
   const Config& config_;
-  const ClientAnswers& answers_;
+  ClientAnswers& answers_;
   RunNotes& notes_;
   std::map<NodeId, Member> members_;
   TestCommands tests_;

@@ -49,6 +49,12 @@ const Node* program_at(const WorldView& world, NodeId node) {
   return world.up(node) ? world.process(node).as<Node>() : nullptr;
 }
 
+/// A listener on port 0 gets another port of net.ipv4.ip_local_port_range at each start.
+bool may_be_same_listener(std::uint16_t before, std::uint16_t now) {
+  const auto is_ephemeral = [](std::uint16_t port) { return port >= 32'768 && port <= 60'999; };
+  return before == now || (is_ephemeral(before) && is_ephemeral(now));
+}
+
 class ProgramsJudge final : public Judge {
  public:
   ProgramsJudge(const Config& config, RunNotes* notes, ClientAnswers* clients)
@@ -156,7 +162,8 @@ class ProgramsJudge final : public Judge {
       const std::vector<std::uint16_t> ports = node.ports();
       if (server.port == 0 && !ports.empty()) server.port = ports.front();
       if (clients_ != nullptr && server.port != 0) clients_->add_listener(step.node);
-      if (std::find(ports.begin(), ports.end(), server.port) != ports.end()) server.is_awaited = false;
+      if (std::ranges::any_of(ports, [&](std::uint16_t port) { return may_be_same_listener(server.port, port); }))
+        server.is_awaited = false;
     }
     if (!any_restarted_) return verdicts.excuse(comes_back);
     verdicts.hold(comes_back, std::none_of(servers_.begin(), servers_.end(), [&](const auto& each) {
