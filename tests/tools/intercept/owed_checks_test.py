@@ -96,6 +96,13 @@ class OwedChecks(ImageRuns):
             command = f"[ -e started ] && {answering(code)}; touch started; {answering(200)}"
             self.call(*run, f"system.nodes.n1={json.dumps(command)}", status=status)
 
+    def test_generated_scenarios_name_the_schema(self) -> None:
+        self.call("new", "p", "--programs", "n1=sleep 999", status=0)
+        self.call("new", "q", status=0)
+        for name in ("p/scenario.json", "q.json"):
+            schema = pathlib.Path(json.loads((self.directory / name).read_text())["$schema"])
+            self.assertIn("json-schema.org", json.loads(schema.read_text())["$schema"])
+
     def test_a_driver_that_hangs_fails_a_generated_scenario(self) -> None:
         self.call("new", "p", "--programs", "n1=sleep 999", "--driver", "d=sleep 999", status=0)
         self.assertIn("programs.jobs_finish", self.call("run", "p", status=1))

@@ -57,6 +57,7 @@ const System& system_called(const Console& console, const std::string& asked) {
 
 Json scenario_json(const std::string& name, const System& system) {
   Json json;
+  if (program_name() == "orrery") json["$schema"] = schema_location();  // it does not know a testbed's systems
   json["orrery"] = 1;
   json["name"] = name;
   json["about"] = "A server crashes and restarts. Describe here what the reader should look for.";

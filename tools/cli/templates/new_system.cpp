@@ -12,6 +12,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/input/shipped.hpp"
 #include "tools/base/scaffold/embedded.hpp"
 #include "tools/base/scaffold/filled_template.hpp"
 
@@ -165,5 +166,7 @@ std::vector<NewFile> algorithm_files(const std::string& system, const std::strin
   files.push_back(std::move(rules).file());
   return files;
 }
+
+std::string schema_location() { return std::filesystem::absolute(located("scenarios/scenario.schema.json")).string(); }
 
 }  // namespace orrery::tools

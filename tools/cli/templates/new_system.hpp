@@ -23,4 +23,7 @@ namespace orrery::tools {
 /// is not a checkout or the name is taken.
 [[nodiscard]] std::vector<NewFile> algorithm_files(const std::string& system, const std::string& root);
 
+/// The `$schema` of a generated scenario: the absolute path of the shipped JSON Schema.
+[[nodiscard]] std::string schema_location();
+
 }  // namespace orrery::tools

@@ -16,6 +16,7 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/shell_words.hpp"
+#include "tools/cli/templates/new_system.hpp"
 #include "tools/intercept/compose/images.hpp"
 
 namespace orrery::tools {
@@ -187,6 +188,7 @@ ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes) {
 
 std::string programs_scenario(const std::string& name, const ProgramsPlan& plan) {
   Json json;
+  json["$schema"] = schema_location();
   json["orrery"] = 1;
   json["name"] = name;
   // An application may have to wait until a lock or lease expires, commonly for 30 seconds. Idle time costs little.
