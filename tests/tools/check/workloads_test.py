@@ -48,6 +48,9 @@ CASES = {
     "lock": [
         ("a acquire > ok 1; b acquire; a release; b ok 2; a info; c acquire > ok false", "valid"),
         ("a acquire > info; b acquire > ok", "valid"),
+        ("a acquire > ok true; b acquire > ok null; a release > ok", "valid"),
+        ("a acquire > ok true; b acquire > ok null; b release > ok; a release > ok", "two-holders"),
+        ("a acquire > ok null; b acquire > ok null", "expired"),
         ("a acquire > ok; b acquire > ok; b release > ok; a release > ok", "two-holders"),
         ("a acquire > ok; b acquire > ok; b release > ok; a release > info", "expired"),
         ("a acquire > ok 2; a release > ok; b acquire > ok 2", "stale-token"),
@@ -86,6 +89,8 @@ CASES = {
     "register": [
         ("a write 1 > info; b read > ok; b cas [1,2] > ok; b cas [2,3] > fail; b read > ok 2", "valid"),
         ("a write 1 > ok; b cas [5,2] > ok false; b read@x > ok", "valid"),
+        ("a write [1,0.5] > ok; b read > ok [1.0,0.5]", "valid"),
+        ("a write 1 > ok; b read > ok 1.5", "not-linearizable"),
         ("a write 1 > ok; b cas [5,2] > ok", "not-linearizable"),
         ("a write 1 > ok; a write 2 > ok; b read > ok 1", "not-linearizable"),
     ],
@@ -102,6 +107,7 @@ CASES = {
     ],
     "unique-ids": [
         ('a generate > ok 1; a generate > ok "1"; a generate > info', "valid"),
+        ("a generate > ok 1; b generate > ok 1.0", "duplicated"),
         ("a generate > ok [1,2]; b generate > ok [1,2]", "duplicated"),
     ],
 }

@@ -1,6 +1,7 @@
 // Checks mutual exclusion. A client relies on a lock from the completion of its acquire to the invocation of its
 // release, and two such intervals must not overlap. Operations with an unknown outcome prove nothing here, because a
 // server frees the locks of a session that has ended.
+#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
@@ -34,6 +35,10 @@ std::vector<Tenure> tenures_in(const Ops& ops) {
       if (const auto own = open.extract(op->process)) tenures[own.mapped()].release = op;
     }
   }
+  // Redis's SET NX returns null if the lock is taken, while other clients report a grant without any result.
+  const auto lacks_result = [](const Tenure& each) { return each.acquire->result.is_null(); };
+  if (!std::ranges::all_of(tenures, lacks_result))
+    std::erase_if(tenures, [&](const Tenure& each) { return lacks_result(each) && each.release == nullptr; });
   return tenures;
 }
 

@@ -3,6 +3,7 @@
 #include "tools/check/checkers/recorder.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -21,12 +22,21 @@ Json result_in(const Json& entry, const Op& op) {
   return nullptr;
 }
 
+/// JSON has one kind of number, so 1.0 must equal 1 also where values are compared as text.
+void drop_zero_fraction(Json& value) {
+  constexpr double exact_max = 0x1p53;
+  if (!value.is_number_float()) return;
+  const auto number = value.get<double>();
+  if (std::abs(number) < exact_max && number == std::floor(number)) value = static_cast<std::int64_t>(number);
+}
+
 }  // namespace
 
 Json parse_entry(std::string_view line) {
   constexpr int depth_max = 64;
   bool is_too_deep = false;
-  const auto keeps = [&](int depth, Json::parse_event_t, Json&) {
+  const auto keeps = [&](int depth, Json::parse_event_t, Json& value) {
+    drop_zero_fraction(value);
     is_too_deep = is_too_deep || depth > depth_max;
     return true;
   };

@@ -6,12 +6,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "tools/check/checkers/recorder.hpp"
+
 namespace orrery::programs {
 namespace {
 
-/// With sorted keys, so that equal values have equal texts.
+/// With sorted keys and plain integers, so that equal values have equal texts.
 std::string json_in(const trace::Json& entry, const char* name) {
-  return member_of(entry, name).is_null() ? std::string() : nlohmann::json(entry[name]).dump();
+  return member_of(entry, name).is_null() ? std::string() : checkers::parse_entry(entry[name].dump()).dump();
 }
 
 std::optional<ToldOperation> told_operation(const Message& fact) {
@@ -40,7 +42,8 @@ void PrintedOperations::take(Context& context, const PrintedRecord& record) {
     open_[entry.process] = {entry.op, entry.key};
   else if (const auto call = open_.extract(entry.process))
     std::tie(entry.op, entry.key) = call.mapped();
-  if (entry.type == "ok" && (entry.op == "acquire" || entry.op == "lock")) context.observe(Holds{entry.key});
+  if (entry.type == "ok" && entry.result != "false" && (entry.op == "acquire" || entry.op == "lock"))
+    context.observe(Holds{entry.key});
   if (entry.type == "invoke" && (entry.op == "release" || entry.op == "unlock")) context.observe(LetsGo{entry.key});
   context.observe(std::move(entry));
 }
