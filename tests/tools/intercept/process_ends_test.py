@@ -136,6 +136,13 @@ class ProcessEnds(ScenarioRuns):
         for call in ("exception('skipped')", "error(repr(e))"):
             self.assertIn("mentions KeyError", str(self.passes(worker(code + call))["warnings"]))
 
+    def test_a_script_may_handle_the_errors_of_its_own_lines(self) -> None:
+        code = "import os, traceback\ndef main(): {}[1]\ntry: %s\nexcept KeyError: traceback.print_exc()"
+        self.assertIn("KeyError", str(self.passes(worker(code % "os.environ['NO_SUCH']"))["warnings"]))
+        self.violates(NO_CRASH, worker(code % "main()"))
+        for ending in ("|| true", "2>&1 | cat"):
+            self.violates(NO_CRASH, {"nodes": {"n1": "sleep 99"}, "drivers": {"d": f"python3 -S -c '[][1]' {ending}"}})
+
     def test_a_handler_of_last_resort_hides_nothing(self) -> None:
         java = "print('ERROR %s\\njava.lang.NullPointerException\\n\\tat Shop.run(Shop.java:3)')"
         self.violates(NO_CRASH, worker(java % "Uncaught exception in thread worker-1"))

@@ -249,8 +249,9 @@ void ExceptionWatch::add_python_frame(std::string_view line) {
   // gunicorn also raises an error itself, if the application returns the wrong type.
   const bool is_users = !is_library_frame(line) || has_any_part(line, {"/gunicorn/workers/"});
   if (is_caught_by_library_ && is_users && !is_logged_as_harmless_) has_escaped_to_library_ = true;
-  if (is_top_level_ && !may_be_logged_ && catcher_ == Catcher::unknown)
-    catcher_ = Catcher::framework;  // the interpreter, or the script's outermost handler
+  // A script's outermost handler acts as a framework for its functions, but may expect the errors of its own lines.
+  if (is_top_level_ && is_users && !is_top_level_frame(line) && !may_be_logged_ && catcher_ == Catcher::unknown)
+    catcher_ = Catcher::framework;
   frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
 }
 
@@ -263,9 +264,10 @@ void ExceptionWatch::end_traceback(std::string_view line) {
   }
   if (is_top_level_ && is_logged_ && !is_stop_signal) logged_at_top_level_ = excerpt_of(line, exception_size_max);
   last_catcher_ = std::exchange(catcher_, Catcher::unknown);
+  const bool has_escaped =
+      last_catcher_ == Catcher::framework || has_escaped_to_library_ || (is_top_level_ && is_by_interpreter_);
   const bool counts = (last_catcher_ == Catcher::nobody && is_caught_by_bootstrap_) ||
-                      line.starts_with("AssertionError") ||
-                      ((last_catcher_ == Catcher::framework || has_escaped_to_library_) && is_python_bug(line));
+                      line.starts_with("AssertionError") || (has_escaped && is_python_bug(line));
   found_by_last_traceback_ = counts && !is_stop_signal && !found_;
   if (found_by_last_traceback_) found_ = {excerpt_of(line, exception_size_max), frame_};
 }

@@ -161,7 +161,7 @@ bool ProcessEnds::may_be_probe(Monotonic now) const {
   if (!suspicions_.has_exited || suspicions_.crashed) return false;
   if (is_network_error(crash(), now)) return true;
   const auto& exception = exceptions_.found();
-  if (!exception) return is_job;
+  if (!exception) return is_job && !is_programming_error(crash_line(crash()));
   return exception->text.starts_with("AssertionError") &&
          waits_for_script(config_.own.at(node_).run, script_of(exception->location));
 }
