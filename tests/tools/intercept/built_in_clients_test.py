@@ -57,6 +57,16 @@ class BuiltInClients(ScenarioRuns):
         workload = script(("put x 1", "n1", "ok"), ("put x 2", "n2", "ok"), ("get x", "n1", "ok 1"))
         self.passes({"nodes": {"n1, n2": REDIS}}, workload=workload, duration="6s")
 
+    def test_each_way_to_frame_an_http_response(self) -> None:
+        for response in ("HTTP/1.1 200 OK\r\ncontent-length:2\r\n\r\n42",
+                         "HTTP/1.1 200 OK\nContent-Length: 2\n\n42",
+                         "HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n42",
+                         "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n"
+                         "1;a=b\r\n4\r\n1\r\n2\r\n0\r\nSum: 6\r\n\r\n"):
+            with self.subTest(response):
+                self.passes({**parrot(response), "client": "http", "requests": {"get": "GET /{key}"}},
+                            workload=script(("get x", "n1", "ok 42")))
+
     def test_moved_and_ask_are_followed(self) -> None:
         needs.program("redis-server")
         needs.program("redis-cli")

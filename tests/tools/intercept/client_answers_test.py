@@ -27,8 +27,9 @@ for number, (c, _) in enumerate(iter(socket.create_server(('', 8000)).accept, 0)
   _thread.start_new_thread(serve, (c, number))
 """
 DRIVER = """import socket, time
-end = time.time() + 12
+end, n = time.time() + 12, 0
 while time.time() < end:
+  n += 1
   try:
     with socket.create_connection(('n1', 8000), {timeout}) as c:
       {request}
@@ -75,6 +76,12 @@ class ClientAnswers(ScenarioRuns):
         self.assertFalse(self.warnings(system(GET, SIZED.replace("200", "304"))))
         self.assertIn("in the middle of its response", self.evidence(system(GET, WHOLE, SIZED)))
         self.assertIn("did not finish its response", self.evidence(system(GET, WHOLE, f"{SIZED}; {HANG}")))
+
+    def test_one_endpoint_fails_while_another_works(self):
+        request = r"c.send(b'GET /%s HTTP/1.1\r\n\r\n' % [b'up', b'v1/orders/%d?a' % n][n % 2])"
+        partly = r"c.send(b'HTTP/1.1 %d\r\n\r\n' % (200 if b'/up' in c.recv(999) else 500))"
+        self.assertIn("for GET /v1/orders/* all failed", self.warnings(system(request, WHOLE, partly)))
+        self.assertFalse(self.warnings(system(request, partly, WHOLE)))
 
     def test_a_chunked_body_may_be_a_stream(self):
         self.assertFalse(self.warnings(system(GET, CHUNKED + r"; c.send(b'0\r\n\r\n')")))

@@ -5,6 +5,7 @@ input_sources = files(
   'files.cpp',
   'formatting.cpp',
   'host.cpp',
+  'http_syntax.cpp',
   'loading.cpp',
   'moment.cpp',
   'name_list.cpp',

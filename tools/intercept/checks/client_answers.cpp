@@ -136,7 +136,7 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   if (request.is_one_way) return;  // an answer may still come
   if (request.is_open && has_waited) {
     if (request.sent >= asker.last_answer) asker.given_up = {to, request.sent, step.now, request.replies.awaits_http()};
-    fail(step, to, request.replies.is_inside_reply() ? "did not finish its response" : "did not answer");
+    fail(step, to, request, request.replies.is_inside_reply() ? "did not finish its response" : "did not answer");
   }
   if (request.replies.is_inside_chunked_body()) ++asker.unfinished_bodies;
   asker.connections.erase(found);
@@ -150,7 +150,7 @@ void ClientAnswers::expire_half_closed(const Step& step, Asker& asker) {
                             step.now - request.sent >= asker.slowest_answer + shortest_outage;
     if (!is_overdue || !ports_[{key.first, request.port}].answers_after_fin) continue;
     request.is_open = false;
-    fail(step, key.first, "did not answer");
+    fail(step, key.first, request, "did not answer");
   }
 }
 
@@ -175,7 +175,7 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   if (segment.kind != Segment::Kind::reset && !replies.has_ended()) return;
   if (request.is_open && !request.is_one_way) {
     const bool is_refusal = !request.is_connected && request.stream_end == 0;
-    fail(step, step.from,
+    fail(step, step.from, request,
          is_refusal                  ? "refused the connection"
          : replies.is_inside_reply() ? "closed the connection in the middle of its response"
                                      : "closed the connection without an answer");
@@ -187,7 +187,7 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
 
 void ClientAnswers::take_reply(const Step& step, NodeId server, Request& request, const ReplyReader::Reply& reply) {
   const bool was_open = std::exchange(request.is_open, false);
-  if (!reply.error.empty()) return fail(step, server, fmt::format("answered \"{}\"", reply.error));
+  if (!reply.error.empty()) return fail(step, server, request, fmt::format("answered \"{}\"", reply.error));
   const Duration waited = step.now - std::max(request.sent, last_fault_);
   PortHabits& port = ports_[{server, request.port}];
   // Data that comes later is an event for a subscriber, or the notice of an idle timeout.
@@ -201,6 +201,7 @@ void ClientAnswers::take_reply(const Step& step, NodeId server, Request& request
   asker.answered_by.insert(server);
   asker.last_failed = false;
   asker.failures = asker.failures_by_server[server] = {};
+  asker.failures_by_endpoint.erase(request.replies.endpoint());
   asker.given_up.reset();
   if (reply.is_http) asker.last_served = step.now;
   asker.last_activity = asker.last_answer = step.now;
@@ -213,7 +214,7 @@ void ClientAnswers::printed(NodeId node, const Message& fact) {
     askers_[node].reconnects = entry->type == "info" ? std::optional(0U) : std::nullopt;
 }
 
-void ClientAnswers::fail(const Step& step, NodeId server, std::string_view reason) {
+void ClientAnswers::fail(const Step& step, NodeId server, const Request& request, std::string_view reason) {
   Asker& asker = askers_.at(step.node);
   asker.last_failed = true;
   asker.was_refused = false;
@@ -222,6 +223,7 @@ void ClientAnswers::fail(const Step& step, NodeId server, std::string_view reaso
   if (is_disturbed(step.world, step.node)) return;
   asker.failures.add(step.now);
   asker.failures_by_server[server].add(step.now);
+  if (!request.replies.endpoint().empty()) asker.failures_by_endpoint[request.replies.endpoint()].add(step.now);
 }
 
 std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const {
@@ -354,6 +356,11 @@ std::vector<std::string> ClientAnswers::warnings(const WorldView& world) const {
       if (is_program(node) && failures.is_outage())
         all.push_back(fmt::format("the last requests of {} to {} all failed, although other servers answered",
                                   world.name(node), world.name(server)));
+    // Nor does this: a client may provoke an error, or give up a long poll.
+    for (const auto& [endpoint, failures] : asker.failures_by_endpoint)
+      if (failures.is_outage() && asker.last_answer > failures.first && failures.last > last_fault_)
+        all.push_back(fmt::format("the last requests of {} for {} all failed, although others were answered",
+                                  world.name(node), endpoint));
   }
   return all;
 }

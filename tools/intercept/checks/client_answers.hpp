@@ -103,6 +103,7 @@ class ClientAnswers {
     bool has_succeeded = false;  // a driver has exited with status 0
     Failures failures;           // since the last answer
     std::map<NodeId, Failures> failures_by_server;
+    std::map<std::string, Failures> failures_by_endpoint;  // of HTTP
     bool last_failed = false;
     bool was_refused = false;  // the last failure was that of a connection attempt
     Duration last_activity{};
@@ -133,7 +134,7 @@ class ClientAnswers {
   void take_reply(const Step& step, NodeId server, Request& request, const ReplyReader::Reply& reply);
   void expire_half_closed(const Step& step, Asker& asker);
   void printed(NodeId node, const Message& fact);
-  void fail(const Step& step, NodeId server, std::string_view reason);
+  void fail(const Step& step, NodeId server, const Request& request, std::string_view reason);
   /// What is wrong with the program's requests now; empty if nothing is.
   [[nodiscard]] std::string trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const;
   [[nodiscard]] std::optional<Stall> stall_of(const WorldView& world, NodeId node, const Asker& asker) const;

@@ -2,47 +2,40 @@
 #include "tools/intercept/checks/reply_reader.hpp"
 
 #include <algorithm>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/language/words.hpp"
+#include "tools/base/input/http_syntax.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
 
 namespace orrery::programs {
 namespace {
 
+namespace http = tools::http;
+
 constexpr std::string_view http_version = "HTTP/1.";
-constexpr std::size_t status_column = std::string_view("HTTP/1.1 ").size();
 /// This much counts as a reply. The rest may be held back by a client that does not read it.
 constexpr std::size_t awaited_size_max = 16'384;
 
-/// With the empty line, which hand-written servers may end without a carriage return. 0: it has not all arrived.
-std::size_t http_head_size(std::string_view bytes) {
-  const std::size_t last_line_end = std::min(bytes.find("\n\r\n"), bytes.find("\n\n"));
-  return last_line_end == std::string_view::npos ? 0 : bytes.find('\n', last_line_end + 1) + 1;
+/// `GET /orders/*` for `GET /orders/17?page=2`. A segment with a digit is an ID, unless it is a version such as `v2`.
+std::string endpoint_of(const http::RequestLine& request) {
+  std::vector<std::string_view> segments = sim::parts_of(request.path(), '/');
+  for (std::string_view& each : segments)
+    if (std::ranges::any_of(each, sim::is_digit) && !(each.size() == 2 && each.starts_with('v'))) each = "*";
+  return excerpt_of(fmt::format("{} {}", request.method, fmt::join(segments, "/")), 80);
 }
-
-/// `name` is in lowercase, with its colon. So is the result, which is empty if there is no such header.
-std::string http_header(std::string_view head, std::string_view name) {
-  for (const std::string_view line : sim::parts_of(head, '\n'))
-    if (sim::lower_case(line.substr(0, name.size())) == name)
-      return sim::lower_case(sim::trimmed(line.substr(name.size()), " \t\r"));
-  return {};
-}
-
-int http_status(std::string_view bytes) {
-  if (!bytes.starts_with(http_version) || bytes.size() < status_column) return 0;
-  return sim::number_in<int>(bytes.substr(status_column, 3)).value_or(0);
-}
-
-bool is_interim_status(int status) { return status == 100 || status == 102 || status == 103; }
 
 }  // namespace
 
 void ReplyReader::add_request(std::string_view bytes) {
   is_awaited_ = true;
-  const std::string_view line = bytes.substr(0, bytes.find_first_of("\r\n"));
-  if (awaits_http_ || !(line.ends_with(" HTTP/1.1") || line.ends_with(" HTTP/1.0"))) return;
+  const std::optional<http::RequestLine> request = http::request_line(bytes);
+  if (awaits_http_ || !request) return;
   awaits_http_ = true;
-  has_head_request_ = line.starts_with("HEAD ");
+  endpoint_ = endpoint_of(*request);
 }
 
 std::optional<ReplyReader::Reply> ReplyReader::add(const Segment& segment) {
@@ -78,22 +71,21 @@ void ReplyReader::add_to_chunked_body(std::string_view bytes) {
 }
 
 std::optional<ReplyReader::Reply> ReplyReader::read_reply() {
-  while (is_interim_status(http_status(reply_)) && http_head_size(reply_) > 0) reply_.erase(0, http_head_size(reply_));
+  reply_.erase(0, http::interim_size(reply_));
   const std::string_view bytes = reply_;
   if (bytes.empty() || (awaits_http_ && http_version.starts_with(bytes))) return std::nullopt;
   if (!bytes.starts_with(http_version)) return Reply{};
-  const int status = http_status(bytes);
-  if (status / 100 == 5) return Reply{true, excerpt_of(bytes.substr(0, bytes.find_first_of("\r\n")), 80)};
+  if (http::status(bytes) / 100 == 5) return Reply{true, excerpt_of(http::first_line(bytes), 80)};
   if (!awaits_http_ || bytes.size() >= awaited_size_max) return Reply{true};
 
-  const std::string_view head = bytes.substr(0, http_head_size(bytes));
+  const std::string_view head = http::head(bytes);
   if (head.empty()) return has_ended() ? std::optional(Reply{true}) : std::nullopt;
-  if (has_head_request_ || status == 101 || status == 204 || status == 304) return Reply{true};
+  const http::Body kind = http::body_after(head, endpoint_.starts_with("HEAD "));
   const std::string_view body = bytes.substr(head.size());
-  if (http_header(head, "transfer-encoding:").ends_with("chunked")) {
+  if (kind == http::Body::chunked) {
     chunked_tail_.emplace();
     add_to_chunked_body(body);
-  } else if (body.size() < sim::number_in<std::size_t>(http_header(head, "content-length:")).value_or(0)) {
+  } else if (kind == http::Body::sized && body.size() < http::content_length(head)) {
     return std::nullopt;
   }
   return Reply{true};

@@ -31,6 +31,8 @@ class ReplyReader {
   [[nodiscard]] bool awaits_http() const { return awaits_http_; }
   [[nodiscard]] bool is_inside_reply() const { return !reply_.empty(); }
   [[nodiscard]] bool is_inside_chunked_body() const { return chunked_tail_.has_value(); }
+  /// The method and path of the last HTTP request, without IDs; empty if there was none.
+  [[nodiscard]] const std::string& endpoint() const { return endpoint_; }
 
  private:
   /// Takes bytes that begin at or before the end of those received.
@@ -43,8 +45,8 @@ class ReplyReader {
   std::optional<std::uint64_t> end_;
   bool is_awaited_ = true;
   bool awaits_http_ = false;
-  bool has_head_request_ = false;  // its reply has a length, but no body
-  std::string reply_;              // the awaited one, so far
+  std::string endpoint_;
+  std::string reply_;  // the awaited one, so far
   std::optional<std::string> chunked_tail_;
 };
 

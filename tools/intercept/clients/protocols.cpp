@@ -39,9 +39,9 @@ std::optional<std::string> take_line(std::string& text) {
   return line;
 }
 
-std::uint64_t leading_number(std::string_view text, int base) {
+std::uint64_t leading_number(std::string_view text) {
   std::uint64_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value, base);
+  std::from_chars(text.data(), text.data() + text.size(), value);
   return value;
 }
 

@@ -7,29 +7,16 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/language/words.hpp"
+#include "tools/base/console/encodings.hpp"
+#include "tools/base/input/http_syntax.hpp"
 #include "tools/intercept/clients/spoken.hpp"
 
 namespace orrery::programs {
 namespace {
 
+namespace http = tools::http;
 using Json = nlohmann::json;
-
-std::string unpacked(std::string_view text) {
-  constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string out;
-  std::uint32_t bits = 0;
-  unsigned count = 0;
-  for (const char letter : text) {
-    const std::size_t value = letters.find(letter);
-    if (value == std::string_view::npos) break;
-    bits = bits << 6U | static_cast<std::uint32_t>(value);
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    out += static_cast<char>(bits >> count & 255U);
-  }
-  return out;
-}
 
 /// Builds a request from a template: a line such as `POST /items/{key}`, then optional headers, an empty line and a
 /// body.
@@ -49,51 +36,34 @@ std::string request_by(std::string_view text, const Words& words) {
 }
 
 struct Response {
-  std::uint64_t status = 0;
+  int status = 0;
   bool closes = false;
   std::string body;
 };
 
-/// Consumes a chunked body from the text. Returns nothing if it is incomplete.
-std::optional<std::string> take_chunks(std::string& text) {
-  std::string body;
-  while (true) {
-    const std::optional<std::string> line = take_line(text);
-    if (!line) return std::nullopt;
-    const std::uint64_t size = leading_number(*line, 16);
-    if (text.size() < size + line_end.size()) return std::nullopt;
-    body += text.substr(0, size);
-    text.erase(0, size + line_end.size());
-    if (size == 0) return body;
+/// Returns nothing if the response is incomplete. `ended`: the server has closed the connection.
+std::optional<Response> take_response(std::string& received, bool ended, bool answers_head = false) {
+  received.erase(0, http::interim_size(received));
+  const std::string_view head = http::head(received);
+  if (head.empty()) return std::nullopt;
+  const std::string_view rest = std::string_view(received).substr(head.size());
+  const http::Body body = http::body_after(head, answers_head);
+  const bool closes =
+      head.starts_with("HTTP/1.0") || sim::lower_case(http::header(head, "connection")).starts_with("close");
+  Response response{http::status(head), closes, {}};
+  std::size_t size = 0;
+  if (body == http::Body::chunked) {
+    http::Chunks chunks = http::read_chunks(rest);
+    if (!chunks.has_last) return std::nullopt;
+    size = chunks.size;
+    response.body = std::move(chunks.data);
+  } else if (body != http::Body::none) {
+    size = body == http::Body::sized ? http::content_length(head) : rest.size();
+    if (body == http::Body::sized ? rest.size() < size : !ended) return std::nullopt;
+    response.body = rest.substr(0, size);
   }
-}
-
-std::optional<Response> take_response(std::string& came, bool ended) {
-  const std::size_t head_end = came.find("\r\n\r\n");
-  if (head_end == std::string::npos) return std::nullopt;
-  std::string head = came.substr(0, head_end + 2);
-  std::transform(head.begin(), head.end(), head.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
-  Response answer;
-  answer.status = leading_number(std::string_view(head).substr(std::min(head.find(' ') + 1, head.size())));
-  answer.closes = head.starts_with("http/1.0") || head.find("\r\nconnection: close") != std::string::npos;
-  std::string rest = came.substr(head_end + 4);
-  constexpr std::string_view length = "\r\ncontent-length: ";
-  if (const std::size_t at = head.find(length); at != std::string::npos) {
-    const std::uint64_t size = leading_number(std::string_view(head).substr(at + length.size()));
-    if (rest.size() < size) return std::nullopt;
-    answer.body = rest.substr(0, size);
-    rest.erase(0, size);
-  } else if (head.find("\r\ntransfer-encoding: chunked") != std::string::npos) {
-    std::optional<std::string> body = take_chunks(rest);
-    if (!body) return std::nullopt;
-    answer.body = std::move(*body);
-  } else if (answer.status != 204 && answer.status != 304) {
-    if (!ended) return std::nullopt;
-    answer.body = std::exchange(rest, {});
-  }
-  came = std::move(rest);
-  return answer;
+  received.erase(0, head.size() + size);
+  return response;
 }
 
 /// The request that is sent to etcd's gateway for each operation.
@@ -116,11 +86,11 @@ std::string ask_http(const Options& options, const Words& words) {
   return found == options.requests.end() ? std::string() : request_by(found->second, words);
 }
 
-std::optional<Heard> hear_http(const Options& options, const Words&, std::string& came, bool ended) {
-  std::optional<Response> answer = take_response(came, ended);
+std::optional<Heard> hear_http(const Options& options, const Words& words, std::string& came, bool ended) {
+  std::optional<Response> answer = take_response(came, ended, ask_http(options, words).starts_with("HEAD "));
   if (!answer) return std::nullopt;
   Heard reply{Outcome::ok, false, {}, answer->closes};
-  const std::uint64_t status = answer->status;
+  const int status = answer->status;
   if (status >= 200 && status < 300) {
     reply.did = status != 204 || !answer->body.empty() || options.answer.empty();
     reply.value = std::move(answer->body);
@@ -158,7 +128,7 @@ std::optional<Heard> hear_etcd(const Options&, const Words& words, std::string& 
   if (words.verb == "get") {
     const auto pairs = body.find("kvs");
     reply.did = pairs != body.end() && !pairs->empty();
-    if (reply.did) reply.value = unpacked(pairs->front().value("value", ""));
+    if (reply.did) reply.value = tools::from_base64(pairs->front().value("value", "")).value_or("");
   } else if (words.verb == "delete") {
     reply.did = body.value("deleted", "0") != "0";
   } else if (words.verb != "put") {

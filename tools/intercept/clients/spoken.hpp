@@ -25,7 +25,7 @@ inline constexpr std::string_view line_end = "\r\n";
 /// Consumes the first line and returns it without its terminator; nothing if it is incomplete.
 [[nodiscard]] std::optional<std::string> take_line(std::string& text);
 /// The number at the start of the text, or 0 if there is none.
-[[nodiscard]] std::uint64_t leading_number(std::string_view text, int base = 10);
+[[nodiscard]] std::uint64_t leading_number(std::string_view text);
 /// Expands `{key}`, `{value}`, `{expected}` and `{client}` from the command; `{key:base64}` also encodes the value.
 [[nodiscard]] std::string filled_with(std::string_view text, const Words& words);
 
