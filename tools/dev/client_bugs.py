@@ -23,6 +23,13 @@ SIGNATURES = {
     "rq": "a queued job is in a queue",
     "bullmq": "the worker takes jobs",
     "postgres": "a transaction is atomic",
+    # These six were chosen without reading the faults.
+    "redis-resubscribe": "the subscriber becomes ready again",
+    "redis-parser": "replies can be parsed",
+    "ioredis-pipeline": "a pipeline gets its own replies",
+    "pg-pool-error": "Error: read ECONNRESET",
+    "pg-pool-timeout": "only a busy pool times out",
+    "bullmq-loop": "the worker loop ends",
 }
 WITHOUT_CONTROL = {"rq"}
 
