@@ -31,6 +31,22 @@ while True:
     print("got", connection.recv(999))
     connection.send(open("response", "rb").read())
 """
+# It answers with the given statuses and bodies in turn.
+SEQUENCE = """
+import itertools, socket
+listener, replies = socket.create_server(("", 80)), itertools.cycle(%r)
+while True:
+    connection = listener.accept()[0]
+    while connection.recv(999):
+        status, body = next(replies)
+        connection.send(f"HTTP/%s {status}\\r\\nContent-Length: {len(body)}\\r\\n\\r\\n{body}".encode())
+"""
+
+
+def http_server(*replies: tuple[int, str], version: str = "1.1", **options: str) -> dict:
+    verbs = ("get", "put", "delete", "acquire", "release", "add", "sum", "dequeue")
+    return {"nodes": {"n1": f"exec {sys.executable} -S s.py"}, "files": {"s.py": SEQUENCE % (replies, version)},
+            "client": "http", "port": 80, "requests": dict.fromkeys(verbs, "POST /"), **options}
 
 
 def script(*operations: tuple[str, str, str]) -> list[dict]:
@@ -66,6 +82,36 @@ class BuiltInClients(ScenarioRuns):
             with self.subTest(response):
                 self.passes({**parrot(response), "client": "http", "requests": {"get": "GET /{key}"}},
                             workload=script(("get x", "n1", "ok 42")))
+
+    def test_the_meaning_of_http_responses(self) -> None:
+        for operations, server in [
+            ({"add n 2": "ok", "sum n": "ok 2"}, http_server((204, ""), (200, "2\n"))),
+            ({"put x 1": "fail", "get x": "ok"}, http_server((409, ""), (404, ""))),
+            ({"put x 1": "ok", "get x": "fail"}, http_server((200, ""), (423, ""))),
+            ({"put x 1": "ok", "get x": "ok 1"}, http_server((204, "null"), (200, "1"))),
+            ({"put x 1": "ok", "delete x": "ok"}, http_server((204, ""), answer="/value")),
+            ({"dequeue q": "ok"}, http_server((204, ""))),
+        ]:
+            with self.subTest(operations):
+                workload = script(*((op, "n1", outcome) for op, outcome in operations.items()))
+                self.passes(server, workload=workload, check=["linearizable"])
+
+    def test_a_lock_is_tried_again_on_a_new_connection(self) -> None:
+        self.passes(http_server((409, ""), (200, "7"), version="1.0"), workload=script(("acquire l", "n1", "ok")))
+
+    def test_a_fencing_token_may_end_with_a_newline(self) -> None:
+        workload = script(*((f"{op} l", "n1", "ok") for op in ("acquire", "release", "acquire")))
+        self.violates("linearizable", http_server((200, "7\n")), workload=workload, check=["linearizable"])
+
+    def test_one_kind_of_operation_always_fails(self) -> None:
+        workload = script(*[("put x 1", "n1", "fail"), ("get x", "n1", "ok")] * 3)
+        result = self.passes(http_server((415, ""), (404, "")), workload=workload)
+        self.assertIn("no put of the built-in", str(result.get("warnings")))
+
+    def test_a_printed_read_may_have_its_result_in_value(self) -> None:
+        entries = "".join(f'{{"process": "a", "type": "{kind}", "op": "{op}", "value": 1}}\n'
+                          for op in ("write", "read") for kind in ("invoke", "ok"))
+        self.passes({"nodes": {"n1": "cat entries; sleep 99"}, "files": {"entries": entries}})
 
     def test_moved_and_ask_are_followed(self) -> None:
         needs.program("redis-server")

@@ -138,7 +138,7 @@ class ProcessEnds(ScenarioRuns):
 
     def test_a_script_may_handle_the_errors_of_its_own_lines(self) -> None:
         code = "import os, traceback\ndef main(): {}[1]\ntry: %s\nexcept KeyError: traceback.print_exc()"
-        self.assertIn("KeyError", str(self.passes(worker(code % "os.environ['NO_SUCH']"))["warnings"]))
+        self.assertIn("KeyError", str(self.passes(worker(code % "[os.environ[x] for x in 'X']"))["warnings"]))
         self.violates(NO_CRASH, worker(code % "main()"))
         for ending in ("|| true", "2>&1 | cat"):
             self.violates(NO_CRASH, {"nodes": {"n1": "sleep 99"}, "drivers": {"d": f"python3 -S -c '[][1]' {ending}"}})

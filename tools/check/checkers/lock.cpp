@@ -3,9 +3,11 @@
 // server frees the locks of a session that has ended.
 #include <algorithm>
 #include <map>
+#include <optional>
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tools/check/checkers/checkers.hpp"
 
 namespace orrery::checkers {
@@ -17,7 +19,9 @@ struct Tenure {
 
   [[nodiscard]] bool is_over() const { return release != nullptr && release->has_ended(); }
   /// Whether the server agreed to the very end that the client held the lock.
-  [[nodiscard]] bool is_confirmed() const { return is_over() && release->is_ok() && release->result != false; }
+  [[nodiscard]] bool is_confirmed() const {
+    return is_over() && release->is_ok() && release->result != false && release->result != 0;
+  }
   [[nodiscard]] history::Position end() const { return release == nullptr ? history::never : release->invoked.order; }
 };
 
@@ -35,10 +39,10 @@ std::vector<Tenure> tenures_in(const Ops& ops) {
       if (const auto own = open.extract(op->process)) tenures[own.mapped()].release = op;
     }
   }
-  // Redis's SET NX returns null if the lock is taken, while other clients report a grant without any result.
+  // Redis's SET NX returns null if the lock is taken, while other clients return it for every grant.
   const auto lacks_result = [](const Tenure& each) { return each.acquire->result.is_null(); };
   if (!std::ranges::all_of(tenures, lacks_result))
-    std::erase_if(tenures, [&](const Tenure& each) { return lacks_result(each) && each.release == nullptr; });
+    std::erase_if(tenures, [&](const Tenure& each) { return lacks_result(each) && !each.is_confirmed(); });
   return tenures;
 }
 
@@ -52,11 +56,18 @@ void report_overlap(const Tenure& first, const Tenure& second, Findings& finding
                            is_confirmed ? "" : "; not both releases succeeded, so a lease may have expired"));
 }
 
+/// Null if the grant has none. Many JSON encoders write 64-bit integers as strings.
+Json token_of(const Op& grant) {
+  if (grant.result.is_number_integer()) return grant.result;
+  const std::optional<std::int64_t> number = sim::number_in<std::int64_t>(as_name(grant.result));
+  return number ? Json(*number) : Json();
+}
+
 void check_tokens(const Ops& ops, Findings& findings) {
   const Op* highest = nullptr;
   for (const auto& [op, is_completion] : events_of(ops)) {
-    if (!is_granted(*op) || !op->result.is_number_integer()) continue;
-    const bool is_higher = highest == nullptr || highest->result < op->result;
+    if (!is_granted(*op) || token_of(*op).is_null()) continue;
+    const bool is_higher = highest == nullptr || token_of(*highest) < token_of(*op);
     if (is_completion && is_higher) highest = op;
     if (!is_completion && !is_higher)
       findings.add("stale-token", *op,

@@ -19,7 +19,7 @@ Json result_in(const Json& entry, const Op& op) {
   if (entry.contains("value") && op.name != "cas" && op.name != "append") return entry["value"];
   if (sim::has_word("read dequeue", op.name))
     throw FormatError(fmt::format(R"(the completion of a {} needs a "result", which may be null)", op.name));
-  return nullptr;
+  return op.name == "acquire" ? Json(true) : Json();
 }
 
 /// JSON has one kind of number, so 1.0 must equal 1 also where values are compared as text.

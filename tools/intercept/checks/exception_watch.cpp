@@ -250,7 +250,7 @@ void ExceptionWatch::add_python_frame(std::string_view line) {
   const bool is_users = !is_library_frame(line) || has_any_part(line, {"/gunicorn/workers/"});
   if (is_caught_by_library_ && is_users && !is_logged_as_harmless_) has_escaped_to_library_ = true;
   // A script's outermost handler acts as a framework for its functions, but may expect the errors of its own lines.
-  if (is_top_level_ && is_users && !is_top_level_frame(line) && !may_be_logged_ && catcher_ == Catcher::unknown)
+  if (is_top_level_ && is_users && !has_any_part(line, {" in <"}) && !may_be_logged_ && catcher_ == Catcher::unknown)
     catcher_ = Catcher::framework;
   frame_ = excerpt_of(sim::trimmed(line), exception_size_max);
 }

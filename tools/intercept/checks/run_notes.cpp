@@ -24,6 +24,25 @@ void RunNotes::blame(NodeId node, std::string signature) {
   signature_ = std::move(signature);
 }
 
+void RunNotes::end_operation(NodeId client, bool has_succeeded) {
+  if (has_succeeded)
+    succeeded_.insert(open_operations_[client]);
+  else
+    ++failures_[open_operations_[client]];
+}
+
+void RunNotes::warn_of_failed_operations(Remarks& remarks) const {
+  constexpr std::uint64_t failures_min = 3;
+  if (failures_.empty() || talked_.empty()) return;
+  const auto warn_of = [&](std::string_view what) {
+    remarks.warnings.push_back(
+        fmt::format("no {} of the built-in clients succeeded; --diagram shows the replies", what));
+  };
+  if (succeeded_.empty()) return warn_of("operation");
+  for (const auto& [verb, count] : failures_)
+    if (count >= failures_min && !succeeded_.contains(verb)) warn_of(verb);
+}
+
 void RunNotes::warn_of_silence(const WorldView& world, Remarks& remarks) const {
   constexpr std::string_view advice = "so network faults tested nothing; check the addresses and ports in the log";
   if (world.node_count() < 2) return;
@@ -49,8 +68,7 @@ void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
   constexpr std::size_t lines_of_others = 3;
   remarks.warnings.assign(warnings_.begin(), warnings_.end());
   warn_of_silence(world, remarks);
-  if (successes_ == 0 && failures_ > 0 && !talked_.empty())
-    remarks.warnings.emplace_back("no operation of the built-in clients succeeded; --diagram shows the replies");
+  warn_of_failed_operations(remarks);
   std::vector<std::string_view> without_image;
   for (const auto& [node, options] : config_.own)
     if (!options.missing_image.empty()) without_image.push_back(world.name(node));

@@ -24,8 +24,9 @@ class RunNotes {
   void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);
-  /// An operation of a built-in client has ended.
-  void add_operation(bool has_succeeded) { ++(has_succeeded ? successes_ : failures_); }
+  /// For built-in clients, which perform one operation at a time. `verb` has static storage.
+  void begin_operation(NodeId client, std::string_view verb) { open_operations_[client] = verb; }
+  void end_operation(NodeId client, bool has_succeeded);
   void warn(std::string warning) { warnings_.insert(std::move(warning)); }
   /// A warning that may also explain a failure, so it follows the node's last lines.
   void hint(NodeId node, const std::string& text) {
@@ -41,6 +42,7 @@ class RunNotes {
   void remark(const WorldView& world, Remarks& remarks) const;
 
  private:
+  void warn_of_failed_operations(Remarks& remarks) const;
   void warn_of_silence(const WorldView& world, Remarks& remarks) const;
 
   const Config& config_;
@@ -49,8 +51,9 @@ class RunNotes {
   std::set<std::string> warnings_;
   std::map<NodeId, std::string> unreported_crashes_;
   std::map<NodeId, std::string> hints_;
-  std::uint64_t successes_ = 0;
-  std::uint64_t failures_ = 0;
+  std::map<NodeId, std::string_view> open_operations_;
+  std::set<std::string_view> succeeded_;
+  std::map<std::string_view, std::uint64_t> failures_;
   NodeId blamed_ = no_node;
   std::string signature_;
 };

@@ -81,9 +81,12 @@ void Client::on_message(Context& context, NodeId from, const Message& message) {
 void Client::on_timer(Context& context, TimerId) {
   tcp_->on_time(context.now());
   handle_tcp_events(context);
-  if (operation_ && again_at_ <= context.now() && is_open_) {
+  if (operation_ && again_at_ <= context.now()) {
     again_at_ = Monotonic::max();
-    ask(context);
+    if (is_open_)
+      ask(context);
+    else
+      connect(context, port_of(config_->options));
   }
   if (operation_ && deadline_ <= context.now()) {
     const bool asked = asked_;

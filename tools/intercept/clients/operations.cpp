@@ -113,14 +113,17 @@ Words words_of(const Message& command, NodeId client) {
 }
 
 Message result_of(const Message& command, bool did, std::string value) {
-  const std::int64_t number = sim::number_in<std::int64_t>(value).value_or(0);
+  const std::optional<std::int64_t> number = sim::number_in<std::int64_t>(sim::trimmed(value, " \t\r\n\""));
   if (command.as<kv::Get>() != nullptr || command.as<Dequeue>() != nullptr)
     return Message::of(did ? kv::Value{true, std::move(value)} : kv::Value{});
   if (command.as<kv::Delete>() != nullptr) return Message::of(kv::Deleted{did});
   if (command.as<kv::Cas>() != nullptr) return Message::of(kv::Swapped{did});
-  if (command.as<AddTo>() != nullptr || command.as<ReadSum>() != nullptr) return Message::of(Sum{number});
+  if (command.as<AddTo>() != nullptr && number) return Message::of(Sum{*number});
+  if (command.as<ReadSum>() != nullptr)  // other text stays, so that the violation shows it
+    return number || value.empty() ? Message::of(Sum{number.value_or(0)})
+                                   : Message::of(kv::Value{true, std::move(value)});
   if (command.as<locking::Acquire>() != nullptr)
-    return did ? Message::of(locking::Acquired{locking::Token{static_cast<std::uint64_t>(number)}})
+    return did ? Message::of(locking::Acquired{locking::Token{static_cast<std::uint64_t>(number.value_or(0))}})
                : Message::of(locking::Refused{"held"});
   if (command.as<locking::Release>() != nullptr && !did) return Message::of(locking::Refused{"not_held"});
   return Message::of(kv::Done{});

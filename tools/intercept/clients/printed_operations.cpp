@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/language/words.hpp"
 #include "tools/check/checkers/recorder.hpp"
 
 namespace orrery::programs {
@@ -42,6 +43,13 @@ void PrintedOperations::take(Context& context, const PrintedRecord& record) {
     open_[entry.process] = {entry.op, entry.key};
   else if (const auto call = open_.extract(entry.process))
     std::tie(entry.op, entry.key) = call.mapped();
+  if (entry.type == "ok" && json.contains("value") && !json.contains("result") &&
+      sim::has_word("read get dequeue", entry.op)) {
+    trace::Json completed = json;  // as in Jepsen's histories
+    completed["result"] = json["value"];
+    entry.result = entry.value;
+    entry.entry = completed.dump();
+  }
   if (entry.type == "ok" && entry.result != "false" && (entry.op == "acquire" || entry.op == "lock"))
     context.observe(Holds{entry.key});
   if (entry.type == "invoke" && (entry.op == "release" || entry.op == "unlock")) context.observe(LetsGo{entry.key});

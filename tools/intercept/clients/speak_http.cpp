@@ -50,7 +50,10 @@ std::optional<Response> take_response(std::string& received, bool ended, bool an
   const http::Body body = http::body_after(head, answers_head);
   const bool closes =
       head.starts_with("HTTP/1.0") || sim::lower_case(http::header(head, "connection")).starts_with("close");
-  Response response{http::status(head), closes, {}};
+  // Some servers send a body with status 204, which would be read as the next response.
+  const bool has_stray_body =
+      http::status(head) == 204 && (http::content_length(head) > 0 || !http::header(head, "transfer-encoding").empty());
+  Response response{http::status(head), closes || has_stray_body, {}};
   std::size_t size = 0;
   if (body == http::Body::chunked) {
     http::Chunks chunks = http::read_chunks(rest);
@@ -64,6 +67,21 @@ std::optional<Response> take_response(std::string& received, bool ended, bool an
   }
   received.erase(0, head.size() + size);
   return response;
+}
+
+/// The meaning of a response with a status of 2xx.
+Heard read_success(const Options& options, std::string_view verb, Response response) {
+  const bool has_content = response.status != 204;
+  if (options.answer.empty())
+    return {Outcome::ok, has_content || verb != "dequeue", std::move(response.body), response.closes};
+  const bool reads = sim::has_word("get dequeue sum", verb);
+  const Json body = Json::parse(response.body, nullptr, false);
+  const Json::json_pointer member(options.answer);
+  if (!body.is_structured() || !body.contains(member))
+    return {Outcome::ok, verb == "acquire" ? response.body.empty() : !reads, {}, response.closes};
+  const Json& value = body.at(member);
+  if (value.is_null() || (!reads && value == false)) return {Outcome::ok, false, {}, response.closes};
+  return {Outcome::ok, true, value.is_string() ? value.get<std::string>() : value.dump(), response.closes};
 }
 
 /// The request that is sent to etcd's gateway for each operation.
@@ -89,23 +107,15 @@ std::string ask_http(const Options& options, const Words& words) {
 std::optional<Heard> hear_http(const Options& options, const Words& words, std::string& came, bool ended) {
   std::optional<Response> answer = take_response(came, ended, ask_http(options, words).starts_with("HEAD "));
   if (!answer) return std::nullopt;
-  Heard reply{Outcome::ok, false, {}, answer->closes};
   const int status = answer->status;
-  if (status >= 200 && status < 300) {
-    reply.did = status != 204 || !answer->body.empty() || options.answer.empty();
-    reply.value = std::move(answer->body);
-    if (options.answer.empty()) return reply;
-    const Json body = Json::parse(reply.value, nullptr, false);
-    const Json::json_pointer member(options.answer);
-    reply.did = body.is_structured() && body.contains(member) && !body.at(member).is_null();
-    reply.value = !reply.did                    ? std::string()
-                  : body.at(member).is_string() ? body.at(member).get<std::string>()
-                                                : body.at(member).dump();
-  } else if (status != 404 && status != 409 && status != 412 && status != 423) {
-    // "Not found" and a conflict with the current state are definite. After a server error the outcome is unknown.
-    reply.outcome = status >= 400 && status < 500 ? Outcome::fail : Outcome::unknown;
-  }
-  return reply;
+  if (status / 100 == 2) return read_success(options, words.verb, *std::move(answer));
+  // "Not found" and a conflict with the current state are results, for the operations that have a negative one.
+  const bool is_conflict = status == 409 || status == 412 || status == 423;
+  const bool is_negative = sim::has_word("cas acquire release dequeue", words.verb)
+                               ? is_conflict || status == 404
+                               : status == 404 && sim::has_word("get delete sum", words.verb);
+  const Outcome outcome = is_negative ? Outcome::ok : status / 100 == 4 ? Outcome::fail : Outcome::unknown;
+  return Heard{outcome, false, {}, answer->closes};
 }
 
 std::string ask_etcd(const Options&, const Words& words) {
