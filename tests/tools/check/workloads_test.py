@@ -42,6 +42,7 @@ CASES = {
         ('a txn [["append",0,1]] > info; a txn [["r",0,null]] > ok [["r",0,[]]];'
          'a txn [["r",0,null]] > ok [["r",0,[1]]]', "valid"),
         (WRITE_SKEW, "G2-item"),
+        ('a txn! [["r",0,null]] > fail; a txn! [["r",1,null]] > ok [["r",1,[]]]', "unknown"),
         ('a txn [["append",0,1]] > fail; a txn [["r",0,null]] > ok [["r",0,[1]]]', "G1a"),
         ('a txn [["append",0,1]] > ok [["append",0,1]]; a txn [["append",0,1]] > ok [["append",0,1]]', "unknown"),
     ],
@@ -53,6 +54,7 @@ CASES = {
         ("a acquire > ok true; b acquire > ok null; b release > ok false; a release > ok", "valid"),
         ("a acquire > ok; b acquire > ok; a release > ok 0; b release > ok 1", "expired"),
         ('a acquire > ok "10"; a release > ok; b acquire > ok "9"', "stale-token"),
+        ("a acquire > ok; b acquire > ok; a release > fail; a release > ok; b release > ok", "two-holders"),
         ("a acquire > ok null; b acquire > ok null", "expired"),
         ("a acquire > ok; b acquire > ok; b release > ok; a release > ok", "two-holders"),
         ("a acquire > ok; b acquire > ok; b release > ok; a release > info", "expired"),
@@ -62,6 +64,8 @@ CASES = {
         (TWO_RECORDS + "b poll 1 > ok [[5,8]]; b poll! 0 > ok [[0,7],[5,8]]; a append 9 > ok 6", "valid"),
         (TWO_RECORDS + "b poll 0 > ok [[0,7],[5,8]]; b poll! 0 > ok [[0,7]]", "lost"),
         (TWO_RECORDS + "b poll > ok [[5,8]]", "lost"),
+        (TWO_RECORDS + "b poll 0 > ok []; b poll > ok [[5,8]]; c poll > ok [[0,7]]", "poll-skip"),
+        (TWO_RECORDS + "b poll@x! 0 > fail; b poll! 0 > ok [[0,7],[5,8]]", "unknown"),
         (TWO_RECORDS + "b poll > ok [[0,7]]", "unseen"),
         (TWO_RECORDS + "b poll > ok [[0,7],[5,8],[6,8]]", "duplicated"),
         (TWO_RECORDS + "b poll > ok [[0,7],[5,8],[6,9]]", "unexpected"),
@@ -140,6 +144,16 @@ class Workloads(unittest.TestCase):
                     (result,) = report["results"][0]["workloads"]
                     found = " ".join(each["name"].partition(".")[2] for each in result["anomalies"])
                     self.assertEqual(found or result["verdict"], expected)
+
+    def test_a_final_read_must_have_what_was_seen(self) -> None:
+        script = ('a txn [["append",0,1]] > info; b txn [["r",0,null]] > ok [["r",0,[1]]];'
+                  'c txn! [["r",0,null]] > ok [["r",0,[]]]')
+        text = "\n".join(history_of("list-append", script))
+        self.assertIn("list-append.lost", self.check(text, "--isolation", "serializable", status=1))
+
+    def test_a_repeated_argument_is_no_fencing_token(self) -> None:
+        text = "\n".join(history_of("lock", 'a acquire "2" > ok "2"; a release > ok; b acquire "1" > ok "1"'))
+        self.check(text.replace('"result"', '"value"'), status=0)
 
     def test_evidence_names_the_lines_of_a_file_saved_on_windows(self) -> None:
         lines = ["\ufeff# a comment", *history_of("set", "a add 1 > ok; a add 2 > ok; b read! > ok []")]

@@ -90,6 +90,8 @@ class BuiltInClients(ScenarioRuns):
             ({"put x 1": "ok", "get x": "fail"}, http_server((200, ""), (423, ""))),
             ({"put x 1": "ok", "get x": "ok 1"}, http_server((204, "null"), (200, "1"))),
             ({"put x 1": "ok", "delete x": "ok"}, http_server((204, ""), answer="/value")),
+            ({"put x 1": "ok", "delete x": "ok"}, http_server((200, '{"value": null}'), answer="/value")),
+            ({"dequeue q": "fail"}, http_server((409, ""))),
             ({"dequeue q": "ok"}, http_server((204, ""))),
         ]:
             with self.subTest(operations):
@@ -98,6 +100,10 @@ class BuiltInClients(ScenarioRuns):
 
     def test_a_lock_is_tried_again_on_a_new_connection(self) -> None:
         self.passes(http_server((409, ""), (200, "7"), version="1.0"), workload=script(("acquire l", "n1", "ok")))
+
+    def test_a_lock_is_still_held_after_a_failed_release(self) -> None:
+        workload = script(("acquire l", "n1", "ok"), ("release l", "n1", "fail"), ("release l", "n1", "ok"))
+        self.passes(http_server((200, ""), (429, "")), workload=workload, check=["linearizable"])
 
     def test_a_fencing_token_may_end_with_a_newline(self) -> None:
         workload = script(*((f"{op} l", "n1", "ok") for op in ("acquire", "release", "acquire")))
@@ -108,9 +114,10 @@ class BuiltInClients(ScenarioRuns):
         result = self.passes(http_server((415, ""), (404, "")), workload=workload)
         self.assertIn("no put of the built-in", str(result.get("warnings")))
 
-    def test_a_printed_read_may_have_its_result_in_value(self) -> None:
+    def test_printed_results_in_the_forms_of_jepsen_and_redis(self) -> None:
         entries = "".join(f'{{"process": "a", "type": "{kind}", "op": "{op}", "value": 1}}\n'
                           for op in ("write", "read") for kind in ("invoke", "ok"))
+        entries += '{"process": "a", "type": "invoke", "op": "delete"}\n{"process": "a", "type": "ok", "result": 1}\n'
         self.passes({"nodes": {"n1": "cat entries; sleep 99"}, "files": {"entries": entries}})
 
     def test_moved_and_ask_are_followed(self) -> None:

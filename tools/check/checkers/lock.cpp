@@ -16,11 +16,12 @@ namespace {
 struct Tenure {
   const Op* acquire = nullptr;
   const Op* release = nullptr;
+  const Op* last_release = nullptr;  // differs if that one failed and was retried
 
-  [[nodiscard]] bool is_over() const { return release != nullptr && release->has_ended(); }
+  [[nodiscard]] bool is_over() const { return last_release != nullptr && last_release->has_ended(); }
   /// Whether the server agreed to the very end that the client held the lock.
   [[nodiscard]] bool is_confirmed() const {
-    return is_over() && release->is_ok() && release->result != false && release->result != 0;
+    return is_over() && last_release->is_ok() && last_release->result != false && last_release->result != 0;
   }
   [[nodiscard]] history::Position end() const { return release == nullptr ? history::never : release->invoked.order; }
 };
@@ -35,8 +36,13 @@ std::vector<Tenure> tenures_in(const Ops& ops) {
     if (is_completion && is_granted(*op)) {
       open[op->process] = tenures.size();
       tenures.push_back({op});
-    } else if (!is_completion && op->name == "release") {
-      if (const auto own = open.extract(op->process)) tenures[own.mapped()].release = op;
+    } else if (!is_completion && open.contains(op->process)) {
+      Tenure& own = tenures[open.at(op->process)];
+      const bool releases = op->name == "release";
+      if (releases && own.release == nullptr) own.release = op;
+      if (releases) own.last_release = op;
+      const bool may_retry = releases && op->outcome == Outcome::fail;
+      if (own.release != nullptr && !may_retry) open.erase(op->process);
     }
   }
   // Redis's SET NX returns null if the lock is taken, while other clients return it for every grant.

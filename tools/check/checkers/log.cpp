@@ -123,6 +123,8 @@ class LogChecker {
   void follow_poll(const Op& poll, Positions& positions) {
     if (!poll.value.is_null() || poll.is_final) positions.polled.erase(poll.key);
     if (!poll.value.is_null() && !poll.result.empty()) check_start(poll);
+    if (poll.result.empty() && poll.value.is_number() && poll.value >= 0)
+      positions.polled[poll.key] = poll.value.get<std::int64_t>() - 1;
     bool within = false;  // whether the previous record came from this poll
     for (const Json& record : poll.result) {
       const auto offset = record[0].get<std::int64_t>();

@@ -16,10 +16,11 @@ namespace {
 /// As in Jepsen's histories, a completion may have its result in "value", where a write only repeats its argument.
 Json result_in(const Json& entry, const Op& op) {
   if (entry.contains("result")) return entry["result"];
+  if (op.name == "acquire" && (!entry.contains("value") || entry["value"] == op.value)) return true;
   if (entry.contains("value") && op.name != "cas" && op.name != "append") return entry["value"];
   if (sim::has_word("read dequeue", op.name))
     throw FormatError(fmt::format(R"(the completion of a {} needs a "result", which may be null)", op.name));
-  return op.name == "acquire" ? Json(true) : Json();
+  return nullptr;
 }
 
 /// JSON has one kind of number, so 1.0 must equal 1 also where values are compared as text.

@@ -30,19 +30,21 @@ void report_anomaly(const Ops& ops, const Transactions& all, const isolation::An
   findings.add(std::string(isolation::name_of(anomaly)), *shown, std::move(evidence));
 }
 
-/// Below strict serializability, an append that nobody has read can be ordered after every read. A final read may not.
+/// Below strict serializability, an append can be ordered after any read that lacks it. Not so after a final read.
 void check_final_reads(const Ops& ops, Findings& findings) {
-  std::multimap<Json, std::pair<const Op*, const Json*>> appends;  // by key
-  for (const Op* op : ops)
+  if (std::ranges::none_of(ops, &Op::is_final)) return;
+  std::map<Json, std::map<Json, const Op*>> witnesses;  // by key and value: what first acknowledged or returned it
+  for (const auto& [op, is_completion] : events_of(ops))
     for (const Json& step : op->result) {
-      if (step[0] == "append") appends.insert({step[1], {op, &step[2]}});
-      if (step[0] != "r" || !op->is_final) continue;
-      for (auto [each, end] = appends.equal_range(step[1]); each != end; ++each)
-        if (const auto& [append, value] = each->second;
-            append->precedes(*op) && std::find(step[2].begin(), step[2].end(), *value) == step[2].end())
+      auto& known = witnesses[step[1]];
+      if (is_completion)
+        for (const Json& value : step[0] == "r" ? step[2] : Json::array({step[2]})) known.try_emplace(value, op);
+      if (is_completion || step[0] != "r" || !op->is_final) continue;
+      for (const auto& [value, witness] : known)
+        if (std::find(step[2].begin(), step[2].end(), value) == step[2].end())
           findings.add("lost", *op,
-                       fmt::format("{} appended {} to key {}, but the final read {} returned {}", mention(*append),
-                                   brief(*value), brief(step[1]), when(op->invoked), brief(step[2])));
+                       fmt::format("key {} had {} after {}, but the final read {} returned {}", brief(step[1]),
+                                   brief(value), mention(*witness), when(op->invoked), brief(step[2])));
     }
 }
 
@@ -91,7 +93,7 @@ Findings check_transactions(const Ops& ops, const Settings& settings) {
     return {.undecided = R"(transactions must use either "append" or "w", but these use both)"};
   const Transactions all(ops, has_registers ? isolation::Datatype::register_ : isolation::Datatype::list);
   Findings findings;
-  check_final_reads(ops, findings);
+  if (!has_registers) check_final_reads(ops, findings);
   try {
     const isolation::Checked checked = isolation::check(all.converted());
     if (const isolation::Anomaly* const anomaly = checked.against(settings.isolation))

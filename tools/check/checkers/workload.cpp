@@ -61,11 +61,23 @@ bool reads_after_write(const Workload& workload, const Ops& ops) {
          });
 }
 
+std::vector<std::string> keys_read_by(const Op& op) {
+  if (op.name != "txn") return {op.key};
+  std::vector<std::string> keys;
+  for (const Json& step : op.value)
+    if (is_read_step(step)) keys.push_back(as_name(step[1]));
+  return keys;
+}
+
 /// Earlier reads cannot show what the last fault has destroyed.
 bool owes_final_read(const Workload& workload, const Ops& ops) {
-  const auto first = std::ranges::find_if(ops, [](const Op* op) { return op->is_final && !tries_to_write(*op); });
-  return first != ops.end() &&
-         std::none_of(first, ops.end(), [&](const Op* op) { return observes_state(workload, *op); });
+  std::map<std::string, bool> is_owed;  // by key
+  for (const Op* op : ops)
+    for (const std::string& key : keys_read_by(*op)) {
+      if (op->is_final && !tries_to_write(*op)) is_owed.try_emplace(key, true);
+      if (is_owed.contains(key) && observes_state(workload, *op)) is_owed[key] = false;
+    }
+  return std::ranges::any_of(is_owed, [](const auto& each) { return each.second; });
 }
 
 std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Finding>& findings,

@@ -148,7 +148,8 @@ void Client::handle_received(Context& context, bool ended) {
     finish(context, answer->outcome, answer->result);
   } else if (release != nullptr) {
     // The server does not know this lock, so this client either never held it or has lost it.
-    finish(context, locks_.at(release->lock) ? Outcome::ok : Outcome::fail, Message::of(kv::Done{}));
+    const bool was_held = locks_.extract(release->lock).mapped();
+    finish(context, was_held ? Outcome::ok : Outcome::fail, Message::of(kv::Done{}));
   } else {
     asked_ = false;
     again_at_ = context.now() + between_attempts;
@@ -179,10 +180,8 @@ void Client::finish(Context& context, Outcome outcome, Message result) {
   if (const auto* acquire = operation_->command.as<locking::Acquire>(); acquire != nullptr && outcome != Outcome::fail)
     locks_[acquire->lock] = outcome == Outcome::ok;
   if (const auto* release = operation_->command.as<locking::Release>()) {
-    if (outcome == Outcome::unknown)
-      locks_[release->lock] = false;
-    else
-      locks_.erase(release->lock);
+    if (outcome == Outcome::unknown) locks_[release->lock] = false;
+    if (outcome == Outcome::ok) locks_.erase(release->lock);
   }
   context.finish(operation_->id, is_read && outcome == Outcome::unknown ? Outcome::fail : outcome, std::move(result));
   operation_.reset();

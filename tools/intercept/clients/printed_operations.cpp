@@ -17,6 +17,16 @@ std::string json_in(const trace::Json& entry, const char* name) {
   return member_of(entry, name).is_null() ? std::string() : checkers::parse_entry(entry[name].dump()).dump();
 }
 
+/// Jepsen's reads have their result in "value", and Redis answers 1 and 0 for true and false.
+std::optional<trace::Json> implied_result(const trace::Json& completion, std::string_view op) {
+  if (sim::has_word("read get dequeue", op) && completion.contains("value") && !completion.contains("result"))
+    return std::make_optional(completion["value"]);
+  const trace::Json& result = member_of(completion, "result");
+  if (sim::has_word("cas delete erase", op) && (result == 0 || result == 1))
+    return std::make_optional(trace::Json(result == 1));
+  return std::nullopt;
+}
+
 std::optional<ToldOperation> told_operation(const Message& fact) {
   const auto* const entry = fact.as<Operated>();
   if (entry == nullptr || entry->process.empty()) return std::nullopt;
@@ -43,11 +53,10 @@ void PrintedOperations::take(Context& context, const PrintedRecord& record) {
     open_[entry.process] = {entry.op, entry.key};
   else if (const auto call = open_.extract(entry.process))
     std::tie(entry.op, entry.key) = call.mapped();
-  if (entry.type == "ok" && json.contains("value") && !json.contains("result") &&
-      sim::has_word("read get dequeue", entry.op)) {
-    trace::Json completed = json;  // as in Jepsen's histories
-    completed["result"] = json["value"];
-    entry.result = entry.value;
+  if (const std::optional<trace::Json> result = entry.type == "ok" ? implied_result(json, entry.op) : std::nullopt) {
+    trace::Json completed = json;
+    completed["result"] = *result;
+    entry.result = json_in(completed, "result");
     entry.entry = completed.dump();
   }
   if (entry.type == "ok" && entry.result != "false" && (entry.op == "acquire" || entry.op == "lock"))

@@ -80,7 +80,8 @@ Heard read_success(const Options& options, std::string_view verb, Response respo
   if (!body.is_structured() || !body.contains(member))
     return {Outcome::ok, verb == "acquire" ? response.body.empty() : !reads, {}, response.closes};
   const Json& value = body.at(member);
-  if (value.is_null() || (!reads && value == false)) return {Outcome::ok, false, {}, response.closes};
+  if ((value.is_null() && verb != "delete") || (!reads && value == false))
+    return {Outcome::ok, false, {}, response.closes};
   return {Outcome::ok, true, value.is_string() ? value.get<std::string>() : value.dump(), response.closes};
 }
 
@@ -111,9 +112,9 @@ std::optional<Heard> hear_http(const Options& options, const Words& words, std::
   if (status / 100 == 2) return read_success(options, words.verb, *std::move(answer));
   // "Not found" and a conflict with the current state are results, for the operations that have a negative one.
   const bool is_conflict = status == 409 || status == 412 || status == 423;
-  const bool is_negative = sim::has_word("cas acquire release dequeue", words.verb)
+  const bool is_negative = sim::has_word("cas acquire release", words.verb)
                                ? is_conflict || status == 404
-                               : status == 404 && sim::has_word("get delete sum", words.verb);
+                               : status == 404 && sim::has_word("get delete dequeue sum", words.verb);
   const Outcome outcome = is_negative ? Outcome::ok : status / 100 == 4 ? Outcome::fail : Outcome::unknown;
   return Heard{outcome, false, {}, answer->closes};
 }
