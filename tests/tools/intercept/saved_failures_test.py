@@ -139,8 +139,8 @@ class SavedFailures(ScenarioRuns):
         self.call("run", "s.pack", status=0)
 
     def test_recheck_of_a_cpp_system(self):
-        self.call("fuzz", "raft/chaos", "--mutant", "raft.no_uptodate_check", "--max-failures", "1", "--shrink-time",
-                  "5s", "--out", "out", status=1)
+        self.write({"kind": "raft"}, duration="1s", check=["raft"])
+        self.fuzz("1..3", "--mutant", "raft.vote_not_durable", status=1)
         self.call("recheck", "out", status=1)
         self.call("recheck", "out", "--set", "mutants=null", "--seeds", "3", status=0)
 
