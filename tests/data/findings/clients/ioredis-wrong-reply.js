@@ -1,4 +1,4 @@
-// ioredis-wrong-reply.js ioredis|iovalkey [--get] [--control]: a connection breaks between the replies to one SUBSCRIBE.
+// ioredis-wrong-reply.js ioredis|iovalkey [--get] [--control]: a connection breaks between replies to one SUBSCRIBE.
 // In the control, it breaks before the first reply.
 const { host, isControl, reproduce, startProxy, startRedis } = require("./loopback");
 const Redis = require(process.argv[2]);
