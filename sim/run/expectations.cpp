@@ -119,8 +119,7 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
         result.violation && result.violation->node != no_node ? plan.nodes[result.violation->node.value].name : "none";
     reports.push_back({"violation at node", expect.node, node, node == expect.node});
   }
-  const bool ended_early = part || result.outcome == RunOutcome::violation || result.outcome == RunOutcome::stuck ||
-                           result.outcome == RunOutcome::crash;
+  const bool ended_early = part || result.outcome != RunOutcome::pass;
   if (!ended_early)  // such a run owes no faults
     for (const FaultReport& fault : result.faults)
       if (fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !missed_by_chance(plan, fault))

@@ -9,6 +9,7 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/measure/workload_measures.hpp"
+#include "sim/plan/simulator_limit.hpp"
 #include "sim/run/end_observer.hpp"
 #include "sim/run/expectations.hpp"
 #include "sim/run/result_of.hpp"
@@ -119,7 +120,7 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
     if (!world.stopped() && driver.stuck().empty() && !result.cut_short) world.settle_claims();
     if (driver.stuck().empty() && ending.hang.empty()) world.settle_history();
   } catch (const EnsureFailure& failure) {
-    result.outcome = RunOutcome::crash;
+    result.outcome = is_simulator_limit(failure.what()) ? RunOutcome::hang : RunOutcome::crash;
     result.failure = failure.what();
     if (made) result.failure += fmt::format(" at {}, event {}", print_duration(made->now()), made->events());
   }

@@ -51,6 +51,10 @@ class Assertions(ScenarioRuns):
         )
         self.assertEqual(violation["last_lines"], {"n1": ["checking"]})
 
+    def test_the_tabs_of_a_stack_trace_are_shown_as_spaces(self) -> None:
+        self.write(node(r"printf 'at\tmain\n'", printed("always", "p", holds=False)))
+        self.assertIn("n1 | at    main", self.call("run", "s.json", status=1))
+
     def test_each_kind_has_its_status(self) -> None:
         claims = self.passes(
             node(

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "sim/plan/backend.hpp"
+#include "sim/plan/simulator_limit.hpp"
 #include "sim/search/futures.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
@@ -108,9 +109,9 @@ void FailureFiles::write(campaign::Report& report, const campaign::Report* befor
   }
   if (InterruptWatch::interrupted()) campaign::remove_unfinished_files(folder);  // left by killed processes
   if (before == nullptr) return;
-  const std::set<std::string> now = campaign::files_of(report);
+  const std::set<std::string> now = campaign::files_of(folder, report);
   std::error_code ignored;
-  for (const std::string& name : campaign::files_of(*before))
+  for (const std::string& name : campaign::files_of(folder, *before))
     if (!now.contains(name)) fs::remove(folder / name, ignored);  // its group was merged into another
 }
 
@@ -139,7 +140,7 @@ void FailureFiles::write_group(campaign::Group& group, const OriginalScenario& o
     return;
   }
   std::optional<std::string> shrunk;
-  if (shrink_time && !InterruptWatch::interrupted()) {
+  if (shrink_time && !InterruptWatch::interrupted() && !sim::is_simulator_limit(group.failure.evidence)) {
     if (console.verbosity >= 0) console.err << fmt::format("minimizing {}\n", group.id) << std::flush;
     shrunk = minimized_text(group, console);
   }

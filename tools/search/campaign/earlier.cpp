@@ -31,10 +31,21 @@ bool is_pending_file_name(const std::string& name) {
                      name.begin() + static_cast<std::ptrdiff_t>(end), [](char c) { return c >= '0' && c <= '9'; });
 }
 
+/// A diagram `x.svg` of several pages also has the files `x-1.svg`, `x-2.svg` and so on, which no report names.
+std::set<std::string> diagram_pages(const fs::path& directory, const fs::path& diagram) {
+  std::set<std::string> pages;
+  std::error_code failed;
+  while (true) {
+    const std::string next = fmt::format("{}-{}.svg", diagram.stem().string(), pages.size() + 1);
+    if (!fs::exists(directory / next, failed)) return pages;
+    pages.insert(next);
+  }
+}
+
 /// The report comes last because it names the other files. Without a report, no file is known to be the campaign's.
-std::vector<std::string> reported_files(const EarlierCampaign& earlier) {
+std::vector<std::string> reported_files(const fs::path& directory, const EarlierCampaign& earlier) {
   if (!earlier.report) return {};
-  const std::set<std::string> named = files_of(*earlier.report);
+  const std::set<std::string> named = files_of(directory, *earlier.report);
   std::vector<std::string> names(named.begin(), named.end());
   if (!names.empty()) names.emplace_back(tools::web_page_name);
   names.insert(names.end(), {"junit.xml", report_name});
@@ -87,20 +98,22 @@ std::optional<std::uint64_t> seeds_asked(const JournalHead& head) {
   return seeds_of_shard(parse_shard(head.shard, [](const char*) -> const char* { return nullptr; }), *all);
 }
 
-std::set<std::string> files_of(const Report& report) {
+std::set<std::string> files_of(const fs::path& directory, const Report& report) {
   std::set<std::string> names;
-  for (const auto& [id, group] : report.groups)
+  for (const auto& [id, group] : report.groups) {
     for (const std::string& name :
          {group.reproduction.file, group.reproduction.diagram, group.reproduction.picks, group.reproduction.page,
           group.reproduction.log,
           group.reproduction.file.empty() ? "" : tools::manifest_path(group.reproduction.file).string()})
       if (!name.empty() && fs::path(name).filename() == name) names.insert(name);
+    if (names.contains(group.reproduction.diagram)) names.merge(diagram_pages(directory, group.reproduction.diagram));
+  }
   return names;
 }
 
 void remove_reports(const fs::path& folder, const EarlierCampaign& earlier) {
   std::error_code ignored;
-  for (const std::string& name : reported_files(earlier)) fs::remove(folder / name, ignored);
+  for (const std::string& name : reported_files(folder, earlier)) fs::remove(folder / name, ignored);
 }
 
 fs::path set_aside(const fs::path& folder, const EarlierCampaign& earlier) {
@@ -116,7 +129,7 @@ fs::path set_aside(const fs::path& folder, const EarlierCampaign& earlier) {
     if (!failed && fs::exists(fs::symlink_status(folder / name, missing)))
       fs::rename(folder / name, place / name, failed);
   };
-  for (const std::string& name : reported_files(earlier)) move(name);
+  for (const std::string& name : reported_files(folder, earlier)) move(name);
   move(journal_name);
   if (failed) throw tools::BadInput(fmt::format("{}: {}", place.string(), failed.message()));
   return place;

@@ -40,7 +40,7 @@ struct EarlierCampaign {
 [[nodiscard]] std::filesystem::path set_aside(const std::filesystem::path& folder, const EarlierCampaign& earlier);
 
 /// The files next to a report that it refers to.
-[[nodiscard]] std::set<std::string> files_of(const Report& report);
+[[nodiscard]] std::set<std::string> files_of(const std::filesystem::path& directory, const Report& report);
 
 /// Removes an earlier campaign's reports, which could be mistaken for the new campaign's, and the files that they refer
 /// to.

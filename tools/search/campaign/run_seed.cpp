@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "sim/plan/simulator_limit.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/search/campaign/claim_needs.hpp"
 #include "tools/search/campaign/deeds.hpp"
@@ -23,6 +24,11 @@ bool is_for_the_campaign(const sim::ExpectationReport& report) { return report.w
 std::string broken_assumption(const std::string& failure) {
   if (sim::is_handler_failure(failure)) return sim::cause_in(failure);
   return failure.substr(0, failure.find(" in event "));  // of a process that died
+}
+
+std::string cause_of_hang(const std::string& failure) {
+  if (sim::is_simulator_limit(failure)) return std::string(sim::simulator_limit);
+  return failure.starts_with("time stands still") ? "time stands still" : "too many events";
 }
 
 std::string node_name(const sim::Plan& plan, NodeId node) {
@@ -48,7 +54,7 @@ Failure failure_of(const sim::Plan& plan, const sim::RunResult& result, const si
       break;
     case sim::RunOutcome::hang:
       failure.claim = "hang";
-      failure.trail = {result.failure.starts_with("time stands still") ? "time stands still" : "too many events"};
+      failure.trail = {cause_of_hang(result.failure)};
       break;
     case sim::RunOutcome::stuck:
       failure.claim = "stuck";
@@ -125,8 +131,8 @@ SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::R
   const std::string fell = awaited ? expected_fall(result) : "";
   if (awaited) record.shown = missed == result.expectations.end() ? fell : "";
   if (awaited && (!fell.empty() || result.outcome == sim::RunOutcome::pass)) return record;
-  const bool crashed_at_boot = result.outcome == sim::RunOutcome::crash && result.expectations.empty();
-  if (crashed_at_boot)
+  const bool failed_at_boot = result.outcome != sim::RunOutcome::pass && result.expectations.empty();
+  if (failed_at_boot)
     record.failure = failure_of(plan, result, {});
   else if (missed != result.expectations.end())
     record.failure = failure_of(plan, result, *missed);

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "sim/measure/path_value.hpp"
 #include "sim/world/world.hpp"
 #include "tools/base/console/text.hpp"
@@ -50,7 +51,7 @@ std::vector<std::string> last_lines_text(std::span<const Remarks::Output> output
   std::vector<std::string> text;
   for (const Remarks::Output& output : outputs)
     for (const std::string& line : output.lines)
-      text.push_back(fmt::format("{:<{}} | {}", output.node, width, visible(line)));
+      text.push_back(fmt::format("{:<{}} | {}", output.node, width, visible(sim::replaced(line, "\t", "    "))));
   return text;
 }
 

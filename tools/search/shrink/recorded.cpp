@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "sim/plan/simulator_limit.hpp"
 #include "sim/shrink/shrinker.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -52,6 +53,7 @@ std::uint64_t events_per_start(const sim::Plan& plan) {
 
 Failure failure_of(const sim::RunResult& result) {
   Failure failure;
+  if (sim::is_simulator_limit(result.failure)) return failure;  // there may be no bug to minimize
   if (result.outcome == sim::RunOutcome::hang) failure.death = hang;
   if (result.outcome == sim::RunOutcome::crash) failure.crash = sim::cause_in(result.failure);
   if (result.violation) failure.claim = result.violation->claim;

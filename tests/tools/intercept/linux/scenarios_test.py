@@ -132,8 +132,11 @@ class Processes(Case):
 
     def test_a_loop_that_counts_is_reported_as_a_limit_of_orrery(self) -> None:
         self.build(SCENARIOS / "counting.c")
-        run = self.start(scenario_of({"n1": "exec {cwd}/counting"}))
-        self.assertRegex(run.stdout, r"now in wait_and_count \(counting\+0x\w+\). This is a limit of Orrery")
+        (self.directory / "s.json").write_text(json.dumps(scenario_of({"n1": "exec {cwd}/counting"})))
+        status, out, err = oracle.execute([ORRERY, "fuzz", "s.json", "--seeds", "1..1"], self.directory,
+                                          os.environ, oracle.TIME_LIMIT)
+        self.assertEqual(status, 1, out + err)
+        self.assertRegex(out, r"failure: hang.*\n.*a limit of Orrery: n1: .* in wait_and_count \(counting\+0x\w+\)")
 
     def test_the_search_for_a_spin_loop_does_not_leave_the_trap_flag_set(self) -> None:
         self.build(SCENARIOS / "flags.c")

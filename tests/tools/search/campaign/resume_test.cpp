@@ -209,11 +209,16 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "what a finished campaign found stays un
   CHECK(again.err.find(".earlier") == std::string::npos);
   CHECK(folder.has("out/" + name));
   CHECK_FALSE(folder.has("out/.earlier/1"));
+  const std::string diagram = found.at("groups").at(0).at("diagram");
+  const std::string page = diagram.substr(0, diagram.rfind('.')) + "-1.svg";
+  folder.write("out/" + page, "<svg/>");
   const Ran mended = fuzz(file, {"--seeds", "1..24", "--out", out});
   CHECK(mended.status == 0);
   CHECK(
       has(mended.err, out + "/.earlier/1 has 1 distinct failure that an earlier campaign found and this one did not"));
   CHECK_FALSE(folder.has("out/" + name));
+  CHECK_FALSE(folder.has("out/" + page));
+  CHECK(folder.has("out/.earlier/1/" + page));
   CHECK(orrery({"run", out + "/.earlier/1/" + name}).status == 0);
   // Nor does --known take them for kept ones.
   CHECK(fuzz(file, {"--seeds", "1..24", "--mutant", "planted.claim", "--known", out}).status == 1);

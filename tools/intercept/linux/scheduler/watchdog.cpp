@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "algorithms/process/ensure.hpp"
+#include "sim/plan/simulator_limit.hpp"
 #include "tools/intercept/linux/sandbox/elf_symbols.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
@@ -88,7 +89,7 @@ std::string function_location(pid_t process, std::uint64_t address) {
 }
 
 [[noreturn]] void give_up(const Kernel& kernel, Thread& thread, const std::string& what) {
-  throw EnsureFailure(
+  sim::throw_simulator_limit(
       fmt::format("{}: thread {} ({}) {}", kernel.surroundings.name, thread.own_id, name_of_thread(thread.id()), what));
 }
 
@@ -150,12 +151,10 @@ Watchdog::Outcome Watchdog::supervise(const Kernel& kernel, Thread& thread) cons
     if (stop_in_spin_loop(thread, steps)) return Outcome::spinning;
     if (tracee.stop() != Tracee::Stop::paused) return Outcome::stopped;
     if (used >= computing_max)
-      give_up(
-          kernel, thread,
-          fmt::format("has run for {} s without a system call, now in {}. This is a limit of Orrery, and the program "
-                      "may be correct: a loop whose state does not repeat cannot be preempted, even if it waits "
-                      "for another thread",
-                      computing_max.count(), function_location(thread.process->id, tracee.load_registers().rip)));
+      give_up(kernel, thread,
+              fmt::format("has run for {} s without a system call, now in {}. The program may be correct: a loop "
+                          "whose state does not repeat cannot be preempted, even if it waits for another thread",
+                          computing_max.count(), function_location(thread.process->id, tracee.load_registers().rip)));
     next_search = std::min<Duration>(used * search_growth, computing_max);
     steps = std::min(steps * search_growth, search_steps_max);
     if (kernel.log.is_on())
