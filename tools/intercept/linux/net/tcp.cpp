@@ -122,6 +122,7 @@ ConnectionId Tcp::accept(NodeId from, const Segment& request, Monotonic now, con
   connection.peer_window = request.window;
   connection.rto = rto_min;  // Linux has a sample from the third segment of the handshake
   connection.quiet_since = now;
+  if (from != self_) connection.resend_syn_ack_at = now + connection.syn_ack_timeout;
   send_on(id, connection, {Segment::Kind::opened});
   return id;
 }
@@ -182,6 +183,15 @@ void Tcp::send_everything(Monotonic now) {
 std::size_t Tcp::unacknowledged(const ConnectionId& id) const {
   const auto found = connections_.find(id);
   return found == connections_.end() ? 0 : found->second.send_queue.size();
+}
+
+std::vector<ConnectionId> Tcp::idle_client_connections() const {
+  std::vector<ConnectionId> idle;
+  for (const auto& [id, each] : connections_)
+    if (id.opened_here && each.is_established && each.has_reader && !each.fin_received &&
+        each.acknowledged == each.send_end())
+      idle.push_back(id);
+  return idle;
 }
 
 bool Tcp::expects_empty(const Segment& segment) const {
@@ -289,6 +299,10 @@ void Tcp::receive(NodeId from, const Segment& segment, Monotonic now) {
 
   connection.quiet_since = now;
   connection.keepalive_probes = 0;
+  connection.resend_syn_ack_at = Monotonic::max();
+  // Linux sends this ACK at once. Here it usually travels with the first request, which saves an event.
+  if (segment.kind == Segment::Kind::opened && from != self_)
+    connection.acknowledge_at = std::min(connection.acknowledge_at, now + ack_delay);
   if (!std::exchange(connection.is_established, true)) {
     if (connection.retransmissions == 0) connection.sample_rtt(now - connection.waiting_since);
     connection.retransmit_at = Monotonic::max();
@@ -306,7 +320,8 @@ void Tcp::receive(NodeId from, const Segment& segment, Monotonic now) {
 Monotonic Tcp::next_time() const {
   Monotonic next = Monotonic::max();
   for (const auto& [id, each] : connections_)
-    next = std::min({next, each.retransmit_at, each.acknowledge_at, each.keepalive_at(), each.give_up_at()});
+    next = std::min({next, each.resend_syn_ack_at, each.retransmit_at, each.acknowledge_at, each.keepalive_at(),
+                     each.give_up_at()});
   return next;
 }
 
@@ -314,6 +329,11 @@ bool Tcp::run_timers(const ConnectionId& id, Connection& connection, Monotonic n
   const TcpOptions& options = connection.options;
   if (connection.give_up_at() <= now) return false;
   if (connection.acknowledge_at <= now) send_ack(id, connection);
+  if (connection.resend_syn_ack_at <= now) {
+    connection.syn_ack_timeout = std::min(connection.syn_ack_timeout * 2, rto_max);
+    connection.resend_syn_ack_at = now + connection.syn_ack_timeout;
+    send_on(id, connection, {Segment::Kind::opened});
+  }
   if (connection.keepalive_at() <= now) {
     const Duration silence = options.keepalive_idle + options.keepalive_interval * connection.keepalive_probes;
     const bool is_dead = options.user_timeout > Duration(0) ? silence >= options.user_timeout

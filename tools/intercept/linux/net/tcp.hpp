@@ -1,6 +1,7 @@
 // The TCP connections of one node: retransmission, reassembly, flow control, keepalive and timeouts, with Linux's
 // constants. It knows nothing of sockets or programs. There is no congestion control, because the simulated links have
-// bandwidths of their own, and a connection is established at the listener as soon as the SYN arrives.
+// bandwidths of their own, and a connection is established at the listener as soon as the SYN arrives. If the client
+// has given up by then, a retransmitted SYN-ACK gets a RST, so the server does not wait forever.
 #pragma once
 
 #include <chrono>
@@ -94,6 +95,8 @@ class Tcp {
   /// Bytes that were written and not yet acknowledged.
   [[nodiscard]] std::size_t unacknowledged(const ConnectionId& id) const;
   [[nodiscard]] bool has(const ConnectionId& id) const { return connections_.contains(id); }
+  /// The established connections that were opened here, are still read, and have nothing left to send.
+  [[nodiscard]] std::vector<ConnectionId> idle_client_connections() const;
   /// Whether the segment has no data, and a connection with its number exists. The sender is not compared.
   [[nodiscard]] bool expects_empty(const Segment& segment) const;
   /// Whether the connection exists or is in TIME_WAIT.
@@ -119,6 +122,8 @@ class Tcp {
     bool closed_first = false;  // so it goes through TIME_WAIT
     std::uint16_t peer_port = 0;
     std::uint16_t own_port = 0;
+    Monotonic resend_syn_ack_at = Monotonic::max();  // until the client has acknowledged it
+    Duration syn_ack_timeout = std::chrono::seconds(1);
 
     std::string send_queue;  // begins at `acknowledged`
     std::uint64_t acknowledged = 0;

@@ -37,6 +37,10 @@ class TcpSocket final : public InetSocket {
   [[nodiscard]] std::optional<std::string> peer_address() const override;
   [[nodiscard]] std::optional<std::string> get_option(int level, int name) override;
   [[nodiscard]] bool is_listening() const override { return state_ == State::listening; }
+  /// Nothing unless it is established.
+  [[nodiscard]] std::optional<ConnectionId> connection() const {
+    return state_ == State::established ? std::optional(connection_) : std::nullopt;
+  }
 
   /// Whether reads just take unread_bytes() and writes just use up send_capacity(). A read then affects no other
   /// socket.
