@@ -145,6 +145,16 @@ class WithImages(Projects):
             self.new_in_image({"first": first, "second": {"depends_on": ["first"]}, **others}, *DRIVER)
             self.run_without_faults()
 
+    def test_a_health_check_may_take_as_long_as_its_timeout(self) -> None:
+        for timing, status in (({}, 0), ({"timeout": "7s"}, 0), ({"timeout": "5500ms"}, 1)):
+            self.new_in_image({"web": {"healthcheck": {"test": "sleep 6", **timing}}}, *DRIVER)
+            self.run_without_faults(status)
+
+    def test_the_visitor_waits_for_a_slow_home_page(self) -> None:
+        reply = r"head -n 1 >/dev/null; sleep 2; printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n'; sleep 1"
+        self.new_in_image({"web": {"command": ["nc", "-ll", "-p", "80", "-e", *shell(reply)], "expose": [80]}})
+        self.run_without_faults()
+
     def test_a_server_restarts_only_with_a_policy(self) -> None:
         command = shell("test -e /ran && exec httpd -f; touch /ran; exit 1")
         for policy, status in (({"restart": "on-failure:3"}, 0), ({"restart": "no"}, 1),

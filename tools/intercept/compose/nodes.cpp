@@ -128,6 +128,7 @@ class Nodes {
     for (const Dependency& other : service.after)
       for (const std::string& name : names_.at(other.service)) node.after.push_back({name, other.condition});
     for (const auto& [option, value] : {std::pair{"hostname", &service.hostname},
+                                        {"ready_timeout", &service.ready_timeout},
                                         {"restart", &service.restart},
                                         {"stop_signal", &service.stop_signal},
                                         {"stop_timeout", &service.stop_timeout}})

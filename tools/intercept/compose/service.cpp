@@ -57,6 +57,13 @@ std::optional<std::vector<std::string>> health_check_of(const JsonValue& check) 
   return words;
 }
 
+/// Docker's `interval` and `timeout` are both 30 seconds if they are missing or 0.
+std::string health_check_time(const JsonValue& check, std::string_view key) {
+  const JsonValue* const value = given(check, key);
+  const std::string time = value == nullptr ? "0s" : scenario_duration(*value);
+  return time == "0s" ? "30s" : time;
+}
+
 /// Parses a port such as `80`, `8080:80` or `127.0.0.1:8080:80/tcp`. For a range like `8000-8010`, returns the first.
 std::uint16_t port_of(const JsonValue& value) {
   const std::string whole = value.is(Kind::object) ? scalar_in(value, "target", "a port") : scalar_of(value, "a port");
@@ -242,8 +249,8 @@ class ServiceReader {
       if (count != nullptr) service_.replicas = number_of(*count, scalar_of(*count, "a number"), 0, most_replicas);
     if (const JsonValue* check = given(value_, "healthcheck")) {
       service_.health_check = health_check_of(*check);
-      const JsonValue* const interval = given(*check, "interval");
-      service_.port_timeout = interval == nullptr ? "30s" : scenario_duration(*interval);
+      service_.port_timeout = health_check_time(*check, "interval");
+      service_.ready_timeout = health_check_time(*check, "timeout");
     }
     service_.stop_signal = scalar_in(value_, "stop_signal", "a signal");
     if (const JsonValue* period = given(value_, "stop_grace_period"))

@@ -71,6 +71,7 @@ struct Service {
   std::string stop_signal;
   std::string stop_timeout;
   std::string port_timeout;
+  std::string ready_timeout;
 
   std::vector<std::string> obstacles;  ///< why it cannot be simulated, even with its image
 

@@ -33,7 +33,8 @@ std::string unfinished_driver_text(const WorldView& world, NodeId driver) {
 Coordinator::Coordinator(const Config& config, ClientAnswers& answers, RunNotes& notes)
     : config_(config), answers_(answers), notes_(notes) {
   for (const auto& [node, plan] : config.plans) {
-    members_.emplace(node, Member{&plan, Readiness(node, ready_command(config, node))});
+    members_.emplace(node,
+                     Member{&plan, Readiness(node, ready_command(config, node), config.own.at(node).ready_timeout)});
     if (plan.image.empty()) add_test_commands(node, nullptr);
     is_active_ = is_active_ || plan.kind != NodeKind::server || !plan.ready.empty() || !plan.waits_for.empty() ||
                  !plan.image.empty() || config.own.at(node).restart != RestartPolicy::no ||
@@ -50,7 +51,7 @@ void Coordinator::use_container(NodeId node, const Container& container) {
   std::string check = ready_command(config_, node);
   if (config_.plans.at(node).ready.empty()) check = line_for_arguments(container.image->config.health_check);
   const Duration port_timeout = container.will_listen ? config_.own.at(node).port_timeout : Duration(0);
-  members_.at(node).readiness = Readiness(node, std::move(check), port_timeout);
+  members_.at(node).readiness = Readiness(node, std::move(check), config_.own.at(node).ready_timeout, port_timeout);
 }
 
 void Coordinator::add_test_commands(NodeId node, const Places* in_image) {
@@ -77,7 +78,7 @@ void Coordinator::add_test_commands(NodeId node, const Places* in_image) {
 
 void Coordinator::renew_check(NodeId node) {
   if (std::string check = ready_command(config_, node); !check.empty())
-    members_.at(node).readiness = Readiness(node, std::move(check));
+    members_.at(node).readiness = Readiness(node, std::move(check), config_.own.at(node).ready_timeout);
 }
 
 bool Coordinator::is_ready(NodeId node) const {

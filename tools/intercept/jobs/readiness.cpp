@@ -4,6 +4,7 @@
 // The check of such a node therefore begins only when its port is open.
 #include "tools/intercept/jobs/readiness.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 #include <fmt/format.h>
@@ -12,7 +13,6 @@ namespace orrery::programs {
 namespace {
 
 constexpr Duration check_interval = std::chrono::milliseconds(100);
-constexpr Duration check_timeout = std::chrono::seconds(5);
 constexpr Duration time_to_listen = std::chrono::seconds(1);
 /// PostgreSQL, for one, opens its port a moment before it accepts clients.
 constexpr Duration time_to_settle = std::chrono::milliseconds(100);
@@ -62,10 +62,10 @@ void Readiness::poll(Duration now, bool listens, Orders& orders) {
   if (next_ && now < *next_) return;
   if (running_ != 0) {
     orders.add(node_, {Order::Kind::kill_command, running_});
-    last_result_ = fmt::format("did not end within {}", print_duration(check_timeout));
+    last_result_ = fmt::format("did not end within {}", print_duration(check_timeout_));
   }
   running_ = orders.run(node_, Order::Kind::run_check, check_);
-  next_ = now + check_timeout;
+  next_ = now + std::max(check_timeout_, check_interval);
 }
 
 Duration Readiness::next_time() const {

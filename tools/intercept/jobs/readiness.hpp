@@ -13,8 +13,12 @@ class Readiness {
  public:
   /// `check` is a command line, or empty. `port_timeout`: how long to wait for a port that the server is known to open
   /// in the end; 0 if there is none.
-  Readiness(NodeId node, std::string check, Duration port_timeout = {})
-      : node_(node), check_(std::move(check)), port_timeout_(port_timeout), will_listen_(port_timeout > Duration(0)) {}
+  Readiness(NodeId node, std::string check, Duration check_timeout, Duration port_timeout = {})
+      : node_(node),
+        check_(std::move(check)),
+        check_timeout_(check_timeout),
+        port_timeout_(port_timeout),
+        will_listen_(port_timeout > Duration(0)) {}
 
   /// The server's command has started, or started again.
   void restart();
@@ -35,6 +39,7 @@ class Readiness {
 
   NodeId node_;
   std::string check_;
+  Duration check_timeout_;
   Duration port_timeout_;
   bool will_listen_;
   std::optional<Duration> port_deadline_;  // until when the check waits for the port

@@ -66,6 +66,7 @@ struct Options {
   Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
   Texts assertions;                                ///< kinds, keyed by name
   Duration final_timeout = std::chrono::seconds(30);
+  Duration ready_timeout = std::chrono::seconds(5);
   Duration port_timeout = std::chrono::seconds(5);
   std::string start_date;  ///< empty: first_day
   bool drivers_must_end = false;

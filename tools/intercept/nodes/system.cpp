@@ -63,6 +63,8 @@ std::vector<OptionSpec> option_specs() {
       option("ready", &Options::ready,
              "a command line for each of these nodes that exits with status 0 once the node is ready; by default a "
              "node is ready when it listens on a port, or after a second"),
+      option("ready_timeout", &Options::ready_timeout,
+             "how long the `ready` command of a node may run before it is killed and tried again"),
       option("port_timeout", &Options::port_timeout,
              "how long the `ready` command of a node waits for the port that its image exposes"),
       option("waits_for", &Options::waits_for,

@@ -106,12 +106,12 @@ TEST_CASE("volumes are in the node's own directory, and mounted paths stay in pl
 TEST_CASE("unsupported keys are named, at any depth") {
   NEEDS(libyaml());
   const std::string text =
-      "volumes: {v: {}}\nservices: {a: {cap_add: [ALL], labels: [a], tty: false, healthcheck: {timeout: 9s}, "
+      "volumes: {v: {}}\nservices: {a: {cap_add: [ALL], labels: [a], tty: false, healthcheck: {retries: 9}, "
       "volumes: ['v:/v:nocopy'], deploy: {restart_policy: {max_attempts: 1}}}}";
   const Compose compose = read_compose({{{"x", text}}, "."});
   CHECK(compose.left_out.size() == 4);
   for (const char* key :
-       {"cap_add", "healthcheck.timeout", "volumes.volume.nocopy", "deploy.restart_policy.max_attempts"})
+       {"cap_add", "healthcheck.retries", "volumes.volume.nocopy", "deploy.restart_policy.max_attempts"})
     CHECK(is_told(compose.left_out, fmt::format("`{}` (a): ", key)));
 }
 
