@@ -43,6 +43,39 @@ other.send(b"1\\n")
 other.recv(1)
 threading.Event().wait()
 """
+ONE_AT_A_TIME = """
+import contextlib, socket
+listener = socket.create_server(("", 7000))
+while True:
+    with listener.accept()[0] as peer, contextlib.suppress(OSError):
+        peer.send(peer.recv(1))
+"""
+RETRIES = """
+import contextlib, socket, time
+time.sleep(1)
+while True:
+    with contextlib.suppress(OSError), socket.create_connection(("s", 7000), 0.5) as server:
+        server.send(b"x")
+        if server.recv(1):
+            break
+"""
+# After a restart it closes its connections, or leaves them unanswered.
+BREAKS = """
+import os, socket
+is_broken, keeps, kept = os.path.exists("ran"), os.urandom(1)[0] % 2, []
+open("ran", "w").close()
+listener = socket.create_server(("", 7000))
+while True:
+    kept.append(listener.accept()[0])
+    kept[-1].send(kept[-1].recv(1) * (not is_broken))
+    if not keeps:
+        kept.pop().close()
+"""
+PROXY = CONNECT + """
+peer = socket.create_server(("", 7000)).accept()[0]
+server.send(peer.recv(1))
+server.recv(1)
+"""
 PORT = "import socket, time\nprint('port', socket.create_server(('', 0)).getsockname()[1])\ntime.sleep(99)"
 
 
@@ -94,6 +127,7 @@ class NetworkChoices(ScenarioRuns):
         violation = self.violates("programs.jobs_finish", {**system, "drivers_must_end": True},
                                   check=["programs.jobs_finish"])
         self.assertIn("It waits for the futex", violation["evidence"])
+        self.assertIn("got no reply, but a later one did", violation["evidence"])
 
     def test_hangs_with_different_causes_are_different_failures(self):
         # An empty line gets no reply. After a kill the read returns, and the driver hangs for another reason.
@@ -105,8 +139,48 @@ class NetworkChoices(ScenarioRuns):
         text, _ = self.fuzz("1..12", "--no-shrink", status=1)
         self.assertCountEqual(re.findall(r"signature +output: d does not end: (.*)", text),
                               ["a request is not answered", "a request waits on a half-open connection",
-                               "no request is overdue"])
+                               "it waits for a lock or a thread"])
         self.assertIn("for a reply from s, which has lost the connection", text)
+
+    def test_a_read_without_an_open_request_is_diagnosed(self):
+        system = self.pair(CONNECT + "server.send(b'1\\n')\nserver.recv(2, socket.MSG_WAITALL)")
+        fault = {"at": "1s", "for": "1s"}
+        self.write({**system, "drivers_must_end": True}, check=["programs.jobs_finish"],
+                   faults=[{"pick": [{**fault, "crash": "s"}, {**fault, "pause": "s"}]}])
+        text, _ = self.fuzz("1..8", "--no-shrink", status=1)
+        self.assertCountEqual(re.findall(r"signature +output: d does not end: (.*)", text),
+                              ["a read waits for data that is not sent", "a read waits on a half-open connection"])
+
+    def test_a_half_open_connection_of_an_event_loop_or_a_proxy_is_named(self):
+        loop = self.pair(CONNECT + "import select\nloop = select.epoll()\nloop.register(server, 1)\nloop.poll()")
+        asker = self.python("a", CONNECT.replace("'s'", "'p'") + "server.send(b'\\n')\nserver.recv(1)")
+        proxied = {"nodes": {**loop["nodes"], "p": self.python("p", PROXY)}, "drivers": {"d": asker},
+                   "waits_for": {"p": "s"}}
+        for node, system in (("d", loop), ("p", proxied)):
+            violation = self.violates("programs.jobs_finish", {**system, "drivers_must_end": True},
+                                      check=["programs.jobs_finish"], faults=[{"at": "1s", "crash": "s", "for": "1s"}])
+            self.assertIn(f"{node} has not noticed that s lost their connection", violation["evidence"])
+
+    def test_requests_that_fail_in_different_ways_are_different_failures(self):
+        driver = RETRIES.replace("break", "pass") + "    time.sleep(0.3)"
+        self.write({"nodes": {"s": self.python("s", BREAKS)}, "drivers": {"d": self.python("d", driver)}},
+                   duration="20s", budget={"nodes": 1},
+                   faults=[{"at": "2s", "crash": "s", "lose": "nothing", "for": "1s"}])
+        text, _ = self.fuzz("1..10", "--no-shrink", status=1)
+        self.assertCountEqual(re.findall(r"signature +output: (.*)", text),
+                              ["a server did not answer", "a server closed the connection without an answer"])
+
+    def test_a_loop_that_ignores_eof_is_named_and_does_not_stall_the_run(self):
+        system = self.pair(CONNECT + "server.settimeout(9)\nwhile True:\n    server.recv(1)")
+        violation = self.violates("programs.jobs_finish", {**system, "drivers_must_end": True},
+                                  faults=[{"at": "1s", "crash": "s", "lose": "nothing", "for": "1s"}])
+        self.assertIn("a busy loop whose reads return 0", violation["evidence"])
+        self.assertLess(violation["event"], 4000)
+
+    def test_a_handshake_that_the_client_gave_up_does_not_block_the_server(self):
+        self.passes({"nodes": {"s": self.python("s", ONE_AT_A_TIME)}, "drivers": {"d": self.python("d", RETRIES)},
+                     "drivers_must_end": True},
+                    faults=[{"drop": "Segment s->d", "from": "500ms", "for": "2s"}])
 
 
 if __name__ == "__main__":

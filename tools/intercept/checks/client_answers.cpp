@@ -220,6 +220,7 @@ void ClientAnswers::fail(const Step& step, NodeId server, const Request& request
   asker.was_refused = false;
   asker.last_activity = step.now;
   asker.reason = fmt::format("{} {}", step.world.name(server), reason);
+  asker.cause = fmt::format("a server {}", reason);
   if (is_disturbed(step.world, step.node)) return;
   asker.failures.add(step.now);
   asker.failures_by_server[server].add(step.now);
@@ -256,6 +257,19 @@ std::string ClientAnswers::why_not(const WorldView& world, Duration now) const {
   for (const auto& [node, asker] : askers_)
     if (is_program(node) && is_client(node) && asker.was_answered)
       if (std::string trouble = trouble_of(world, node, asker, now); !trouble.empty()) return trouble;
+  return {};
+}
+
+std::string ClientAnswers::cause_of_trouble(const WorldView& world, NodeId client, Duration now) const {
+  for (const auto& [node, asker] : askers_) {
+    if (!is_program(node) || !is_client(node)) continue;
+    const bool is_meant =
+        client == no_node ? asker.was_answered && !trouble_of(world, node, asker, now).empty() : node == client;
+    if (!is_meant) continue;
+    if (asker.last_failed) return asker.cause;
+    return asker.reconnects.value_or(0) >= failures_to_count ? "a client keeps reconnecting"
+                                                             : "a server did not answer";
+  }
   return {};
 }
 
@@ -321,6 +335,17 @@ std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) con
           now - request.sent >= longest_wait)
         waits.push_back({node, key.first, key.second, request.sent, asker.last_answer > request.sent});
   return waits;
+}
+
+std::optional<ClientAnswers::LongWait> ClientAnswers::long_silence(NodeId client, NodeId server,
+                                                                   std::uint32_t connection, Duration now) const {
+  const auto asker = askers_.find(client);
+  if (asker == askers_.end()) return std::nullopt;
+  const auto found = asker->second.connections.find({server, connection});
+  if (found == asker->second.connections.end()) return std::nullopt;
+  const Duration since = std::max(found->second.sent, found->second.last_data);
+  if (now - since < longest_wait) return std::nullopt;
+  return LongWait{client, server, connection, since};
 }
 
 std::vector<std::string> ClientAnswers::doubts_about_answers(const WorldView& world, NodeId node) const {

@@ -47,6 +47,9 @@ class ClientAnswers {
   [[nodiscard]] std::optional<bool> are_programs_answered(const WorldView& world, Duration now) const;
   /// For evidence: the first program that is not answered; empty if there is none.
   [[nodiscard]] std::string why_not(const WorldView& world, Duration now) const;
+  /// For a failure signature: how the requests of `client` end, or with no_node those of the program that why_not()
+  /// names. Empty for a built-in client.
+  [[nodiscard]] std::string cause_of_trouble(const WorldView& world, NodeId client, Duration now) const;
   /// At the end of a run: a client that kept asking in the absence of faults, and never got a single answer.
   [[nodiscard]] std::optional<Phases::Overdue> never_answered(const WorldView& world, Duration now) const;
   /// At the end of a run: the clients that were answered at first, and whose later requests all failed or hung.
@@ -55,6 +58,9 @@ class ClientAnswers {
   [[nodiscard]] std::vector<std::string> warnings(const WorldView& world) const;
   /// The requests of programs that have had no answer for several seconds.
   [[nodiscard]] std::vector<LongWait> long_waits(Duration now) const;
+  /// Since when a connection that the client opened has carried no data, if that is several seconds ago.
+  [[nodiscard]] std::optional<LongWait> long_silence(NodeId client, NodeId server, std::uint32_t connection,
+                                                     Duration now) const;
   /// The time of the last event that it has followed, or of the end of the run.
   [[nodiscard]] Duration last_event() const { return last_event_; }
 
@@ -117,6 +123,7 @@ class ClientAnswers {
     std::optional<std::uint32_t> reconnects;  // since its last history entry, if that was an `info`
     Duration last_connect{};
     std::string reason;  // of the last failure
+    std::string cause;   // the same without the server's name
     [[nodiscard]] bool is_waiting_on(const Request& request) const {
       return request.is_open && !request.is_one_way && request.sent >= last_activity;
     }

@@ -35,12 +35,23 @@ class ContextRandomness final : public Picker {
   Context& context_;
 };
 
+/// Null unless the thread waits to read from one TCP socket, and for no other file.
+const TcpSocket* awaited_socket(const Thread& thread) {
+  if (thread.state != Thread::State::blocked || thread.wait.files.size() != 1) return nullptr;
+  const Wait::Watch& watch = thread.wait.files.front();
+  return (watch.events & POLLIN) != 0 ? watch.file->as<TcpSocket>() : nullptr;
+}
+
 bool only_reads_connection(const std::unique_ptr<Thread>& thread) {
-  if (thread->state != Thread::State::blocked || thread->process->threads.size() != 1 || thread->wait.files.size() != 1)
-    return false;
-  const Wait::Watch& watch = thread->wait.files.front();
-  const auto* const socket = watch.file->as<TcpSocket>();
-  return socket != nullptr && !socket->is_listening() && (watch.events & POLLIN) != 0;
+  const TcpSocket* const socket = awaited_socket(*thread);
+  return socket != nullptr && !socket->is_listening() && thread->process->threads.size() == 1;
+}
+
+const Thread* newest_main_thread(const Kernel& kernel) {
+  const auto& threads = kernel.processes.threads();
+  const auto last = std::find_if(threads.rbegin(), threads.rend(),
+                                 [](const auto& each) { return each->own_id == each->process->own_id; });
+  return last == threads.rend() ? nullptr : last->get();
 }
 
 }  // namespace
@@ -211,12 +222,30 @@ bool Node::has_idle_connection(const ConnectionId& id) const {
   return has_connection(id) && machine_.program().network().tcp().unacknowledged(id) == 0;
 }
 
-std::string Node::wait_of_last_process() const {
+std::vector<ConnectionId> Node::idle_client_connections() const {
   if (!has_program_) return {};
-  const auto& threads = machine_.program().kernel().processes.threads();
-  const auto last = std::find_if(threads.rbegin(), threads.rend(),
-                                 [](const auto& each) { return each->own_id == each->process->own_id; });
-  return last == threads.rend() ? "" : wait_of(**last);
+  return machine_.program().network().tcp().idle_client_connections();
+}
+
+std::string Node::wait_of_last_process() const {
+  const Thread* const thread = has_program_ ? newest_main_thread(machine_.program().kernel()) : nullptr;
+  return thread == nullptr ? "" : wait_of(*thread);
+}
+
+bool Node::waits_for_other_thread() const {
+  const Thread* const thread = has_program_ ? newest_main_thread(machine_.program().kernel()) : nullptr;
+  return thread != nullptr && thread->state == Thread::State::blocked && thread->wait.futex.address != 0 &&
+         thread->wait.deadline.at == forever;
+}
+
+bool Node::loops_at_eof() const {
+  return has_program_ && std::ranges::any_of(machine_.program().kernel().processes.threads(), &Thread::loops_at_eof);
+}
+
+std::optional<ConnectionId> Node::awaited_connection() const {
+  const Thread* const thread = has_program_ ? newest_main_thread(machine_.program().kernel()) : nullptr;
+  const TcpSocket* const socket = thread == nullptr ? nullptr : awaited_socket(*thread);
+  return socket == nullptr ? std::nullopt : socket->connection();
 }
 
 void Node::tell_facts(Context& context) {

@@ -58,10 +58,17 @@ class Node final : public Process {
   [[nodiscard]] bool has_connection(const ConnectionId& id) const;
   /// Whether it has the connection, and all that it has sent on it is acknowledged.
   [[nodiscard]] bool has_idle_connection(const ConnectionId& id) const;
+  [[nodiscard]] std::vector<ConnectionId> idle_client_connections() const;
   /// Whether tcp_drop_idle on this node has dropped the connection.
   [[nodiscard]] bool has_dropped(const ConnectionId& id) const { return machine_.middlebox().has_dropped(id); }
   /// What the main thread of its newest process waits for; empty if it has no process.
   [[nodiscard]] std::string wait_of_last_process() const;
+  /// Whether that thread waits for a futex without a timeout, which only another thread can end.
+  [[nodiscard]] bool waits_for_other_thread() const;
+  /// Whether any thread keeps reading a descriptor that is at EOF.
+  [[nodiscard]] bool loops_at_eof() const;
+  /// The connection from which the newest main thread waits to read, if it waits for no other file.
+  [[nodiscard]] std::optional<ConnectionId> awaited_connection() const;
   /// What its threads wait for, if it is deadlocked; otherwise empty.
   [[nodiscard]] const std::string& deadlock() const { return deadlock_; }
   [[nodiscard]] bool is_inside_record() const {

@@ -12,10 +12,11 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "sim/world/world.hpp"
 #include "tools/intercept/checks/assertion_checker.hpp"
-#include "tools/intercept/checks/error_lines.hpp"
 #include "tools/intercept/checks/hangs.hpp"
 #include "tools/intercept/checks/job_checker.hpp"
+#include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/checks/printed_history.hpp"
 #include "tools/intercept/clients/client.hpp"
 #include "tools/intercept/clients/operations.hpp"
@@ -162,6 +163,9 @@ Parts bind(const SystemSetup& setup) {
     park->notes().remark(world, remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
+    const sim::Violation* const violation = dynamic_cast<const sim::World&>(world).violation();
+    if (hangs.empty() && violation != nullptr && violation->claim == answers_property)
+      remarks.signature = signature_of_line(park->answers().cause_of_trouble(world, violation->node, violation->at));
     if (!hangs.empty() && remarks.signature.find(hangs.front().cause) == std::string::npos)
       remarks.signature += (remarks.signature.empty() ? "" : "; ") + hangs.front().cause;
   };

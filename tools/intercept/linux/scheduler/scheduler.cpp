@@ -28,6 +28,7 @@ constexpr Duration timed_calls_time = std::chrono::microseconds(1);  // of that 
 // much simulated time as it takes real time, so a loop that runs for some seconds does not take minutes.
 constexpr std::uint64_t busy_calls_max = 50'000;
 constexpr Duration busy_call_time = std::chrono::microseconds(10);
+constexpr Duration time_slice = std::chrono::milliseconds(4);
 
 bool has_ready_file(Kernel& kernel, Thread& thread) {
   return std::ranges::any_of(thread.wait.files, [&](const Wait::Watch& watch) {
@@ -184,6 +185,19 @@ void Scheduler::begin_call(Thread& thread, const SyscallRequest& request) {
     charge(thread, timed_calls_time);
 }
 
+void Scheduler::slow_down_loop_at_eof(Thread& thread, Answer& answer) {
+  const int call = thread.number();
+  const bool is_read = call == SYS_read || call == SYS_readv || call == SYS_recvfrom || call == SYS_recvmsg;
+  const bool is_at_eof = is_read && answer.kind == Answer::Kind::result && answer.value == 0;
+  const bool may_progress = call == SYS_close || answer.kind == Answer::Kind::blocked || (is_read && !is_at_eof);
+  if (busy_calls_ <= busy_calls_max || may_progress) thread.reads_at_eof = 0;
+  if (!is_at_eof) return;
+  ++thread.reads_at_eof;
+  if (!thread.loops_at_eof()) return;
+  charge(thread, time_slice);
+  answer.then = Answer::Then::yields;
+}
+
 void Scheduler::offer_calls(Thread& thread) {
   const SyscallTraps* const traps = kernel_.surroundings.traps;
   const bool is_observed =
@@ -235,6 +249,7 @@ bool Scheduler::serve(Thread& thread) {
     if (thread.tracee.stop() == Tracee::Stop::exiting) return handle_stop(thread);
     if (thread.tracee.stop() != Tracee::Stop::call) ++kernel_.host_changes;  // the handler has executed a call
     if (thread.idle_polls == polls) thread.idle_polls = 0;
+    slow_down_loop_at_eof(thread, answer);
     thread.call.is_retry = true;
     if (answer.kind == Answer::Kind::blocked) {
       const std::optional<std::int64_t> interrupted = interrupt_wait(kernel_, thread);

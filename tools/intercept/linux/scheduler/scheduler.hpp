@@ -65,6 +65,8 @@ class Scheduler {
   /// If a trap catches the thread, the turn ends, so that the fault starts before any other thread runs.
   [[nodiscard]] bool stop_at_trap(Thread& thread);
   void begin_call(Thread& thread, const SyscallRequest& request);
+  /// A busy loop that ignores EOF is a common bug. Each of its reads takes a time slice, so that the run soon ends.
+  void slow_down_loop_at_eof(Thread& thread, Answer& answer);
   /// These two are the scheduler's part of syscall_buffer.hpp.
   void offer_calls(Thread& thread);
   void replay_buffered_calls(Thread& thread);

@@ -138,6 +138,7 @@ struct Thread {
   [[nodiscard]] std::uint64_t argument(std::size_t index) const { return call.request.arguments[index]; }
   [[nodiscard]] int int_argument(std::size_t index) const { return static_cast<int>(argument(index)); }
   [[nodiscard]] const Memory& memory() const { return process->memory; }
+  [[nodiscard]] bool loops_at_eof() const { return reads_at_eof >= 100; }
   /// Has the kernel execute the thread's call now. REQUIRES: it cannot block.
   std::int64_t execute() { return tracee.execute(call.request); }
 
@@ -164,8 +165,9 @@ struct Thread {
   bool has_yielded = false;
   bool has_priority = false;  ///< it was chosen to take a signal, which any thread that runs earlier would take instead
   bool may_have_signals = true;
-  std::uint32_t repeats = 0;     ///< how many calls before this one had the same number
-  std::uint32_t idle_polls = 0;  ///< clock reads, yields and empty polls since it last did anything else
+  std::uint32_t repeats = 0;       ///< how many calls before this one had the same number
+  std::uint32_t idle_polls = 0;    ///< clock reads, yields and empty polls since it last did anything else
+  std::uint32_t reads_at_eof = 0;  ///< in a row, in a busy loop
   std::uint64_t calls_since_exec = 0;
   std::uint32_t timestamp_reads = 0;
   std::uint32_t spin_period = 0;             ///< in instructions, if it was preempted in a loop
