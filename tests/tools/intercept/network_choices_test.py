@@ -177,6 +177,20 @@ class NetworkChoices(ScenarioRuns):
         self.assertIn("a busy loop whose reads return 0", violation["evidence"])
         self.assertLess(violation["event"], 4000)
 
+    def test_a_loop_that_does_work_between_reads_at_eof_keeps_its_speed(self):
+        driver = CONNECT + ("import os\nfile = os.open('f', os.O_CREAT | os.O_WRONLY)\n"
+                            "for _ in range(30000):\n    server.recv(1)\n    os.write(file, b'x')")
+        self.passes({**self.pair(driver), "drivers_must_end": True},
+                    faults=[{"at": "1s", "crash": "s", "lose": "nothing", "for": "1s"}])
+
+    def test_a_killed_client_does_not_reset_its_unfinished_handshake(self):
+        server = self.python("s", ONE_AT_A_TIME.replace("peer.send(peer.recv(1))", "print('got', *peer.recv(1))"))
+        client = self.python("c", CONNECT + "server.send(b'x')\ntime.sleep(99)")
+        self.passes({"nodes": {"s": server, "c": client}}, check=["programs.runs_on"],
+                    duration="20s", faults=[{"drop": "Segment[kind==data] c->s", "from": "0s", "for": "600ms"},
+                                            {"at": "100ms", "crash": "c", "lose": "nothing", "for": "2s"}])
+        self.assertEqual(self.numbers(r"got (\d+)"), [ord("x")] * 2)
+
     def test_a_handshake_that_the_client_gave_up_does_not_block_the_server(self):
         self.passes({"nodes": {"s": self.python("s", ONE_AT_A_TIME)}, "drivers": {"d": self.python("d", RETRIES)},
                      "drivers_must_end": True},

@@ -116,6 +116,15 @@ TEST_CASE("lost segments are retransmitted, and early ones are not delivered twi
   CHECK(pair.client.tcp.unacknowledged(pair.client.id) == 0);
 }
 
+TEST_CASE("a handshake that the client never completes ends after 63 seconds") {
+  Pair pair;
+  pair.connect();
+  pair.client.loses_segments = true;
+  pair.run_for(100s);
+  CHECK(pair.server.last_event == Kind::timed_out);
+  CHECK(pair.server.last_event_at == 63s);
+}
+
 TEST_CASE("a connection is refused without a listener") {
   Pair pair;
   pair.listener.reset();

@@ -261,14 +261,16 @@ std::string ClientAnswers::why_not(const WorldView& world, Duration now) const {
 }
 
 std::string ClientAnswers::cause_of_trouble(const WorldView& world, NodeId client, Duration now) const {
+  constexpr const char* no_answer = "a server did not answer";
   for (const auto& [node, asker] : askers_) {
     if (!is_program(node) || !is_client(node)) continue;
     const bool is_meant =
         client == no_node ? asker.was_answered && !trouble_of(world, node, asker, now).empty() : node == client;
     if (!is_meant) continue;
+    for (const auto& [key, request] : asker.connections)
+      if (asker.is_waiting_on(request) && now - request.sent > longest_pause) return no_answer;
     if (asker.last_failed) return asker.cause;
-    return asker.reconnects.value_or(0) >= failures_to_count ? "a client keeps reconnecting"
-                                                             : "a server did not answer";
+    return asker.reconnects.value_or(0) >= failures_to_count ? "a client keeps reconnecting" : no_answer;
   }
   return {};
 }

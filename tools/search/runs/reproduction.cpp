@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/plan/backend.hpp"
+#include "sim/plan/simulator_limit.hpp"
 #include "sim/run/run.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
@@ -90,7 +91,8 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
 }
 
 std::optional<std::string> picks_of_group(const scenario::Scenario& scenario, const campaign::Group& group) {
-  if (group.mutations.empty() || !campaign::can_be_repeated(group)) return std::nullopt;
+  const bool ends_at_limit = group.failure.events > 0 && sim::is_simulator_limit(group.failure.evidence);
+  if (group.mutations.empty() || !(ends_at_limit || campaign::can_be_repeated(group))) return std::nullopt;
   const sim::Plan plan = campaign::campaign_plan(scenario, group.seed);
   const RunSpec spec = spec_of(plan, {sim::StrategyKind::guided}, {group.seed, group.mutations});
   return picks_text(plan, record_picks(plan, spec, Fingerprint{group.digest, group.failure.events}));

@@ -13,8 +13,9 @@ constexpr std::uint64_t unlimited_window = std::uint64_t{1} << 24U;
 constexpr Duration rto_min = std::chrono::milliseconds(200);
 constexpr Duration rto_max = std::chrono::seconds(120);
 constexpr Duration ack_delay = std::chrono::milliseconds(40);
-constexpr Duration time_wait = std::chrono::seconds(60);  // also the limit of FIN_WAIT2 for a closed socket
-constexpr std::uint32_t retransmissions_max = 15;         // tcp_retries2
+constexpr Duration time_wait = std::chrono::seconds(60);             // also the limit of FIN_WAIT2 for a closed socket
+constexpr std::uint32_t retransmissions_max = 15;                    // tcp_retries2
+constexpr Duration last_syn_ack_timeout = std::chrono::seconds(32);  // after the five of tcp_synack_retries
 
 }  // namespace
 
@@ -195,7 +196,7 @@ std::vector<ConnectionId> Tcp::idle_client_connections() const {
 }
 
 bool Tcp::expects_empty(const Segment& segment) const {
-  return segment.kind == Segment::Kind::data && segment.bytes.empty() &&
+  return (segment.kind == Segment::Kind::data || segment.kind == Segment::Kind::opened) && segment.bytes.empty() &&
          std::ranges::any_of(connections_, [&](const auto& each) {
            return each.first.number == segment.number && each.first.opened_here != segment.by_opener &&
                   segment.first <= each.second.expected;
@@ -330,7 +331,8 @@ bool Tcp::run_timers(const ConnectionId& id, Connection& connection, Monotonic n
   if (connection.give_up_at() <= now) return false;
   if (connection.acknowledge_at <= now) send_ack(id, connection);
   if (connection.resend_syn_ack_at <= now) {
-    connection.syn_ack_timeout = std::min(connection.syn_ack_timeout * 2, rto_max);
+    if (connection.syn_ack_timeout >= last_syn_ack_timeout) return false;
+    connection.syn_ack_timeout *= 2;
     connection.resend_syn_ack_at = now + connection.syn_ack_timeout;
     send_on(id, connection, {Segment::Kind::opened});
   }

@@ -2,6 +2,7 @@
 #include "tools/intercept/linux/scheduler/scheduler.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <csignal>
 
@@ -36,11 +37,27 @@ bool has_ready_file(Kernel& kernel, Thread& thread) {
   });
 }
 
+bool is_call_on_log(Kernel& kernel, Thread& thread) {
+  const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
+  return file && StandardStreams::is_log(*file);
+}
+
 bool call_takes_time(Kernel& kernel, Thread& thread) {
   const bool is_write = thread.number() == SYS_write || thread.number() == SYS_writev;
   if (!is_write || kernel.surroundings.logging_takes_time) return syscall_numbered(thread.number()).takes_time;
-  const std::shared_ptr<File> file = kernel.files.find(kernel, thread, thread.int_argument(0));
-  return !file || !StandardStreams::is_log(*file);
+  return !is_call_on_log(kernel, thread);
+}
+
+bool is_read_call(int call) {
+  return call == SYS_read || call == SYS_readv || call == SYS_recvfrom || call == SYS_recvmsg;
+}
+
+/// Whether the call waits, closes a descriptor, or moves data other than to the log.
+bool may_be_progress(Kernel& kernel, Thread& thread, const Answer& answer) {
+  constexpr std::array transfers{SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg, SYS_pread64, SYS_pwrite64};
+  if (thread.number() == SYS_close || answer.kind == Answer::Kind::blocked) return true;
+  if (!is_read_call(thread.number()) && std::ranges::count(transfers, thread.number()) == 0) return false;
+  return (answer.kind == Answer::Kind::kernel || answer.value > 0) && !is_call_on_log(kernel, thread);
 }
 
 bool is_trap_of_debugger(const Kernel& kernel, Thread& thread) {
@@ -186,12 +203,8 @@ void Scheduler::begin_call(Thread& thread, const SyscallRequest& request) {
 }
 
 void Scheduler::slow_down_loop_at_eof(Thread& thread, Answer& answer) {
-  const int call = thread.number();
-  const bool is_read = call == SYS_read || call == SYS_readv || call == SYS_recvfrom || call == SYS_recvmsg;
-  const bool is_at_eof = is_read && answer.kind == Answer::Kind::result && answer.value == 0;
-  const bool may_progress = call == SYS_close || answer.kind == Answer::Kind::blocked || (is_read && !is_at_eof);
-  if (busy_calls_ <= busy_calls_max || may_progress) thread.reads_at_eof = 0;
-  if (!is_at_eof) return;
+  if (busy_calls_ <= busy_calls_max || may_be_progress(kernel_, thread, answer)) thread.reads_at_eof = 0;
+  if (!is_read_call(thread.number()) || answer.kind != Answer::Kind::result || answer.value != 0) return;
   ++thread.reads_at_eof;
   if (!thread.loops_at_eof()) return;
   charge(thread, time_slice);
@@ -217,7 +230,8 @@ void Scheduler::replay_buffered_calls(Thread& thread) {
     begin_call(thread, request);
     static_cast<void>(stop_at_trap(thread));  // there is none, but later ones depend on the calls so far
     const std::uint32_t polls = thread.idle_polls;
-    const Answer answer = handle_syscall(kernel_, thread);
+    Answer answer = handle_syscall(kernel_, thread);
+    slow_down_loop_at_eof(thread, answer);
     ENSURE(answer.kind == Answer::Kind::result && answer.value == result && answer.then == Answer::Then::continues);
     if (thread.idle_polls == polls) thread.idle_polls = 0;
     thread.call.answer = answer;
