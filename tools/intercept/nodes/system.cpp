@@ -14,6 +14,7 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/world/world.hpp"
 #include "tools/intercept/checks/assertion_checker.hpp"
+#include "tools/intercept/checks/error_lines.hpp"
 #include "tools/intercept/checks/hangs.hpp"
 #include "tools/intercept/checks/job_checker.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
