@@ -22,7 +22,7 @@ void require_host_space(const std::string& directory) {
   throw tools::BadInput(
       fmt::format("{} on this machine, which holds the nodes' disks, has run out of {} (its size is {} MiB); free or "
                   "enlarge it, as "
-                  "with `docker run --shm-size=2g`, or use fewer --jobs",
+                  "with `docker run --shm-size 4g`, or use fewer --jobs",
                   std::filesystem::path(directory).parent_path().parent_path().string(),
                   has_inodes ? "space" : "inodes", room.f_blocks * room.f_frsize / mebibyte));
 }
