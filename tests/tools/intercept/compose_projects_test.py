@@ -245,6 +245,26 @@ class WithoutImages(Projects):
                 self.assertIn(reason, self.new({"a": service}, *DRIVER, *arguments, status=status,
                                                secrets={"key": {"file": "Staged"}}, volumes={"data": {}}))
 
+    def system_for(self, commands: dict[str, str]) -> dict:
+        self.new({name: {"image": "debian", "command": command} for name, command in commands.items()})
+        return self.scenario()["system"]
+
+    def test_the_address_of_another_service_is_not_a_port_to_listen_on(self) -> None:
+        for option in ("--cache my-cache:6379", "--cache=my-cache:6379", "--cache user@shop-my-cache-1:6379"):
+            system = self.system_for({"my-cache": "python3 cache.py --port 6379",
+                                      "api": f"python3 api.py {option} --bind api:8000",
+                                      "migrate": f"python3 migrate.py {option}"})
+            self.assertEqual(list(system.get("setup", {})), ["migrate"])
+            self.assertIn("http://api:8000/", system["drivers"]["visitor"])
+
+    def test_each_member_of_a_cluster_has_its_own_port(self) -> None:
+        system = self.system_for({"a": "python3 s.py --peers b:8002,c:8003 --port 8001",
+                                  "b": "python3 s.py --peers a:8001,b:8002,c:8003",
+                                  "c": "python3 s.py --peers a:8001,b:8002",
+                                  "replica": "python3 s.py --follow a:8001"})
+        self.assertEqual(set(re.findall(r"http://(\w+:\d+)/", system["drivers"]["visitor"])),
+                         {"a:8001", "b:8002", "c:8003", "replica:8001"})
+
     def test_the_report_names_the_fallback(self) -> None:
         printed = self.new({"a": {"image": "debian", "command": "sleep 999"}}, *DRIVER)
         self.assertIn("no image (a): this machine's programs run instead", printed)

@@ -60,19 +60,69 @@ bool is_client_call(const Words& call) {
          call.front().find("wait-for") != std::string::npos;
 }
 
-/// The port in `--port 80`, `--port=80` or `0.0.0.0:80`, or 0 if there is none.
-std::uint16_t port_in(const Words& call) {
+bool has_host_name(const ProgramNode& node, std::string_view host) {
+  const auto is_in = [&](const std::string& names) { return has_any(scenario::names_in(names), {host}); };
+  return is_in(node.names) || std::ranges::any_of(node.aliases, is_in, &Assignments::value_type::second);
+}
+
+struct NamedPort {
+  std::string_view host;  ///< may be empty
+  std::uint16_t port;
+};
+
+/// The ports in `--port 80`, `--port=80`, `0.0.0.0:80` and `--peers=a:80,b:81`.
+std::vector<NamedPort> ports_in(const Words& call) {
   constexpr std::string_view option = "--port=";
+  std::vector<NamedPort> ports;
   for (std::size_t i = 1; i < call.size(); ++i) {
     const std::string_view word = call[i];
-    std::string_view number;
-    if (call[i - 1] == "--port" || call[i - 1] == "-p") number = word;
-    if (word.starts_with(option)) number = word.substr(option.size());
-    if (word.find(':') != std::string_view::npos && word.find_first_of("/ ") == std::string_view::npos)
-      number = word.substr(word.rfind(':') + 1);
-    if (const std::uint16_t port = number_in(number); port != 0) return port;
+    if (call[i - 1] == "--port" || call[i - 1] == "-p") ports.push_back({"", number_in(word)});
+    if (word.starts_with(option)) ports.push_back({"", number_in(word.substr(option.size()))});
+    if (word.find_first_of("/ ") != std::string_view::npos) continue;
+    for (const std::string_view part : sim::words_in(word, "=,@"))
+      if (const std::size_t colon = part.rfind(':'); colon != std::string_view::npos)
+        ports.push_back({part.substr(0, colon), number_in(part.substr(colon + 1))});
+  }
+  std::erase_if(ports, [](const NamedPort& each) { return each.port == 0; });
+  return ports;
+}
+
+/// The port of `node` according to a call, or 0 if the call does not have its address.
+std::uint16_t port_given_for(const ProgramNode& node, const Words& call) {
+  for (const NamedPort& each : ports_in(call))
+    if (has_host_name(node, each.host)) return each.port;
+  return 0;
+}
+
+/// The first port in a call of `node` that is not another node's, or 0 if there is none.
+std::uint16_t own_port_in(const Words& call, const ProgramNode& node, const std::vector<ProgramNode>& nodes) {
+  for (const NamedPort& each : ports_in(call)) {
+    const auto is_named = [&](const ProgramNode& any) { return has_host_name(any, each.host); };
+    if (is_named(node) || std::ranges::none_of(nodes, is_named)) return each.port;
   }
   return 0;
+}
+
+/// The program of a call, with its script, module or subcommand.
+Words program_of_call(const Words& call) {
+  const std::size_t next = call.size() > 1 && sim::has_word("-jar -m", call[1]) ? 2 : 1;
+  if (next >= call.size() || call[next].starts_with('-')) return {call.front()};
+  return {call.front(), call[next]};
+}
+
+/// Guesses the port of a node whose call has only the addresses of others. A peer has its address in turn, and a
+/// replica runs the same program as its primary, usually on the same port. Returns 0 for a mere client.
+std::uint16_t port_in_cluster(const Words& call, const ProgramNode& node, const std::vector<ProgramNode>& nodes) {
+  std::uint16_t primary_port = 0;
+  for (const ProgramNode& other : nodes) {
+    const std::uint16_t other_port = port_given_for(other, call);
+    if (other_port == 0) continue;
+    for (const Words& other_call : calls_in(other.effective_command())) {
+      if (const std::uint16_t port = port_given_for(node, other_call); port != 0) return port;
+      if (program_of_call(other_call) == program_of_call(call)) primary_port = other_port;
+    }
+  }
+  return primary_port;
 }
 
 /// A large number that belongs to no option, as in `python3 -m http.server 8000`, or 0 if there is none.
@@ -92,7 +142,7 @@ struct Server {
   std::uint16_t port = 0;
 };
 
-Server server_of(const ProgramNode& node) {
+Server server_of(const ProgramNode& node, const std::vector<ProgramNode>& nodes) {
   Server server{scenario::names_in(node.names), {}, nullptr, 0};
   std::vector<std::uint16_t> ports;
   for (const Words& call : calls_in(node.effective_command())) {
@@ -101,11 +151,13 @@ Server server_of(const ProgramNode& node) {
                                            [&](const Protocol& each) { return each.program == call.front(); });
     if (known != protocols.end()) server.protocol = known;
     if (known != protocols.end() || server.protocol == nullptr) server.call = call;
-    std::uint16_t port = port_in(call);
+    std::uint16_t port = own_port_in(call, node, nodes);
     if (port == 0 && server.protocol == nullptr) port = number_alone(call);
     if (port != 0) ports.push_back(port);
   }
   ports.insert(ports.end(), node.ports.begin(), node.ports.end());
+  if (ports.empty())
+    if (const std::uint16_t port = port_in_cluster(server.call, node, nodes); port != 0) ports.push_back(port);
   for (const Protocol& each : protocols)
     if (server.protocol == nullptr && has(ports, each.port)) server.protocol = &each;
   if (!ports.empty())
@@ -149,7 +201,7 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
   std::vector<StoreServer> stores;
   for (const ProgramNode& node : nodes) {
     if (node.is_job()) continue;
-    const Server server = server_of(node);
+    const Server server = server_of(node, nodes);
     const std::string password = value_after(server.call, "--requirepass");
     if (has_any(server.call, {"--sentinel", "redis-sentinel"})) {
       store.has_sentinels = true;
