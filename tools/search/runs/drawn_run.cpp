@@ -75,6 +75,9 @@ sim::Plan unjudged(sim::Plan plan) {
     plan.claims.push_back({std::string(claim.name), true, std::nullopt});
   plan.written_claims.clear();
   plan.linearizable = false;
+  // With no liveness property to wait for, the system would count as recovered at once, and the run would end early.
+  plan.after_recovery.reset();
+  plan.grace = {};
   return plan;
 }
 

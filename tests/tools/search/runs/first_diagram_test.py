@@ -200,6 +200,18 @@ class Failures(DiagramTest):
         self.assertIn("The decisive event", "".join(map(labels_in, self.directory.glob("out/**/*.svg"))))
 
 
+class RunsOfVariableLength(DiagramTest):
+    def test_a_system_that_never_recovers_is_drawn_up_to_its_violation(self):
+        file = self.directory / "late.json"
+        for length in ({"after_recovery": "100ms"}, {"grace": "2s"}):
+            with self.subTest(length):
+                file.write_text(json.dumps({
+                    "name": "No recovery", "duration": {"max": "3s", **length}, "recovery": "2s",
+                    "system": {"kind": "raft", "nodes": 3},
+                    "check": [{"id": "high_term", "eventually": "n1.term > 99", "within": "2s"}]}))
+                self.assertIn("n1.term is 1", self.slides(file, "--view", "timeline"))
+
+
 class LongRuns(DiagramTest):
     def test_dropping_routine_traffic_changes_neither_the_events_nor_their_count(self):
         file = self.directory / "long.json"
