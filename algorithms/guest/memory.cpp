@@ -165,6 +165,7 @@ void* Memory::reallocate(void* memory, std::size_t size) {
   const std::size_t before = head_of(memory).size;
   if (size <= capacity && kind_of(size) == head_of(memory).kind) {
     set_size(memory, size);
+    if (size > before) std::memset(static_cast<char*>(memory) + before, filling, size - before);
     return memory;
   }
   void* const larger = allocate(size);

@@ -57,6 +57,15 @@ TEST_CASE("freed memory is reused, and a block that grows keeps its contents") {
   CHECK(std::string_view(static_cast<char*>(memory.reallocate(text, 5000))) == "hello");
 }
 
+TEST_CASE("a block that grows in place is filled like a new one") {
+  Memory memory(1);
+  memory.enter();
+  void* const block = memory.allocate(2);
+  std::memcpy(block, "ab", 2);
+  REQUIRE(memory.reallocate(block, 4) == block);
+  CHECK(std::string_view(static_cast<char*>(block), 4) == "ab\xA5\xA5");
+}
+
 TEST_CASE("new memory is filled, so uninitialized bytes are the same in each run") {
   Memory memory(2);
   memory.enter();
