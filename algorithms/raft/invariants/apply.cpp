@@ -35,8 +35,8 @@ void ApplyChecker::on_applied(const ServerEvent& event) {
   if (applied > shared) extend_applied(event, applied);
   const std::uint64_t distinct = applied == LogIndex{} ? 0 : applied_[applied.value - 1].distinct;
   event.check(Claim::serial_applied_once, event.server.state.machine.executed == distinct,
-              "the log up to index {} has {} distinct requests, but {} were executed", applied, distinct,
-              event.server.state.machine.executed);
+              "the number of distinct requests in the log up to index {} is {}, but the server executed {}", applied,
+              distinct, event.server.state.machine.executed);
 }
 
 void ApplyChecker::on_finish(const Step& step, Verdicts& verdicts, const kv::Client& client, bool failed) {
