@@ -8,6 +8,7 @@
 
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/faults/plan_director.hpp"
+#include "sim/language/words.hpp"
 #include "sim/measure/workload_measures.hpp"
 #include "sim/plan/simulator_limit.hpp"
 #include "sim/run/end_observer.hpp"
@@ -79,6 +80,19 @@ void warn_of_pending_fault(const Plan& plan, const World& world, RunResult& resu
           unmet->info.name, plan.faults[i].id));
 }
 
+/// Systems do not declare their call sites, so only a run can reveal a misspelled one.
+void warn_of_unused_pins(const Plan& plan, const World& world, RunResult& result) {
+  for (const Action& action : plan.faults) {
+    if (action.verb != Verb::pin) continue;
+    const Pin& pin = action.pin;
+    const auto node = std::ranges::find(plan.nodes, pin.node, &NodeSetup::name) - plan.nodes.begin();
+    if (!world.has_unused_pin({static_cast<std::uint32_t>(node)}, Site(pin.site))) continue;
+    std::string warning =
+        fmt::format(R"(a pin of "{}.{}" had no effect: the node never made that random choice)", pin.node, pin.site);
+    if (!contains(result.remarks.warnings, warning)) result.remarks.warnings.push_back(std::move(warning));
+  }
+}
+
 /// A script that outlasts the run must not pass, because its remaining assertions were never evaluated.
 void fail_untaken_step(const Plan& plan, std::size_t steps_done, RunResult& result) {
   if (plan.is_minimized || result.outcome != RunOutcome::pass || result.cut_short || result.interrupted) return;
@@ -101,6 +115,7 @@ void add_remarks(const Plan& plan, const World& world, RunResult& result) {
         "keys");
   warn_of_late_recovery(plan, world, result);
   warn_of_pending_fault(plan, world, result);
+  warn_of_unused_pins(plan, world, result);
   if (const auto named = plan.system_setup.options.find(assertions_option); named != plan.system_setup.options.end())
     for (const ClaimReport& claim : result.claims) {
       if (!is_assertion(claim.info.name) || claim.info.kind != ClaimKind::always || claim.ignored || claim.checks > 0)

@@ -262,6 +262,8 @@ class World final : public WorldView {
   /// The `ordinal`-th pick of a duration by `node` at `site`, counted from now, is `to`, or the end of its range that
   /// is nearer.
   void pin(NodeId node, const Site& site, std::uint32_t ordinal, Duration to);
+  /// Whether a pin still waits for the node to choose a duration at the call site.
+  [[nodiscard]] bool has_unused_pin(NodeId node, const Site& site) const;
   void fail(Violation violation);
   /// The run is over: operations that are open stay so, and their history is judged to its end; may set a violation.
   void settle_history();

@@ -311,6 +311,11 @@ void World::pin(NodeId node, const Site& site, std::uint32_t ordinal, Duration t
   pins_.write().push_back({node, site.id, ordinal, to});
 }
 
+bool World::has_unused_pin(NodeId node, const Site& site) const {
+  return std::ranges::any_of(
+      *pins_, [&](const Pinned& pin) { return pin.node == node && pin.site == site.id && pin.left > 0; });
+}
+
 std::uint32_t World::pick(const Site& site, std::uint64_t key, std::uint32_t count) {
   return pick_at(site, key, 0, next_repetition(site.id, key, 0), count);
 }

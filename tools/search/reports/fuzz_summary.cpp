@@ -183,6 +183,10 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
   if (!details) write_assertions(scenario, line);
   for (const auto& [warning, seeds] : scenario.warnings)
     line("WARNING", fmt::format("in {} of {} seeds: {}", grouped(seeds), grouped(scenario.seeds), visible(warning)));
+  for (const auto& [id, fault] : scenario.faults)
+    if (fault.fired == 0 && fault.skipped > 0)
+      line("WARNING",
+           fmt::format(R"(the fault "{}" never fired: it always lacked a target or exceeded "budget")", visible(id)));
   if (scenario.choices && scenario.choices->chains == 0)
     line("WARNING", R"(pct reordered no events; in a run without faults it needs "budget": "none")");
   else if (scenario.choices)

@@ -39,6 +39,25 @@ class HiddenFailures(unittest.TestCase):
         report = subprocess.check_output([sys.argv[1], "run", "-", "--strategy", "pct"], input=scenario, text=True)
         self.assertIn("reordered no events", report)
 
+    def test_a_pin_without_effect_is_named(self):
+        for pin, unused in (("election_timeout#1", False), ("election_timout", True), ("election_timeout#999", True)):
+            with self.subTest(pin):
+                result = report_of("run", "-", scenario={
+                    "name": "pinned", "duration": "1s", "system": {"kind": "raft", "nodes": 3},
+                    "faults": [{"pin": "n2." + pin, "to": "150ms"}]})["results"][0]
+                self.assertEqual('a pin of "n2.' in " ".join(result.get("warnings", [])), unused)
+
+    def test_a_fault_that_the_budget_always_skips_is_named(self):
+        file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "s.json")
+        for nodes in (2, 3):
+            with self.subTest(nodes):
+                file.write_text(json.dumps({
+                    "name": "skipped", "duration": "1s", "system": {"kind": "raft", "nodes": nodes},
+                    "faults": [{"id": "power", "every": "100ms", "times": 3, "crash": "1 of servers", "for": "250ms"}]}))
+                report = subprocess.check_output(
+                    [sys.argv[1], "fuzz", file, "--seeds", "1..2", "--out", file.parent / str(nodes)], text=True)
+                self.assertEqual('"power" never fired' in report, nodes == 2)
+
     def test_junit_fails_every_property_of_a_merged_group(self):
         needs.no_sanitizer(sys.argv[1])  # minimizing takes minutes there
         junit = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "junit.xml")
