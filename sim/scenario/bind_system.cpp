@@ -273,6 +273,8 @@ class SystemBinder {
       setup.disk_size = read.size(value);
     } else if (what == "disk.blocks") {
       setup.disk_blocks = read.flag(value).value_or(false);
+      if (setup.disk_blocks && binding_.system.name == "programs")
+        read.warn(value.error(R"("blocks" has no effect on unmodified binaries: only the thread that syncs blocks)"));
     } else if (what == "clock.offset") {
       if (const auto offset = read.spread(value, sim::Sign::allowed)) {
         const auto u = offset->is_fixed() ? 0 : luck_of(what, setup.name, std::numeric_limits<std::uint32_t>::max());

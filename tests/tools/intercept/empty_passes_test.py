@@ -209,7 +209,28 @@ server.handle_request()"""
         self.assertRegex(violation["evidence"], r"IllegalStateException: twice \(A\.lambda.*A\.java:1")
 
 
+class RolePatterns(ScenarioRuns):
+    def test_the_term_is_the_group_of_that_name(self) -> None:
+        def leading(second_term: int) -> dict:
+            return {
+                "nodes": {"n1": "echo 1 leads in 7; sleep 100", "n2": f"echo 2 leads in {second_term}; sleep 100"},
+                "leader": r"(\d+) leads in (?<term>\d+)",
+            }
+
+        self.passes(leading(8))
+        self.violates("programs.one_leader", leading(7))
+
+
 class BadInput(ScenarioRuns):
+    def test_settings_without_effect_are_named(self) -> None:
+        system = {"nodes": {"n1": "sleep 100"}, "client": "redis"}
+        workload = {"kind": "kv", "clients": 1, "think": "1s"}
+        self.write(system, disk={"blocks": False}, workload=[workload])
+        self.assertNotIn("no effect", self.call("validate", "s.json", status=0))
+        self.write(system, disk={"blocks": True}, workload=[{**workload, "retry": {"attempts": 3}}])
+        for key in ("blocks", "retry"):
+            self.assertIn(f'"{key}" has no effect', self.call("validate", "s.json", status=0))
+
     def test_an_unknown_pattern_name(self) -> None:
         system = {"nodes": {"n1": "sleep 100"}, "facts": {"broken": "BROKEN"}, "leader": "leads"}
         for rest in (

@@ -46,7 +46,9 @@ std::optional<LinePattern::Match> LinePattern::match(const std::string& line) co
     if (name == "index") match.fact.index = text;
     if (name == "value") match.fact.value = text;
     const std::optional<std::uint64_t> number = whole_number(text);
-    if (number && !std::exchange(match.has_number, true)) match.fact.number = *number;
+    if (!number) continue;
+    if (!match.has_number || (role_ && name == "term")) match.fact.number = *number;
+    match.has_number = true;
   }
   return match;
 }
