@@ -94,6 +94,17 @@ std::optional<WorkloadFile> read_named_workloads(std::string_view name, std::str
   return file;
 }
 
+std::string ignored_workload_warning(std::string_view name, std::string_view text) {
+  const std::string_view line = first_line_with(text, "\"workload\":");
+  try {
+    if (checkers::parse_entry(line).contains("workload")) static_cast<void>(checkers::Recorder().take(line, {}));
+    return {};
+  } catch (const checkers::FormatError& error) {
+    return fmt::format("warning: {}:{}:1: {}; \"workload\" is therefore ignored in the whole file\n", name,
+                       1 + std::count(text.begin(), line.begin(), '\n'), error.what());
+  }
+}
+
 CheckedWorkloads check_workloads(const std::string& name, const WorkloadFile& file) {
   CheckedWorkloads checked{name, file.format, file.remarks};
   for (const auto& [workload, operations] : file.operations)

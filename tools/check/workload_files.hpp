@@ -24,6 +24,8 @@ struct WorkloadFile {
 
 /// For JSON lines whose invocations name their workloads. Returns nothing for any other file.
 [[nodiscard]] std::optional<WorkloadFile> read_named_workloads(std::string_view name, std::string_view text);
+/// A line that says why read_named_workloads() returned nothing although an entry names a workload, or else empty.
+[[nodiscard]] std::string ignored_workload_warning(std::string_view name, std::string_view text);
 
 /// For a history of one workload, in any format. If `workload` is null, it is inferred from operations that only one
 /// workload has; returns nothing if there are none.

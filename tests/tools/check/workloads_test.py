@@ -264,6 +264,13 @@ class Workloads(unittest.TestCase):
         reverse = edn(("write", "[0 1]", "[0 1]"), ("read", "[0 nil]", "[0 #{1}]"))
         self.assertIn("jepsen.tests.causal-reverse", self.check(reverse, status=2))
 
+    def test_a_workload_that_is_ignored_gets_a_warning_with_the_reason(self) -> None:
+        text = "\n" + "\n".join(history_of("counter", "a add 2 > ok; a read > ok 2"))
+        self.assertNotIn("warning", self.check(text, status=0))
+        misspelled = text.replace("counter", "countr")
+        self.assertRegex(self.check(misspelled, status=0), 'warning: standard input:2:1: .*"countr"')
+        self.assertNotIn("warning", self.check(misspelled, "--model", "counter", status=0))
+
     def test_comment_lines_in_json(self) -> None:
         self.assertIn("G2-item", self.check("# one\n" + "\n// two\n".join(history_of("", WRITE_SKEW)), status=1))
 

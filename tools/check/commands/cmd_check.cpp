@@ -279,6 +279,8 @@ class Checking {
     size = text.size();
     if (is_etcd_record(text)) return only(judged_etcd(name, {name}, [&](const auto&) { return std::move(text); }));
     std::optional<WorkloadFile> read = read_workloads(name, text, asked_.reading, asked_.workload);
+    if (asked_.reading.model == nullptr && asked_.workload.workload == nullptr)
+      console_.err << ignored_workload_warning(name, text);
     if (!read) return only(judged_objects(name, std::move(text), begin));
     std::vector<CheckedHistory> all = only(judged_workloads(name, *read, begin));
     if (!read->rest.empty())
