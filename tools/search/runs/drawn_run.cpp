@@ -39,6 +39,15 @@ bool is_before(const diagrams::Difference& difference, std::uint64_t violating_e
   return difference.a.present && difference.b.present && difference.a.event == difference.b.event && !ends_early;
 }
 
+TraceTime followed_to(const sim::Plan& plan, TraceTime fall, const diagrams::ViewOptions& options) {
+  constexpr TraceTime share = 12;
+  const TraceTime seen = options.to.value_or(fall + std::max<TraceTime>((fall - options.from.value_or(0)) / share, 1));
+  TraceTime answered = 0;
+  for (const sim::Question& question : plan.questions)
+    answered = std::max(answered, (question.judge_at.value_or(question.at) + question.after).count());
+  return std::max(seen, answered);
+}
+
 }  // namespace
 
 diagrams::Recording with_fall(const sim::Plan& plan, const RunSpec& spec, diagrams::TraceFile longer,
@@ -81,13 +90,13 @@ sim::Plan unjudged(sim::Plan plan) {
   return plan;
 }
 
-TraceTime followed_to(const sim::Plan& plan, TraceTime fall, const diagrams::ViewOptions& options) {
-  constexpr TraceTime share = 12;
-  const TraceTime seen = options.to.value_or(fall + std::max<TraceTime>((fall - options.from.value_or(0)) / share, 1));
-  TraceTime answered = 0;
-  for (const sim::Question& question : plan.questions)
-    answered = std::max(answered, (question.judge_at.value_or(question.at) + question.after).count());
-  return std::max(seen, answered);
+std::optional<RunSpec> continuation(const sim::Plan& plan, RunSpec spec, const sim::RunResult& result,
+                                    const Drawing& drawing) {
+  const bool has_end = spec.limits.until_event || spec.limits.until_time;
+  if (!result.violation || has_end || !diagrams::shows_consequences(*drawing.view)) return std::nullopt;
+  spec.limits.until_time = Duration(followed_to(plan, result.violation->at.count(), drawing.options));
+  if (spec.limits.until_time <= result.violation->at) return std::nullopt;
+  return spec;
 }
 
 trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most) {
@@ -96,18 +105,12 @@ trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most) {
 
 DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, trace::Reach reach,
                    RecordedRun first) {
-  const std::optional<sim::Violation>& violation = first.result.violation;
-  const bool has_end = spec.limits.until_event || spec.limits.until_time;
-  if (violation && !has_end && diagrams::shows_consequences(*drawing.view) && !first.full_at) {
-    RunSpec further = spec;
-    further.limits.until_time = Duration(followed_to(plan, violation->at.count(), drawing.options));
-    if (further.limits.until_time > violation->at) {
-      // Only a complete recording can be compared with that of the longer run.
-      if (first.recording.story.messages_dropped) first = recorded_run(plan, spec, reach);
-      RecordedRun longer = recorded_run(unjudged(plan), further, reach);
-      first.recording = with_fall(plan, spec, std::move(longer.recording.trace), first.recording.trace);
-      first.full_at = longer.full_at;
-    }
+  if (const auto further = continuation(plan, spec, first.result, drawing); further && !first.full_at) {
+    // Only a complete recording can be compared with that of the longer run.
+    if (first.recording.story.messages_dropped) first = recorded_run(plan, spec, reach);
+    RecordedRun longer = recorded_run(unjudged(plan), *further, reach);
+    first.recording = with_fall(plan, spec, std::move(longer.recording.trace), first.recording.trace);
+    first.full_at = longer.full_at;
   }
   return {{label_of(plan), std::move(first.recording)}, first.full_at};
 }

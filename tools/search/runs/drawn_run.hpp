@@ -29,17 +29,17 @@ struct DrawnRun {
 [[nodiscard]] trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most = drawn_events_most);
 
 /// Prepares a recorded run for a drawing. A run ends at a violation; for views in which time runs to the right it is
-/// continued to followed_to(). Throws Nondeterminism. REQUIRES: `first` is the run of `spec`, recorded with `reach`.
+/// continued. Throws Nondeterminism. REQUIRES: `first` is the run of `spec`, recorded with `reach`.
 [[nodiscard]] DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, trace::Reach reach,
                                  RecordedRun first);
 /// The same, but makes the run too.
 [[nodiscard]] DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing,
                                  std::uint64_t events_most = drawn_events_most);
 
-/// How far a run continues after a violation: to the end of the requested window, or for a twelfth of the time before
-/// it, and until every question is answered.
-[[nodiscard]] diagrams::TraceTime followed_to(const sim::Plan& plan, diagrams::TraceTime fall,
-                                              const diagrams::ViewOptions& options);
+/// The run that continues past the violation in `result`, if the drawing needs one: to the end of the requested window,
+/// or for a twelfth of the time before the violation, and until every question is answered.
+[[nodiscard]] std::optional<RunSpec> continuation(const sim::Plan& plan, RunSpec spec, const sim::RunResult& result,
+                                                  const Drawing& drawing);
 
 /// The same plan without properties. Its run is identical up to a violation, and then continues.
 [[nodiscard]] sim::Plan unjudged(sim::Plan plan);

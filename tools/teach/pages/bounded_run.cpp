@@ -15,7 +15,6 @@
 #include "algorithms/catalog.hpp"
 #include "sim/trace/record_bytes.hpp"
 #include "sim/trace/recorder.hpp"
-#include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/search/runs/drawn_run.hpp"
 #include "tools/search/runs/tracing.hpp"
 #include "tools/teach/pages/load_sieve.hpp"
@@ -147,11 +146,9 @@ BoundedRun bounded_run(const sim::Plan& plan, const Drawing& own, std::size_t me
   std::optional<BoundedRun> sieved;
   if (own.view->name == "load") sieved = sieved_run(plan, std::min(memory, kMemoryBeforeSieve));
   BoundedRun run = sieved ? *std::move(sieved) : kept_run(plan, spec_of(plan), memory);
-  if (run.kept != KeptOfRun::all || !run.result.violation || !diagrams::shows_consequences(*own.view)) return run;
-  RunSpec further = spec_of(plan);
-  further.limits.until_time = Duration(followed_to(plan, run.result.violation->at.count(), own.options));
-  if (further.limits.until_time <= run.result.violation->at) return run;
-  BoundedRun followed = kept_run(unjudged(plan), further, memory);
+  const std::optional<RunSpec> further = continuation(plan, spec_of(plan), run.result, own);
+  if (!further || run.kept != KeptOfRun::all) return run;
+  BoundedRun followed = kept_run(unjudged(plan), *further, memory);
   if (followed.kept == KeptOfRun::all)
     run.recording = with_fall(plan, spec_of(plan), std::move(followed.recording.trace), run.recording.trace);
   return run;
