@@ -133,7 +133,7 @@ class Fitting {
   Fitting(const DrawPages& draw, const std::vector<const Recording*>& recordings, const ViewOptions& options,
           bool has_nodes)
       : draw_(draw), recordings_(recordings), options_(options), has_nodes_(has_nodes) {
-    if (is_slide() && options_.max_messages == ViewOptions().max_messages) options_.max_messages = kSlideMessages;
+    if (is_slide() && !options_.max_messages) options_.max_messages = kSlideMessages;
   }
 
   [[nodiscard]] const std::vector<std::string>& omitted_nodes() const { return options_.without; }

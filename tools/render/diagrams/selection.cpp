@@ -58,7 +58,7 @@ class Chooser {
     TimeSpan window = choose_window(out.shortened);
     if (all_.size() > servers_.size()) {
       show(all_);
-      const bool crowded = too_narrow(all_) || !fits(window, options_.max_messages);
+      const bool crowded = too_narrow(all_) || !fits(window, options_.message_limit());
       if (crowded && servers_matter(window))
         hide_clients(out, window);
       else if (crowded || VisibleFlights(story_, servers_, filter_).in(window.from, window.to).empty())
@@ -66,7 +66,7 @@ class Chooser {
     }
     if (!options_.from) window.from = complete_start(window);
     Thinned thinned{visible_in(window), {}};
-    if (!fits(thinned.drawn, window, options_.max_messages)) thinned = diagrams::thin(story_, thinned.drawn);
+    if (!fits(thinned.drawn, window, options_.message_limit())) thinned = diagrams::thin(story_, thinned.drawn);
     if (!options_.to) window.to = std::min(window.to, busy_part(window, thinned.drawn).to + flight_time_ / 2);
     fill(out, window, std::move(thinned));
     return out;
@@ -82,13 +82,13 @@ class Chooser {
     std::vector<Selection> out;
     for (TraceTime begin = whole.from; out.size() < options_.pages;) {
       TimeSpan window{begin, whole.to};
-      if (!fits(window, options_.max_messages)) window.to = end_with(window, options_.max_messages);
+      if (!fits(window, options_.message_limit())) window.to = end_with(window, options_.message_limit());
       const bool last = window.to >= whole.to;
       if (!last) window.to = std::min(whole.to, is_paging_slides() ? end_of_slide(window) : quiet_moment(window));
       Selection page = empty_selection();
       if (narrow) hide_clients(page, window);
       Thinned thinned{visible_in(window), {}};
-      if (thinned.drawn.size() > options_.max_messages) thinned = diagrams::thin(story_, thinned.drawn);
+      if (thinned.drawn.size() > options_.message_limit()) thinned = diagrams::thin(story_, thinned.drawn);
       fill(page, window, std::move(thinned));
       page.lanes = order_lanes(story_, narrow ? servers_ : all_, whole.from, whole.to);
       page.page = out.size() + 1;
@@ -197,7 +197,7 @@ class Chooser {
 
   TimeSpan choose_window(bool& shortened) const {
     TimeSpan window{options_.from.value_or(0), options_.to.value_or(story_.end)};
-    if (!options_.from && !options_.to && fits(visible_in(window), window, options_.max_messages)) return window;
+    if (!options_.from && !options_.to && fits(visible_in(window), window, options_.message_limit())) return window;
     bool keep_end = false;
     if (const auto at = focus_violation(window)) {
       keep_end = true;
@@ -211,12 +211,12 @@ class Chooser {
       window = around_fault(*fault);
     }
     const bool asked = options_.from && options_.to;
-    if (!fits(window, options_.max_messages)) {
+    if (!fits(window, options_.message_limit())) {
       shortened = asked;
       if (keep_end) {
-        window.from = start_with(window, options_.max_messages);
+        window.from = start_with(window, options_.message_limit());
       } else {
-        window.to = end_with(window, options_.max_messages);
+        window.to = end_with(window, options_.message_limit());
       }
     }
     if (!options_.to && !keep_end) window.to = quiet_moment(window);
@@ -224,7 +224,7 @@ class Chooser {
     TimeSpan roomy = window;  // a little air at both ends, unless it lets in too much
     if (!options_.from) roomy.from = std::max<TraceTime>(0, window.from - flight_time_ / 2);
     if (!options_.to) roomy.to = std::min(std::max(story_.end, window.to), window.to + flight_time_ / 2);
-    const std::size_t most = std::max(count(window, story_.flights.size()), options_.max_messages);
+    const std::size_t most = std::max(count(window, story_.flights.size()), options_.message_limit());
     return count(roomy, most) <= most ? roomy : window;
   }
 
@@ -264,8 +264,8 @@ class Chooser {
       }
       const TimeSpan longer{window.from, std::min(story_.end, healed + 6 * flight_time_)};
       const bool brief = longer.to - longer.from <= 3 * (window.to - window.from);
-      const std::size_t most = count(window, options_.max_messages) + kMessagesUntilHealed;
-      if (brief && fits(longer, options_.max_messages) && count(longer, most) <= most) window = longer;
+      const std::size_t most = count(window, options_.message_limit()) + kMessagesUntilHealed;
+      if (brief && fits(longer, options_.message_limit()) && count(longer, most) <= most) window = longer;
     }
     return window;
   }
@@ -320,7 +320,7 @@ class Chooser {
     for (const TraceTime candidate : candidates) {
       const std::size_t crossing = visible_.under_way(candidate);
       if (crossing >= fewest) continue;
-      const std::size_t most = options_.max_messages;
+      const std::size_t most = options_.message_limit();
       if (candidate > window.to && count({window.from, candidate}, most) > most) continue;
       fewest = crossing;
       best = candidate;
@@ -338,7 +338,7 @@ class Chooser {
         const bool under_way = flight.sent < start && flight.ended >= start && flight.fate != Fate::in_flight;
         if (under_way && start - flight.sent <= 4 * flight_time_) earlier = std::min(earlier, flight.sent);
       }
-      const std::size_t most = options_.max_messages;
+      const std::size_t most = options_.message_limit();
       if (earlier == start || count({earlier, window.to}, most) > most) break;
       start = earlier;
     }

@@ -22,8 +22,9 @@ constexpr std::array<std::string_view, 3> kDashes{"solid", "dashed", "dotted"};
 
 }  // namespace
 
-Heading sweep_heading(const SweepResults& results, double page_width) {
+Heading sweep_heading(const SweepResults& results, const ViewOptions& options) {
   Heading heading{results.scenario, {}};
+  if (!options.footer) return heading;
   std::string line = results.file;
   if (!results.variant.empty()) line += "#" + results.variant;
   const std::string runs = (results.runs_least > 0 ? fmt::format("{} to ", results.runs_least) : std::string()) +
@@ -34,7 +35,7 @@ Heading sweep_heading(const SweepResults& results, double page_width) {
                           : fmt::format("seeds {} to {}", results.first_seed, results.first_seed + results.runs - 1));
   if (!results.paths.empty()) line += " at each of " + counted(results.points.size(), "point");
   if (!results.overrides.empty()) line += kSeparator + "set: " + joined(results.overrides);
-  for (std::string& part : wrap_text(line, page_width - 2 * kPageMargin, 9.5)) heading.lines.push_back(std::move(part));
+  heading.lines = wrap_text(line, wide_page(options).width - 2 * kPageMargin, 9.5);
   return heading;
 }
 

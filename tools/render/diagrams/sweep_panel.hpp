@@ -13,6 +13,7 @@
 #include "tools/render/diagrams/heading.hpp"
 #include "tools/render/diagrams/sweep_axes.hpp"
 #include "tools/render/diagrams/theme.hpp"
+#include "tools/render/diagrams/view.hpp"
 
 namespace orrery::diagrams {
 
@@ -20,7 +21,7 @@ inline constexpr double kFigureSize = 8.5;  // of the letters of figures and of 
 inline constexpr double kMarkerSize = 6.5;
 
 // What stands above a chart of results: the scenario, and which runs it is of.
-[[nodiscard]] Heading sweep_heading(const SweepResults& results, double page_width);
+[[nodiscard]] Heading sweep_heading(const SweepResults& results, const ViewOptions& options);
 
 struct PanelNotes {
   std::vector<Rect> whiskers;  // the room that they take

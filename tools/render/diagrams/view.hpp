@@ -49,7 +49,7 @@ struct ViewOptions {
   std::vector<std::string> only{};       // message types and kinds of things (filter.hpp); empty: everything
   std::optional<std::uint64_t> event{};  // the number of the event to focus on
   TimeMode time = TimeMode::compressed;
-  std::size_t max_messages = 60;  // on a page; more are thinned, then cut, and the caption says so
+  std::optional<std::size_t> max_messages{};  // on a page; more are thinned, then cut, and the caption says so
   std::size_t pages = 1;          // at most; with more than one the part asked for is not cut down to one page
   // The number of figures that reveal the diagram step by step, all with the same layout, for slides.
   std::size_t build = 1;
@@ -74,6 +74,8 @@ struct ViewOptions {
   // What to emphasize: nodes, message types or words of labels.
   std::vector<std::string> highlight{};
   std::optional<Direction> direction{};  // nullopt: the view chooses
+
+  [[nodiscard]] std::size_t message_limit() const { return max_messages.value_or(60); }
 };
 
 [[nodiscard]] bool gives_way(const TraceNode& node, const ViewOptions& options);

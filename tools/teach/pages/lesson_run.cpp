@@ -173,6 +173,8 @@ class LessonRun {
     return slides;
   }
 
+  void add_remark(const std::string& sentence) { shown_.remark += (shown_.remark.empty() ? "" : " ") + sentence; }
+
   void remark_on(const BoundedRun& run) {
     if (run.kept == KeptOfRun::load)
       shown_.remark = "This run has too many events to draw, so the diagram shows only its load.";
@@ -180,17 +182,14 @@ class LessonRun {
       shown_.remark =
           fmt::format("This run has too many events to draw, so the diagram shows only its beginning, up to {}.",
                       diagrams::time_text(run.recording.story.end));
-    if (!run.has_messages)
-      shown_.remark += fmt::format("{}The nodes exchange too much data to draw, so the diagram shows no messages.",
-                                   shown_.remark.empty() ? "" : " ");
+    if (!run.has_messages) add_remark("The nodes exchange too much data to draw, so the diagram shows no messages.");
   }
 
   /// All points in one picture.
   void add_sweep(const diagrams::SweepResults& results) {
     const Drawing& own = runs_.drawing;
     if (const std::uint32_t all = points_.front().plan.runs; all > kMostRunsOfPoint)
-      shown_.remark += fmt::format("{}Based on {} of the {} runs of each sweep point.",
-                                   shown_.remark.empty() ? "" : " ", kMostRunsOfPoint, grouped(all));
+      add_remark(fmt::format("Based on {} of the {} runs of each sweep point.", kMostRunsOfPoint, grouped(all)));
     try {
       add(std::string(own.view->name), own.view->plot(results, own.options), kMostOfOwnView);
     } catch (const std::invalid_argument& error) {
@@ -202,7 +201,8 @@ class LessonRun {
     std::vector<diagrams::Figure> drawn;
     try {
       drawn = draw_presented(*own.view, recording, own.options, own.presentation);
-    } catch (const std::invalid_argument&) {
+    } catch (const std::invalid_argument& error) {
+      add_remark(fmt::format("The view {} cannot show this run: {}.", own.view->name, error.what()));
       return;
     }
     ShownPicture& picture = add(std::string(own.view->name), drawn, kMostOfOwnView);

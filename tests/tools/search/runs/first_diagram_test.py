@@ -212,6 +212,29 @@ class RunsOfVariableLength(DiagramTest):
                 self.assertIn("n1.term is 1", self.slides(file, "--view", "timeline"))
 
 
+class IgnoredOptions(DiagramTest):
+    def raft(self, **keys):
+        file = self.directory / "three.json"
+        file.write_text(json.dumps({"name": "Raft", "duration": "1s", "system": {"kind": "raft", "nodes": 3}, **keys}))
+        return file
+
+    def test_a_message_limit_applies_even_if_it_equals_the_default(self):
+        file = self.raft(duration="500ms")
+        self.assertLess(self.statistic(file, "messages.sent"), 60)
+        self.assertEqual(self.slides(file, "--messages", 60), self.slides(file, "--messages", 61))
+
+    def test_charts_omit_the_file_without_a_footer(self):
+        for draw in ({"view": "sweep", "y": "messages.sent"}, {"view": "cdf", "x": "messages.sent"}):
+            with self.subTest(draw):
+                file = self.raft(runs=2, sweep={"system.nodes": [3, 5]}, draw=draw)
+                self.assertIn(file.name, self.slides(file))
+                self.assertNotIn(file.name, self.slides(file, "--footer", "off"))
+
+    def test_a_lesson_says_why_its_view_is_missing(self):
+        self.orrery("catalogue", self.raft(draw={"view": "ring"}), "-o", "site")
+        self.assertIn("reports a hash ring", (self.directory / "site/three.html").read_text(encoding="utf-8"))
+
+
 class LongRuns(DiagramTest):
     def test_dropping_routine_traffic_changes_neither_the_events_nor_their_count(self):
         file = self.directory / "long.json"

@@ -56,7 +56,7 @@ class FocusChooser {
     const traffic::Message& own = activity_.messages[message];
     return std::ranges::count(nodes_, own.from) > 0 && std::ranges::count(nodes_, own.to) > 0;
   }
-  [[nodiscard]] std::size_t room() const { return options_.max_messages - focus_.messages.size(); }
+  [[nodiscard]] std::size_t room() const { return options_.message_limit() - focus_.messages.size(); }
   [[nodiscard]] std::size_t size_of(const Indices& calls) const {
     std::size_t size = 0;
     for (const std::size_t call : calls) size += chosen_.contains(call) ? 0 : calls_[call].messages.size();
@@ -211,7 +211,7 @@ class FocusChooser {
   /// The last calls before the violation, or the last that mention its identifiers.
   void add_ending(const Indices& all) {
     const Indices mentioning = calls_where([&](std::size_t i) { return suspicion_.calls[i].match > 0; });
-    add_some(backward(mentioning.empty() ? all : mentioning), options_.max_messages / 5);
+    add_some(backward(mentioning.empty() ? all : mentioning), options_.message_limit() / 5);
   }
 
   /// Adds a call, what its client did before and after it, and what other clients did in the meantime.
@@ -219,7 +219,7 @@ class FocusChooser {
     if (!add(cause)) return;
     causes_.push_back(cause);
     add_repeats(cause);
-    const std::size_t share = std::max<std::size_t>(options_.max_messages / 15, 1);
+    const std::size_t share = std::max<std::size_t>(options_.message_limit() / 15, 1);
     const Call& own = calls_[cause];
     const auto is_own = [&](std::size_t i) { return first_of(i).from == first_of(cause).from; };
     const Indices before = calls_where([&](std::size_t i) { return i < cause && is_own(i); });

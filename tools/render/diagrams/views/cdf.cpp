@@ -152,7 +152,7 @@ std::vector<Figure> plot_cdf(const SweepResults& results, const ViewOptions& opt
   const SweepStatistic& statistic = results.statistics.front();
   const Theme& look = theme(options.theme);
   const PageShape page = wide_page(options);
-  const Heading heading = sweep_heading(results, page.width);
+  const Heading heading = sweep_heading(results, options);
   const double top = heading.height() + 12;
   const double height = std::min(kHeightMost, page.height - top - 90) + kFoot;
   Canvas canvas;

@@ -128,7 +128,7 @@ std::vector<Figure> draw(const Recording& recording, const ViewOptions& options,
   const VisibleFlights visible(story, nodes_asked_for(story, options), filter);
   const std::vector<TraceTime> touched =
       effects ? cone.touched_from : std::vector<TraceTime>(cone.touched_from.size(), kNever);
-  Chosen chosen = nearest(story, visible, cone, effects, options.max_messages);
+  Chosen chosen = nearest(story, visible, cone, effects, options.message_limit());
   const TraceTime air = median_flight(story) / 2;
   TraceTime first = first_moment(story, chosen, cone);
   if (chosen.earlier == 0)

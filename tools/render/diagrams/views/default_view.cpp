@@ -164,8 +164,7 @@ bool needs_space_time(const ViewOptions& options) {
 }  // namespace
 
 bool selects_messages(const ViewOptions& options) {
-  return needs_space_time(options) || options.max_messages != ViewOptions().max_messages || options.from ||
-         options.to || !options.nodes.empty();
+  return needs_space_time(options) || options.max_messages || options.from || options.to || !options.nodes.empty();
 }
 
 const View& default_view(const Recording& recording, const ViewOptions& options) {
@@ -173,7 +172,7 @@ const View& default_view(const Recording& recording, const ViewOptions& options)
   if (needs_space_time(options)) return *find_view(needs_sequence ? "sequence" : "space-time");
   if (traffic::has_packets(recording.trace.header) && !options.direction) return *find_view("requests");
   if (needs_sequence) return *find_view("sequence");
-  if (options.max_messages != ViewOptions().max_messages) return *find_view("space-time");
+  if (options.max_messages) return *find_view("space-time");
   for (const ViewRule& rule : view_rules) {
     const View& view = *find_view(rule.view);
     const bool has_time_axis = view.takes.find(" from ") != std::string_view::npos;

@@ -58,7 +58,7 @@ Selection selection_of(const Story& story, const std::vector<std::size_t>& lanes
   const Filter filter(story, options.only);
   const VisibleFlights visible(story, lanes, filter);
   Thinned thinned{visible.in(window.from, window.to), {}};
-  if (thinned.drawn.size() > options.max_messages) thinned = thin(story, thinned.drawn);
+  if (thinned.drawn.size() > options.message_limit()) thinned = thin(story, thinned.drawn);
   return {.from = window.from,
           .to = window.to,
           .lanes = order_lanes(story, lanes, window.from, window.to),

@@ -77,7 +77,7 @@ class ClientHistory : StripPicture {
         clients_.push_back(node);
     if (clients_.empty()) throw std::invalid_argument("expected client operations, found none in this run");
     // Limit the number of operations so that their labels fit.
-    window_ = choose_window(story_, options, std::min(options.max_messages, kOperationsOfClient * clients_.size()));
+    window_ = choose_window(story_, options, std::min(options.message_limit(), kOperationsOfClient * clients_.size()));
   }
 
   Figure draw() {

@@ -93,8 +93,7 @@ std::vector<Figure> draw_requests(const Recording& recording, const ViewOptions&
   if (!traffic::has_packets(recording.trace.header))
     throw std::invalid_argument("the view requests needs a run of unmodified binaries; use the view space-time");
   ViewOptions options = asked;
-  if (options.size == PageSize::slide && options.max_messages == ViewOptions().max_messages)
-    options.max_messages = kRequestsOnSlide;
+  if (options.size == PageSize::slide && !options.max_messages) options.max_messages = kRequestsOnSlide;
   const Story& story = recording.story;
   const Theme& look = theme(options.theme);
   const requests::Activity activity = requests::activity_of(recording);

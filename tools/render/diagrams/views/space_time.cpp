@@ -46,8 +46,8 @@ std::size_t crowding_of(const std::vector<Figure>& figures) {
 // Puts fewer messages on each slide, as long as each extra slide reduces crowding and everything still fits.
 std::vector<Figure> spread_over_slides(const Recording& recording, ViewOptions options) {
   std::vector<Figure> best = draw_pages(recording, options, select_pages(recording.story, options));
-  while (crowding_of(best) > 0 && options.max_messages > kMessagesOnSlideLeast) {
-    options.max_messages = options.max_messages * 3 / 4;
+  while (crowding_of(best) > 0 && options.message_limit() > kMessagesOnSlideLeast) {
+    options.max_messages = options.message_limit() * 3 / 4;
     const std::vector<Selection> pages = select_pages(recording.story, options);
     if (pages.back().unpaged > 0) break;
     std::vector<Figure> figures = draw_pages(recording, options, pages);

@@ -67,7 +67,7 @@ std::vector<Figure> plot_sweep(const SweepResults& results, const ViewOptions& o
   if (results.statistics.empty()) throw std::invalid_argument("expected statistics to draw: see \"y\"");
   const Theme& look = theme(options.theme);
   const PageShape page = wide_page(options);
-  const Heading heading = sweep_heading(results, page.width);
+  const Heading heading = sweep_heading(results, options);
   Canvas canvas;
   paint_heading(canvas, heading, look, page.width);
   const std::size_t columns = page.width >= 600 && results.statistics.size() > 1 ? 2 : 1;
