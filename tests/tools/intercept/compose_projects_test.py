@@ -265,6 +265,14 @@ class WithoutImages(Projects):
         self.assertEqual(set(re.findall(r"http://(\w+:\d+)/", system["drivers"]["visitor"])),
                          {"a:8001", "b:8002", "c:8003", "replica:8001"})
 
+    def test_peers_may_have_each_others_urls_in_their_environment(self) -> None:
+        peers = {"orders": "http://test:1234@stock:8001/v1", "stock": "http://orders:8000", "test": "orders:8000"}
+        self.new({name: {"image": "debian", "command": f"python3 {name}.py", "environment": {"PEER": peer}}
+                  for name, peer in peers.items()} | {"probe": {"image": "debian", "command": "python3 probe.py",
+                                                                "depends_on": ["stock"]}})
+        system = self.scenario()["system"]
+        self.assertEqual((set(system["nodes"]), set(system["drivers"])), ({"orders", "stock"}, {"test", "probe"}))
+
     def test_the_report_names_the_fallback(self) -> None:
         printed = self.new({"a": {"image": "debian", "command": "sleep 999"}}, *DRIVER)
         self.assertIn("no image (a): this machine's programs run instead", printed)

@@ -87,10 +87,14 @@ std::vector<NamedPort> ports_in(const Words& call) {
   return ports;
 }
 
-/// The port of `node` according to a call, or 0 if the call does not have its address.
-std::uint16_t port_given_for(const ProgramNode& node, const Words& call) {
-  for (const NamedPort& each : ports_in(call))
-    if (has_host_name(node, each.host)) return each.port;
+/// The port of `node` in an address or URL in the command or environment of `caller`, or 0 if there is none.
+std::uint16_t port_given_for(const ProgramNode& node, const ProgramNode& caller) {
+  for (std::string_view part : sim::words_in(caller.effective_command(), " \n'\"=,;/?")) {
+    part.remove_prefix(part.rfind('@') + 1);  // a user and a password, if any
+    const std::size_t colon = part.find(':');
+    if (colon == std::string_view::npos || !has_host_name(node, part.substr(0, colon))) continue;
+    if (const std::uint16_t port = number_in(part.substr(colon + 1)); port != 0) return port;
+  }
   return 0;
 }
 
@@ -110,19 +114,18 @@ Words program_of_call(const Words& call) {
   return {call.front(), call[next]};
 }
 
-/// Guesses the port of a node whose call has only the addresses of others. A peer has its address in turn, and a
-/// replica runs the same program as its primary, usually on the same port. Returns 0 for a mere client.
+/// Guesses the port of a node that has only the addresses of others. A peer has its address in turn, and a replica
+/// runs the same program as the primary in its call, usually on the same port. Returns 0 for a mere client.
 std::uint16_t port_in_cluster(const Words& call, const ProgramNode& node, const std::vector<ProgramNode>& nodes) {
-  std::uint16_t primary_port = 0;
-  for (const ProgramNode& other : nodes) {
-    const std::uint16_t other_port = port_given_for(other, call);
-    if (other_port == 0) continue;
-    for (const Words& other_call : calls_in(other.effective_command())) {
-      if (const std::uint16_t port = port_given_for(node, other_call); port != 0) return port;
-      if (program_of_call(other_call) == program_of_call(call)) primary_port = other_port;
-    }
-  }
-  return primary_port;
+  for (const ProgramNode& other : nodes)
+    if (const std::uint16_t port = port_given_for(node, other); port != 0 && port_given_for(other, node) != 0)
+      return port;
+  const auto is_same_program = [&](const Words& other) { return program_of_call(other) == program_of_call(call); };
+  for (const NamedPort& each : ports_in(call))
+    for (const ProgramNode& other : nodes)
+      if (has_host_name(other, each.host) && std::ranges::any_of(calls_in(other.effective_command()), is_same_program))
+        return each.port;
+  return 0;
 }
 
 /// A large number that belongs to no option, as in `python3 -m http.server 8000`, or 0 if there is none.

@@ -97,7 +97,8 @@ class JobFinder {
 
   [[nodiscard]] bool is_application(const std::string& name) const {
     const ProgramNode* const node = node_of_service(programs_, name);
-    return node != nullptr && listens(name) &&
+    const auto listener = std::ranges::find(clients_.listeners, name, &Listener::node);
+    return node != nullptr && listener != clients_.listeners.end() && !sim::contains(database_ports, listener->port) &&
            std::ranges::find_first_of(node->ports, database_ports) == node->ports.end();
   }
 
