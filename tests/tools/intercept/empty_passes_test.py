@@ -220,6 +220,11 @@ class RolePatterns(ScenarioRuns):
         self.passes(leading(8))
         self.violates("programs.one_leader", leading(7))
 
+    def test_a_leader_pattern_that_never_matches(self) -> None:
+        for pattern in ("leads", "laeds"):
+            result = self.passes({"nodes": {"n1": "echo n1 leads; sleep 100"}, "leader": pattern})
+            self.assertEqual("no line matched" in " ".join(result.get("warnings", [])), pattern == "laeds")
+
 
 class BadInput(ScenarioRuns):
     def test_settings_without_effect_are_named(self) -> None:

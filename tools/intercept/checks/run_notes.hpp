@@ -22,6 +22,8 @@ class RunNotes {
 
   /// Lines are kept across restarts.
   void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
+  /// A line has matched the pattern `leader`.
+  void add_leader() { has_leader_ = true; }
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);
   /// For built-in clients, which perform one operation at a time. `verb` has static storage.
@@ -54,6 +56,7 @@ class RunNotes {
   std::map<NodeId, std::string_view> open_operations_;
   std::set<std::string_view> succeeded_;
   std::map<std::string_view, std::uint64_t> failures_;
+  bool has_leader_ = false;
   NodeId blamed_ = no_node;
   std::string signature_;
 };

@@ -117,6 +117,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
     if (!match) continue;
     if (const std::optional<Role> role = pattern.role())
       face = {face.runs, *role, match->has_number ? std::optional(match->fact.number) : std::nullopt};
+    if (pattern.role() == Role::leader) notes_.add_leader();
     match->fact.line = excerpt_of(line, 1000);
     context.observe(std::move(match->fact));
   }
