@@ -90,8 +90,8 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario) {
   }
   for (const auto& [id, fault] : tally.faults) {
     Case one{"fault " + id, Verdict::passed, {}, {}};
-    if (falls_short(Shortfall::Kind::fault, id)) {
-      one.verdict = Verdict::failed;
+    if (fault.fired == 0) {
+      one.verdict = falls_short(Shortfall::Kind::fault, id) ? Verdict::failed : Verdict::skipped;
       one.message = fmt::format("never fired in {} seeds", tally.seeds);
     }
     cases.push_back(std::move(one));

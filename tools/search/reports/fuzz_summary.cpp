@@ -14,6 +14,7 @@
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/search/reports/markdown.hpp"
 #include "tools/search/reports/program_log.hpp"
+#include "tools/search/reports/report_text.hpp"
 #include "tools/search/reports/saved_steps.hpp"
 
 namespace orrery::tools {
@@ -184,11 +185,9 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
   for (const auto& [warning, seeds] : scenario.warnings)
     line("WARNING", fmt::format("in {} of {} seeds: {}", grouped(seeds), grouped(scenario.seeds), visible(warning)));
   for (const auto& [id, fault] : scenario.faults)
-    if (fault.fired == 0 && fault.skipped > 0)
-      line("WARNING",
-           fmt::format(R"(the fault "{}" never fired: it always lacked a target or exceeded "budget")", visible(id)));
+    if (fault.fired == 0 && fault.skipped > 0) line("WARNING", skipped_fault_warning(id));
   if (scenario.choices && scenario.choices->chains == 0)
-    line("WARNING", R"(pct reordered no events; in a run without faults it needs "budget": "none")");
+    line("WARNING", idle_pct_warning);
   else if (scenario.choices)
     line("pct", fmt::format("with at most n = {} causal chains, k = {} events and bug depth d = {}, each run finds a "
                             "bug of that depth with probability at least {:.3g} = 1/(n k^(d-1))",

@@ -202,6 +202,9 @@ void write_warnings(Console& console, Paragraph& paragraph, const PlanResult& re
     const std::string where = result.runs > 1 ? fmt::format("in {} of {} runs: ", runs, result.runs) : "";
     paragraph.line("WARNING", console.painted(Paint::bad, where + visible(warning)));
   }
+  for (const sim::FaultReport& fault : result.faults)
+    if (result.violations.empty() && fault.must_fire && fault.recurs && fault.fired == 0 && fault.skipped > 0)
+      paragraph.line("WARNING", console.painted(Paint::bad, skipped_fault_warning(fault.id)));
 }
 
 void write_expectations(Console& console, Paragraph& paragraph, const PlanResult& result) {
@@ -257,6 +260,10 @@ void write_details(Paragraph& paragraph, const PlanResult& result) {
 
 }  // namespace
 
+std::string skipped_fault_warning(std::string_view id) {
+  return fmt::format(R"(the fault "{}" never fired: it always lacked a target or exceeded "budget")", visible(id));
+}
+
 void write_result(Console& console, const Reported& reported) {
   const PlanResult& result = reported.result;
   if (console.verbosity < 0 && result.as_expected) return;
@@ -268,7 +275,7 @@ void write_result(Console& console, const Reported& reported) {
   write_story(paragraph, reported.story);
   write_run(paragraph, result, console.verbosity > 0);
   if (result.pct && result.pct->chains == 0)
-    paragraph.line("pct", R"(reordered no events; in a run without faults it needs "budget": "none")");
+    paragraph.line("WARNING", std::string(idle_pct_warning));
   else if (result.pct)
     paragraph.line("pct", fmt::format("with n = {} causal chains, k = {} steps and bug depth d = {}, a run finds a bug "
                                       "of that depth with probability at least 1/(n k^(d-1)) = {:.2g}",

@@ -3,11 +3,17 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "tools/base/console/console.hpp"
 #include "tools/search/reports/report_json.hpp"
 
 namespace orrery::tools {
+
+/// Warnings that the summary of a campaign has too.
+inline constexpr std::string_view idle_pct_warning =
+    R"(pct reordered no events; in a run without faults it needs "budget": "none")";
+[[nodiscard]] std::string skipped_fault_warning(std::string_view id);
 
 /// Writes one result: the verdict, violations and unmet expectations first; then the summary of the run, properties,
 /// operations, and the command that draws it. Verbosity above 0 adds the digest, faults, every property, expectation

@@ -57,6 +57,10 @@ class HiddenFailures(unittest.TestCase):
                 report = subprocess.check_output(
                     [sys.argv[1], "fuzz", file, "--seeds", "1..2", "--out", file.parent / str(nodes)], text=True)
                 self.assertEqual('"power" never fired' in report, nodes == 2)
+                junit = ElementTree.parse(file.parent / str(nodes) / "junit.xml")
+                self.assertEqual(junit.find(".//testcase[@name='fault power']/skipped") is not None, nodes == 2)
+                report = subprocess.check_output([sys.argv[1], "run", file], text=True)
+                self.assertEqual('"power" never fired' in report, nodes == 2)
 
     def test_junit_fails_every_property_of_a_merged_group(self):
         needs.no_sanitizer(sys.argv[1])  # minimizing takes minutes there
