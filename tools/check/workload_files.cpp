@@ -75,20 +75,25 @@ std::optional<WorkloadFile> read_named_workloads(std::string_view name, std::str
   if (!names_workloads(text)) return std::nullopt;
   WorkloadFile file;
   checkers::Recorder recorder;
-  bool has_others = false;
+  std::vector<std::uint32_t> other_lines;
   for (std::uint32_t number = 1; !text.empty(); ++number) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     try {
       const bool is_comment = line.starts_with('#') || line.starts_with("//");
       if (!is_comment && recorder.take(line, history::no_time, number) == nullptr && take_other_line(line, file))
-        has_others = true;
+        other_lines.push_back(number);
     } catch (const checkers::FormatError& error) {
       throw BadInput(fmt::format("{}:{}:1: {}", name, number, error.what()));
     }
     file.rest += '\n';
   }
-  if (!has_others) file.rest.clear();
+  if (other_lines.empty())
+    file.rest.clear();
+  else
+    file.remarks.push_back(fmt::format(
+        R"(not part of this verdict: {} whose operation has no invocation with "workload", starting at line {})",
+        counted(other_lines.size(), "line"), other_lines.front()));
   file.operations = recorder.operations();
   if (file.operations.empty()) return std::nullopt;
   return file;

@@ -271,6 +271,13 @@ class Workloads(unittest.TestCase):
         self.assertRegex(self.check(misspelled, status=0), 'warning: standard input:2:1: .*"countr"')
         self.assertNotIn("warning", self.check(misspelled, "--model", "counter", status=0))
 
+    def test_operations_without_a_workload_are_pointed_out(self) -> None:
+        entries = [json.loads(line) for line in history_of("set", "a add 1 > ok; a add 2 > ok; b read! > ok [1]")]
+        del entries[2]["workload"]
+        for options in ([], ["--workload", "set"]):
+            self.assertRegex(self.check("\n".join(map(json.dumps, entries)), *options, status=0),
+                             "not part of this verdict: 2 lines .* line 3")
+
     def test_comment_lines_in_json(self) -> None:
         self.assertIn("G2-item", self.check("# one\n" + "\n// two\n".join(history_of("", WRITE_SKEW)), status=1))
 
