@@ -273,6 +273,19 @@ class WithoutImages(Projects):
         system = self.scenario()["system"]
         self.assertEqual((set(system["nodes"]), set(system["drivers"])), ({"orders", "stock"}, {"test", "probe"}))
 
+    def test_shared_addresses_leave_a_test_and_a_scheduler_in_their_roles(self) -> None:
+        shared = {"image": "debian", "environment": {"API": "http://api:8000", "HOOK": "http://tests:9090/h"}}
+        self.new({name: {**shared, "command": f"python3 {name}.py", "depends_on": [] if name == "api" else ["api"]}
+                  for name in ("api", "tests", "scheduler")})
+        self.assertEqual(set(self.scenario()["system"]["nodes"]), {"api", "scheduler"})
+
+    def test_a_port_option_belongs_to_the_host_option(self) -> None:
+        for options in ("--host api --port 8000", "--port=8000 --host=api", "-h api -p 8000"):
+            system = self.system_for({"api": "python3 api.py --host 0.0.0.0 --port 8000",
+                                      "migrate": f"python3 migrate.py {options}"})
+            self.assertEqual(list(system.get("setup", {})), ["migrate"])
+            self.assertIn("http://api:8000/", system["drivers"]["visitor"])
+
     def test_the_report_names_the_fallback(self) -> None:
         printed = self.new({"a": {"image": "debian", "command": "sleep 999"}}, *DRIVER)
         self.assertIn("no image (a): this machine's programs run instead", printed)

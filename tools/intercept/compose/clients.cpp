@@ -70,14 +70,25 @@ struct NamedPort {
   std::uint16_t port;
 };
 
+/// The host in `--host db`, `--host=db` or `-h db`, or empty.
+std::string_view host_option_of(const Words& call) {
+  constexpr std::string_view option = "--host=";
+  for (std::size_t i = 1; i < call.size(); ++i) {
+    if (call[i - 1] == "--host" || call[i - 1] == "-h") return call[i];
+    if (call[i].starts_with(option)) return std::string_view(call[i]).substr(option.size());
+  }
+  return {};
+}
+
 /// The ports in `--port 80`, `--port=80`, `0.0.0.0:80` and `--peers=a:80,b:81`.
 std::vector<NamedPort> ports_in(const Words& call) {
   constexpr std::string_view option = "--port=";
+  const std::string_view host = host_option_of(call);
   std::vector<NamedPort> ports;
   for (std::size_t i = 1; i < call.size(); ++i) {
     const std::string_view word = call[i];
-    if (call[i - 1] == "--port" || call[i - 1] == "-p") ports.push_back({"", number_in(word)});
-    if (word.starts_with(option)) ports.push_back({"", number_in(word.substr(option.size()))});
+    if (call[i - 1] == "--port" || call[i - 1] == "-p") ports.push_back({host, number_in(word)});
+    if (word.starts_with(option)) ports.push_back({host, number_in(word.substr(option.size()))});
     if (word.find_first_of("/ ") != std::string_view::npos) continue;
     for (const std::string_view part : sim::words_in(word, "=,@"))
       if (const std::size_t colon = part.rfind(':'); colon != std::string_view::npos)
@@ -143,6 +154,7 @@ struct Server {
   Words call;
   const Protocol* protocol = nullptr;  ///< null if the protocol is not supported
   std::uint16_t port = 0;
+  bool is_port_guessed = false;
 };
 
 Server server_of(const ProgramNode& node, const std::vector<ProgramNode>& nodes) {
@@ -159,7 +171,8 @@ Server server_of(const ProgramNode& node, const std::vector<ProgramNode>& nodes)
     if (port != 0) ports.push_back(port);
   }
   ports.insert(ports.end(), node.ports.begin(), node.ports.end());
-  if (ports.empty())
+  server.is_port_guessed = ports.empty();
+  if (server.is_port_guessed)
     if (const std::uint16_t port = port_in_cluster(server.call, node, nodes); port != 0) ports.push_back(port);
   for (const Protocol& each : protocols)
     if (server.protocol == nullptr && has(ports, each.port)) server.protocol = &each;
@@ -211,7 +224,9 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
     } else if (server.protocol == nullptr) {
       clients.others.insert(clients.others.end(), server.names.begin(), server.names.end());
       for (const std::string& name : server.names)
-        if (server.port != 0) clients.listeners.push_back({name, server.port, is_web_port(server.port, server.call)});
+        if (server.port != 0)
+          clients.listeners.push_back(
+              {name, server.port, is_web_port(server.port, server.call), server.is_port_guessed});
     } else if (value_after(server.call, "--cluster-enabled") == "yes") {
       clients.left_out.push_back({"clients", server.names, "Orrery's clients are not set up for Redis Cluster"});
     } else if (password.find('$') != std::string::npos || (store.client == "redis" && password != store.password)) {

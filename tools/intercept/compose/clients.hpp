@@ -25,7 +25,8 @@ struct Store {
 struct Listener {
   std::string node;
   std::uint16_t port = 0;
-  bool is_web_server = false;  ///< going by its port
+  bool is_web_server = false;    ///< going by its port
+  bool is_port_guessed = false;  ///< from the addresses that it and other nodes have
 };
 
 struct Clients {

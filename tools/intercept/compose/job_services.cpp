@@ -21,6 +21,7 @@ using NodeRole = ProgramNode::Role;
 using StartCondition = Dependency::Condition;
 
 constexpr std::string_view words_for_tests = "bench driver e2e loadgen smoke test tester tests";
+constexpr std::string_view words_for_workers = "beat celery consumer cron scheduler sidekiq worker";
 constexpr std::string_view words_for_setup =
     "bootstrap create createbuckets creator fixtures flyway init initdb liquibase migrate migration migrations "
     "migrator seed seeder setup";
@@ -72,8 +73,10 @@ class JobFinder {
     guesses_[node.service] = why;
   }
 
-  [[nodiscard]] bool listens(const std::string& name) const {
-    return std::ranges::count(clients_.listeners, name, &Listener::node) > 0;
+  /// A test that only receives callbacks does not serve.
+  [[nodiscard]] bool serves(const ProgramNode& node) const {
+    const auto listener = std::ranges::find(clients_.listeners, first_name_of(node), &Listener::node);
+    return listener != clients_.listeners.end() && !(listener->is_port_guessed && is_named_with(node, words_for_tests));
   }
 
   [[nodiscard]] bool is_awaited_until(const ProgramNode& node, StartCondition condition) const {
@@ -82,7 +85,7 @@ class JobFinder {
 
   [[nodiscard]] bool may_end(const ProgramNode& node) const {
     const std::string name = first_name_of(node);
-    return programs_.nodes.size() > 1 && sim::contains(clients_.others, name) && !listens(name) &&
+    return programs_.nodes.size() > 1 && sim::contains(clients_.others, name) && !serves(node) &&
            node.options.value("restart", "") != "always" && !is_awaited_until(node, StartCondition::healthy);
   }
 
@@ -104,7 +107,8 @@ class JobFinder {
 
   [[nodiscard]] bool looks_like_test(const ProgramNode& node) const {
     const auto on_application = [this](const Dependency& each) { return is_application(each.service); };
-    const bool uses_application = std::ranges::any_of(node.after, on_application) && !is_named_with(node, "worker");
+    const bool uses_application =
+        std::ranges::any_of(node.after, on_application) && !is_named_with(node, words_for_workers);
     return may_run_last(node) && (is_named_with(node, words_for_tests) || uses_application);
   }
 
