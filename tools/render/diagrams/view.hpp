@@ -50,7 +50,7 @@ struct ViewOptions {
   std::optional<std::uint64_t> event{};  // the number of the event to focus on
   TimeMode time = TimeMode::compressed;
   std::optional<std::size_t> max_messages{};  // on a page; more are thinned, then cut, and the caption says so
-  std::size_t pages = 1;          // at most; with more than one the part asked for is not cut down to one page
+  std::size_t pages = 1;  // at most; with more than one the part asked for is not cut down to one page
   // The number of figures that reveal the diagram step by step, all with the same layout, for slides.
   std::size_t build = 1;
   std::string x{};                // for curves: the swept path or statistic on the x axis; empty: the first swept path

@@ -53,7 +53,7 @@ class HiddenFailures(unittest.TestCase):
             with self.subTest(nodes):
                 file.write_text(json.dumps({
                     "name": "skipped", "duration": "1s", "system": {"kind": "raft", "nodes": nodes},
-                    "faults": [{"id": "power", "every": "100ms", "times": 3, "crash": "1 of servers", "for": "250ms"}]}))
+                    "faults": [{"id": "power", "every": "100ms", "times": 3, "crash": "1 of servers", "for": "50ms"}]}))
                 report = subprocess.check_output(
                     [sys.argv[1], "fuzz", file, "--seeds", "1..2", "--out", file.parent / str(nodes)], text=True)
                 self.assertEqual('"power" never fired' in report, nodes == 2)
