@@ -225,6 +225,13 @@ class RolePatterns(ScenarioRuns):
             result = self.passes({"nodes": {"n1": "echo n1 leads; sleep 100"}, "leader": pattern})
             self.assertEqual("no line matched" in " ".join(result.get("warnings", [])), pattern == "laeds")
 
+    def test_patterns_that_hide_the_leader_or_its_term(self) -> None:
+        for patterns, warning in (({"leader": "leader", "candidate": "candidate"}, "no node became the leader"),
+                                  ({"leader": r"leader (?<term>\S+)"}, "not a number")):
+            with self.subTest(patterns):
+                result = self.passes({"nodes": {"n1": "echo candidate is leader 1, now; sleep 100"}, **patterns})
+                self.assertIn(warning, " ".join(result.get("warnings", [])))
+
 
 class BadInput(ScenarioRuns):
     def test_settings_without_effect_are_named(self) -> None:

@@ -79,7 +79,7 @@ void RunNotes::remark(const WorldView& world, Remarks& remarks) const {
     remarks.warnings.emplace_back(
         R"(no program printed anything, so the patterns in "facts" checked nothing; a check that has to finish belongs in "final")");
   if (!has_leader_ && !config_.options.leader.empty())
-    remarks.warnings.emplace_back(R"(no line matched the pattern "leader", so no node was ever the leader)");
+    remarks.warnings.emplace_back(R"(no node became the leader: of the role patterns, no line matched only "leader")");
   for (const auto& [node, tail] : output_) {
     std::vector<std::string> lines = tail.last(node == blamed_ ? lines_of_blamed : lines_of_others);
     if (const auto hint = hints_.find(node); hint != hints_.end()) lines.push_back(hint->second);

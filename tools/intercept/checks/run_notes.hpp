@@ -22,7 +22,7 @@ class RunNotes {
 
   /// Lines are kept across restarts.
   void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
-  /// A line has matched the pattern `leader`.
+  /// A node is the leader according to its output.
   void add_leader() { has_leader_ = true; }
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);

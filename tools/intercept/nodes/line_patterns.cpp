@@ -46,8 +46,10 @@ std::optional<LinePattern::Match> LinePattern::match(const std::string& line) co
     if (name == "index") match.fact.index = text;
     if (name == "value") match.fact.value = text;
     const std::optional<std::uint64_t> number = whole_number(text);
+    const bool is_term = role_ && name == "term";
+    if (is_term && !number && !text.empty()) match.has_bad_term = true;
     if (!number) continue;
-    if (!match.has_number || (role_ && name == "term")) match.fact.number = *number;
+    if (!match.has_number || is_term) match.fact.number = *number;
     match.has_number = true;
   }
   return match;

@@ -20,6 +20,7 @@ class LinePattern {
   struct Match {
     Logged fact;
     bool has_number = false;
+    bool has_bad_term = false;  ///< the group `term` captured something other than a number
   };
   [[nodiscard]] std::optional<Match> match(const std::string& line) const;
 

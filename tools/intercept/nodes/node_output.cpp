@@ -117,10 +117,12 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
     if (!match) continue;
     if (const std::optional<Role> role = pattern.role())
       face = {face.runs, *role, match->has_number ? std::optional(match->fact.number) : std::nullopt};
-    if (pattern.role() == Role::leader) notes_.add_leader();
+    if (match->has_bad_term)
+      notes_.warn(fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
     match->fact.line = excerpt_of(line, 1000);
     context.observe(std::move(match->fact));
   }
+  if (face.role == Role::leader) notes_.add_leader();
 }
 
 }  // namespace orrery::programs

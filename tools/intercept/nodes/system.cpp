@@ -97,8 +97,8 @@ std::vector<OptionSpec> option_specs() {
       option("password", &Options::password, "the password that Redis clients send with AUTH"),
       option("timeout", &Options::timeout, "how long the built-in clients wait for a response"),
       option("leader", &Options::leader,
-             "a regular expression: a node that prints a matching line becomes a leader; the first numeric group is "
-             "its term"),
+             "a regular expression: a node that prints a matching line becomes a leader; its term is the group `term`, "
+             "or else the first numeric group"),
       option("candidate", &Options::candidate, "like `leader`, for a node that becomes a candidate"),
       option("follower", &Options::follower, "like `leader`, for a node that becomes a follower"),
       option("facts", &Options::facts,
