@@ -253,7 +253,7 @@ class BadInput(ScenarioRuns):
         result = self.passes(
             system, check=[{"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
         )
-        self.assertIn("no program printed anything", next(iter(result["warnings"])))
+        self.assertIn("no program printed anything", " ".join(result["warnings"]))
 
     def test_a_command_that_is_not_installed(self) -> None:
         idle = {"n1": "sleep 100"}
