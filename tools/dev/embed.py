@@ -28,6 +28,12 @@ def with_contents(path: pathlib.Path) -> list[pathlib.Path]:
     return [path] + [found for each in kept for found in with_contents(each)]
 
 
+def write_if_changed(path: pathlib.Path, text: str) -> None:
+    """A new modification time would make Ninja compile the file's whole library again."""
+    if not path.is_file() or path.read_text(encoding="utf-8") != text:
+        path.write_text(text, encoding="utf-8")
+
+
 def main(out: str, depfile: str, function: str, root: str, *given: str) -> None:
     paths = [found for each in given for found in with_contents(pathlib.Path(each).resolve())]
     needed = " ".join(str(path).replace(" ", "\\ ") for path in paths)
@@ -36,7 +42,8 @@ def main(out: str, depfile: str, function: str, root: str, *given: str) -> None:
     for path in filter(pathlib.Path.is_file, paths):
         name = path.relative_to(pathlib.Path(root).resolve()).as_posix()
         rows.append(f'      {{"{name}", {literal(path.read_text(encoding="utf-8"))}}},\n')
-    pathlib.Path(out).write_text(
+    write_if_changed(
+        pathlib.Path(out),
         "// Written by tools/dev/embed.py at each build.\n"
         '#include "tools/base/scaffold/embedded.hpp"\n\n'
         "#include <array>\n\n"
@@ -45,7 +52,7 @@ def main(out: str, depfile: str, function: str, root: str, *given: str) -> None:
         f"  static constexpr std::array<EmbeddedFile, {len(rows)}> files{{{{\n{''.join(rows)}  }}}};\n"
         "  return files;\n"
         "}\n\n"
-        "}  // namespace orrery::tools\n", encoding="utf-8")
+        "}  // namespace orrery::tools\n")
 
 
 if __name__ == "__main__":
