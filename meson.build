@@ -87,6 +87,8 @@ if within
   warm += joined
   cool += joined
 endif
+# `tools/test --edit` takes these sources out of their units, so that an edit recompiles one file.
+edited_sources = meson.get_external_property('orrery_edited', [])
 # For tools/build, which compiles each file by itself (b_pch): the headers of the standard library, fmt and JSON are parsed once.
 pch = within ? [] : meson.project_source_root() / 'tools/dev/precompiled.hpp'
 # The tests' own code takes no time worth more.

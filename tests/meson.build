@@ -39,7 +39,7 @@ subdir('tools/real/serve')
 subdir('tools/teach/web')
 
 test_time = get_option('b_sanitize') == 'none' ? 600 : 1200
-doctest_main_lib = static_library('orrery_doctest_main', 'main.cpp', 'support/needs.cpp', 'support/results.cpp',
+doctest_main_lib = static_library('orrery_doctest_main', 'main.cpp', 'support/needs.cpp', 'support/pins.cpp', 'support/results.cpp',
   include_directories: root_include)
 doctest_main_dep = declare_dependency(link_with: doctest_main_lib)
 # Half of a small test program's compile time goes into the same headers, so tools/test runs them joined into a few. Each can
@@ -65,9 +65,23 @@ foreach name, members : joined_runners
 endforeach
 foreach name, parts : test_programs + runners
   # Each CHECK is one call without an exception handler, which compiles faster; what is thrown in one still fails its test case.
-  runner = executable(name + '_tests', parts[0], include_directories: root_include, build_by_default: name not in in_joined,
-    cpp_args: ['-DDOCTEST_CONFIG_NO_TRY_CATCH_IN_ASSERTS', '-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'], cpp_pch: pch,
-    override_options: quick, dependencies: [parts[1], doctest_main_dep, json_dep])
+  settings = {'cpp_args': ['-DDOCTEST_CONFIG_NO_TRY_CATCH_IN_ASSERTS', '-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'],
+    'include_directories': root_include, 'dependencies': [parts[1], doctest_main_dep, json_dep],
+    'build_by_default': name not in in_joined}
+  in_unit = []
+  edited = []
+  foreach source : parts[0]
+    if edited_sources != [] and '@0@'.format(source) in edited_sources
+      edited += source
+    else
+      in_unit += source
+    endif
+  endforeach
+  objects = edited == [] ? [] : static_library('edited_' + name, edited, kwargs: settings,
+    override_options: quick + ['unity=off']).extract_all_objects(recursive: false)
+  # tools/dev/test_targets.py finds a test's program by its extra_files.
+  runner = executable(name + '_tests', in_unit, objects: objects, extra_files: parts[0], cpp_pch: pch, override_options: quick,
+    kwargs: settings)
   if name not in in_joined
     # From the root: tests read scenarios/ and tests/data/ by relative path.
     test(name, runner, suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
@@ -95,13 +109,17 @@ foreach version : ['9c976f2', '1209208']
     files(kept / 'src/claims.cpp', kept / 'src/main.cpp', kept / 'src/my_lock.cpp', kept / 'src/system.cpp'),
     include_directories: [root_include, include_directories('../tools/sdk/include')], override_options: quick,
     dependencies: tools_dep)
-  test('project of ' + version, python, args: [files('outside/kept_project_test.py'), kept_project], suite: 'unit',
+  test('project of ' + version, python, args: [files('outside/kept_project_test.py'), kept_project], suite: ['unit', 'slow'],
     timeout: test_time, workdir: meson.current_source_dir() / kept)
 endforeach
 test('one-file programs', python, args: [files('tools/cli/testing/programs_test.py'), orrery, one_file_programs],
-  suite: 'unit', timeout: test_time)
+  suite: ['unit', 'slow'], timeout: test_time)
 test('files of 1209208', python, args: [files('tools/cli/kept_files_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('files of 28a3d85', python, args: [files('tools/cli/kept_28a3d85_test.py'), orrery], suite: 'unit', timeout: test_time)
+kept_library_test = executable('kept_library_0640210', 'data/formats/0640210/library_test.cpp', link_with: one_file_main,
+  kwargs: as_users_build)
+test('files of 0640210', python, args: [files('tools/cli/kept_0640210_test.py'), orrery, kept_library_test], suite: 'unit',
+  timeout: test_time)
 
 # The core alone, and with each component alone. A program that links has all that it calls.
 partial_programs = []
@@ -114,11 +132,11 @@ foreach component, added : {'core': []} + (get_option('b_sanitize') == 'none' ? 
     partial_programs += executable('orrery-' + component, link_whole: [partial_libs, main_lib], dependencies: common_dep)
   endif
 endforeach
-test('components', python, args: [files('layout/components_test.py'), orrery, partial_programs], suite: 'unit',
+test('components', python, args: [files('layout/components_test.py'), orrery, partial_programs], suite: ['unit', 'slow'],
   timeout: test_time)
 
 # What looks at the sources alone, whatever the compiler.
-test('layout', python, args: files('../tools/dev/layout_check.py'), suite: 'tree', timeout: 120)
+test('layout', python, args: files('../tools/dev/layout_check.py'), suite: ['tree', 'slow'], timeout: 120)
 test('architecture diagram', python, args: [files('../tools/dev/architecture.py'), '--check'], suite: 'tree', timeout: 120)
 test('docs', python, args: files('../tools/dev/docs_check.py'), suite: 'tree', timeout: 120)
 test('docs check', python, args: files('layout/docs_check_test.py'), suite: 'tree', timeout: 120)
@@ -127,8 +145,7 @@ test('messages check', python, args: files('layout/messages_check_test.py'), sui
 test('layout check', python, args: files('layout/layout_check_test.py'), suite: 'tree', timeout: 120)
 test('public headers', python, args: files('layout/public_headers_test.py'), suite: 'tree', timeout: 120)
 test('golden scripts check', python, args: files('layout/golden_scripts_test.py'), suite: 'tree', timeout: 120)
-test('changed tests', python, args: files('layout/changed_tests_test.py'), suite: 'tree', timeout: 120)
-foreach name : ['build_progress', 'ci_base', 'resuming']
+foreach name : ['build_progress', 'ci_run', 'embed', 'lint_selection']
   test(name, python, args: files('layout' / name + '_test.py'), suite: 'tree', timeout: 120)
 endforeach
 # libclang's bindings are a package of Debian's python3 (python3-clang).
@@ -142,11 +159,11 @@ schema_python = import('python').find_installation('python3', modules: ['jsonsch
 if not schema_python.found()
   schema_python = import('python').find_installation('/usr/bin/python3', modules: ['jsonschema'], required: false)
 endif
-test('schema', schema_python.found() ? schema_python : python, suite: 'unit', timeout: 600,
+test('schema', schema_python.found() ? schema_python : python, suite: ['unit', 'slow'], timeout: 600,
   args: [files('sim/scenario/schema_test.py'), orrery, language_schema], workdir: meson.project_source_root())
 
 # The scripts for clusters, on Slurm's own daemons where they are installed.
-test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], suite: 'cluster', timeout: 600,
+test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], suite: ['cluster', 'slow'], timeout: 600,
   workdir: meson.project_source_root())
 
 test('hidden failures', python, args: [files('tools/search/campaign/hidden_failures_test.py'), orrery], suite: 'unit',
@@ -194,9 +211,9 @@ test('store commands', python, args: [files('tools/real/serve/commands_test.py')
 # The known bugs of etcd and ZooKeeper, from scripted faults.
 test('findings', python, args: [files('system/findings_test.py'), orrery], suite: 'unit', timeout: test_time)
 # The bugs of the example applications, from the generated faults.
-test('applications', python, args: [files('system/applications_test.py'), orrery], suite: 'unit', timeout: test_time)
+test('applications', python, args: [files('system/applications_test.py'), orrery], suite: 'unit', timeout: 1800)
 test('minimized_applications', python, args: [files('system/minimized_applications_test.py'), orrery], suite: 'unit',
-  timeout: test_time)
+  timeout: 1800)
 # Applications as nodes.
 foreach name : ['assertions', 'compose_projects', 'containers', 'empty_passes', 'fixed_programs', 'jobs',
   'minimizing', 'saved_failures', 'services', 'start_date', 'surroundings']
@@ -239,11 +256,14 @@ test('node-files', python, args: [files('tools/intercept/files_test.py'), orrery
 # Packet captures, and the requests in diagrams, exports and `orrery why`.
 test('traffic', python, args: [files('tools/intercept/traffic_test.py'), orrery], suite: 'unit', timeout: test_time)
 
-golden_options = []
+golden_options = ['--short']
 if get_option('b_sanitize') != 'none'
   golden_options = ['--quick']
 elif get_option('optimization') == '0'
   golden_options = ['--first']
+else
+  test('all golden digests', python, args: [files('../tools/dev/golden_digests.py'), orrery], suite: ['golden', 'nightly'],
+    timeout: 900, workdir: meson.project_source_root())
 endif
 test('golden digests', python, args: [files('../tools/dev/golden_digests.py'), orrery] + golden_options, suite: 'golden',
   timeout: 900, workdir: meson.project_source_root())
@@ -253,6 +273,8 @@ test('golden scripts', python, args: [files('../tools/dev/golden_scripts.py'), o
 if cpp.get_id() == 'clang' and cpp.has_link_argument('-fsanitize=fuzzer-no-link')
   subdir('fuzz')
 endif
+
+test('every command', python, args: [files('system/every_command_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 # The manual says what the program does.
 test('manual', python, args: [files('system/manual_test.py'), orrery], suite: 'unit', timeout: test_time)

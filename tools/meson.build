@@ -102,11 +102,26 @@ foreach name, library : libraries
   if name in busiest
     library += {'level': ['optimization=1'], 'args': library.get('args', []) + inline_checks}
   endif
-  if has_programs or name not in ['linux', 'nodes']
-    libs += {name: static_library('orrery_' + name, library['sources'], override_options: library['level'], cpp_pch: pch,
-      cpp_args: library.get('args', []), dependencies: [common_dep, library.get('uses', [])])}
-    installed_libs += libs[name]
+  if not has_programs and name in ['linux', 'nodes']
+    continue
   endif
+  settings = {'cpp_args': library.get('args', []), 'dependencies': [common_dep, library.get('uses', [])]}
+  in_unit = []
+  edited = []
+  foreach group : library['sources']
+    foreach source : [] + group
+      if edited_sources != [] and '@0@'.format(source) in edited_sources
+        edited += source
+      else
+        in_unit += source
+      endif
+    endforeach
+  endforeach
+  objects = edited == [] ? [] : static_library('orrery_edited_' + name, edited, kwargs: settings,
+    override_options: library['level'] + ['unity=off']).extract_all_objects(recursive: false)
+  libs += {name: static_library('orrery_' + name, in_unit, objects: objects, override_options: library['level'], cpp_pch: pch,
+    kwargs: settings)}
+  installed_libs += libs[name]
 endforeach
 # All of Orrery but main().
 tools_dep = declare_dependency(link_with: installed_libs + [guest_lib, packages_lib, peers_lib, commit_lib],

@@ -15,9 +15,9 @@ sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/dev"))
 import run_tests  # noqa: E402
-from testing import durations, expected_skips, process, scripts, shards  # noqa: E402
-from testing.results import Result, Skip  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from testing import costs, expected_skips, pins, process, scripts, shards  # noqa: E402
+from testing.results import Cost, Result, Skip  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow, suite_of  # noqa: E402
 
 
 def counts(output, status=0, timed_out=False):
@@ -78,6 +78,26 @@ class Counting(unittest.TestCase):
         self.assertEqual(counts(output.getvalue(), status), (1, 1, 2))
         self.assertIn("skipped: plain: needs etcd\n", output.getvalue())
 
+    def test_each_unittest_case_runs_in_its_tier_or_is_counted_as_left_out(self):
+        @slow
+        class Sample(unittest.TestCase):
+            def test_a(self):
+                pass
+
+            @nightly
+            def test_b(self):
+                pass
+
+        for tiers, names in (("quick", "c"), ("slow", "ad"), ("nightly", "b"), ("quick,slow", "acd")):
+            suite = unittest.defaultTestLoader.loadTestsFromTestCase(Sample)
+            suite.addTest(suite_of({"c": lambda: None, "d": slow(lambda: None)}))
+            with contextlib.redirect_stdout(io.StringIO()) as output, contextlib.redirect_stderr(io.StringIO()), \
+                    mock.patch.dict(os.environ, ORRERY_TIERS=tiers):
+                status = run_and_summarise(suite)
+            result = scripts.result_of("a.py", process.Exit(status, output.getvalue(), 0.0))
+            self.assertEqual("".join(cost.test[-1] for cost in result.costs), names)
+            self.assertEqual((result.passed, result.failed, result.cases_left_out), (len(names), 0, 4 - len(names)))
+
 
 class TimeLimits(unittest.TestCase):
     def test_a_hang_is_a_failure(self):
@@ -119,17 +139,18 @@ class Planning(unittest.TestCase):
 
     def test_the_slowest_shards_start_first(self):
         with tempfile.TemporaryDirectory() as build:
-            durations.save(build, {"quick.py": 0.1})
-            durations.save(build, {"slow.cpp": 500})
+            costs.save(build, ["quick"], {"quick.py: x": [Cost("a", "quick", 0.1, 0.1)]})
+            costs.save(build, ["quick"], {"slow.cpp: x": [Cost("a", "quick", 500, 500)]})
+            costs.save(build, ["nightly"], {"quick.py: x": [Cost("b", "nightly", 900, 900)], "slow.cpp: x": []})
             listed = [shards.Shard(build, "x", source, Result) for source in ("quick.py", "new.cpp", "slow.cpp")]
-            self.assertEqual([each.source for each in durations.slowest_first(listed)],
+            self.assertEqual([each.source for each in costs.slowest_first(listed, ["quick"])],
                              ["slow.cpp", "new.cpp", "quick.py"])
 
 
 class CommandLine(unittest.TestCase):
-    def run_main(self, *arguments, missing="the program etcd", ci=""):
+    def run_main(self, *arguments, missing="the program etcd", ci="", more=()):
         """Returns the exit status and the lines printed for one test that passes and one that skips."""
-        tests = [meson_test("sim"),
+        tests = [meson_test("sim"), *more,
                  meson_test("serve", prints=f"skipped: x: needs {missing}\\n0 passed, 0 failed, 1 skipped")]
         with tempfile.TemporaryDirectory() as build, mock.patch.object(shards, "tests_of", return_value=tests), \
                 mock.patch.dict(os.environ, CI=ci), contextlib.redirect_stdout(io.StringIO()) as output:
@@ -154,6 +175,27 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(self.run_main("--only=tests/serve/")[1][-1], "0 passed, 0 failed, 1 skipped")
         self.assertEqual(self.run_main("--only=tests/serve/", "--only=sim")[1][-1], "1 passed, 0 failed, 1 skipped")
         self.assertEqual(self.run_main("--only=typo")[0], 1)
+
+    def test_what_a_tier_leaves_out_is_counted_and_is_not_a_pass(self):
+        more = [meson_test("long", "nightly"), meson_test("mixed", prints="left out: 2\\n0 passed, 0 failed")]
+        status, lines = self.run_main("--tier=quick", more=more)
+        self.assertEqual((status, lines[-1]), (0, "1 passed, 0 failed, 1 skipped"))
+        self.assertIn("left out: 2 cases and 1 whole script; to run them: tools/test --tier slow,nightly", lines)
+        self.assertEqual(self.run_main("--tier=quick", "--only=long", "--only=mixed", more=more)[0], 1)
+        self.assertEqual(self.run_main("--tier=nightly", "--only=long", more=more)[0], 0)
+
+    def test_the_shards_have_every_test_once(self):
+        self.assertCountEqual([self.run_main(f"--shard={number}/2")[1][-1] for number in (1, 2)],
+                              ["1 passed, 0 failed, 0 skipped", "0 passed, 0 failed, 1 skipped"])
+
+    def test_new_pins_are_shown_and_written_only_on_request(self):
+        more = [meson_test("search", prints="new pin: a = 7\\n1 passed, 0 failed")]
+        with tempfile.TemporaryDirectory() as directory, mock.patch.object(pins, "FILE", pathlib.Path(directory, "p")):
+            pins.update({"a": 1, "b": 2})
+            self.assertIn("new pin: a = 7", self.run_main(more=more)[1])
+            self.assertEqual(pins.load(), {"a": 1, "b": 2})
+            self.run_main("--update-pins", more=more)
+            self.assertEqual(pins.load(), {"a": 7, "b": 2})
 
 
 class SkipList(unittest.TestCase):

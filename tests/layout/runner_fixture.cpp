@@ -1,5 +1,6 @@
 // Input for doctest_runner_test.py: one case for each way in which a case can end. Most of them fail on purpose.
 #include <csignal>
+#include <cstdint>
 #include <cstdlib>
 
 #include <doctest/doctest.h>
@@ -7,6 +8,8 @@
 #include <unistd.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::runner_fixture {
 
@@ -58,6 +61,25 @@ TEST_CASE("passes although its child dies") {
   const pid_t child = fork();
   if (child == 0) _exit(std::raise(SIGTERM));
   CHECK(waitpid(child, nullptr, 0) == child);
+}
+
+TEST_CASE("tiered: slow and aborts" * tier::slow()) { std::abort(); }
+
+TEST_CASE("tiered: quick") { CHECK(getpid() > 0); }
+
+TEST_CASE("tiered: nightly" * tier::nightly()) { CHECK(getpid() > 0); }
+
+TEST_CASE("tiered: slow" * tier::slow()) { CHECK(getpid() > 0); }
+
+TEST_CASE("searches for a multiple of 3") {
+  CHECK(pins::find_seed("multiple", 6, [](std::uint64_t seed) {
+    MESSAGE("tried ", seed);
+    return seed % 3 == 0;
+  }));
+}
+
+TEST_CASE("searches in vain") {
+  CHECK(pins::find_seed("multiple", 6, [](std::uint64_t seed) { return seed == 9; }));
 }
 
 }  // namespace orrery::runner_fixture

@@ -84,12 +84,18 @@ def check_completion(prefix):
         assert expected in offered.split(), f"orrery {line} is completed to {offered}"
 
 
-def main(prefix):
-    os.environ["PATH"] = f"{prefix}/bin:{os.environ['PATH']}"
+def prepare(directory):
+    """Readies the current directory for the examples, with the program that is in `directory`. Returns its commands."""
+    os.environ["PATH"] = f"{directory}:{os.environ['PATH']}"
     shutil.copy(ROOT / "tools/intercept/maelstrom/example/node.py", ".")
-    listed = re.findall(r"^  ([a-z]+)  ", subprocess.check_output([prefix / "bin/orrery", "-h"], text=True), re.M)
+    listed = re.findall(r"^  ([a-z]+)  ", subprocess.check_output([directory / "orrery", "-h"], text=True), re.M)
     commands = [*EXAMPLES, "serve"]
     assert set(listed) == set(commands), f"expected an example of each command: {set(listed) ^ set(commands)}"
+    return commands
+
+
+def main(prefix):
+    commands = prepare(prefix / "bin")
     check_completion(prefix)
     failed = 0
     for command in commands:

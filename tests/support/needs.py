@@ -3,6 +3,7 @@
 The probes run no code of the product, so a bug in the product fails a test instead of skipping it.
 """
 
+import functools
 import importlib.util
 import os
 import pathlib
@@ -55,6 +56,7 @@ def mounts(orrery: StrPath) -> None:
     that(_kernel_has("mounts", orrery), "PID and mount namespaces")
 
 
+@functools.cache
 def _kernel_has(feature: str, orrery: StrPath) -> bool:
     with open(orrery, "rb") as executable:
         if sys.platform != "linux" or executable.read(20)[18:] != ELF_MACHINE_X86_64:

@@ -2,18 +2,37 @@
 #include "tests/support/results.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <fstream>
 #include <iostream>
 #include <string_view>
 #include <vector>
 
 #include <doctest/doctest.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 namespace orrery::test_results {
 namespace {
 
+struct Clocks {
+  double cpu_seconds = 0;  ///< includes the children that were waited for
+  double wall_seconds = 0;
+};
+
+Clocks read_clocks() {
+  Clocks clocks{0, std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count()};
+  for (const int who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+    rusage usage{};
+    getrusage(who, &usage);
+    for (const timeval& time : {usage.ru_utime, usage.ru_stime})
+      clocks.cpu_seconds += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+  }
+  return clocks;
+}
+
 std::string results_path;
+Clocks case_start;
 std::vector<std::string> missing_needs;  // of the running case
 
 /// Opens the file for each event, so that tests inherit no descriptor and a crash loses nothing.
@@ -22,8 +41,11 @@ void write_event(std::string_view event, const doctest::TestCaseData& test, std:
   std::string name = test.m_name;
   std::replace_if(
       name.begin(), name.end(), [](char each) { return each == '\t' || each == '\n'; }, ' ');
+  const Clocks now = read_clocks();
   std::ofstream(results_path, std::ios::app)
-      << event << '\t' << test.m_file.c_str() << '\t' << name << '\t' << detail << '\n';
+      << event << '\t' << test.m_file.c_str() << '\t' << name << '\t' << test.m_test_suite << '\t'
+      << now.cpu_seconds - case_start.cpu_seconds << '\t' << now.wall_seconds - case_start.wall_seconds << '\t'
+      << detail << '\n';
 }
 
 class Listener : public doctest::IReporter {
@@ -37,6 +59,7 @@ class Listener : public doctest::IReporter {
   void test_case_start(const doctest::TestCaseData& test) override {
     running_ = &test;
     missing_needs.clear();
+    case_start = read_clocks();
     write_event("started", test);
   }
 

@@ -14,6 +14,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/pins.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::rules {
@@ -42,13 +43,12 @@ inline Plans of_swarm(const std::string& path) {
 
 /// Whether the mutant violates this rule first with one of the first seeds.
 inline bool falls(const Plans& plans, const std::string& mutant, const std::string& rule) {
-  for (std::uint64_t seed = 1; seed <= 600; ++seed) {
+  const std::string name = plans(mutant, 1).system->name + " " + mutant + " " + rule;
+  return pins::find_seed(name, 600, [&](std::uint64_t seed) {
     sim::Plan plan = plans(mutant, seed);
     std::erase_if(plan.claims, [&](const sim::ClaimSetup& setup) { return setup.name == rule; });
-    const sim::RunResult result = sim::run(plan, seed);
-    if (result.violation && result.violation->claim == rule) return true;
-  }
-  return false;
+    return swarm::violates(plan, seed, rule);
+  });
 }
 
 /// Each mutant violates its declared rule, as does each of `causes` (mutant and rule), and every rule is covered.

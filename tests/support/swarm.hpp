@@ -23,6 +23,7 @@
 #include "sim/scenario/load.hpp"
 #include "sim/search/strategy.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
 #include "tests/support/sanitized.hpp"
 
 namespace orrery::swarm {
@@ -94,6 +95,12 @@ inline void comes_through_late(const std::string& path, std::initializer_list<st
   }
 }
 
+/// Whether `property` is the first that this run violates.
+inline bool violates(const sim::Plan& plan, std::uint64_t seed, std::string_view property) {
+  const sim::RunResult result = sim::run(plan, seed);
+  return result.violation && result.violation->claim == property;
+}
+
 /// Runs seeds with each mutant until the claim that it says it breaks falls: where several fall to one mistake, the
 /// seed decides which is first. Returns the claims that fell so.
 inline std::set<std::string> finds(const std::string& path, std::span<const MutantSpec> mutants,
@@ -102,13 +109,11 @@ inline std::set<std::string> finds(const std::string& path, std::span<const Muta
   for (const MutantSpec& mutant : mutants) {
     CAPTURE(mutant.name);
     const scenario::Scenario swarm = load(path, {mutant.name});
-    std::string found;
-    for (std::uint64_t seed = 1; seed <= most_seeds && found != mutant.breaks; ++seed) {
-      const sim::RunResult result = sim::run(scenario::plan_of(swarm, seed), seed);
-      if (result.violation) found = result.violation->claim;
-    }
-    CHECK(found == mutant.breaks);
-    fallen.insert(found);
+    const bool is_found = pins::find_seed(path + " " + mutant.name, most_seeds, [&](std::uint64_t seed) {
+      return violates(scenario::plan_of(swarm, seed), seed, mutant.breaks);
+    });
+    CHECK_MESSAGE(is_found, "no seed violates ", mutant.breaks);
+    if (is_found) fallen.insert(mutant.breaks);
   }
   return fallen;
 }

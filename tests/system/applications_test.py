@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tests/layout"), str(ROOT / "tests/support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow, suite_of  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 
@@ -42,19 +42,36 @@ def violated_properties(target: str, *options: str) -> list[str]:
     return violated
 
 
-def check_application(path: pathlib.Path) -> None:
+def load(path: pathlib.Path) -> Any:
     scenario = json.loads(path.read_text(encoding="utf-8"))
     assert scenario["extends"] == "_faults.json" and '"faults' not in json.dumps(scenario), "it has faults of its own"
     require_programs(scenario["system"])
+    return scenario
+
+
+def succeed(*arguments: str) -> None:
+    ran = subprocess.run([ORRERY, *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+
+
+def check_replay(path: pathlib.Path) -> None:
+    seed = load(path)["variants"]["buggy"].get("seed", 1)
+    succeed("run", f"{path}#buggy")
+    succeed("run", f"{path}#fixed", "--seed", str(seed))
+
+
+def check_search(path: pathlib.Path) -> None:
+    expected = load(path)["variants"]["buggy"]["expect"]["violates"]
     found = violated_properties(f"{path}#buggy", "--set", "expect=pass", "--seeds", "1..50", "--max-failures", "1")
-    assert found == [scenario["variants"]["buggy"]["expect"]["violates"]], found
-    statuses = [subprocess.run([ORRERY, "run", f"{path}#buggy", "--set", f"network.latency={latency}"], cwd=ROOT,
-                               capture_output=True, check=False).returncode
-                for latency in ("1ms..5ms", "1011us..5011us", "1022us..5022us")]
-    assert statuses == [0, 0, 0], f"the seed of the variant misses the bug: {statuses}"
+    assert found == [expected], found
+    for latency in ("1ms..5ms", "1011us..5011us", "1022us..5022us"):
+        succeed("run", f"{path}#buggy", "--set", f"network.latency={latency}")
     assert violated_properties(f"{path}#fixed", "--seeds", "1..3") == []
 
 
 if __name__ == "__main__":
-    paths = sorted(ROOT.glob("scenarios/applications/[!_]*.json"))
-    sys.exit(run_and_summarise(suite_of({path.stem: functools.partial(check_application, path) for path in paths})))
+    checks = {}
+    for each in sorted(ROOT.glob("scenarios/applications/[!_]*.json")):
+        checks[f"{each.stem}: replay"] = slow(functools.partial(check_replay, each))
+        checks[f"{each.stem}: search"] = nightly(functools.partial(check_search, each))
+    sys.exit(run_and_summarise(suite_of(checks)))

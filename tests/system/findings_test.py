@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 
@@ -57,22 +57,26 @@ class Etcd(Finding):
         version = subprocess.run(["etcd", "--version"], capture_output=True, text=True, check=True).stdout
         needs.that("etcd Version: 3.4.23" in version.splitlines(), "etcd 3.4.23")
 
+    @slow
     def test_a_paused_leader_revokes_a_live_lease(self) -> None:
         result, _ = self.run_scenario("etcd-lease.json#lock")
         second, holder = self.groups(r"`acquire lock -> nil` by (c\d) .* held by (c\d)",
                                      self.evidence_of(result, "programs.history"))
         self.assertNotEqual(second, holder)
 
+    @slow
     def test_fencing_tokens_stop_the_holder_of_the_revoked_lease(self) -> None:
         result, log = self.run_scenario("etcd-lease.json#fenced")
         self.assertEqual(result["outcome"], "pass")
         self.groups(r"storage +\| refused token \d+", log)
 
+    @slow
     def test_without_faults_the_lock_has_one_holder(self) -> None:
         result, log = self.run_scenario("etcd-lease.json#control")
         self.assertEqual(result["outcome"], "pass")
         self.groups(r'"type": "ok", "op": "acquire"', log)
 
+    @slow
     def test_a_watch_goes_back_in_time_after_a_snapshot(self) -> None:
         result, log = self.run_scenario("etcd-watch.json#snapshot")
         self.assertIn("back", self.evidence_of(result, "in_order"))
@@ -80,6 +84,7 @@ class Etcd(Finding):
         self.assertLess(int(after), int(before))
         self.groups(rf"{server} +\| .*applied incoming snapshot", log)
 
+    @slow
     def test_without_a_snapshot_the_watch_stays_in_order(self) -> None:
         result, log = self.run_scenario("etcd-watch.json#control")
         self.assertEqual((result["outcome"], result["faults"][0]["fired"]), ("pass", 1))
@@ -98,12 +103,14 @@ class ZooKeeper(Finding):
                                  check=False).stdout
         needs.that("\t3.8.0-" in package, "ZooKeeper 3.8.0")
 
+    @slow
     def test_committed_transactions_are_lost_in_a_power_failure(self) -> None:
         result, _ = self.run_scenario("zookeeper-forgets.json#slow-disk")
         returned, committed = self.groups(r"`add version 1 -> (\d+)` by client .* could only have been (\d+)",
                                           self.evidence_of(result, "programs.history"))
         self.assertLess(int(returned), int(committed))
 
+    @slow
     def test_with_a_fast_disk_nothing_is_lost(self) -> None:
         result, log = self.run_scenario("zookeeper-forgets.json#control")
         self.assertEqual(result["outcome"], "pass")

@@ -16,7 +16,7 @@ sys.path[:0] = [str(ROOT / "tests/layout"), str(ROOT / "tests/support"), str(ROO
 import docs_check  # noqa: E402
 import needs  # noqa: E402
 import reference  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = sys.argv[1]
 
@@ -31,6 +31,7 @@ class ManualSite(unittest.TestCase):
         return subprocess.run([sys.executable, ROOT / "tools/dev/manual_site.py", ORRERY, self.out],
                               capture_output=True, text=True, check=False)
 
+    @slow
     def test_links_resolve_and_generated_pages_are_searchable(self) -> None:
         built = self.build()
         self.assertEqual(built.returncode, 0, built.stderr)

@@ -19,6 +19,7 @@ A comment on the line before a block, such as <!-- test: needs=seccomp status=1 
 
 import dataclasses
 import difflib
+import functools
 import os
 import pathlib
 import re
@@ -32,8 +33,9 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, suite_of  # noqa: E402
 
+PAGES_THAT_FUZZ_SERVERS = ("inspect-requests.md", "own-application.md", "own-server.md")
 ROOT = TESTS.parent
 ANY_LINES = "..."
 COMMAND_TIMEOUT_S = 600  # for sanitized builds on a busy machine
@@ -216,7 +218,8 @@ def main() -> int:
     orrery, update = pathlib.Path(sys.argv[1]).resolve(), "--update" in sys.argv
 
     def check_of(page: pathlib.Path) -> Callable[[], None]:
-        return lambda: check_page(page, orrery, update)
+        check = functools.partial(check_page, page, orrery, update)
+        return nightly(check) if page.name in PAGES_THAT_FUZZ_SERVERS else check
 
     pages = [ROOT / "README.md", *sorted(ROOT.glob("tools/docs/tutorials/*.md"))]
     pages += [page for page in sorted(ROOT.glob("tools/docs/how-to/*.md")) if b"```console" in page.read_bytes()]

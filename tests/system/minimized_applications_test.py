@@ -6,23 +6,16 @@ Usage: minimized_applications_test.py ORRERY [APPLICATION...]
 import functools
 import json
 import pathlib
-import subprocess
 import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-from applications_test import ORRERY, ROOT, require_programs  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
-
-
-def succeed(*arguments: str) -> None:
-    ran = subprocess.run([ORRERY, *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
-    assert ran.returncode == 0, ran.stdout + ran.stderr
+from applications_test import ROOT, load, succeed  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow, suite_of  # noqa: E402
 
 
 def check_minimized(path: pathlib.Path) -> None:
-    scenario = json.loads(path.read_text(encoding="utf-8"))
-    require_programs(scenario["system"])
+    scenario = load(path)
     with tempfile.TemporaryDirectory() as directory:
         small = pathlib.Path(directory) / "small.json"
         succeed("shrink", f"{path}#buggy", "--set", "runs=50", "--jobs", "1", "-o", str(small))
@@ -36,4 +29,6 @@ def check_minimized(path: pathlib.Path) -> None:
 if __name__ == "__main__":
     paths = [path for path in sorted(ROOT.glob("scenarios/applications/[!_]*.json"))
              if path.stem in sys.argv[2:] or not sys.argv[2:]]
-    sys.exit(run_and_summarise(suite_of({path.stem: functools.partial(check_minimized, path) for path in paths})))
+    checks = {path.stem: (slow if path.stem == "orders" else nightly)(functools.partial(check_minimized, path))
+              for path in paths}
+    sys.exit(run_and_summarise(suite_of(checks)))

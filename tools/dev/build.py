@@ -21,6 +21,7 @@ from build_progress import STATUS, Progress
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 KILOBYTES_PER_JOB = 2_000_000
 COMPONENTS = re.compile(r"^orrery_components = .*$", re.MULTILINE)
+EDITED = re.compile(r"^orrery_edited = .*\n", re.MULTILINE)
 REPORT_SECONDS = 30  # when stderr is not a terminal
 
 
@@ -61,6 +62,17 @@ def components_added(directory: pathlib.Path, names: Sequence[str]) -> Iterator[
         if after != before:
             file.write_text(before)
         raise
+
+
+def set_edited(directory: pathlib.Path, paths: Sequence[str]) -> None:
+    """Lists the C++ sources under `paths` for meson.build, which then compiles each of them by itself."""
+    sources = sorted({source.relative_to(ROOT).as_posix() for path in paths
+                      for source in [ROOT / path, *(ROOT / path).rglob("*")] if source.suffix == ".cpp"})
+    file = directory / "components.ini"
+    before = file.read_text()
+    after = EDITED.sub("", before) + (f"orrery_edited = {sources}\n" if sources else "")
+    if after != before:
+        file.write_text(after)
 
 
 def report_until_done(ninja: subprocess.Popen[bytes], progress: Progress, log: pathlib.Path) -> None:
@@ -107,6 +119,8 @@ def main() -> int:
     parser.add_argument("targets", nargs="*", metavar="TARGET", help="default: all")
     parser.add_argument("--add", action="append", default=[], metavar="COMPONENT",
                         help="link this component into the program from now on; `all` adds every one")
+    parser.add_argument("--edited", nargs="*", metavar="PATH",
+                        help="from now on, compile the sources under these paths, and no others, outside their units")
     options = parser.parse_intermixed_args()
     jobs = os.environ.get("JOBS") or str(default_jobs())
     if not jobs.isdecimal():
@@ -116,6 +130,8 @@ def main() -> int:
     os.environ.setdefault("CCACHE_BASEDIR", str(ROOT))  # so that clones and worktrees share compiled objects
     try:
         held_lock = lock(options.directory)
+        if options.edited is not None:
+            set_edited(options.directory, options.edited)
         with components_added(options.directory, options.add):
             build(options.directory, options.targets, int(jobs), held_lock)
     except (BuildFailed, OSError) as error:

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Compares the digest of every shipped scenario with the golden file, so that a change of behaviour is a reviewed diff.
 
-Usage: golden_digests.py ORRERY [--update | --first | --quick]     (from the root of the tree)
+Usage: golden_digests.py ORRERY [--update | --short | --first | --quick]     (from the root of the tree)
 
 Runs `ORRERY run --json --runs 20` on scenarios/ and compares with tests/golden/digests.txt: one line for each file, variant,
 sweep point and seed. Where these are several runs, a line of its own tells the digest of the first run alone. First runs
 are made once more for it, from copies whose keys are sorted, as `jq -S` leaves them; to compare, with the allocator's
-memory filled (MALLOC_PERTURB_). --first looks at first runs and nothing else, for builds that are slow: under sanitizers,
+memory filled (MALLOC_PERTURB_). --short leaves out the variants that the golden file shows to be long.
+--first looks at first runs and nothing else, for builds that are slow: under sanitizers,
 whose allocator fills memory anyway. --quick does so with one variant of each file, the one with the fewest events, if
 these are not too many; TEST_ALL=1 in the environment makes it --first. --update rewrites the file from the runs; the
 commit says why the behaviour changed. Prints each difference, each skip, and
@@ -30,6 +31,7 @@ FIRST = ", first run"  # ends the name of a line about the first of several runs
 FIRST_OPTIONS = ("--set", "runs=1")
 MANY_OPTIONS = ("--runs", "20")  # what more runs would say is for the scenario to judge
 QUICK_EVENTS = 250_000  # of a variant, all sweep points: more take seconds under sanitizers
+SHORT_EVENTS = 100_000  # of a variant, all sweep points and runs
 
 
 class BadRun(Exception):
@@ -84,13 +86,13 @@ def lines_of(results, suffix=""):
         raise BadRun(f"a result lacks what was expected: {error!r}") from error
 
 
-def all_lines(orrery, filled):
+def all_lines(orrery, filled, targets=()):
     """Returns ({name: line} of all runs, and of the first alone where there are several; what is wrong whatever the
     golden file says: two runs that differ, a scenario that does not end as it expects)."""
-    whole = results_of(orrery, MANY_OPTIONS)
+    whole = results_of(orrery, MANY_OPTIONS, targets=targets)
     with tempfile.TemporaryDirectory() as folder:
         sorted_copies(folder)
-        first = results_of(orrery, FIRST_OPTIONS, filled, folder=folder)
+        first = results_of(orrery, FIRST_OPTIONS, filled, targets, folder)
     alone = {name: result for name, result in whole.items() if result["runs"] == 1}
     once, again = lines_of(alone), lines_of({name: result for name, result in first.items() if name in alone})
     unequal = [f"{name}: two runs differ, the second with sorted keys\n  first:  {once[name]}\n  second: {again.get(name)}"
@@ -114,11 +116,16 @@ def target_of(name):
     return name.split(" ", 1)[0]
 
 
-def shortest_variants(lines):
-    """Returns of each file the variant whose `lines` count the fewest events, unless these are above QUICK_EVENTS."""
-    events = {}
+def events_by_target(lines: dict[str, str]) -> dict[str, int]:
+    events: dict[str, int] = {}
     for name, line in lines.items():
         events[target_of(name)] = events.get(target_of(name), 0) + int(line.split(" ", 2)[1])
+    return events
+
+
+def shortest_variants(lines):
+    """Returns of each file the variant whose `lines` count the fewest events, unless these are above QUICK_EVENTS."""
+    events = events_by_target(lines)
     shortest = {}
     for target in sorted(events, key=events.get):
         shortest.setdefault(target.split("#")[0], target)
@@ -152,6 +159,20 @@ def compare_all(orrery, update):
     return agree, told + unequal
 
 
+def compare_short(orrery: str) -> tuple[int, list[str]]:
+    """Returns the same without the long variants. A file that has none runs whole, so a new one is noticed."""
+    golden = golden_lines()
+    events = events_by_target(golden)
+    split = {target.split("#")[0] for target in events if events[target] > SHORT_EVENTS}
+    short = {target for target in events if events[target] <= SHORT_EVENTS}
+    files = {path.as_posix() for path in pathlib.Path("scenarios").rglob("[!_]*.json")
+             if not path.as_posix().startswith(OTHERS) and path.name not in NOT_SCENARIOS}
+    targets = sorted((files - split) | {target for target in short if target.split("#")[0] in split})
+    actual, unequal = all_lines(orrery, True, targets)
+    agree, told = differences({name: line for name, line in golden.items() if target_of(name) in short}, actual)
+    return agree, told + unequal
+
+
 def compare_first(orrery, quick):
     """Returns the same of first runs, once. Lines about more than that are left to compare_all()."""
     golden = golden_lines()
@@ -167,16 +188,18 @@ def main(arguments):
     if "-h" in arguments or "--help" in arguments:
         print(__doc__.strip())
         return 0
-    modes = [a for a in arguments if a in ("--update", "--first", "--quick")]
+    modes = [a for a in arguments if a in ("--update", "--short", "--first", "--quick")]
     programs = [a for a in arguments if a not in modes]
     if len(programs) != 1 or len(modes) > 1:
-        print("usage: golden_digests.py ORRERY [--update | --first | --quick]", file=sys.stderr)
+        print("usage: golden_digests.py ORRERY [--update | --short | --first | --quick]", file=sys.stderr)
         return 2
     orrery = os.path.abspath(programs[0])
     quick = modes == ["--quick"] and os.environ.get("TEST_ALL") != "1"
     try:
         if quick or modes in (["--first"], ["--quick"]):
             agree, told = compare_first(orrery, quick)
+        elif modes == ["--short"]:
+            agree, told = compare_short(orrery)
         else:
             agree, told = compare_all(orrery, update=modes == ["--update"])
     except (BadRun, OSError) as error:

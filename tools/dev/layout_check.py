@@ -328,11 +328,12 @@ def check(root):
     root = pathlib.Path(root)
     tracked, paths = files_of(root)
     sources = {path: Source(root, path) for path in paths if pathlib.PurePosixPath(path).suffix in TEXT}
+    known = set(paths)
     findings = [*check_top_level(tracked), *check_cycles(sources)]
     for source in sources.values():
         findings += [*check_form(source), *check_test_script_listed(source, root)]
         if source.is_cpp:
-            findings += [*check_includes(source, set(paths)), *check_json(source), *check_bans(source),
+            findings += [*check_includes(source, known), *check_json(source), *check_bans(source),
                          *check_run_starts(source), *check_size_members(source), *check_listed(source, root)]
     return lift(findings, sources), len(sources)
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Runs the tests of one or more Meson build directories in parallel: the second half of tools/test.
 
-The output ends with every skip and what it needs, every failure, and the line "N passed, M failed, K skipped". The
-exit status is 1 if a test failed or there was none. With CI=true, a skip that tests/expected_skips.txt does not list
-is a failure. JOBS=N sets the number of parallel processes. Tests of the suite "tree" read only the sources and run
-once.
+The output ends with the most costly cases, every skip and what it needs, every failure, and the line "N passed,
+M failed, K skipped". The exit status is 1 if a test failed or none ran. With CI=true, a skip that
+tests/expected_skips.txt does not list is a failure. JOBS=N sets the number of parallel processes. Tests of the suite
+"tree" read only the sources and run once.
 """
 
 import argparse
@@ -14,15 +14,13 @@ import signal
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from testing import durations, expected_skips, process, shards
-from testing.checkpoint import Checkpoint, checkpoint_file, state_of_run
+from testing import costs, expected_skips, pins, process, selection, shards
 from testing.results import Result
 
 EXPECTED_SKIPS = "tests/expected_skips.txt"
-SLOWEST_SHOWN = 30
 
 
 class Finished(NamedTuple):
@@ -38,12 +36,11 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
                         help='one that failed to build: counts as a failure, and its suite "tree" still runs')
     parser.add_argument("--program", action="append", default=[], metavar="BUILD",
                         help='one in which only the program is built: runs its suite "golden"')
-    parser.add_argument("--only", action="append", default=[], metavar="PATTERN",
-                        help="run only this Meson test, or the test sources with this path prefix; repeatable, and "
-                             "wildcards are allowed")
-    parser.add_argument("--resume", action="store_true",
-                        help="if a run of the same sources with this option was stopped, in any clone, continue it")
-    parser.add_argument("--times", action="store_true", help=f"list the {SLOWEST_SHOWN} shards that use the most CPU")
+    selection.add_options(parser)
+    parser.add_argument("--update-pins", action="store_true", help="pin the seeds that tests had to search for")
+    parser.add_argument("--times", action="store_const", const=50, default=10,
+                        help="list the 50 most costly cases instead of 10")
+    parser.add_argument("--resume", action="store_true", help="accepted and ignored: every selected test runs")
     return parser.parse_intermixed_args(arguments)
 
 
@@ -60,40 +57,50 @@ def print_shard(done: Finished) -> None:
         print(done.result.output.rstrip(), flush=True)
 
 
-def run_all(selected: Sequence[shards.Shard], on_done: Callable[[Finished], None] = lambda _: None) -> list[Finished]:
+def run_all(selected: Sequence[shards.Shard], tiers: Sequence[str]) -> list[Finished]:
     finished = []
-    with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1)) as pool:
+    with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or len(os.sched_getaffinity(0)))) as pool:
         try:
-            running = [pool.submit(run_shard, shard) for shard in durations.slowest_first(selected)]
+            running = [pool.submit(run_shard, shard) for shard in costs.slowest_first(selected, tiers)]
             for future in concurrent.futures.as_completed(running):
                 finished.append(future.result())
-                on_done(finished[-1])
-                print_shard(finished[-1])
+                if finished[-1].result.has_run():
+                    print_shard(finished[-1])
         except BaseException:
             process.cancelled.set()
             pool.shutdown(cancel_futures=True)
             raise
-    for build in {shard.build for shard in selected}:
-        durations.save(build, {done.shard.source: done.seconds for done in finished if done.shard.build == build})
+        finally:
+            for build in {shard.build for shard in selected}:
+                measured = {shard.key: result.costs for shard, result, _ in finished if shard.build == build}
+                costs.save(build, tiers, measured)
     return sorted(finished, key=lambda done: done.shard.label)
 
 
-def resume_all(selected: Sequence[shards.Shard], checkpoint: Checkpoint) -> list[Finished]:
-    """Runs the shards that the checkpoint lacks, and returns the results of all."""
-    earlier = [Finished(each, checkpoint.passed[each.key], 0.0) for each in selected if each.key in checkpoint.passed]
-    if earlier:
-        print(f"continuing a stopped run, in which {len(earlier)} of {len(selected)} shards have passed", flush=True)
-    rest = run_all([shard for shard in selected if shard.key not in checkpoint.passed],
-                   lambda done: checkpoint.add(done.shard.key, done.result))
-    checkpoint.discard()
-    return earlier + rest
+def print_costs(finished: Sequence[Finished], count: int) -> None:
+    costs.print_most_costly([cost for done in finished for cost in done.result.costs], count)
+    cpu_seconds = sum(done.result.cpu_seconds for done in finished)
+    print(f"{cpu_seconds:8.1f} {sum(done.seconds for done in finished):8.1f}  in total")
 
 
-def print_times(finished: Sequence[Finished]) -> None:
-    print(f"{'CPU s':>8} {'wall s':>8}")
-    for done in sorted(finished, key=lambda each: -each.result.cpu_seconds)[:SLOWEST_SHOWN]:
-        print(f"{done.result.cpu_seconds:8.1f} {done.seconds:8.1f}  {done.shard.label}")
-    print(f"{sum(done.result.cpu_seconds for done in finished):8.1f} {'':8}  all {len(finished)} shards")
+def handle_new_pins(finished: Sequence[Finished], should_update: bool) -> None:
+    found = pins.printed_in("\n".join(done.result.output for done in finished))
+    for name, seed in found.items():
+        print(f"new pin: {name} = {seed}")
+    if found and should_update:
+        pins.update(found)
+        print(f"wrote {os.path.relpath(pins.FILE)}")
+    elif found:
+        print("tests had to search for these seeds; to pin them, run the same tests with --update-pins")
+
+
+def print_left_out(finished: Sequence[Finished], tiers: Sequence[str]) -> None:
+    counts = {"case": sum(done.result.cases_left_out for done in finished),
+              "whole script": sum(done.result.scripts_left_out for done in finished)}
+    parts = [f"{count} {noun}{'s' if count > 1 else ''}" for noun, count in counts.items() if count]
+    if parts:
+        others = ",".join(tier for tier in selection.TIERS if tier not in tiers)
+        print(f"left out: {' and '.join(parts)}; to run them: tools/test --tier {others}")
 
 
 def report(finished: Sequence[Finished], errors: Sequence[str], allowed: Sequence[expected_skips.Entry] | None) -> int:
@@ -125,19 +132,18 @@ def main(arguments: Sequence[str]) -> int:
             allowed = expected_skips.load(shards.ROOT / EXPECTED_SKIPS)
         except (OSError, ValueError) as error:
             errors.append(str(error))
-    selected = shards.select([shard for build, test in tests for shard in shards.shards_of(build, test)], options.only)
+    listed = [shard for build, test in tests for shard in shards.shards_of(build, test, options.tier)]
+    selected = shards.select(listed, options.only)
     for pattern in options.only:
         if not any(shard.matches(pattern) for shard in selected):
             print(f"note: --only={pattern} matches no test")
-    if not selected:
-        errors.append("no test was selected")
-    if options.resume and options.ready:
-        state = state_of_run(shards.ROOT, options.ready)
-        finished = resume_all(selected, Checkpoint(checkpoint_file(state), state))
+    finished = run_all(options.shard.of(selected), options.tier)
+    if any(done.result.has_run() for done in finished):
+        print_costs(finished, options.times)
     else:
-        finished = run_all(selected)
-    if options.times:
-        print_times(finished)
+        errors.append("no test was selected")
+    handle_new_pins(finished, options.update_pins)
+    print_left_out(finished, options.tier)
     return report(finished, errors, allowed)
 
 

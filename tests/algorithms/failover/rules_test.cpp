@@ -60,8 +60,8 @@ TEST_CASE("poor service without faults is detected, whether a bug or a setting c
     options.variant = variant;
     options.set = {{path, value}, {"check+", R"(["!reference"])"}};
     const auto loaded = scenario::load_scenarios(file, *swarm::text_of(file), catalog(), swarm::text_of, options).at(0);
-    return rules::falls([&](const std::string&, std::uint64_t seed) { return scenario::plan_of(loaded, seed); }, "",
-                        claim);
+    return rules::falls([&](const std::string&, std::uint64_t seed) { return scenario::plan_of(loaded, seed); },
+                        path + "=" + value, claim);
   };
   CHECK(falls("calm", "mutants", R"(["failover.one_round_shipped"])", "seldom_asked_again"));
   CHECK(falls("crash", "mutants", R"(["failover.stale_route_kept"])", "all_answered"));

@@ -13,6 +13,7 @@
 #include "algorithms/guest/system.hpp"
 #include "sim/world/world.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::guest::canonical_test {
@@ -137,10 +138,12 @@ TEST_CASE("a reply that is ready after its server became a candidate names no le
   const scenario::Scenario swarm =
       scenario::load_scenarios(swarm_file, *swarm::text_of(swarm_file), catalog(), swarm::text_of, stalls).at(0);
   std::string words;
-  for (std::uint64_t seed = 1; seed <= 40 && words.empty(); ++seed) {
+  const bool is_found = pins::find_seed("canonical-raft crashes with stalled disks", 40, [&](std::uint64_t seed) {
     const sim::RunResult result = sim::run(scenario::plan_of(swarm, seed), seed);
-    if (result.outcome == sim::RunOutcome::crash) words = result.failure;
-  }
+    words = result.failure;
+    return result.outcome == sim::RunOutcome::crash;
+  });
+  REQUIRE(is_found);
   CHECK(words.starts_with("ENSURE(names_a_receiver) failed in send"));
 }
 

@@ -15,6 +15,7 @@
 #include "algorithms/echo/echo.hpp"
 #include "algorithms/guest/memory.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::guest::careless_test {
@@ -91,7 +92,7 @@ struct Finding {
 
 }  // namespace
 
-TEST_CASE("a campaign reports the seed and the library's bug, however the run ends") {
+TEST_CASE("a campaign reports the seed and the library's bug, however the run ends" * tier::slow()) {
   std::vector<Finding> findings{
       {"leak", "crash", "ENSURE(leaves_some_memory) failed in allocate_or_fail"},
       {"overflow", "crash", "ENSURE(is_written_within_its_bounds) failed in check"},

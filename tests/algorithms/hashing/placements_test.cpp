@@ -10,6 +10,7 @@
 
 #include "algorithms/hashing/multi_probe.hpp"
 #include "tests/algorithms/hashing/bucket_properties.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::hashing::placements_test {
 namespace {
@@ -104,7 +105,7 @@ TEST_CASE("what the table says of orders is so, where weights are equal and wher
   }
 }
 
-TEST_CASE("what the table says of movement is so, where weights are equal and where they are not") {
+TEST_CASE("what the table says of movement is so, where weights are equal and where they are not" * tier::slow()) {
   for (const AlgorithmInfo& algorithm : algorithms()) {
     CAPTURE(algorithm.name);
     std::vector<std::vector<Member>> settings = settings_of(algorithm);

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery::hashing;
 
@@ -74,7 +75,8 @@ TEST_CASE("a lookup finds the first point at or after the hash, and the first of
   }
 }
 
-TEST_CASE("a ring that grew and shrank is the ring that is built of those who are left, in whatever order") {
+TEST_CASE("a ring that grew and shrank is the ring that is built of those who are left, in whatever order" *
+          tier::slow()) {
   for (std::uint64_t seed = 0; seed < (orrery::sanitized ? 16 : 60); ++seed) {
     CAPTURE(seed);
     Dice dice(seed);

@@ -16,6 +16,7 @@
 #include "tests/algorithms/isolation/dice.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::isolation {
 namespace {
@@ -103,7 +104,7 @@ class CarelessStore {
   Element elements_ = 0;
 };
 
-TEST_CASE("the verdict of each model is that of a search over all orders") {
+TEST_CASE("the verdict of each model is that of a search over all orders" * tier::slow()) {
   const char* const asked = std::getenv("ISOLATION_HISTORIES");
   const std::uint64_t histories = asked != nullptr ? std::stoull(asked) : sanitized ? 300 : 8000;
   std::map<std::string, std::uint64_t> seen;

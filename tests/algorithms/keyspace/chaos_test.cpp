@@ -4,13 +4,14 @@
 #include "algorithms/keyspace/protocol/script.hpp"
 #include "algorithms/keyspace/system.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::keyspace {
 namespace {
 
 constexpr const char* commands_swarm = "scenarios/keyspace/commands-chaos.json";
 
-TEST_CASE("the keyspace agrees with its model under faults and skewed clocks") {
+TEST_CASE("the keyspace agrees with its model under faults and skewed clocks" * tier::slow()) {
   NEEDS((need::Need{has_lua(), "a build with Lua (liblua5.1-0-dev)"}));
   swarm::comes_through(commands_swarm, "raft.");
 }

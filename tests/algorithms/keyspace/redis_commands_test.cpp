@@ -12,6 +12,7 @@
 #include "algorithms/keyspace/protocol/resp_replies.hpp"
 #include "algorithms/keyspace/scenario/workload.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::keyspace {
 namespace {
@@ -62,7 +63,7 @@ TEST_CASE_FIXTURE(RedisStore, "a script sees no address, no inexact power, and n
   CHECK(eval("return string.len(redis.call('ping').ok)") == "4");
 }
 
-TEST_CASE_FIXTURE(RedisStore, "nothing gets a script around its limits") {
+TEST_CASE_FIXTURE(RedisStore, "nothing gets a script around its limits" * tier::slow()) {
   NEEDS(lua_need());
   for (const char* source : {
            "while true do end",

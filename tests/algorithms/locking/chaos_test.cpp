@@ -11,6 +11,7 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery;
 
@@ -36,10 +37,12 @@ TEST_CASE("chaos of Redlock breaks nothing, judges everything and reaches what i
   swarm::comes_through(swarm_of("redlock"), "raft.");
 }
 
-TEST_CASE("chaos of the lock service breaks nothing, judges everything and reaches what it must") {
+TEST_CASE("chaos of the lock service breaks nothing, judges everything and reaches what it must" * tier::slow()) {
   swarm::comes_through(swarm_of("raft-lock"), "raft.");
 }
-TEST_CASE("chaos of locks made of keys breaks nothing") { swarm::comes_through(swarm_of("session-lock"), "raft."); }
+TEST_CASE("chaos of locks made of keys breaks nothing" * tier::slow()) {
+  swarm::comes_through(swarm_of("session-lock"), "raft.");
+}
 TEST_CASE("a waiter whose session has lapsed begins another, though the service still answers the old one") {
   constexpr std::uint64_t seed = 1'020'146;
   CHECK(sim::run(scenario::plan_of(swarm::load_at_full_length(swarm_of("session-lock")), seed), seed).as_expected);
@@ -47,7 +50,7 @@ TEST_CASE("a waiter whose session has lapsed begins another, though the service 
 TEST_CASE("a client that runs late is not accused of waiting in vain") {
   swarm::comes_through_late(swarm_of("session-lock"), {200'015});
 }
-TEST_CASE("on wall clocks that jump, a campaign soon finds Redlock broken") {
+TEST_CASE("on wall clocks that jump, a campaign soon finds Redlock broken" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   const scenario::Scenario loaded = swarm::load_at_full_length(swarm_of("redlock-wall-clocks"), "wall");
   std::uint64_t broken = 0;

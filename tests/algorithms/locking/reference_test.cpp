@@ -11,6 +11,7 @@
 #include "algorithms/locking/reference/rules.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
 #include "tests/support/swarm.hpp"
 
 using namespace orrery;
@@ -28,10 +29,10 @@ scenario::Scenario judged_by(const std::string& check, const std::string& file, 
 }
 
 /// Whether the property is the first to be violated with one of the first seeds.
-bool falls_first(const std::string& claim, const scenario::Scenario& loaded) {
-  for (std::uint64_t seed = 1; seed <= 30; ++seed)
-    if (end_of(sim::run(scenario::plan_of(loaded, seed), seed)) == claim) return true;
-  return false;
+bool falls_first(const std::string& claim, const std::string& cause, const scenario::Scenario& loaded) {
+  return pins::find_seed(cause + " " + claim, 30, [&](std::uint64_t seed) {
+    return swarm::violates(scenario::plan_of(loaded, seed), seed, claim);
+  });
 }
 
 struct Mistake {
@@ -83,7 +84,8 @@ TEST_CASE("each rule of the reference models is the first to be violated by some
   for (const Mistake& each : mistakes) {
     CAPTURE(each.mutant);
     const scenario::LoadOptions options{each.changes, {}, {"lock." + each.mutant}, {}, {}};
-    CHECK(falls_first("lock." + each.rule, judged_by(R"("reference")", each.swarm + "-chaos", options)));
+    CHECK(falls_first("lock." + each.rule, each.swarm + " lock." + each.mutant,
+                      judged_by(R"("reference")", each.swarm + "-chaos", options)));
     fallen.insert("lock." + each.rule);
   }
   for (const ClaimInfo& info : locking::rule_infos())
@@ -150,6 +152,6 @@ TEST_CASE("a safe service that never repeats a reply fails when messages are los
   for (const auto& claim : claims) {
     CAPTURE(claim.first);
     const std::string written = R"({"id": ")" + claim.first + R"(", "never": ")" + claim.second + R"("})";
-    CHECK(falls_first(claim.first, judged_by(written, "good-sessions", options)));
+    CHECK(falls_first(claim.first, "good-sessions", judged_by(written, "good-sessions", options)));
   }
 }

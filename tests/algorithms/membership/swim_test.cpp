@@ -4,6 +4,7 @@
 #include "sim/run/expected_statistics.hpp"
 #include "tests/algorithms/membership/stories.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery;
 using namespace orrery::membership::test;
@@ -102,7 +103,7 @@ TEST_CASE("all members may start again at once") {
   CHECK(result.as_expected);
 }
 
-TEST_CASE("a thousand members, a crash and all claims") {
+TEST_CASE("a thousand members, a crash and all claims" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   const auto result = sim::run(
       member_story(R"("nodes": 1000)", R"("faults": [{"at": "5s", "crash": "n3"}, {"at": "6s", "crash": "n700"}])"), 1);

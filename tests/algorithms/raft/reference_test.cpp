@@ -14,6 +14,7 @@
 #include "algorithms/raft/reference/referee_journal.hpp"
 #include "algorithms/raft/reference/rules.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
 #include "tests/support/swarm.hpp"
 
 namespace orrery::raft::reference_test {
@@ -71,12 +72,10 @@ TEST_CASE("every rule of the reference model is violated by a mutant within a fe
   for (const auto& mistake : mistakes()) {
     CAPTURE(mistake.first);
     const scenario::Scenario swarm = small_swarm({mistake.first});
-    std::string fell;
-    for (std::uint64_t seed = 1; seed <= (sanitized ? 1 : 60) && fell != mistake.second; ++seed) {
-      const sim::RunResult result = sim::run(scenario::plan_of(swarm, seed), seed);
-      if (result.violation) fell = result.violation->claim;
-    }
-    if (need::is_met(need::no_sanitizer())) CHECK(fell == mistake.second);
+    const bool is_found = pins::find_seed(
+        "raft " + mistake.first + " " + mistake.second, sanitized ? 1 : 60,
+        [&](std::uint64_t seed) { return swarm::violates(scenario::plan_of(swarm, seed), seed, mistake.second); });
+    if (need::is_met(need::no_sanitizer())) CHECK(is_found);
     broken.insert(mistake.second);
   }
   CHECK(broken.size() == rule_infos().size());

@@ -10,8 +10,10 @@
 #include "algorithms/store/reference/reference_judge.hpp"
 #include "tests/algorithms/store/stories.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery;
 using namespace orrery::store;
@@ -22,7 +24,7 @@ const std::string store_swarm = "scenarios/hashing/chaos.json";
 
 }  // namespace
 
-TEST_CASE("chaos within the budget loses nothing, judges everything and reaches what it must") {
+TEST_CASE("chaos within the budget loses nothing, judges everything and reaches what it must" * tier::slow()) {
   swarm::comes_through(store_swarm);
 }
 
@@ -32,13 +34,12 @@ TEST_CASE("chaos finds every mutant, and every claim that can fall falls") {
   for (const MutantSpec& mutant : rules::of_harm(mutant_specs(), rule_infos())) {
     CAPTURE(mutant.name);
     if (mutant.name == "store.answers_of_any_round") continue;  // chaos takes longer: see protocol_test.cpp
-    bool found = false;
     const scenario::Scenario loaded = swarm::load(store_swarm, {mutant.name});
-    for (std::uint64_t seed = 1; seed <= 600 && !found; ++seed) {
+    const bool found = pins::find_seed(store_swarm + " " + mutant.name, 600, [&](std::uint64_t seed) {
       const sim::RunResult result = sim::run(scenario::plan_of(loaded, seed), seed);
-      found = result.violation.has_value();
-      if (found) fallen.insert(result.violation->claim);
-    }
+      if (result.violation) fallen.insert(result.violation->claim);
+      return result.violation.has_value();
+    });
     CHECK(found);
   }
   // Chaos sees what comes of it before it sees the cause: another node must first hear of the other ring.

@@ -10,6 +10,7 @@
 #include "algorithms/transactions/system.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
+#include "tests/support/pins.hpp"
 
 namespace orrery::transactions {
 namespace {
@@ -26,12 +27,15 @@ std::string evidence_of(const std::string& isolation, const std::string& mutant,
       isolation, mutant.empty() ? "" : '"' + mutant + '"', claim);
   const System* const own = &system();
   const sim::Plan plan = scenario::load("load.json", text, std::span(&own, 1)).front();
-  for (std::uint64_t seed = 1; seed <= (anomaly.empty() ? 3U : 200U); ++seed) {
+  std::string evidence;
+  const auto shows_anomaly = [&](std::uint64_t seed) {
     const sim::RunResult result = sim::run(plan, seed);
     REQUIRE(result.failure.empty());
-    if (result.violation && result.violation->evidence.starts_with(anomaly)) return result.violation->evidence;
-  }
-  return "";
+    evidence = result.violation ? result.violation->evidence : "";
+    return result.violation && evidence.starts_with(anomaly);
+  };
+  const std::string name = fmt::format("transactions {} {} {}", mutant.empty() ? isolation : mutant, claim, anomaly);
+  return pins::find_seed(name, anomaly.empty() ? 3 : 200, shows_anomaly) ? evidence : "";
 }
 
 TEST_CASE("each isolation level provides its own guarantee but not the next stronger one") {

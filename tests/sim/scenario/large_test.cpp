@@ -8,6 +8,7 @@
 
 #include "tests/sim/scenario/files.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::scenario::large_test {
 namespace {
@@ -51,7 +52,7 @@ TEST_CASE("very many faults that wait for each other") {
   CHECK(plan.faults.size() == kMany);
 }
 
-TEST_CASE("a patch of very many paths into a list") {
+TEST_CASE("a patch of very many paths into a list" * tier::slow()) {
   const ReadFile base = [](const std::string&) -> std::optional<std::string> {
     return "{\"faults\": [" + list_of("{{\"at\": \"1s\", \"crash\": \"n1\", \"id\": \"f{}\"}}") + "]}";
   };

@@ -9,6 +9,7 @@
 #include "sim/faults/evaluate.hpp"
 #include "tests/sim/scenario/fault_story.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::scenario::many_conditions_test {
 namespace {
@@ -78,7 +79,7 @@ TEST_CASE("a condition fires each time it becomes true, whatever its inputs") {
   }
 }
 
-TEST_CASE("very many faults that wait for a condition") {
+TEST_CASE("very many faults that wait for a condition" * tier::slow()) {
   constexpr int many = sanitized ? 500 : 10'000;  // what is quadratic takes minutes here
   for (const char* when : {"n1 is busy and n1.heard == 3", "n1.heard == {0}", "fault f{1} ended", "since(f0) > {0}ms",
                            "w.ops.ok == {0}", "sent Say#{0}", "delivered Heard"}) {

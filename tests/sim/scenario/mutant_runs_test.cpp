@@ -11,7 +11,10 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::scenario::mutant_runs_test {
 namespace {
@@ -78,14 +81,10 @@ std::string breaks(const std::string& mutant) {
   return {};
 }
 
-/// The claim that falls at the first seed where `wanted` does; else the one of the last seed, empty if none fell there.
-std::string first_of(const sim::Plan& plan, std::uint64_t seeds, const std::string& wanted) {
-  std::string fell;
-  for (std::uint64_t seed = 1; seed <= seeds && fell != wanted; ++seed) {
-    const sim::RunResult result = sim::run(plan, seed);
-    fell = result.violation ? result.violation->claim : "";
-  }
-  return fell;
+/// Whether one of the first seeds violates the property that the plan's mutant declares.
+bool finds(const std::string& mutant, const sim::Plan& plan, std::uint64_t seeds) {
+  return pins::find_seed(plan.name + " " + mutant, seeds,
+                         [&](std::uint64_t seed) { return swarm::violates(plan, seed, breaks(mutant)); });
 }
 
 struct Row {
@@ -128,20 +127,18 @@ TEST_CASE("in a small chaos each mutant soon breaks the claim that it is known t
                Elections::split},
        }) {
     CAPTURE(row.mutant);
-    const std::string known = breaks(row.mutant);
-    const std::string fell = first_of(chaos('"' + row.mutant + '"', row.unjudged, row.elections), most_seeds, known);
-    if (need::is_met(need::no_sanitizer())) CHECK(fell == known);
+    const bool is_found = finds(row.mutant, chaos('"' + row.mutant + '"', row.unjudged, row.elections), most_seeds);
+    if (need::is_met(need::no_sanitizer())) CHECK(is_found);
   }
 }
 
 TEST_CASE("with slow disks an entry that was cut and appended anew is soon taken for durable") {
-  const std::string known = breaks("raft.async_ack_aba");
-  const std::string fell = first_of(slow_disks("\"raft.async_ack_aba\""), sanitized ? 2 : 150, known);
+  const bool is_found = finds("raft.async_ack_aba", slow_disks("\"raft.async_ack_aba\""), sanitized ? 2 : 150);
   NEEDS(need::no_sanitizer());  // the few seeds of a sanitized build are not enough
-  CHECK(fell == known);
+  CHECK(is_found);
 }
 
-TEST_CASE("the same chaos does a correct Raft no harm") {
+TEST_CASE("the same chaos does a correct Raft no harm" * tier::slow()) {
   for (const sim::Plan& plan : {chaos("", "", Elections::plain), chaos("", "", Elections::late), slow_disks("")})
     for (std::uint64_t seed = 1; seed <= most_seeds; ++seed) {
       CAPTURE(plan.name);

@@ -12,7 +12,7 @@ import unittest
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 from workload_histories import WRITE_SKEW, history_of  # noqa: E402
 
 TWO_RECORDS = "a append 7 > ok 0; a append 8 > ok 5;"
@@ -182,6 +182,7 @@ class Workloads(unittest.TestCase):
         text = edn(("txn", "[[:append 0 1] [:r 0 nil]]", "[[:append 0 1] [:r 0 [1]]]"))
         self.assertIn("--weaker does not apply", self.check(text, "--weaker", status=0))
 
+    @slow
     def test_anomalies(self) -> None:
         for workload, cases in CASES.items():
             for script, expected in cases:

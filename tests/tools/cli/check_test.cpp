@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::check_test {
@@ -128,7 +129,7 @@ TEST_CASE("bad input is reported with file, line and column, and exit status 2")
   CHECK(other.err.find(good_log + ":1:1: the model queue has no operation") != std::string::npos);
 }
 
-TEST_CASE("an undecided history is no success: status 4, unless another one is worse") {
+TEST_CASE("an undecided history is no success: status 4, unless another one is worse" * tier::slow()) {
   NEEDS(need::no_sanitizer());  // a minute of searching
   const Folder folder;
   // So many calls without an answer that no order of them can be looked for.

@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::defects_test {
@@ -37,7 +38,7 @@ TEST_CASE("regression scenarios give their expected results") {
   }
 }
 
-TEST_CASE("scenarios from public incident reports give their expected results") {
+TEST_CASE("scenarios from public incident reports give their expected results" * tier::slow()) {
   CHECK(runs("reports").size() >= 8);
   for (const fs::path& file : runs("reports")) {
     // 440,000 events with 900 clients

@@ -15,6 +15,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/files.hpp"
@@ -73,8 +74,8 @@ TEST_CASE("a bundled scenario with another seed gives a diagram without layout d
   }
 }
 
-TEST_CASE("200 runs of all shipped scenarios give pictures without a fault") {
-  NEEDS(need::variable("ORRERY_SLOW_TESTS"));  // takes several minutes
+TEST_CASE("200 runs of all shipped scenarios give pictures without a fault" * tier::nightly()) {
+  NEEDS(need::no_sanitizer());  // takes several minutes
   std::vector<std::string> files;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("scenarios"))
     if (entry.path().extension() == ".json" && entry.path().filename() != "scenario.schema.json" &&

@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/files.hpp"
@@ -153,7 +154,7 @@ TEST_CASE("views: a slide of many observers keeps the nodes that failed") {
             {"|n3|", "|down|", "|paused|", "declared dead by 7 nodes"});
 }
 
-TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, and names the states") {
+TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, and names the states" * tier::slow()) {
   check_has(slide_text("scenarios/cluster/memory-leak.json#watched", "metrics"), {"|memory|b2, max ", "|b2 state|"});
 }
 

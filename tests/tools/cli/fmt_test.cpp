@@ -7,6 +7,7 @@
 
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/json_document.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -48,7 +49,7 @@ TEST_CASE("what is not strict JSON is refused") {
   }
 }
 
-TEST_CASE("every scenario there is: formatting is idempotent, and the same document comes out") {
+TEST_CASE("every scenario there is: formatting is idempotent, and the same document comes out" * tier::slow()) {
   std::vector<std::string> files = json_files_in("scenarios");
   for (const std::string& file : json_files_in("tests/data/scenarios")) files.push_back(file);
   CHECK(files.size() > 10);

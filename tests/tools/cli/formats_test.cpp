@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -94,7 +95,7 @@ TEST_CASE("an old report is merged unchanged") {
   }
 }
 
-TEST_CASE("a finished journal restores the whole campaign") {
+TEST_CASE("a finished journal restores the whole campaign" * tier::slow()) {
   for (const std::string_view version : kVersions) {
     CAPTURE(version);
     const Folder folder;

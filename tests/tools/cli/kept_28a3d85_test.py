@@ -20,7 +20,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from kept_files_test import DEADLINE_SECONDS, ORRERY, Campaign, KeptFiles, free_ports, request  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 INCREMENT_SCRIPT = "65b45e1e1b8b36c8c3e885080b88ae484e64fde6"  # the SHA-1 of the script that was loaded
 
@@ -67,6 +67,7 @@ class Application(Kept28a3d85):
     def test_the_saved_failure_still_fails(self) -> None:
         self.assert_element_lost(self.run_scenario("failure.json"))
 
+    @slow
     def test_the_projects_faults_find_the_bug(self) -> None:
         self.assert_element_lost(self.run_scenario("project/scenario.json", "--runs", "2", statuses=(1,)))
 
@@ -76,6 +77,7 @@ class Application(Kept28a3d85):
         self.assertEqual(statuses["assert: an element is added"], "reached")
         self.assertEqual(statuses["assert: the element is kept"], "held")
 
+    @slow
     def test_the_driver_passes_without_faults(self) -> None:
         result = self.run_scenario("kit.json#steady", "--history", "history.jsonl")
         statuses = {claim["name"]: claim["status"] for claim in result["claims"]}
@@ -84,6 +86,7 @@ class Application(Kept28a3d85):
         entries = map(json.loads, self.read("history.jsonl").splitlines())
         self.assertEqual({entry["type"] for entry in entries if "process" in entry}, {"invoke", "ok", "fail"})
 
+    @slow
     def test_the_driver_finds_the_bug(self) -> None:
         (violation,) = self.run_scenario("kit.json#crash", statuses=(1,))["violations"]
         self.assertEqual(violation["claim"], "programs.set")

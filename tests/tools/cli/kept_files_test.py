@@ -22,7 +22,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 DEADLINE_SECONDS = 300
@@ -198,9 +198,11 @@ class Lab(KeptFiles):
         self.assertEqual([(stage["name"], stage["points"]) for stage in grade["stages"]],
                          [("exclusion", 25), ("leases", 25), ("fencing", 25), ("restarts", 25)])
 
+    @slow
     def test_the_python_solution_gets_full_points(self) -> None:
         self.assert_full_points("python")
 
+    @slow
     def test_the_cpp_solution_builds_and_gets_full_points(self) -> None:
         needs.program("g++")
         needs.program("make")
@@ -212,6 +214,7 @@ class Lab(KeptFiles):
         self.assertEqual((stage["points"], stage["failure"]["claim"]), (0, "lock.one_holder"))
         self.assertIn("What has made the lock free?", stage["failure"]["hint"])
 
+    @slow
     def test_the_students_saved_runs_show_the_bug(self) -> None:
         self.directory /= "student"
         subprocess.run(json.loads(self.read("program.json"))["build"], shell=True, cwd=self.directory, check=True)

@@ -9,6 +9,7 @@
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/load.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/render/diagrams/view.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
@@ -46,7 +47,7 @@ bool is_beyond_a_break(const diagrams::PlacedLabel& label, const diagrams::Figur
 
 }  // namespace
 
-TEST_CASE("each label is within its time range, on the page, and overlaps no other") {
+TEST_CASE("each label is within its time range, on the page, and overlaps no other" * tier::slow()) {
   std::size_t with_breaks = 0;
   for (const char* folder : {"scenarios/raft", "scenarios/locking"}) {
     const std::vector<std::string> files = files_in(folder);

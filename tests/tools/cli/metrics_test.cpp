@@ -10,6 +10,7 @@
 
 #include "sim/measure/series.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 
 namespace orrery::tools::metrics_test {
@@ -50,7 +51,7 @@ TEST_CASE("the header of a trace names the metrics with the thresholds of this r
   CHECK(lines.at(3) == Json{{"field", "queue"}, {"thresholds", {20, 50, 200}}});
 }
 
-TEST_CASE("the picture of metrics has a line for each node and metric, its thresholds and its states") {
+TEST_CASE("the picture of metrics has a line for each node and metric, its thresholds and its states" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string file = folder.at("m.dot");

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -269,7 +270,7 @@ std::vector<std::string> words_of_picture(const std::string& path) {
 
 }  // namespace
 
-TEST_CASE("the pictures in the README are what their commands draw today") {
+TEST_CASE("the pictures in the README are what their commands draw today" * tier::slow()) {
   const Folder folder;
   for (const auto& [scenario, picture] :
        {std::pair{"scenarios/raft/leader-crash.json", "leader-crash.svg"},

@@ -9,6 +9,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
@@ -151,8 +152,8 @@ TEST_CASE("storyboards of some shipped scenarios have no layout defects") {
     check_layout(std::string("scenarios/") + name + ".json");
 }
 
-TEST_CASE("storyboards of all shipped lessons have no layout defects") {
-  NEEDS(need::variable("ORRERY_SLOW_TESTS"));
+TEST_CASE("storyboards of all shipped lessons have no layout defects" * tier::nightly()) {
+  NEEDS(need::no_sanitizer());
   for (const char* directory : {"raft", "locking", "cluster", "hashing", "keyspace", "transactions", "echo"})
     for (const auto& entry :
          std::filesystem::recursive_directory_iterator(std::filesystem::path("scenarios") / directory))

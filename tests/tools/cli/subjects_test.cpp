@@ -10,6 +10,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/render/diagrams/sequence/fitting.hpp"
@@ -166,7 +167,7 @@ TEST_CASE("what follows from a fault is drawn even if no role changes") {
   check_in_order(slides_of(directory + "no-quorum.json"), {"n1: crashes", "m3: dead (n1)", ": 0 of "});
 }
 
-TEST_CASE("the slides of crowded scenarios omit no label and no node") {
+TEST_CASE("the slides of crowded scenarios omit no label and no node" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   DrawingWords words;
   words.size = "slide";
@@ -195,7 +196,7 @@ TEST_CASE("time can run to the right") {
     check_pages(runs_of(lesson(file), words));
 }
 
-TEST_CASE("every minimized failure is drawn whole and in causal order") {
+TEST_CASE("every minimized failure is drawn whole and in causal order" * tier::slow()) {
   for (const std::string& file : scenarios_in("tests/data/scenarios/minimized")) {
     CAPTURE(file);
     const PictureRuns runs = runs_of(file);
@@ -204,7 +205,7 @@ TEST_CASE("every minimized failure is drawn whole and in causal order") {
   }
 }
 
-TEST_CASE("the subject of every shipped C++ scenario is drawn whole and in causal order") {
+TEST_CASE("the subject of every shipped C++ scenario is drawn whole and in causal order" * tier::nightly()) {
   NEEDS(need::no_sanitizer());  // for its time; the minimized failures run the same code
   DrawingWords words;
   words.view = "sequence";

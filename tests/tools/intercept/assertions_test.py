@@ -13,7 +13,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 COIN = "[ $(od -An -N1 -tu1 /dev/urandom) -lt 128 ]"
 
@@ -98,6 +98,7 @@ class Assertions(ScenarioRuns):
             node("""echo '{"msg": "assert", "attr": {"assert": 1}}'; echo '{"assert": 3}'; echo 'assert {x}'""")
         )
 
+    @slow
     def test_sdk_messages_give_the_results_of_antithesis(self) -> None:
         for kind, must_hit, hit, condition, outcome in (
             ("always", True, True, True, "pass"),
@@ -141,6 +142,7 @@ class Assertions(ScenarioRuns):
 
 
 class Failures(ScenarioRuns):
+    @slow
     def test_each_name_and_each_last_message_is_a_failure_of_its_own(self) -> None:
         for one, other in (
             (printed("unreachable", "a/b"), printed("unreachable", "a b")),
@@ -149,6 +151,7 @@ class Failures(ScenarioRuns):
             self.write(node(f"if {COIN}; then {one}; else {other}; fi"))
             self.assertEqual(len(self.fuzz("1..8", "--no-shrink", status=1)[1]["groups"]), 2)
 
+    @slow
     def test_the_files_of_a_campaign_have_the_words_of_the_program(self) -> None:
         name = 'no <b>"money"</b> is lost ../\x1b[2J'
         self.write(

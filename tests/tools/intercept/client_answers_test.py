@@ -10,7 +10,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ANSWERS = "programs.answers"
 KILL = {"duration": "14s", "recovery": "11s", "budget": "none",
@@ -58,9 +58,11 @@ class ClientAnswers(ScenarioRuns):
     def evidence(self, programs):
         return self.violates(ANSWERS, programs, **KILL)["evidence"]
 
+    @slow
     def test_busy_drivers_need_not_be_idle_at_once(self):
         self.assertFalse(self.warnings(system(GET, f"time.sleep(0.2); {WHOLE}", pause=0, drivers="d1..d5")))
 
+    @slow
     def test_busy_drivers_that_keep_their_connections(self):
         server = "[(time.sleep(0.1), c.send(each)) for each in iter(lambda: c.recv(9), b'')]"
         request = "while time.time() < end: c.send(b'?'); c.recv(9)"
@@ -70,6 +72,7 @@ class ClientAnswers(ScenarioRuns):
         server = f"time.sleep(0.1); {SIZED}; time.sleep(0.1); c.send(b'ok')"
         self.assertFalse(self.warnings(system(f"{GET}; c.recv(9); continue", server)))
 
+    @slow
     def test_a_response_needs_its_whole_body(self):
         self.assertFalse(self.warnings(system(GET, WHOLE), network={"latency": "1ms..50ms"}))
         self.assertFalse(self.warnings(system(GET.replace("GET", "HEAD"), SIZED)))
@@ -87,6 +90,7 @@ class ClientAnswers(ScenarioRuns):
         self.assertFalse(self.warnings(system(GET, CHUNKED + r"; c.send(b'0\r\n\r\n')")))
         self.assertIn("never ended", self.warnings(system(GET, WHOLE, f"{CHUNKED}; {HANG}")))
 
+    @slow
     def test_a_driver_without_a_timeout(self):
         hung = system(GET, WHOLE, HANG, timeout=None)
         for programs in (hung, {**hung, "final": {"f": "true"}}):

@@ -16,7 +16,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from image_runs import ImageRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 APP = "services:\n  app:\n    image: x\n    command: sleep 99\n"
 # For each project, its files. compose.yml is the main one.
@@ -84,6 +84,7 @@ class AgainstCompose(ImageRuns):
                   status=status)
         return None if status else json.loads((self.directory / "x/scenario.json").read_bytes())
 
+    @slow
     def test_a_project_means_what_compose_resolves_it_to(self):
         for name, files in ACCEPTED.items():
             with self.subTest(name):

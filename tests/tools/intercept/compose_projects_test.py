@@ -16,7 +16,7 @@ sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 import test_images  # noqa: E402
 from image_runs import ImageRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 DRIVER = ("--driver", "idle=true")
 COMPLETED = {"condition": "service_completed_successfully"}
@@ -64,6 +64,7 @@ class Projects(ImageRuns):
 
 
 class WithImages(Projects):
+    @slow
     def test_a_project_is_fuzzed_as_generated(self) -> None:
         needs.program("curl")
         self.new_in_image({"web": {}, "other": {"command": "valkey-server"}})
@@ -150,6 +151,7 @@ class WithImages(Projects):
             self.new_in_image({"web": {"healthcheck": {"test": "sleep 6", **timing}}}, *DRIVER)
             self.run_without_faults(status)
 
+    @slow
     def test_the_visitor_waits_for_a_slow_home_page(self) -> None:
         reply = r"head -n 1 >/dev/null; sleep 2; printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n'; sleep 1"
         self.new_in_image({"web": {"command": ["nc", "-ll", "-p", "80", "-e", *shell(reply)], "expose": [80]}})

@@ -22,7 +22,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 AS_NOBODY = ["setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups"]
@@ -141,6 +141,7 @@ class Debugging:
         self.assertIn("load has been stopped", self.orrery("shell", *jobs, "--node", "load", "--", "cat behind").stderr)
         self.assertIn("not started yet", self.orrery("shell", *jobs, "--node", "audit", "--at", "3s", status=2).stderr)
 
+    @slow
     def test_faults_stay_as_they_are_unless_healed(self) -> None:
         for fault, note in ("pause", "web is paused"), ("isolate", "app is partitioned from web"):
             self.scenario({"app": COUNTING, "web": "exec python3 server.py"}, {"at": "2s", fault: "web", "for": "1s"})

@@ -1,6 +1,7 @@
 // Tests disk faults with unmodified binaries: each fault affects the specified files as documented, and a fuzzing
 // campaign finds common file-handling bugs without false positives.
 #include <array>
+#include <cstdint>
 #include <string>
 #include <utility>
 
@@ -8,6 +9,8 @@
 #include <fmt/format.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/intercept/printed.hpp"
 
 namespace orrery::tools::programs_test {
@@ -97,14 +100,22 @@ TEST_CASE("file faults are rejected for nodes that keep a journal") {
 }
 
 /// The exit status of a campaign over a store: 1, if it has found something.
-int campaign(const std::string& store, const char* seeds, std::vector<std::string> more = {}) {
+int campaign(const std::string& store, const std::string& seeds, std::vector<std::string> more = {}) {
   more.insert(more.begin(), {"fuzz", "tests/data/programs/stores.json", "--seeds", seeds, "--jobs", "1",
                              "--max-failures", "1", "--no-shrink", "--set",
                              "system.nodes.n1=exec /usr/bin/python3 -S {cwd}/tests/data/programs/stores.py " + store});
   return orrery(std::move(more)).status;
 }
 
-TEST_CASE("file-handling bugs are found, and correct stores survive the same faults") {
+bool is_found(const std::string& store) {
+  return pins::find_seed("stores.py " + store, 60, [&](std::uint64_t seed) {
+    const int status = campaign(store, fmt::format("{0}..{0}", seed));
+    REQUIRE(status <= 1);
+    return status == 1;
+  });
+}
+
+TEST_CASE("file-handling bugs are found, and correct stores survive the same faults" * tier::slow()) {
   NEEDS(need::seccomp());
   for (const char* store : {"log", "synchronous", "replaced", "segments", "slots", "pointed"}) {
     CAPTURE(store);
@@ -116,7 +127,7 @@ TEST_CASE("file-handling bugs are found, and correct stores survive the same fau
         "replaced cut-then-written", "replaced removed-before-rename", "segments new-name-not-synced",
         "slots written-in-place", "slots no-msync", "pointed pointer-before-data"}) {
     CAPTURE(store);
-    CHECK(campaign(store, "60") == 1);
+    CHECK(is_found(store));
   }
   const std::vector<std::string> failing{
       "--fault", R"({"at": "50ms", "disk_error": "n1", "calls": "sync", "for": "50ms"})",

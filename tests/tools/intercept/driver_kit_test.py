@@ -12,7 +12,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
 
 ANOMALIES = {"bank": "wrong-total", "counter": "too-high", "list-append": "", "lock": "two-holders", "log": "lost",
              "queue": "duplicated", "register": "not-linearizable", "set": "lost"}
@@ -72,6 +72,7 @@ class DriverKit(ScenarioRuns):
         claims = self.passes(system("lock"))["claims"]
         self.assertEqual([each["status"] for each in claims if each["name"] == "programs.lock"], ["held"])
 
+    @slow
     def test_each_workload_finds_its_bug_in_the_run_and_in_the_exported_history(self) -> None:
         for workload, anomaly in ANOMALIES.items():
             with self.subTest(workload):
@@ -80,6 +81,7 @@ class DriverKit(ScenarioRuns):
                 self.assertRegex(report, rf"(?s)violation +{property_of(workload)} .*{workload}\.{anomaly}")
                 self.assertIn(f"{workload}.{anomaly}", self.call("check", "h.jsonl", status=1))
 
+    @nightly
     def test_every_workload_against_every_broken_server(self) -> None:
         for workload, server in itertools.product([*ANOMALIES, "maintenance", "watch"], BROKEN_SERVERS):
             if (workload, server) not in UNDETECTABLE:
@@ -94,16 +96,19 @@ class DriverKit(ScenarioRuns):
         violation = self.violates("assert: the final read is served", system("watch", "silent-watch"))
         self.assertIn("went silent", violation["evidence"])
 
+    @slow
     def test_a_watch_owes_the_events_of_a_silent_period_unless_they_are_compacted(self) -> None:
         self.violates("assert: watch: no event is missing", system("watch", "lost-events"))
         self.passes(system("watch", "late-events"))
         self.passes(system("watch", "compacted-events"))
 
+    @slow
     def test_the_driver_of_redis_cluster_does_not_repeat_a_write(self) -> None:
         needs.program("redis-server")
         needs.file("/usr/lib/python3/dist-packages/redis")
         self.call("fuzz", str(TESTS / "data/kit/cluster-retry.json"), "--seeds", "1..2", status=0)
 
+    @slow
     def test_each_assertion_of_the_kit_finds_its_bug(self) -> None:
         for bug, assertion in ASSERTIONS.items():
             with self.subTest(bug):

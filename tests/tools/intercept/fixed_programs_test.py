@@ -13,7 +13,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 FIXED = ("--set", 'system.environment={"FIXED": "1"}')
 FAILS_AFTER_RESTART = 'if [ -e was ] && [ -z "$FIXED" ]; then exit 1; fi; : > was; sync; exec sleep 99'
@@ -32,24 +32,28 @@ class FixedPrograms(ScenarioRuns):
         self.call("run", "small.json", "--expect", "pass", *FIXED, status=0)
         return json.loads((self.directory / "small.json").read_text())
 
+    @slow
     def test_servers_stay(self) -> None:
         self.use("replicas.json")
         small = self.minimized()
         self.assertEqual((small["system"]["nodes"], len(small["faults"])), (3, 1))
         self.assertIn("n3 crashes (power failure)", small["about"])
 
+    @slow
     def test_the_result_needs_its_fault_even_if_servers_may_be_removed(self) -> None:
         self.use("replicas.json")
         small = self.minimized("--set", 'shrink={"nodes": 1}', "--set", "budget=none",
                                "--set", 'faults=[{"at": "2s", "crash": "n1", "for": "100ms"}]')
         self.assertEqual((small["system"]["nodes"], len(small["faults"])), (3, 1))
 
+    @slow
     def test_servers_are_removed_as_far_as_declared_and_within_the_fault_budget(self) -> None:
         for budget, nodes in (("none", 2), ({"nodes": "minority"}, 3)):
             self.write({"nodes": 5, "run": FAILS_AFTER_RESTART}, shrink={"nodes": 2}, budget=budget,
                        faults=[{"at": "1s", "crash": "n1", "for": "1s"}])
             self.assertEqual(self.minimized()["system"]["nodes"], nodes)
 
+    @slow
     def test_a_driver_has_its_time_to_finish(self) -> None:
         self.use("mailer.json")
         small = self.minimized()

@@ -10,7 +10,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 IDLE = {"n1": "sleep 1000"}
 
@@ -179,6 +179,7 @@ class TestCommands(ScenarioRuns):
             path.write_text(f"#!/bin/sh\necho begin {name}\n{script}\necho end {name}\n")
             path.chmod(0o755)
 
+    @slow
     def test_each_prefix_runs_in_its_phase(self) -> None:
         self.add(
             first_a="sleep 1",

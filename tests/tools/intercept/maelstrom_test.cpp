@@ -12,6 +12,7 @@
 
 #include "algorithms/process/check_system.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/intercept/maelstrom/options.hpp"
@@ -42,7 +43,7 @@ TEST_CASE("maelstrom: the system is declared as any other") {
   CHECK(fmt::format("{}", fmt::join(check_system(maelstrom::system()), "\n")) == "");
 }
 
-TEST_CASE("maelstrom: a correct node passes every workload") {
+TEST_CASE("maelstrom: a correct node passes every workload" * tier::slow()) {
   NEEDS(need::seccomp());
   for (const std::string_view workload : maelstrom::workload_names) {
     const Folder folder;
@@ -54,7 +55,7 @@ TEST_CASE("maelstrom: a correct node passes every workload") {
   }
 }
 
-TEST_CASE("maelstrom: each typical bug violates the expected property") {
+TEST_CASE("maelstrom: each typical bug violates the expected property" * tier::slow()) {
   NEEDS(need::seccomp());
   struct Mistake {
     std::string workload;
@@ -85,7 +86,7 @@ TEST_CASE("maelstrom: each typical bug violates the expected property") {
   }
 }
 
-TEST_CASE("maelstrom: a storm of messages ends the test, undecided") {
+TEST_CASE("maelstrom: a storm of messages ends the test, undecided" * tier::slow()) {
   NEEDS(need::seccomp());
   const Ran ran = test(Folder(), "broadcast", "tells-again");
   CHECK(ran.status == 4);
@@ -111,7 +112,8 @@ TEST_CASE("maelstrom: a register that reads 0 before its first write passes, and
   CHECK_MESSAGE(says(ran, ":garbage-read-count "), ran.out);
 }
 
-TEST_CASE("maelstrom: the same seed gives the same summary, under Maelstrom's names, and its scenario the same run") {
+TEST_CASE("maelstrom: the same seed gives the same summary, under Maelstrom's names, and its scenario the same run" *
+          tier::slow()) {
   NEEDS(need::seccomp());
   const Folder folder;
   const Ran first = test(folder, "broadcast", "", {"--nemesis", "partition"});

@@ -12,7 +12,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 # The node fails when it starts for the second time.
 FRAGILE = "if [ -e was ]; then echo found a stale lock; exit 1; fi; : > was; sync; exec sleep 99"
@@ -67,6 +67,7 @@ class Minimizing(ScenarioRuns):
         self.call("run", "small.json", status=0)
         return json.JSONDecoder().raw_decode(printed)[0], json.loads((self.directory / "small.json").read_text())
 
+    @slow
     def test_one_of_many_faults_is_found_in_few_attempts_with_any_number_of_jobs(self) -> None:
         self.write_fragile()
         report, small = self.shrink("--jobs", "1")
@@ -79,6 +80,7 @@ class Minimizing(ScenarioRuns):
         self.assertEqual(same, small)
         self.assertEqual(in_parallel["tries"], report["tries"])
 
+    @slow
     def test_the_failure_is_reported_before_it_is_minimized(self) -> None:
         self.write_fragile()
         text, report = self.fuzz("1..1", status=1)
@@ -91,6 +93,7 @@ class Minimizing(ScenarioRuns):
         self.assertRegex(self.call("shrink", "s.json", "--set", "duration=9s", status=0),
                          r"programs.runs_on is violated at .*\n.*run s.json --seed 1 --set duration=9s --log run.log")
 
+    @slow
     def test_a_fault_moves_into_the_few_requests_that_are_left(self) -> None:
         needs.file("/usr/bin/python3")
         (self.directory / "server.py").write_text(SERVER)
@@ -102,6 +105,7 @@ class Minimizing(ScenarioRuns):
         _, small = self.shrink("--jobs", "1")
         self.assertLessEqual(int(small["system"]["environment"]["REQUESTS"]), 10)
 
+    @slow
     def test_a_drivers_count_is_lowered_unless_it_causes_the_failure(self) -> None:
         # The first argument counts rounds. With another second argument, the driver fails even without a fault.
         (self.directory / "driver.sh").write_text(
@@ -128,6 +132,7 @@ class Minimizing(ScenarioRuns):
             faults=[{"id": "noise", "every": "2s..3s", "clock_jump": "n1", "by": "-1s..1s"},
                     {"id": "cause", "at": "9s..10s", "pause": "n1", "for": "1s"}])
 
+    @slow
     def test_a_driver_is_ended_soon_after_the_fault_that_matters(self) -> None:
         self.write_counting("KIT_SECONDS=20 /usr/bin/python3 -S {cwd}/orrery_kit.py", NO_TIMEOUT,
                             {"duration": True}, calm=1)
@@ -137,6 +142,7 @@ class Minimizing(ScenarioRuns):
         self.assertEqual(small["calm"], "1s")
         self.assertLess(4 * report["events"]["after"], report["events"]["before"])
 
+    @slow
     def test_the_kit_gets_less_time_and_is_not_killed(self) -> None:
         self.write_counting("/usr/bin/python3 -S {cwd}/orrery_kit.py", NO_TIMEOUT, {"seconds": "KIT_SECONDS"},
                             environment={"KIT_SECONDS": "20"})
@@ -145,6 +151,7 @@ class Minimizing(ScenarioRuns):
         self.assertLess(int(small["system"]["environment"]["KIT_SECONDS"]), 4)
         self.assertEqual(small["duration"], "40s")
 
+    @slow
     def test_a_driver_is_not_killed_if_that_fails_the_final_check(self) -> None:
         self.write_counting("KIT_SECONDS=20 /usr/bin/python3 -S {cwd}/orrery_kit.py", f"test -e done && {NO_TIMEOUT}",
                             {"duration": True}, calm=2)
@@ -160,6 +167,7 @@ class Minimizing(ScenarioRuns):
         _, small = self.shrink("--jobs", "1")
         self.assertEqual(len(small["faults"]), 1)
 
+    @slow
     def test_why_makes_few_reruns(self) -> None:
         self.write_fragile()
         report = json.JSONDecoder().raw_decode(self.call("why", "s.json", "--json", status=0))[0]

@@ -12,7 +12,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 MSS = 1448
 # Answers a line of sizes with one write of each size.
@@ -90,6 +90,7 @@ class NetworkChoices(ScenarioRuns):
     def numbers(self, pattern: str) -> list[int]:
         return [int(each) for each in re.findall(pattern, (self.directory / "s.log").read_text())]
 
+    @slow
     def test_a_read_ends_after_a_write_or_a_full_segment(self):
         seen: dict[int, set[int]] = {1448: set(), 30: set(), 6000: set()}
         for seed in range(1, 9):
@@ -129,6 +130,7 @@ class NetworkChoices(ScenarioRuns):
         self.assertIn("It waits for the futex", violation["evidence"])
         self.assertIn("got no reply, but a later one did", violation["evidence"])
 
+    @slow
     def test_hangs_with_different_causes_are_different_failures(self):
         # An empty line gets no reply. After a kill the read returns, and the driver hangs for another reason.
         system = self.pair(CONNECT + "server.send(b'\\n')\nserver.recv(1)\nthreading.Event().wait()")
@@ -142,6 +144,7 @@ class NetworkChoices(ScenarioRuns):
                                "it waits for a lock or a thread"])
         self.assertIn("for a reply from s, which has lost the connection", text)
 
+    @slow
     def test_a_read_without_an_open_request_is_diagnosed(self):
         system = self.pair(CONNECT + "server.send(b'1\\n')\nserver.recv(2, socket.MSG_WAITALL)")
         fault = {"at": "1s", "for": "1s"}
@@ -161,6 +164,7 @@ class NetworkChoices(ScenarioRuns):
                                       check=["programs.jobs_finish"], faults=[{"at": "1s", "crash": "s", "for": "1s"}])
             self.assertIn(f"{node} has not noticed that s lost their connection", violation["evidence"])
 
+    @slow
     def test_requests_that_fail_in_different_ways_are_different_failures(self):
         driver = RETRIES.replace("break", "pass") + "    time.sleep(0.3)"
         self.write({"nodes": {"s": self.python("s", BREAKS)}, "drivers": {"d": self.python("d", driver)}},
@@ -177,6 +181,7 @@ class NetworkChoices(ScenarioRuns):
         self.assertIn("a busy loop whose reads return 0", violation["evidence"])
         self.assertLess(violation["event"], 4000)
 
+    @slow
     def test_a_loop_that_does_work_between_reads_at_eof_keeps_its_speed(self):
         driver = CONNECT + ("import os\nfile = os.open('f', os.O_CREAT | os.O_WRONLY)\n"
                             "for _ in range(30000):\n    server.recv(1)\n    os.write(file, b'x')")

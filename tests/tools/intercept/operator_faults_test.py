@@ -12,7 +12,7 @@ sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from image_runs import ImageRuns  # noqa: E402
 from test_images import directory, script  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 IDLE = {"nodes": {"n1": "echo mine > file; exec sleep 1000"}}
 SHOW = {"nodes": {"n1": "exec sh show first"}, "files": {"show": 'echo "$@"; exec sleep 1000'}}
@@ -110,6 +110,7 @@ class Restarts(ImageRuns):
                             faults=[{"at": "3s", verb: "servers", "rolling": True, "for": "1s"}])
                 self.assertEqual([round(time) for time in self.times("| starts")], [0, 0, 0, 4, 7, 10])
 
+    @slow
     def test_a_server_can_count_against_the_budget_until_it_is_ready_again(self) -> None:
         system = {"nodes": {"n1..n3": "exec sleep 1000"}, "ready": {"n1..n3": "sleep 2"}}
         second = {"every": "1s", "from": "4200ms", "crash": "n2", "for": "100ms"}
@@ -140,6 +141,7 @@ class Restarts(ImageRuns):
 
 
 class Dns(ImageRuns):
+    @slow
     def test_faults_affect_the_given_names_while_they_last(self) -> None:
         system = with_client("look_up('n2'); look_up('n1'); time.sleep(20); look_up('n1')")
         move = {"at": "200ms", "terminate": "servers", "new_address": True, "for": "100ms"}
@@ -152,6 +154,7 @@ class Dns(ImageRuns):
 
 
 class Scenarios(ImageRuns):
+    @slow
     def test_a_failure_is_minimized_and_replays(self) -> None:
         ask = "getent hosts n1 || ! getent hosts n2 | grep 10.1.0.2"
         faults = [{"at": "1s..2s", "terminate": ["n1", "n2"], "rolling": True, "new_address": True, "for": "100ms"},

@@ -13,7 +13,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from image_runs import ImageRuns, test_images  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 SILENT = "exec python3 -S -c 'import socket, time; s = socket.create_server((\"\", 8000)); time.sleep(99)'"
 ASKS = "python3 -S -c 'import socket; s = socket.create_connection((\"n1\", 8000)); s.send(b\"?\"); s.recv(1)'"
@@ -88,6 +88,7 @@ class OwedChecks(ImageRuns):
         self.assertIn('"x" failed', str(self.passes(system, check=["programs.runs_on"])["warnings"]))
         self.assertFalse(self.passes(system, check=["programs", "!assert: x"]).get("warnings"))
 
+    @slow
     def test_the_generated_driver_waits_for_a_web_server_to_recover(self) -> None:
         needs.program("curl")
         self.call("new", "p", "--programs", "n1=python3 -m http.server 8000", status=0)
@@ -131,6 +132,7 @@ class OwedChecks(ImageRuns):
         self.write({"nodes": {"n1": "sleep 99"}}, check=["programs", "programs.set"])
         self.assertIn('programs.set is in "check", but was never', self.fuzz("1..2", status=0)[0])
 
+    @slow
     def test_an_answer_counts_if_the_fin_overtakes_it(self) -> None:
         answers = "[(c.recv(1), c.send(b\"!\"), c.close()) for c, _ in iter(s.accept, 0)]"
         system = {"nodes": {"n1": SILENT.replace("time.sleep(99)", answers)}, "drivers": {"d": ";".join([ASKS] * 3)}}

@@ -10,7 +10,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 from workload_histories import WRITE_SKEW, history_of  # noqa: E402
 
 LOST = history_of("set", "a add 1 > ok; a read > ok []")
@@ -51,6 +51,7 @@ class PrintedHistories(ScenarioRuns):
         self.assertIn("read-committed", self.refuses(printing(LOST, isolation="high")))
         self.assertIn("harmless_errors", self.refuses(printing(LOST, harmless_errors="(")))
 
+    @slow
     def test_invalid_lines_do_not_pass(self) -> None:
         for lines in (history_of("sett", "a add 1"), history_of("set", "a put 1"), history_of("set", "a read > ok 5"),
                       history_of("set", "a add 1 > ok; a ok"), [LOST[0][:-1]], [LOST[0].replace('"', "'")],

@@ -11,7 +11,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 NO_CRASH = "programs.no_report"
 # A command that crashes, and a pattern for its evidence.
@@ -56,6 +56,7 @@ def on_sigterm(code: str) -> dict:
 
 
 class ProcessEnds(ScenarioRuns):
+    @slow
     def test_a_restart_hides_no_crash_unless_it_is_expected(self) -> None:
         needs.program("node")
         needs.program("ruby")

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/intercept/printed.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/needed_programs.hpp"
@@ -180,7 +181,7 @@ TEST_CASE("peers notice a killed program immediately, but get no notice of a pow
         Lines{"n2: 4.0 silent", "n2: 5.0 TimeoutError"});
 }
 
-TEST_CASE("the next thread is chosen at random, and under pct one may be delayed") {
+TEST_CASE("the next thread is chosen at random, and under pct one may be delayed" * tier::slow()) {
   NEEDS(need::seccomp());
   const auto orders = [](const char* threads, int seeds) {
     std::set<std::string> seen;
@@ -258,14 +259,14 @@ void check_gossip_is_deterministic(const std::string& command) {
   CHECK(printed_by(nodes, R"({"duration": "1s", "seed": 2})") != first);
 }
 
-TEST_CASE("a program in JavaScript does the same in every run") {
+TEST_CASE("a program in JavaScript does the same in every run" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("node"));
   check_gossip_is_deterministic("node {cwd}/tests/data/programs/gossip.js");
 }
 
-TEST_CASE("a program in Go does the same in every run") {
+TEST_CASE("a program in Go does the same in every run" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("go"));
@@ -299,7 +300,7 @@ TEST_CASE("a port that nobody listens on is named, and so is a server that does 
   CHECK(has(logged(once, crash).out, "n1 is not listening on port 9000 after its restart. Last output: is locked"));
 }
 
-TEST_CASE("a failure is minimized, names its programs, and is explained") {
+TEST_CASE("a failure is minimized, names its programs, and is explained" * tier::slow()) {
   NEEDS(need::seccomp());
   const Folder folder;
   const std::string script = folder.write("once.sh", "if [ -e was ]; then exit 1; fi; : > was; sync; exec sleep 99\n");

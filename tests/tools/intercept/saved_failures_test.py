@@ -19,7 +19,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
 
 LATE_CRASH = 'faults=[{"at": "700ms", "crash": "n1", "lose": "nothing", "for": "100ms"}]'
 
@@ -47,15 +47,18 @@ class SavedFailures(ScenarioRuns):
     def failing_seeds(self, target, seeds, *options):
         return [each["seed"] for each in self.report("fuzz", target, "--seeds", seeds, *options, status=1)["failures"]]
 
+    @nightly
     def test_failures_survive_a_log_line_and_a_small_shift(self):
         seeds = self.failing_seeds("log-line.json#plain", "1..200", "--max-failures", "5")
         self.edit("log-line.json", "time.sleep(0.05)", "time.sleep(0.050001)")
         self.assertEqual(self.failing_seeds("log-line.json#logged", ",".join(map(str, seeds))), seeds)
 
+    @slow
     def test_a_file_of_an_earlier_version_keeps_its_seed(self):
         earlier = ("--set", 'origin={"build": "orrery 0.1.0 (28a3d8524172, g++ 12.2.0)"}')
         self.assertEqual(self.failing_seeds("log-line.json#plain", "21..35", *earlier), [22, 32, 35])
 
+    @slow
     def test_a_replay_says_what_has_changed(self):
         self.save()
         self.assertIn("the same run", self.call("run", "saved.json", status=0))
@@ -69,6 +72,7 @@ class SavedFailures(ScenarioRuns):
         self.assertIn("every seed gives the same run",
                       self.call("fuzz", "saved.json", "--expect", "pass", "--seeds", "2", status=0))
 
+    @slow
     def test_recheck_is_red_until_the_bug_is_fixed(self):
         self.edit("once.py", "sleep(0)", "sleep(0.01)")
         self.save()
@@ -82,6 +86,7 @@ class SavedFailures(ScenarioRuns):
         self.edit("once.py", '"x"', '"w"')
         self.assertIn("against 3 of 3 before", self.call("recheck", result["fresh_file"], status=0))
 
+    @nightly
     def test_recheck_fuzzes_the_original_when_the_saved_faults_are_harmless(self):
         self.save()
         self.edit("once.py", 'open("lock", "x")',
@@ -102,6 +107,7 @@ class SavedFailures(ScenarioRuns):
         (self.directory / "saved.manifest").unlink()
         self.assertIn("was not found", self.call("recheck", "saved.json", status=4))
 
+    @slow
     def test_recheck_also_tries_the_faults_that_the_original_has_now(self):
         system = {"nodes": {"n1": "sh {cwd}/start; mkdir lock && sleep 99"}}
         crash = {"crash": "n1", "lose": "nothing", "for": "100ms"}
@@ -117,6 +123,7 @@ class SavedFailures(ScenarioRuns):
         self.fuzz("42..42", "--no-shrink", status=1)
         self.assertIn("none of 299 seeds", self.call("recheck", "out", "--set", "mutants=[]", status=0))
 
+    @slow
     def test_recheck_does_not_pass_what_it_could_not_check(self):
         self.save()
         self.edit("once.py", '"x"', '"w"')
@@ -126,6 +133,7 @@ class SavedFailures(ScenarioRuns):
         self.edit("saved.json", '"kind": "programs"', '"kind": "programs", "needs": {"/no/server": "server"}')
         self.assertIn("not installed", self.call("recheck", ".", status=2))
 
+    @slow
     def test_recheck_does_not_pass_an_assertion_that_is_no_longer_reached(self):
         (self.directory / "d.sh").write_text("""echo '{"assert": "always", "name": "ok", "holds": false}'""")
         self.write({"nodes": {"n1": "sleep 99"}, "drivers": {"d": "sh {cwd}/d.sh"}})
@@ -144,6 +152,7 @@ class SavedFailures(ScenarioRuns):
         self.call("recheck", "out", status=1)
         self.call("recheck", "out", "--set", "mutants=null", "--seeds", "3", status=0)
 
+    @slow
     def test_a_pack_replays_without_the_project_and_the_programs(self):
         (self.directory / ".env").write_text("KEY=1\n")
         (self.directory / "unread.txt").write_text("private\n")

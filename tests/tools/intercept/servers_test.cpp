@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/intercept/printed.hpp"
 
 namespace orrery::tools::programs_test {
@@ -18,7 +19,7 @@ void check_shipped(const std::string& target, bool twice = false) {
   CHECK(ran.status == 0);
 }
 
-TEST_CASE("Redis behaves as documented") {
+TEST_CASE("Redis behaves as documented" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::program("redis-server"));
   check_shipped("redis-forgets.json");
@@ -33,41 +34,41 @@ TEST_CASE("memcached behaves as documented") {
   check_shipped("memcached-forgets.json");
 }
 
-TEST_CASE("SQLite and rename() behave as documented in a power failure") {
+TEST_CASE("SQLite and rename() behave as documented in a power failure" * tier::slow()) {
   NEEDS(need::seccomp());
   check_shipped("sqlite-power.json");
   check_shipped("rename-without-sync.json");
 }
 
-TEST_CASE("etcd behaves as documented") {
+TEST_CASE("etcd behaves as documented" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::program("etcd"));
   check_shipped("etcd-leader-parted.json");
   check_shipped("etcd-power.json");
 }
 
-TEST_CASE("a run of Redis is deterministic") {
+TEST_CASE("a run of Redis is deterministic" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("redis-server"));
   check_shipped("redis-failover.json", true);
 }
 
-TEST_CASE("a run of nginx is deterministic") {
+TEST_CASE("a run of nginx is deterministic" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("nginx"));
   check_shipped("nginx-backend-dies.json", true);
 }
 
-TEST_CASE("a run of etcd is deterministic") {
+TEST_CASE("a run of etcd is deterministic" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("etcd"));
   check_shipped("etcd-leader-crash.json", true);
 }
 
-TEST_CASE("a run of ZooKeeper is deterministic") {
+TEST_CASE("a run of ZooKeeper is deterministic" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("java"));

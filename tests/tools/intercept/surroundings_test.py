@@ -17,7 +17,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 AS_OTHER_USER = ["setpriv", "--reuid", "4321", "--regid", "4321", "--clear-groups"]
 SOURCES = {
@@ -72,6 +72,7 @@ class Surroundings(ScenarioRuns):
     def test_redis(self):
         self.check_one_digest("redis-server", "redis-server & sleep 1; redis-cli info")
 
+    @slow
     def test_java(self):
         self.check_one_digest("java", "java -cp {cwd} A", ["javac", "A.java"])
 

@@ -12,7 +12,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 REPLY = 100
 SERVER = f"""
@@ -119,6 +119,7 @@ print("saw", ask(busy), ask(probed), ask(connect()), ask(idle))
                                            {"at": "3s", "crash": "s", "lose": lose, "for": "2s"}), [[TIMEOUT]])
                 self.assertAlmostEqual(*self.times("a connection with d: dropped as idle"), 2.5, delta=0.01)
 
+    @slow
     def test_a_hang_names_the_dropped_connection_and_is_minimized(self):
         system = self.system(d="server = connect(None)\nask(server)\ntime.sleep(3)\nask(server)")
         self.write({**system, "drivers_must_end": True}, duration="20s", check=["programs.jobs_finish"],

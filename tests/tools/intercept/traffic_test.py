@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 PYTHON = "/usr/bin/python3"
@@ -94,6 +94,7 @@ class Traffic(unittest.TestCase):
         command = ["tshark", "-n", "-r", "run.pcap", *checks, "-Y", display_filter, "-T", "fields", "-e", field]
         return subprocess.run(command, cwd=self.directory, capture_output=True, text=True, check=True).stdout.split()
 
+    @slow
     def test_wireshark_dissects_the_capture(self) -> None:
         needs.program("tshark")
         self.orrery("run", "s.json", "--pcap", "run.pcap", status=1)
@@ -144,6 +145,7 @@ class Traffic(unittest.TestCase):
         names = [event.get("name", "") for event in json.loads(self.read("perfetto"))["traceEvents"]]
         self.assertTrue(any(name.startswith(f"send POST /a k17 {MARKUP}") for name in names))
 
+    @slow
     def test_why_names_requests_and_shows_the_last_lines(self) -> None:
         needs.program("neato")
         report = json.loads(self.orrery("why", "s.json", "--no-shrink", "--json", "-o", "why.html"))

@@ -13,7 +13,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from testing import process
-from testing.results import Result, Skip
+from testing.results import Cost, Result, Skip
+from testing.selection import TIERS, tier_of
 
 RESULTS_OPTION = "--orrery-results="
 
@@ -22,6 +23,9 @@ class Event(NamedTuple):
     kind: str
     file: str  # as the compiler was given it
     case: str
+    suite: str
+    cpu_seconds: str  # since the case started
+    wall_seconds: str
     detail: str
 
 
@@ -43,18 +47,18 @@ def run_with(command: process.Command, options: Sequence[str]) -> tuple[process.
         arguments = [*command.arguments, "--no-colors", "--order-by=file", *options, RESULTS_OPTION + file.name]
         ended = process.run(dataclasses.replace(command, arguments=arguments),
                             progress=lambda: os.fstat(file.fileno()).st_size)
-        rows = [line.split("\t", 3) for line in file.read().decode(errors="replace").split("\n")]
-    return ended, [Event(*row) for row in rows if len(row) == 4]
+        rows = [line.split("\t") for line in file.read().decode(errors="replace").split("\n")]
+    return ended, [Event(*row) for row in rows if len(row) == len(Event._fields)]
 
 
-def cases_by_file(command: process.Command) -> dict[str, list[str]]:
-    """Returns the names of each source file's cases, in the order in which they run."""
+def tiers_by_file(command: process.Command) -> dict[str, list[str]]:
+    """Returns the tier of every case, for each source file."""
     ended, events = run_with(command, ["--list-test-cases"])
     if ended.status != 0 or not events:
         raise ListingError(f"listed {len(events)} cases and {ended.describe()}\n{ended.output}".rstrip())
     cases: dict[str, list[str]] = {}
     for event in events:
-        cases.setdefault(event.file, []).append(event.case)
+        cases.setdefault(event.file, []).append(tier_of([event.suite]))
     return cases
 
 
@@ -62,6 +66,8 @@ def count_cases(result: Result, source: str, ended: process.Exit, events: Sequen
     """Adds the events of one process to `result`. Returns how many cases it started."""
     for event in events:
         test = f"{source}: {event.case}"
+        if event.kind != "started":
+            result.costs.append(Cost(test, tier_of([event.suite]), float(event.cpu_seconds), float(event.wall_seconds)))
         if event.kind == "passed":
             result.passed += 1
         elif event.kind == "skipped":
@@ -77,12 +83,21 @@ def count_cases(result: Result, source: str, ended: process.Exit, events: Sequen
     return sum(event.kind == "started" for event in events)
 
 
-def run(command: process.Command, source: str, file: str, cases: Sequence[str]) -> Result:
-    """Runs the `cases` of `file`, both as cases_by_file() returned them. Reports call the file `source`."""
-    result, done = Result(), 0
+def filter_of(tiers: Sequence[str]) -> list[str]:
+    """Returns doctest's options for these tiers. Quick cases have no suite."""
+    if "quick" not in tiers:
+        return ["--test-suite=" + ",".join(tiers)]
+    others = [tier for tier in TIERS if tier not in tiers]
+    return ["--test-suite-exclude=" + ",".join(others)] if others else []
+
+
+def run(command: process.Command, source: str, file: str, listed: Sequence[str], tiers: Sequence[str]) -> Result:
+    """Runs the cases of `file` in `tiers`. `file` and `listed` come from tiers_by_file(); reports name `source`."""
+    cases = [tier for tier in listed if tier in tiers]
+    result, done = Result(cases_left_out=len(listed) - len(cases)), 0
     only_this_file = ["--case-sensitive", "--source-file=" + re.sub(r"[,\\]", r"\\\g<0>", file)]
     while done < len(cases):
-        ended, events = run_with(command, [*only_this_file, f"--first={done + 1}"])
+        ended, events = run_with(command, [*only_this_file, *filter_of(tiers), f"--first={done + 1}"])
         result.output += ended.output
         result.cpu_seconds += ended.cpu_seconds
         started = count_cases(result, source, ended, events)

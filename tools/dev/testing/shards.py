@@ -1,16 +1,14 @@
 """Selects tests from Meson's build directories and divides them into shards: one per script or C++ source file."""
 
-import fnmatch
 import functools
 import json
 import os
 import pathlib
-import subprocess
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from testing import doctest_programs, process, scripts
+from testing import doctest_programs, process, scripts, selection
 from testing.results import Result
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -31,24 +29,32 @@ class Shard:
 
     @property
     def key(self) -> str:
-        """Unique, unlike the label: several tests can run one script."""
-        return f"{self.label}: {self.name}"
+        """Unique within a build directory, unlike the source: several tests can run one script."""
+        return f"{self.source}: {self.name}"
 
     def matches(self, pattern: str) -> bool:
-        return fnmatch.fnmatchcase(self.name, pattern) or fnmatch.fnmatchcase(self.source, pattern + "*")
+        return selection.matches(pattern, self.name, self.source)
 
 
 def tests_of(build: str) -> list[MesonTest]:
     """Returns nothing for a directory that was never configured."""
-    done = subprocess.run(["meson", "introspect", "--tests", build], capture_output=True, check=False)
     try:
-        return list(json.loads(done.stdout))
-    except ValueError:
+        return list(json.loads(pathlib.Path(build, "meson-info/intro-tests.json").read_text(encoding="utf-8")))
+    except (OSError, ValueError):
         return []
 
 
+def suites_of(test: MesonTest) -> list[str]:
+    return [suite.split(":")[-1] for suite in test.get("suite", [])]
+
+
 def is_in_suite(name: str, test: MesonTest) -> bool:
-    return any(suite.split(":")[-1] == name for suite in test["suite"])
+    return name in suites_of(test)
+
+
+def may_have_cases_in(tiers: Sequence[str], test: MesonTest) -> bool:
+    """The Meson suites `slow` and `nightly` set the tier of a whole script. Other tests mark their own cases."""
+    return selection.tier_of(suites_of(test)) in ("quick", *tiers)
 
 
 def plan(ready: Sequence[str], broken: Sequence[str],
@@ -85,25 +91,30 @@ def source_path(build: str, file: str) -> str:
     return f"tests/{rest}" if found else file
 
 
-def shards_of(build: str, test: MesonTest) -> list[Shard]:
+def shards_of(build: str, test: MesonTest, tiers: Sequence[str] = selection.TIERS) -> list[Shard]:
     """A program that can't list its cases becomes one shard that fails."""
-    name, arguments = test["name"], test["cmd"]
-    command = process.Command(arguments, test.get("workdir") or build, test.get("env", {}), test["timeout"] or 0)
+    name, arguments, tier = test["name"], test["cmd"], selection.tier_of(suites_of(test))
+    environment = {**test.get("env", {}), "ORRERY_TIERS": ",".join(tiers if tier == "quick" else selection.TIERS)}
+    command = process.Command(arguments, test.get("workdir") or build, environment, test["timeout"] or 0)
     if not doctest_programs.is_doctest_program(arguments[0]):
         source = next((source_path(build, each) for each in arguments if each.endswith(".py")), name)
-        return [Shard(build, name, source, functools.partial(scripts.run, command, source))]
+        if not may_have_cases_in(tiers, test):
+            return [Shard(build, name, source, lambda: Result(scripts_left_out=1))]
+        return [Shard(build, name, source, functools.partial(scripts.run, command, source, tier))]
     try:
-        files = doctest_programs.cases_by_file(command)
+        files = doctest_programs.tiers_by_file(command)
     except doctest_programs.ListingError as error:
         failure = Result(failed=1, failures=[f"{name}: can't list its cases"], output=str(error))
         return [Shard(build, name, "", lambda: failure)]
     shards = []
-    for file, cases in files.items():
+    for file, listed in files.items():
         source = source_path(build, file)
-        shards.append(Shard(build, name, source, functools.partial(doctest_programs.run, command, source, file, cases)))
+        run = functools.partial(doctest_programs.run, command, source, file, listed, tiers)
+        shards.append(Shard(build, name, source, run))
     return shards
 
 
 def select(shards: Sequence[Shard], patterns: Sequence[str]) -> list[Shard]:
     """Returns all shards if there is no pattern. Those whose sources are unknown are always selected."""
-    return [shard for shard in shards if not patterns or not shard.source or any(map(shard.matches, patterns))]
+    chosen = [shard for shard in shards if not patterns or not shard.source or any(map(shard.matches, patterns))]
+    return sorted(chosen, key=lambda shard: (shard.build, shard.key))

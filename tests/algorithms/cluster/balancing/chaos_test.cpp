@@ -10,6 +10,7 @@
 #include "algorithms/cluster/balancing/mutants/mutants.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery;
 
@@ -19,7 +20,7 @@ const std::string cluster_swarm = "scenarios/cluster/cluster-chaos.json";
 
 }  // namespace
 
-TEST_CASE("a cluster in chaos keeps its promises, all of them judged, and reaches what it must") {
+TEST_CASE("a cluster in chaos keeps its promises, all of them judged, and reaches what it must" * tier::slow()) {
   swarm::comes_through(cluster_swarm);
 }
 

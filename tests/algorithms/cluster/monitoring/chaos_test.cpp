@@ -11,6 +11,7 @@
 #include "algorithms/cluster/monitoring/mutants/mutants.hpp"
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery;
 
@@ -27,7 +28,7 @@ void check_fallen(std::span<const ClaimInfo> infos, const std::set<std::string>&
 
 }  // namespace
 
-TEST_CASE("monitors in chaos keep their promises, all of them judged, and reach what they must") {
+TEST_CASE("monitors in chaos keep their promises, all of them judged, and reach what they must" * tier::slow()) {
   swarm::comes_through(monitor_swarm);
 }
 

@@ -1,5 +1,6 @@
 // Compares the model checker with a search that merges no states, on generated coroutines that talk to each other and
 // to a handler class. The variable ORRERY_GENERATED_SYSTEMS sets how many.
+#include "tests/support/tiers.hpp"
 #include "tests/tools/cli/testing/support.hpp"
 #include "tools/cli/testing/definition.hpp"
 #include "tools/dev/bench/plain_search.hpp"
@@ -111,7 +112,8 @@ bool compare(std::uint64_t seed) {
   return true;
 }
 
-TEST_CASE("on generated coroutines, every mode sees what a plain search sees, and counterexamples replay") {
+TEST_CASE("on generated coroutines, every mode sees what a plain search sees, and counterexamples replay" *
+          tier::slow()) {
   const char* const wanted = std::getenv("ORRERY_GENERATED_SYSTEMS");
   std::uint64_t seed = 0;
   for (std::uint64_t left = wanted == nullptr ? 40 : std::stoull(wanted); left > 0; ++seed)

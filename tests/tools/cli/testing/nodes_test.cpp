@@ -2,6 +2,7 @@
 #include <stdexcept>
 
 #include "algorithms/process/process.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/cli/testing/support.hpp"
 
 namespace orrery::testing::nodes {
@@ -177,7 +178,7 @@ Task<> mistaken(Node& node, std::size_t mistake) {
   if (mistake == 6) node.observe(Seen{Received<Ask>()->value});
 }
 
-TEST_CASE_FIXTURE(Fixture, "a node's mistake is one sentence, from fuzzing and from model checking") {
+TEST_CASE_FIXTURE(Fixture, "a node's mistake is one sentence, from fuzzing and from model checking" * tier::slow()) {
   const std::array sentences{R"(there is no node "sever"; expected one of server, client)",
                              "server has no handler for Unwanted",
                              "client expects Seen as the reply to Ask, but got Answer",

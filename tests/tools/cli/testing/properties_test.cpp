@@ -1,6 +1,7 @@
 // The properties of an orrery::Test, and the reports on them.
 #include <filesystem>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/cli/testing/support.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -50,7 +51,8 @@ TEST_CASE_FIXTURE(Fixture, "a failure has its seed, steps and diagram, and stays
   CHECK(fixed.recheck(report.file));
 }
 
-TEST_CASE_FIXTURE(Fixture, "a minimized failure has no delay that the test rules out, so it passes after the fix") {
+TEST_CASE_FIXTURE(Fixture, "a minimized failure has no delay that the test rules out, so it passes after the fix" *
+                               tier::slow()) {
   test.node("server", echo).always("answered", [](Seen answered) { return answered.value == 1; });
   const auto with_timeout = [&](Duration timeout) {
     return Test(test).node("client", [timeout](Node& node) -> Task<> {
@@ -77,7 +79,7 @@ TEST_CASE_FIXTURE(Fixture, "a minimized failure has no longer fault than the tes
   CHECK(with_timeout(121ms).recheck(report.file));
 }
 
-TEST_CASE_FIXTURE(Fixture, "a minimized failure does not move a crash to a reliable node") {
+TEST_CASE_FIXTURE(Fixture, "a minimized failure does not move a crash to a reliable node" * tier::slow()) {
   // The bug needs a crash and a random choice. A crash of peer2 would fail in the same way, and more simply.
   const auto with_bug = [](bool has_bug) {
     const auto code = [has_bug](Node& node) -> Task<> {
@@ -151,7 +153,7 @@ TEST_CASE_FIXTURE(Fixture, "a lambda's captures are copied with the world") {
   CHECK(counter_test(true).always("unique", unique).explore({.crashes = 1, .timers = 1}));
 }
 
-TEST_CASE_FIXTURE(Fixture, "linearizability catches a lost and a repeated increment") {
+TEST_CASE_FIXTURE(Fixture, "linearizability catches a lost and a repeated increment" * tier::slow()) {
   const auto checked = [](bool syncs) {
     return counter_test(syncs).linearizable("counter").faults({.duplicates = false});
   };

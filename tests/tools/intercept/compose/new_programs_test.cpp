@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -254,7 +255,7 @@ TEST_CASE("a service that cannot be imitated is refused, with what to do about i
   }
 }
 
-TEST_CASE("imported services pass if they work, and only then") {
+TEST_CASE("imported services pass if they work, and only then" * tier::slow()) {
   NEEDS(yaml_support());
   NEEDS(need::seccomp());
   NEEDS(need::program("nginx"));

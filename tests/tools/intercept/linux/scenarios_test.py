@@ -22,7 +22,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 import oracle  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SCENARIOS = oracle.DATA / "scenarios"
@@ -130,6 +130,7 @@ class Processes(Case):
         needs.program("cc")
         self.assertEqual(self.passes("spin").printed(), ["done"])
 
+    @nightly
     def test_a_loop_that_counts_is_reported_as_a_limit_of_orrery(self) -> None:
         self.build(SCENARIOS / "counting.c")
         (self.directory / "s.json").write_text(json.dumps(scenario_of({"n1": "exec {cwd}/counting"})))
@@ -138,6 +139,7 @@ class Processes(Case):
         self.assertEqual(status, 1, out + err)
         self.assertRegex(out, r"failure: hang.*\n.*a limit of Orrery: n1: .* in wait_and_count \(counting\+0x\w+\)")
 
+    @slow
     def test_the_search_for_a_spin_loop_does_not_leave_the_trap_flag_set(self) -> None:
         self.build(SCENARIOS / "flags.c")
         self.assertEqual(self.passes(scenario_of({"n1": "exec {cwd}/flags"})).printed(), ["done"])
@@ -212,6 +214,7 @@ class Determinism(Case):
     def test_files_show_nothing_of_the_host(self) -> None:
         self.assert_repeats("host-files")
 
+    @slow
     def test_system_calls_show_nothing_of_the_host(self) -> None:
         self.build(SCENARIOS / "leaks.cc")
         self.assert_repeats("leaks")
@@ -289,6 +292,7 @@ class Servers(Case):
         needs.program("etcd")
         self.assertEqual(self.passes("go-in-substitution").printed(), [str(number) for number in range(1, 11)])
 
+    @slow
     def test_a_jvm_does_not_run_out_of_random_bytes(self) -> None:
         needs.program("java")
         needs.program("javac")

@@ -18,7 +18,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from servers_test import PATIENCE, Cluster, cluster, free_ports, needs, until  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import run_and_summarise, slow, suite_of  # noqa: E402
 
 DEBIAN_PYTHON = "/usr/bin/python3"
 
@@ -199,6 +199,7 @@ return {try(string.find, text, pattern, start), try(string.find, text, pattern, 
 """
 
 
+@slow
 def check_lua_patterns() -> None:
     """The store has its own matcher, and Redis has Lua's."""
     chooser = random.Random(3)
@@ -216,6 +217,7 @@ def connect(store: Cluster, name: str) -> Connection:
     return Connection(store.ports[name])
 
 
+@slow
 def check_scripts_survive_failovers_and_snapshots() -> None:
     source = ("local t = {} for i = 1, 9 do t['k' .. i] = tostring({}) end "
               "for k, v in pairs(t) do redis.call('append', 'order', k .. v) end return redis.call('incr', 'runs')")
@@ -254,6 +256,7 @@ assert store.lock("job").acquire(blocking=False)
 """
 
 
+@slow
 def check_the_lock_of_redis_py_across_a_failover() -> None:
     needs.file(DEBIAN_PYTHON)
     imported = subprocess.run([DEBIAN_PYTHON, "-c", "import redis"], capture_output=True, check=False)

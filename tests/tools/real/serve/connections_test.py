@@ -17,7 +17,7 @@ sys.dont_write_bytecode = True
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[3] / name) for name in ("layout", "support")]
 import needs  # noqa: E402
 from servers_test import ORRERY, PATIENCE, SECRET, Client, cluster, free_ports, until  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import run_and_summarise, slow, suite_of  # noqa: E402
 
 MEGABYTE = 1 << 20
 VALUE = "x" * MEGABYTE
@@ -85,6 +85,7 @@ def check_info_has_a_version():
         assert any(re.fullmatch(rb"=\d+", line) for line in transcript(store.ports["n1"], ["HELLO 3", "INFO"]))
 
 
+@slow
 def check_rewriting_one_key_takes_bounded_memory_and_disk():
     with cluster("n1") as store:
         store.start("n1", before=memory_limit(150))

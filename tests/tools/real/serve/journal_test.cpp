@@ -11,6 +11,7 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/real/host/journal_files.hpp"
@@ -98,7 +99,8 @@ class Recorded {
   std::optional<Codec> codec_;
 };
 
-TEST_CASE_FIXTURE(Recorded, "a journal that is cut at any byte of any write boots with all that was synced") {
+TEST_CASE_FIXTURE(Recorded,
+                  "a journal that is cut at any byte of any write boots with all that was synced" * tier::slow()) {
   const auto stages = write_all();
   REQUIRE(stages.back().second.size() >= 3);
   std::size_t cuts = 0;
@@ -150,7 +152,8 @@ TEST_CASE_FIXTURE(Recorded, "of the last group any sectors may be missing: it is
   }
 }
 
-TEST_CASE_FIXTURE(Recorded, "a journal in which any byte is turned, or a file ends early, has all or names the place") {
+TEST_CASE_FIXTURE(Recorded, "a journal in which any byte is turned, or a file ends early, has all or names the place" *
+                                tier::slow()) {
   static_cast<void>(boot(write_all().back().second));
   journal->write_checkpoint(records.front(), {2});
   const Files whole = files();

@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -51,7 +52,7 @@ TEST_CASE("a real leader is killed and recovers from its files, and the run is c
   CHECK(read_file(folder.at("d.svg")).value().find("simulated") != std::string::npos);
 }
 
-TEST_CASE("a scenario's pauses, partitions, disk faults and clock faults reach the real nodes") {
+TEST_CASE("a scenario's pauses, partitions, disk faults and clock faults reach the real nodes" * tier::slow()) {
   const LiveRun run = run_for_real(live_scenario(R"({"faults": [
     {"id": "pause", "when": "kv.ops.ok >= 5", "pause": "leader", "as": "a", "until": "count(leader & !a) == 1"},
     {"id": "cut", "when": "fault pause ended and count(leader) == 1", "isolate": "leader", "until": "count(leader) == 2"},
@@ -81,7 +82,7 @@ TEST_CASE("a bug violates the same property in real servers as in the simulator"
   CHECK(run.report["real"]["violations"][0]["claim"].get<std::string>() == simulated["violations"][0]["claim"]);
 }
 
-TEST_CASE("any system runs outside the simulator") {
+TEST_CASE("any system runs outside the simulator" * tier::slow()) {
   for (const char* kind : {"echo", "lease-lock", "raft-lock", "transactions", "swim", "sharded-kv", "failover"}) {
     CAPTURE(kind);
     const json scenario{{"name", "any"}, {"duration", "400ms"}, {"system", {{"kind", kind}}}, {"expect", "any"}};

@@ -24,7 +24,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[3] / name) for name in ("layout", "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import run_and_summarise, slow, suite_of  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SECRET = "sixteen-letters-at-least"
@@ -160,6 +160,7 @@ def cluster(names: str, *flags: str) -> Iterator[Cluster]:
                 process.wait()
 
 
+@slow
 def check_any_member_answers() -> None:
     with cluster("n1 n2 n3") as store:
         store.start("n1 n2 n3")
@@ -222,6 +223,7 @@ def check_replies_are_those_of_redis() -> None:
         assert early is None, (requests[early - 5:early + 1], ours[early], theirs[early])
 
 
+@slow
 def check_all_are_killed() -> None:
     with cluster("n1 n2 n3", "--set", "snapshot_every=20", "--set", "keep_entries=5") as store:
         store.start("n1 n2 n3", "--record", "{}.events")
@@ -242,6 +244,7 @@ def check_all_are_killed() -> None:
         assert other.returncode == 3, other
 
 
+@slow
 def check_a_lost_disk_has_no_vote() -> None:
     with cluster("n1 n2 n3", "--set", "client_timeout=1s") as store:
         store.start("n1 n2 n3")
@@ -263,6 +266,7 @@ def check_a_lost_disk_has_no_vote() -> None:
         assert 'fact="DiskFoundEmpty"} 1' in store.http(lost, "/metrics")
 
 
+@slow
 def check_members_join_and_leave() -> None:
     with cluster("n1 n2") as store:
         store.start("n1 n2")
@@ -287,6 +291,7 @@ def check_members_join_and_leave() -> None:
         assert store.members("n3") == ["none", "voter", "voter"]
 
 
+@slow
 def check_the_only_founder_loses_its_disk() -> None:
     with cluster("n1", "--founders", "n1", "--set", "client_timeout=2s") as store:
         store.start("n1")
@@ -305,6 +310,7 @@ def check_the_only_founder_loses_its_disk() -> None:
         until(lambda: store.client("n1")("GET a") == "old")
 
 
+@slow
 def check_replies_beyond_one_batch() -> None:
     with cluster("n1") as store:
         store.start("n1")
@@ -347,6 +353,7 @@ def check_what_is_no_request() -> None:
         assert store.client("n1").pipeline("GET a", "GTE a")[0] is None
 
 
+@slow
 def check_too_many_callers() -> None:
     with cluster("n1 n2", "--set", "snapshot_every=5") as store:
         store.start("n1 n2", before=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (200, 200)))
@@ -423,6 +430,7 @@ def run_in_virtual_time(variant: str, *flags: str) -> None:
     assert ran.returncode == 0, ran
 
 
+@slow
 def check_the_circle() -> None:
     """Under power failures each event is what it is in the simulator; with disks that lie something is lost."""
     run_in_virtual_time("lying")
@@ -435,6 +443,7 @@ def check_the_circle() -> None:
         assert ran.returncode == 0 and re.search(r"including \d\d restarts: each event has the same", ran.stdout), ran
 
 
+@slow
 def check_power_failures_across_journal_segments() -> None:
     with tempfile.TemporaryDirectory() as folder:
         run_in_virtual_time("segments", "--keep-files", folder)

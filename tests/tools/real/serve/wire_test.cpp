@@ -9,6 +9,7 @@
 #include "algorithms/raft/messages.hpp"
 #include "sim/run/run.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/base/input/loading.hpp"
 
 namespace orrery::host {
@@ -49,7 +50,7 @@ class RoundTrips final : public sim::Observer {
   std::set<Lsn> checkpoints_;
 };
 
-TEST_CASE("messages, records and checkpoints of the bundled scenarios survive serialization") {
+TEST_CASE("messages, records and checkpoints of the bundled scenarios survive serialization" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   std::uint64_t count = 0;
   std::set<std::string> systems;

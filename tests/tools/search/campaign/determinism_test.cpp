@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/search/campaign/planted.hpp"
 #include "tools/base/input/files.hpp"
@@ -85,7 +86,8 @@ TEST_CASE_FIXTURE(ScenarioFile, "memory that outlives a run is the finding, not 
   CHECK(merged.at("groups").at(0).at("id") == group.at("id"));
 }
 
-TEST_CASE_FIXTURE(ScenarioFile, "what comes again is told as ever, and of a finished campaign nothing is run again") {
+TEST_CASE_FIXTURE(ScenarioFile,
+                  "what comes again is told as ever, and of a finished campaign nothing is run again" * tier::slow()) {
   const std::string out = folder.at("out");
   for (const char* mutant : {"planted.claim", "planted.ensure"}) {
     CAPTURE(mutant);

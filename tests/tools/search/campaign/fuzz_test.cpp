@@ -16,6 +16,7 @@
 
 #include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/search/campaign/planted_campaign.hpp"
 #include "tools/base/input/files.hpp"
@@ -109,7 +110,8 @@ struct Plant {
 
 TEST_CASE_FIXTURE(planted::PlantedFile,
                   "each planted mistake is the finding of its seeds, with one process "
-                  "as with two") {
+                  "as with two" *
+                      tier::slow()) {
   std::vector<Plant> plants{
       {"claim", "planted.is_well", "violation", " is broken"},
       {"ensure", "crash", "crash", "ENSURE(!mutants_.on(Mutant::ensure)) failed in stumble ("},
@@ -171,7 +173,8 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
 
 TEST_CASE_FIXTURE(planted::PlantedFile,
                   "the folder: a scenario that shows the failure, its diagram, "
-                  "reports; then it is known") {
+                  "reports; then it is known" *
+                      tier::slow()) {
   const std::string out = folder.at("out");
   const Ran ran = orrery({"fuzz", file, "--seeds", "1..24", "--mutant", "planted.claim", "--out", out, "--summary",
                           folder.at("summary.md")});
@@ -221,7 +224,8 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
 
 TEST_CASE_FIXTURE(
     planted::PlantedFile,
-    "a failure that crashes its process is minimized, and a hang is saved in a file that reproduces the hang") {
+    "a failure that crashes its process is minimized, and a hang is saved in a file that reproduces the hang" *
+        tier::slow()) {
   NEEDS(need::no_sanitizer());  // a sanitizer's report of a segfault takes longer than a hang may
   for (const std::string mutant : {"segfault", "loop"}) {
     CAPTURE(mutant);
@@ -406,7 +410,8 @@ class PressesLater {
 
 TEST_CASE_FIXTURE(planted::PlantedFile,
                   "Ctrl-C: the report is of what was done, and the campaign can go on "
-                  "to the same end") {
+                  "to the same end" *
+                      tier::slow()) {
   const std::string out = folder.at("out");
   const std::uint64_t count = sanitized ? 600 : 3'000;
   const std::string all = fmt::format("1..{}", count);

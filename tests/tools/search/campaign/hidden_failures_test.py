@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 
 def report_of(*arguments, scenario=None):
@@ -62,6 +62,7 @@ class HiddenFailures(unittest.TestCase):
                 report = subprocess.check_output([sys.argv[1], "run", file], text=True)
                 self.assertEqual('"power" never fired' in report, nodes == 2)
 
+    @slow
     def test_junit_fails_every_property_of_a_merged_group(self):
         needs.no_sanitizer(sys.argv[1])  # minimizing takes minutes there
         junit = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "junit.xml")

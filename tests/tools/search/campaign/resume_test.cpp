@@ -14,6 +14,7 @@
 
 #include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/search/campaign/planted_campaign.hpp"
 #include "tools/base/input/files.hpp"
@@ -65,7 +66,8 @@ class Started {
   pid_t process_;
 };
 
-TEST_CASE_FIXTURE(planted::PlantedFile, "kill -9 at any moment, and the campaign comes to the same end") {
+TEST_CASE_FIXTURE(planted::PlantedFile,
+                  "kill -9 at any moment, and the campaign comes to the same end" * tier::slow()) {
   const std::string count = sanitized ? "1..40" : "1..1000";
   const std::vector<std::string> more{"--seeds", count, "--mutant", "planted.claim", planted::quick_shrink,
                                       "--jobs",  "2",   "--out"};
@@ -106,7 +108,8 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "kill -9 at any moment, and the campaign
 }
 
 TEST_CASE_FIXTURE(planted::PlantedFile,
-                  "a campaign that goes on ends by the options that it had, or by those that are given anew") {
+                  "a campaign that goes on ends by the options that it had, or by those that are given anew" *
+                      tier::slow()) {
   NEEDS(need::no_sanitizer());  // several failures are made small
   const std::string out = folder.at("out");
   const auto begun = [&](std::vector<std::string> more) {

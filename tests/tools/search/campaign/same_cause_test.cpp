@@ -9,6 +9,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/search/campaign/record.hpp"
 
@@ -31,7 +32,7 @@ std::vector<int> groups_with(const std::vector<std::string>& mutants) {
 }  // namespace
 
 // Hundreds of seeds take a sanitizer minutes.
-TEST_CASE("a bug that violates several properties is one group") {
+TEST_CASE("a bug that violates several properties is one group" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   // It violates three properties. A single seed is too little evidence to merge groups.
   const std::vector<int> groups = groups_with({"raft.truncate_on_stale_ae"});
@@ -39,7 +40,7 @@ TEST_CASE("a bug that violates several properties is one group") {
   CHECK(groups.size() <= 2);
 }
 
-TEST_CASE("two bugs stay two groups") {
+TEST_CASE("two bugs stay two groups" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   CHECK(groups_with({"raft.commit_past_verified", "raft.duplicate_vote_count"}).size() == 2);
 }

@@ -9,6 +9,7 @@
 
 #include "tests/support/needs.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/fatal.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
@@ -72,7 +73,7 @@ TEST_CASE_FIXTURE(ScenarioFile, "an endless loop ends with its time") {
   CHECK(has(only_result(loop).at("failures").at(0), "took longer than 0.3 s in " + std::string(place)));
 }
 
-TEST_CASE_FIXTURE(ScenarioFile, "running out of memory is a crash") {
+TEST_CASE_FIXTURE(ScenarioFile, "running out of memory is a crash" * tier::slow()) {
   NEEDS(need::no_sanitizer());  // its address space can't be limited
   rlimit before{};
   getrlimit(RLIMIT_AS, &before);

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::tools::worker_pool_test {
 namespace {
@@ -101,7 +102,7 @@ TEST_CASE("jobs and answers are any bytes, empty ones and large ones") {
   for (const auto& [job, answer] : answers) CHECK_FALSE(answer.death);
 }
 
-TEST_CASE("a death is the answer to its own job; the others are answered as if nothing had happened") {
+TEST_CASE("a death is the answer to its own job; the others are answered as if nothing had happened" * tier::slow()) {
   for (const bool second_chance : {true, false}) {
     CAPTURE(second_chance);
     WorkerLimits all = limits(2);
@@ -126,7 +127,8 @@ TEST_CASE("a death is the answer to its own job; the others are answered as if n
   }
 }
 
-TEST_CASE("what counts is the time on the processor: who waits for it is not late, unless it does nothing at all") {
+TEST_CASE("what counts is the time on the processor: who waits for it is not late, unless it does nothing at all" *
+          tier::slow()) {
   WorkerLimits all = limits(2);
   all.time = 350ms;  // less than the nap; a sleeping job is stopped after ten times as long
   all.second_chance = false;
@@ -138,7 +140,8 @@ TEST_CASE("what counts is the time on the processor: who waits for it is not lat
   CHECK(answers[1].death.value().how == "took longer than 0.35 s");
 }
 
-TEST_CASE("a run whose simulated time advances is slow, and no hang unless the limit is for the whole run") {
+TEST_CASE("a run whose simulated time advances is slow, and no hang unless the limit is for the whole run" *
+          tier::slow()) {
   const auto is_hang = [](bool allows_slow_runs, Duration step) {
     WorkerLimits all = limits(1);
     all.time = 200ms;

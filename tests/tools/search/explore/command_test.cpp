@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -38,7 +39,8 @@ std::uint64_t events_of_run(const std::string& file) {
 
 constexpr const char* right_raft = "scenarios/raft/every-order.json#correct";
 
-TEST_CASE("in each family a bounded scenario is verified, and its bug gets a counterexample and a diagram") {
+TEST_CASE("in each family a bounded scenario is verified, and its bug gets a counterexample and a diagram" *
+          tier::slow()) {
   const Folder folder;
   for (const std::string family : {"raft", "locking", "cluster", "hashing", "transactions"}) {
     INFO(family);
@@ -53,7 +55,7 @@ TEST_CASE("in each family a bounded scenario is verified, and its bug gets a cou
   }
 }
 
-TEST_CASE("a mutant of Raft's core gets a counterexample no longer than the handwritten one") {
+TEST_CASE("a mutant of Raft's core gets a counterexample no longer than the handwritten one" * tier::nightly()) {
   struct Row {
     std::string mutant;
     Words budget;
@@ -110,7 +112,7 @@ TEST_CASE("a mutant of Raft's core gets a counterexample no longer than the hand
   }
 }
 
-TEST_CASE("figure 8 is found from an empty start") {
+TEST_CASE("figure 8 is found from an empty start" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const Explored found =
@@ -141,7 +143,7 @@ TEST_CASE("reaching a bound is a separate verdict") {
   CHECK(explored(mistaken, {"--depth", "4", "-o", folder.at("found.json")}).status == 1);
 }
 
-TEST_CASE("multiple processes, a state file and resuming do not change the result") {
+TEST_CASE("multiple processes, a state file and resuming do not change the result" * tier::slow()) {
   const Folder folder;
   const nlohmann::json levels = explored(right_raft, {}).report["levels"];
   CHECK(explored(right_raft, {"--jobs", "2"}).report["levels"] == levels);
@@ -195,7 +197,7 @@ TEST_CASE("a node's timers fire in deadline order") {
     CHECK(explored("-", {"--at", "3s", "--timers", "3", "--states", "1000", "--order", order}, members).status != 1);
 }
 
-TEST_CASE("a replaced primary whose fast clock expired a lease may grant and release that lock") {
+TEST_CASE("a replaced primary whose fast clock expired a lease may grant and release that lock" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const Explored two_deep = explored("scenarios/locking/lease-failover-chaos.json",

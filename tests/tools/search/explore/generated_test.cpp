@@ -9,6 +9,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/search/explore/generated_system.hpp"
 #include "tools/dev/bench/plain_search.hpp"
@@ -70,7 +71,8 @@ bool compare(std::uint64_t seed, bool exact) {
 }
 
 TEST_CASE(
-    "on generated systems, every mode shows the checkers all that any run shows them, and counterexamples replay") {
+    "on generated systems, every mode shows the checkers all that any run shows them, and counterexamples replay" *
+    tier::slow()) {
   const char* const wanted = std::getenv("ORRERY_GENERATED_SYSTEMS");
   std::uint64_t seed = 0;
   for (std::uint64_t left = wanted == nullptr ? 60 : std::stoull(wanted); left > 0; ++seed)

@@ -15,6 +15,7 @@
 #include "sim/explore/expander.hpp"
 #include "sim/explore/search.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/dev/bench/plain_search.hpp"
 #include "tools/search/explore/frozen.hpp"
 #include "tools/search/explore/start.hpp"
@@ -84,7 +85,8 @@ Seen searched_plainly(const SearchStart& start, bool with_looks) {
   return seen;
 }
 
-TEST_CASE("small systems have the same observable states as in the unoptimized search, and pass in both") {
+TEST_CASE("small systems have the same observable states as in the unoptimized search, and pass in both" *
+          tier::slow()) {
   struct Small {
     std::string system, budget, more{};
   };
@@ -129,7 +131,7 @@ TEST_CASE("small systems have the same observable states as in the unoptimized s
   }
 }
 
-TEST_CASE("each Raft mutant gets the unoptimized search's verdict and an equally short counterexample") {
+TEST_CASE("each Raft mutant gets the unoptimized search's verdict and an equally short counterexample" * tier::slow()) {
   const std::vector<std::string> budgets{R"("terms": 2, "instant_disks": true)", R"("duplicates": 1)"};
   std::set<std::string> refuted;
   std::size_t tried = 0;
@@ -146,7 +148,7 @@ TEST_CASE("each Raft mutant gets the unoptimized search's verdict and an equally
   CHECK(refuted.size() >= (need::no_sanitizer().is_present ? 15 : 2));
 }
 
-TEST_CASE("three servers have ten times fewer states than in the unoptimized search") {
+TEST_CASE("three servers have ten times fewer states than in the unoptimized search" * tier::slow()) {
   const SearchStart start = start_for(raft_of(3), "");
   CHECK(searched(start, start.likeness).states * 10 < searched_plainly(start, false).states);
 }

@@ -15,6 +15,7 @@
 #include "sim/explore/independence.hpp"
 #include "sim/explore/search.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/search/explore/start.hpp"
 
 namespace orrery::tools {
@@ -57,7 +58,7 @@ Compared compared(const std::string& members, std::uint64_t most_states) {
   return result;
 }
 
-TEST_CASE("partial-order reduction finds the same states by the same paths") {
+TEST_CASE("partial-order reduction finds the same states by the same paths" * tier::slow()) {
   struct Small {
     std::string what, members;
   };

@@ -14,6 +14,7 @@
 #include "sim/explore/expander.hpp"
 #include "sim/explore/search.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/search/explore/shared_moves.hpp"
 #include "tools/search/explore/start.hpp"
 
@@ -53,7 +54,8 @@ Searched searched(const std::string& members, std::uint32_t count, explore::Move
   return result;
 }
 
-TEST_CASE("two expanders that share their moves find the same successors as one, and repeat fewer events") {
+TEST_CASE("two expanders that share their moves find the same successors as one, and repeat fewer events" *
+          tier::slow()) {
   for (const std::string members : {
            R"("system": {"kind": "raft", "nodes": 3}, "explore": {"crashes": 1, "duplicates": 1, "timers": 1})",
            R"("system": {"kind": "raft", "nodes": 2}, "network": {"ordered": true},

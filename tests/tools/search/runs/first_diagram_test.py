@@ -15,7 +15,7 @@ import unittest
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TESTS / "layout"))
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 LESSONS = TESTS / "data/scenarios/views"
@@ -194,6 +194,7 @@ class Failures(DiagramTest):
     def test_a_misplaced_key_says_what_is_special_about_it(self):
         self.assert_shows(FAILURES / "hashing.wrap_off_by_one.json", "past the last point")
 
+    @slow
     def test_a_campaign_marks_the_decisive_event(self):
         self.orrery("fuzz", TESTS.parent / "scenarios/raft/chaos.json", "--mutant", "raft.no_uptodate_check",
                     "--seeds", "1..20", "--jobs", "1", "--out", "out", status=1)

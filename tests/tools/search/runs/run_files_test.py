@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 PASSED, FAILED, BAD_INPUT, NONDETERMINISM = 0, 1, 2, 3
@@ -46,6 +46,7 @@ class RunFilesTest(unittest.TestCase):
         return subprocess.run([ORRERY, "run", "test.json", *options], cwd=self.directory, capture_output=True,
                               text=True, check=False)
 
+    @slow
     def test_the_log_and_the_trace_of_a_random_program_agree_with_the_verdict(self):
         self.write_coin()
         statuses = set()
@@ -59,6 +60,7 @@ class RunFilesTest(unittest.TestCase):
             self.assertIn(json.loads(done.stdout)["results"][0]["digest"], trace.splitlines()[-1])
         self.assertEqual(statuses, {PASSED, FAILED})
 
+    @slow
     def test_a_repeated_run_of_a_random_program_names_the_first_difference(self):
         self.write_coin()
         for command in (["run", "test.json", "--verify-determinism"], ["why", "test.json", "--no-shrink"],

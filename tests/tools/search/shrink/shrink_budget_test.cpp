@@ -13,6 +13,7 @@
 #include "sim/scenario/source_text.hpp"
 #include "sim/shrink/halving.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/files.hpp"
@@ -59,7 +60,7 @@ constexpr const char* snapshot_pieces = R"({"name": "Pieces of a snapshot", "see
   "faults": [{"at": "1s", "crash": "1 of follower", "for": "2s"}],
   "mutants": ["raft.piece_taken_twice"], "check": ["raft", "reference"]})";
 
-TEST_CASE("a failure whose evidence quotes binary data is reported and minimized") {
+TEST_CASE("a failure whose evidence quotes binary data is reported and minimized" * tier::slow()) {
   NEEDS(need::no_sanitizer());  // the time limit would end it first
   const Folder folder;
   const std::string file = folder.write("pieces.json", snapshot_pieces);
@@ -96,19 +97,19 @@ void check_equal(const Shrunk& one, const Shrunk& other) {
   CHECK(one.without_mutants == other.without_mutants);
 }
 
-TEST_CASE("a budget that runs out gives the same file with any number of jobs") {
+TEST_CASE("a budget that runs out gives the same file with any number of jobs" * tier::slow()) {
   const Shrunk shrunk = shrink_pieces(400'000, 1);
   CHECK_FALSE(shrunk.minimal);
   check_equal(shrunk, shrink_pieces(400'000, 3));
 }
 
-TEST_CASE("a budget that suffices gives the same file with any number of jobs") {
+TEST_CASE("a budget that suffices gives the same file with any number of jobs" * tier::slow()) {
   const Shrunk shrunk = shrink_pieces(800'000, 1);
   CHECK(shrunk.minimal);
   check_equal(shrunk, shrink_pieces(800'000, 3));
 }
 
-TEST_CASE("every operation of a workload that stays counts as an action") {
+TEST_CASE("every operation of a workload that stays counts as an action" * tier::slow()) {
   const Folder folder;
   const std::string file = folder.write("count.json", R"({"name": "Many operations", "duration": "2s",
     "system": {"kind": "echo", "nodes": 1}, "workload": [{"id": "w", "kind": "words", "clients": 1, "rate": "100/s"}],

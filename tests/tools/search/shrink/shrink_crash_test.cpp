@@ -14,6 +14,7 @@
 
 #include "sim/scenario/load.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/plates.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
@@ -121,7 +122,7 @@ TEST_CASE("candidates that abort count as a different failure") {
   CHECK(deadly.after.actions <= plain.after.actions + 2);
 }
 
-TEST_CASE("a campaign over a library that crashes in three ways minimizes each crash") {
+TEST_CASE("a campaign over a library that crashes in three ways minimizes each crash" * tier::slow()) {
   NEEDS(need::no_sanitizer());  // a sanitizer's report takes longer than all the rest
   const Folder folder;
   const std::string file = folder.write("plates.json", text_of(R"("ways": 3, "patience": 3)"));

@@ -22,6 +22,7 @@
 #include "sim/scenario/load.hpp"
 #include "sim/shrink/step_replayer.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/search/executor/worker_pool.hpp"
 
@@ -224,7 +225,7 @@ System brittle_echo() {
   return system;
 }
 
-TEST_CASE("what chaos found is shrunk to what a person would write, and nothing in it can be left out") {
+TEST_CASE("what chaos found is shrunk to what a person would write, and nothing in it can be left out" * tier::slow()) {
   for (const char* mutant : {"leader_grants", "vote_not_durable", "commit_old_term", "match_index_regress"}) {
     check_shrunk(mutant);
     NEEDS(need::no_sanitizer());  // for all but the first
@@ -270,7 +271,7 @@ TEST_CASE("a run that rests on a pause needs none as steps: a client whose timer
   CHECK(breaks(file, shrunk.claim));
 }
 
-TEST_CASE("every mutant of Raft's core, where no sanitizer slows it down") {
+TEST_CASE("every mutant of Raft's core, where no sanitizer slows it down" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   const Json chaos = Json::parse(content_of("tests/data/scenarios/shrinking/chaos.json"));
   for (const auto& variant : chaos["variants"].items())
@@ -396,7 +397,8 @@ TEST_CASE("where there is no time it says so, and is not long about it") {
   CHECK(shrunk.tries < 10);
 }
 
-TEST_CASE("of a long run a shorter one is taken, and however many processes shorten it makes no difference") {
+TEST_CASE("of a long run a shorter one is taken, and however many processes shorten it makes no difference" *
+          tier::slow()) {
   NEEDS(need::no_sanitizer());  // under sanitizers other seeds take half a minute
   Json file = Json::parse(content_of("scenarios/raft/chaos.json"));
   file["duration"] = "60s";
@@ -415,7 +417,8 @@ TEST_CASE("of a long run a shorter one is taken, and however many processes shor
   CHECK(shrink(request).text == one.text);
 }
 
-TEST_CASE("what stays long at the seed that a strategy found is shrunk at another, in the order of time") {
+TEST_CASE("what stays long at the seed that a strategy found is shrunk at another, in the order of time" *
+          tier::slow()) {
   NEEDS(need::no_sanitizer());  // under sanitizers it takes a minute
   Json file = Json::parse(content_of("scenarios/raft/chaos-full.json"));
   file["mutants"] = {"raft.reply_term_inverted"};

@@ -6,6 +6,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/search/shrink/acceptance.hpp"
@@ -40,7 +41,7 @@ TEST_CASE("a promotion before fencing needs only a silent primary and no other f
   CHECK(orrery({"run", folder.write("right.json", right.dump())}).status == 0);
 }
 
-TEST_CASE("links stay ordered in a scenario that keeps its clock") {
+TEST_CASE("links stay ordered in a scenario that keeps its clock" * tier::nightly()) {
   const Folder folder;
   const std::string small = folder.at("small.json");
   Json chaos = Json::parse(read_file("scenarios/cluster/failover-chaos.json").value());
@@ -54,7 +55,7 @@ TEST_CASE("links stay ordered in a scenario that keeps its clock") {
   CHECK(file.at("network").at("ordered") == true);
 }
 
-TEST_CASE("a rare failure is given time to occur, and then reproduces under most seeds") {
+TEST_CASE("a rare failure is given time to occur, and then reproduces under most seeds" * tier::nightly()) {
   const Folder folder;
   const std::string small = folder.at("small.json");
   const Ran shrunk = orrery({"shrink", "scenarios/cluster/failover-chaos.json", "--mutant", "failover.lease_wait_short",
@@ -91,7 +92,8 @@ TEST_CASE("random operations of a workload are written out, and then every seed 
   CHECK(failing_seeds(small) == 20);
 }
 
-TEST_CASE("a failure that needs many steps keeps its clock, lists its operations and gets a shorter run") {
+TEST_CASE("a failure that needs many steps keeps its clock, lists its operations and gets a shorter run" *
+          tier::nightly()) {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string small = folder.at("small.json");
@@ -105,7 +107,7 @@ TEST_CASE("a failure that needs many steps keeps its clock, lists its operations
   CHECK(file.at("origin").at("events").at("after") <= 300);
 }
 
-TEST_CASE("a random search finds few steps where removing steps leaves dozens") {
+TEST_CASE("a random search finds few steps where removing steps leaves dozens" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string small = folder.at("small.json");

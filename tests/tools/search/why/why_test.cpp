@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/search/why/decision_words.hpp"
@@ -15,7 +16,7 @@ using Json = nlohmann::json;
 
 const std::string figure_8 = "scenarios/raft/figure-8.json#by-count";
 
-TEST_CASE("figure 8 is decided when n5 gets the votes of those that lack the entry") {
+TEST_CASE("figure 8 is decided when n5 gets the votes of those that lack the entry" * tier::slow()) {
   const Ran ran = orrery({"why", figure_8, "--json"});
   REQUIRE_MESSAGE(ran.status == 0, ran.err);
   const Json report = Json::parse(ran.out);

@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -46,7 +47,7 @@ struct Class {
   Folder folder;
 };
 
-TEST_CASE("grader: a failure comes with its seed, a hint, a minimized run and a diagram") {
+TEST_CASE("grader: a failure comes with its seed, a hint, a minimized run and a diagram" * tier::slow()) {
   NEEDS(need::seccomp());
   const Class course;
   const std::string mistake = "lab/mistakes/no-vote-for-itself";
@@ -68,7 +69,8 @@ TEST_CASE("grader: a failure comes with its seed, a hint, a minimized run and a 
   CHECK_FALSE(course.folder.has(mistake + "/results/election"));
 }
 
-TEST_CASE("grader: the grade is independent of jobs and directory, and the digest depends only on the tests") {
+TEST_CASE("grader: the grade is independent of jobs and directory, and the digest depends only on the tests" *
+          tier::nightly()) {
   NEEDS(need::seccomp());
   const Class course;
   std::filesystem::copy(course.folder.at("lab/mistakes/old-votes"), course.folder.at("a b's"));
@@ -90,7 +92,7 @@ TEST_CASE("grader: the grade is independent of jobs and directory, and the diges
   CHECK(course.grade("ann").status == 1);
 }
 
-TEST_CASE("grader: a submission's output is escaped in every format") {
+TEST_CASE("grader: a submission's output is escaped in every format" * tier::slow()) {
   NEEDS(need::seccomp());
   const Class course;
   course.folder.write("ann/node.py", R"(import os; os.write(2, b'\x1b[2J</failure>\xff\r::error::x\n'); os._exit(3))");
@@ -135,7 +137,7 @@ TEST_CASE("grader: one broken submission does not block the grading of the other
   CHECK(all.at(2).at("points") == 20);
 }
 
-TEST_CASE("grader: a node that breaks the protocol is told how") {
+TEST_CASE("grader: a node that breaks the protocol is told how" * tier::slow()) {
   NEEDS(need::seccomp());
   const Class course;
   const auto evidence = [&](const char* deed) {
@@ -152,7 +154,7 @@ TEST_CASE("grader: a node that breaks the protocol is told how") {
   CHECK(course.failure_of("import time; time.sleep(5)").at("claim") == "lab.initialises");
 }
 
-TEST_CASE("grader: a node that sleeps in a handler gets nothing else meanwhile") {
+TEST_CASE("grader: a node that sleeps in a handler gets nothing else meanwhile" * tier::slow()) {
   NEEDS(need::seccomp());
   const Class course;
   const std::string right = read_file(course.folder.at("lab/solutions/python/node.py")).value_or("");
@@ -163,7 +165,7 @@ TEST_CASE("grader: a node that sleeps in a handler gets nothing else meanwhile")
   CHECK_MESSAGE(ran.status == 0, ran.out);
 }
 
-TEST_CASE("grader: a node has limits") {
+TEST_CASE("grader: a node has limits" * tier::slow()) {
   NEEDS(need::seccomp());
   const Class course;
   CHECK(has(course.failure_of("bytearray(2 << 30)").at("evidence"), "MemoryError"));
@@ -177,7 +179,7 @@ TEST_CASE("grader: a node has limits") {
             "messages in one second"));
 }
 
-TEST_CASE("grader: a node that computes forever is stopped") {
+TEST_CASE("grader: a node that computes forever is stopped" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::no_sanitizer());  // ten seconds, for nothing that a sanitizer sees
   const Class course;

@@ -15,7 +15,7 @@ import unittest
 sys.dont_write_bytecode = True
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[3] / name) for name in ("layout", "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = pathlib.Path(sys.argv.pop(1)).resolve()
 
@@ -34,6 +34,7 @@ class Gradescope(unittest.TestCase):
         subprocess.run([*wrapper, "bash", self.script], env=environment, check=True, capture_output=True)
         return json.loads((self.root / "results/results.json").read_text())
 
+    @slow
     def test_a_submission_is_graded(self):
         needs.seccomp(ORRERY)
         self.script.write_text(self.script.read_text().replace("\nunconfined=no\n", "\nunconfined=yes\n"))

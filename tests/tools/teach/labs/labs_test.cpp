@@ -1,8 +1,10 @@
 // In every lab, the solutions get full points, the starter code gets none, and each typical bug violates the expected
 // property in the expected stage.
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,6 +16,8 @@
 
 #include "algorithms/process/check_system.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/pins.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/search/executor/instrumentation.hpp"
@@ -82,11 +86,11 @@ TEST_CASE("labs: the scaffolding has fewer than 100 lines, and students get no s
   }
 }
 
-TEST_CASE("labs: the Python solution gets full points and the starter code none") {
+void check_python_solutions(const std::string& seeds) {
   NEEDS(need::seccomp());
   for (const std::string& lab : labs::lab_names()) {
     const Course course(lab);
-    const Json both = course.grades({"solutions/python", "."}, {"--seeds", campaign::has_sanitizer() ? "1" : "6"});
+    const Json both = course.grades({"solutions/python", "."}, {"--seeds", seeds});
     CHECK_MESSAGE(both.at(0).at("points") == 100, both.dump());
     const Json& given = both.at(1);
     CHECK_MESSAGE(given.at("points") == 0, given.dump());
@@ -94,22 +98,49 @@ TEST_CASE("labs: the Python solution gets full points and the starter code none"
   }
 }
 
-TEST_CASE("labs: each typical bug violates the expected property in the expected stage") {
+TEST_CASE("labs: the Python solution gets full points and the starter code none" * tier::nightly()) {
+  check_python_solutions(campaign::has_sanitizer() ? "1" : "6");
+}
+
+TEST_CASE("labs: the same holds for the first seed of each stage") { check_python_solutions("1"); }
+
+/// Grades a bug in its stage, with these seeds or else the stage's own. Returns the seed that failed first, if it
+/// violated the expected property.
+std::optional<std::uint64_t> seed_that_shows(const Json& bug, const Course& course, Words options = {}) {
+  options.insert(options.end(), {"--stage", bug.at("stage").get<std::string>(), "--jobs", "1"});
+  const Json grade = course.grades({"mistakes/" + bug.at("name").get<std::string>()}, options).at(0);
+  if (grade.value("/stages/0/failure/claim"_json_pointer, "") == bug.at("claim"))
+    return grade.at("/stages/0/failure/seed"_json_pointer).get<std::uint64_t>();
+  MESSAGE(grade.dump());
+  return std::nullopt;
+}
+
+TEST_CASE("labs: each typical bug violates the expected property in the expected stage" * tier::slow()) {
   NEEDS(need::seccomp());
   for (const std::string& lab : labs::lab_names()) {
     const Course course(lab);
-    std::map<std::string, Words> folders;  // by stage
-    std::map<std::string, std::string> claims;
-    for (const Json& mistake : mistakes_of(lab)) {
-      const std::string folder = "mistakes/" + mistake.at("name").get<std::string>();
-      Words& of_stage = folders[mistake.at("stage")];
-      if (of_stage.empty() || need::is_met(need::no_sanitizer())) of_stage.push_back(folder);
-      claims[course.folder.at(folder)] = mistake.at("claim");
+    std::map<std::string, std::uint64_t> seeds;  // by stage
+    for (const labs::Stage& stage : labs::manifest_in(course.folder.str()).stages) seeds[stage.name] = stage.seeds;
+    std::set<std::string> graded;
+    for (const Json& bug : mistakes_of(lab)) {
+      const std::string stage = bug.at("stage");
+      if (!graded.insert(stage).second && !need::is_met(need::no_sanitizer())) continue;
+      const std::string name = fmt::format("{}-lab {}", lab, bug.at("name").get<std::string>());
+      const auto pinned = pins::pinned_seed(name, seeds.at(stage));
+      if (pinned && seed_that_shows(bug, course, {"--seeds", fmt::format("{0}..{0}", *pinned)})) continue;
+      const auto found = seed_that_shows(bug, course);
+      CHECK_MESSAGE(found.has_value(), name);
+      if (found) pins::print_new_pin(name, *found);
     }
-    for (const auto& [stage, submissions] : folders)
-      for (const Json& grade : course.grades(submissions, {"--stage", stage, "--jobs", "1"}))
-        CHECK_MESSAGE(grade.value("/stages/0/failure/claim"_json_pointer, "") == claims.at(grade.at("folder")),
-                      grade.dump());
+  }
+}
+
+TEST_CASE("labs: for each typical bug, no earlier seed of its stage violates another property" * tier::nightly()) {
+  NEEDS(need::seccomp());
+  NEEDS(need::no_sanitizer());
+  for (const std::string& lab : labs::lab_names()) {
+    const Course course(lab);
+    for (const Json& bug : mistakes_of(lab)) CHECK(seed_that_shows(bug, course).has_value());
   }
 }
 
@@ -132,11 +163,11 @@ void check_solutions_in(const std::string& language) {
   CHECK(graded > 0);
 }
 
-TEST_CASE("labs: the solutions in C++ pass") { check_solutions_in("c++"); }
-TEST_CASE("labs: the solutions in Go pass") { check_solutions_in("go"); }
-TEST_CASE("labs: the solutions in Java pass") { check_solutions_in("java"); }
-TEST_CASE("labs: the solutions in JavaScript pass") { check_solutions_in("javascript"); }
-TEST_CASE("labs: the solutions in Rust pass") { check_solutions_in("rust"); }
+TEST_CASE("labs: the solutions in C++ pass" * tier::nightly()) { check_solutions_in("c++"); }
+TEST_CASE("labs: the solutions in Go pass" * tier::nightly()) { check_solutions_in("go"); }
+TEST_CASE("labs: the solutions in Java pass" * tier::nightly()) { check_solutions_in("java"); }
+TEST_CASE("labs: the solutions in JavaScript pass" * tier::nightly()) { check_solutions_in("javascript"); }
+TEST_CASE("labs: the solutions in Rust pass" * tier::nightly()) { check_solutions_in("rust"); }
 
 }  // namespace
 }  // namespace orrery::tools::labs_test

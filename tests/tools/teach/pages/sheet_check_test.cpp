@@ -2,6 +2,9 @@
 // bundled exercise has a flaw.
 #include "tools/teach/pages/sheet_check.hpp"
 
+#include <cstdint>
+#include <fstream>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -10,6 +13,7 @@
 
 #include "sim/trace/json_value.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
@@ -178,8 +182,24 @@ TEST_CASE("the example of write-exercises.md has no finding, and ends as expecte
   CHECK(orrery({"run", "-"}, example).status == 0);
 }
 
-TEST_CASE("no bundled exercise has a finding, and no course reveals an answer") {
-  NEEDS(need::no_sanitizer());
+/// The number of events of all runs of each shipped file, as the golden digests record it.
+std::map<std::string, std::uint64_t> events_by_file() {
+  std::map<std::string, std::uint64_t> by_file;
+  std::ifstream golden("tests/golden/digests.txt");
+  for (std::string line; std::getline(golden, line);) {
+    std::string digest;
+    std::uint64_t events = 0;
+    std::string outcome;
+    std::string target;
+    if (std::istringstream(line) >> digest >> events >> outcome >> target)
+      by_file[target.substr(0, target.find('#'))] += events;
+  }
+  return by_file;
+}
+
+/// Checks either the long bundled exercises or the others. Returns their number.
+std::size_t check_exercises(bool are_long) {
+  std::map<std::string, std::uint64_t> events = events_by_file();
   std::istringstream in;
   std::ostringstream out;
   Console console{in, out, out, with_shipped({})};
@@ -187,6 +207,7 @@ TEST_CASE("no bundled exercise has a finding, and no course reveals an answer") 
   std::size_t exercises = 0;
   for (const char* folder : {"cluster", "echo", "hashing", "locking", "papers", "raft", "transactions"})
     for (const Target& target : targets_of({std::string("scenarios/") + folder}, console)) {
+      if ((events[target.file] > 100'000) != are_long) continue;
       const std::vector<scenario::Scenario> scenarios = load_target(target, {}, console);
       if (scenarios.front().plan.questions.empty()) continue;
       ++exercises;
@@ -202,7 +223,17 @@ TEST_CASE("no bundled exercise has a finding, and no course reveals an answer") 
               CHECK_MESSAGE(!gives_away(step.say, question, fmt::format("{}", fmt::join(words.given, " "))), step.say);
         }
     }
-  CHECK(exercises > 100);
+  return exercises;
+}
+
+TEST_CASE("no short bundled exercise has a finding, and no course reveals its answer" * tier::slow()) {
+  NEEDS(need::no_sanitizer());
+  CHECK(check_exercises(false) > 80);
+}
+
+TEST_CASE("no long bundled exercise has a finding, and no course reveals its answer" * tier::nightly()) {
+  NEEDS(need::no_sanitizer());
+  CHECK(check_exercises(true) > 20);
 }
 
 }  // namespace

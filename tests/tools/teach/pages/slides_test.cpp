@@ -7,6 +7,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/loading.hpp"
@@ -53,7 +54,8 @@ std::ptrdiff_t times_on(const diagrams::Figure& figure, const std::string& start
   return std::count_if(words.begin(), words.end(), [&](const std::string& text) { return text.starts_with(start); });
 }
 
-TEST_CASE("no slide of a course has words that are too small, over others, higher than their bar or under an arrow") {
+TEST_CASE("no slide of a course has words that are too small, over others, higher than their bar or under an arrow" *
+          tier::slow()) {
   NEEDS(need::no_sanitizer());
   const CourseBook book = courses_of({"scenarios"});
   std::size_t slides = 0;

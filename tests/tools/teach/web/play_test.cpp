@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/browser.hpp"
 #include "tools/base/input/files.hpp"
@@ -78,7 +79,8 @@ TEST_CASE("a URL carries a scenario compressed in a format that browsers can dec
   CHECK(web_address("a") == "#text=SwQA");
 }
 
-TEST_CASE("a site and a failing campaign's directory hold one copy of the page and link to it, if it is built") {
+TEST_CASE("a site and a failing campaign's directory hold one copy of the page and link to it, if it is built" *
+          tier::slow()) {
   const Folder folder;
   const bool built = web_page().has_value();
   const auto links = [&](const char* readers) {
