@@ -34,6 +34,9 @@ jobs:
       - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/compiler-cache
+        with:
+          name: fuzz
       - name: Install the hosted library
         run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build
@@ -73,6 +76,9 @@ jobs:
       - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/compiler-cache
+        with:
+          name: fuzz
       - name: Install the hosted library
         run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build

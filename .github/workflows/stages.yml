@@ -1,9 +1,9 @@
-# Once a week, runs the stages of .ci/run that are too slow for every push. The stage `web` is in web.yml.
+# Each night, runs in parallel the stages of .ci/run that are too slow for every push. The stage `web` is in web.yml.
 name: stages
 
 on:
   schedule:
-    - cron: "23 1 * * 6"
+    - cron: "23 1 * * *"
   workflow_dispatch:
 
 permissions:
@@ -28,7 +28,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [sanitize, lint-all, package, wrap, swarms, cpython, clusters, images, machines, databases, clients, site]
+        stage: [nightly 1/2, nightly 2/2, sanitize 1/6, sanitize 2/6, sanitize 3/6, sanitize 4/6, sanitize 5/6, sanitize 6/6,
+          lint-all 1/2, lint-all 2/2, swarms 1/2, swarms 2/2, package, web-core, wrap, cpython, clusters, images, machines,
+          databases, clients, site]
     steps:
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
@@ -37,6 +39,9 @@ jobs:
           fetch-depth: 0  # lint-all and wrap need the history
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/compiler-cache
+        with:
+          name: ${{ matrix.stage }}
       - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
         uses: mamba-org/setup-micromamba@v3
         with:
@@ -44,10 +49,10 @@ jobs:
       - name: Run the stage
         run: .ci/run ${{ matrix.stage }}
       - name: Keep what the swarms found
-        if: failure() && matrix.stage == 'swarms'
+        if: failure() && startsWith(matrix.stage, 'swarms')
         uses: actions/upload-artifact@v7
         with:
-          name: swarms
+          name: swarms-${{ strategy.job-index }}
           path: |
             build-swarms
             !build-swarms/**/journal.jsonl

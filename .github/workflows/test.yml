@@ -33,9 +33,12 @@ jobs:
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0  # the history determines which files are linted and sanitized
+          fetch-depth: 0  # the history determines which files are linted
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/compiler-cache
+        with:
+          name: ${{ matrix.release }}
       - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
         uses: mamba-org/setup-micromamba@v3
         with:

@@ -1,4 +1,4 @@
-# The simulator as a web page, in a browser: built and clicked through when the page or a lesson changes, and each week,
+# The simulator as a web page, in a browser: built and clicked through when the page or a lesson changes, and each night,
 # since everything that it compiles may break it. It takes longer than a push should wait for.
 #
 # Where GitHub Pages is on (Settings, Pages, Source: GitHub Actions), the default branch publishes the page, the site
@@ -10,7 +10,7 @@ on:
     paths: ["tools/web/**", "tools/teach/web/**", "tools/teach/pages/**", "tools/docs/**", "scenarios/**",
       ".github/workflows/web.yml"]
   schedule:
-    - cron: "41 3 * * 1"
+    - cron: "41 3 * * *"
   workflow_dispatch:
 
 permissions:
@@ -32,6 +32,9 @@ jobs:
       - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
+      - uses: ./.github/actions/compiler-cache
+        with:
+          name: web
       - name: Ask where it is published
         id: pages
         if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)

@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
 """Looks at new code only: the second half of tools/lint.
 
-Usage: lint.py FOLDER [COMMIT [--slice]]     (from the root; FOLDER is configured)
-
-New is what came after BASE; a file that was only moved or copied is not. Every new file is checked, or with COMMIT
-every new file that has changed since that commit. --slice adds a slice of the others.
+Run it from the root. New is what came after BASE; a file that was only moved or copied is not.
 """
 
+import argparse
 import concurrent.futures
 import functools
 import json
@@ -20,7 +18,8 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from lint_records import LintRecords, shared_directory
-from new_code import BASE, changed_files, current_slice, new_files
+from new_code import BASE, base_of_change, changed_files, new_files
+from testing.selection import Part
 
 # The static analyzer follows only calls of small functions. Its deep mode takes hours on this tree.
 SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
@@ -156,14 +155,19 @@ def cpp_checks(paths: list[str], folder: str) -> list[Check]:
             *(functools.partial(tidy_and_record, unit, folder, records) for unit in units_of(folder, left))]
 
 
-def findings_of_script(path: str) -> list[str]:
-    if not is_script(path, "python"):
-        return output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
-    output = output_of("flake8", path, check=False)
-    if not path.startswith("tests/"):
-        output += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
-                            "--no-error-summary", path, check=False)
-    return output.splitlines()
+def findings_of_scripts(paths: list[str]) -> list[list[str]]:
+    """mypy gets one file at a time, because scripts in different directories may have the same module name."""
+    findings: dict[str, list[str]] = {path: [] for path in paths}
+    python = [path for path in paths if is_script(path, "python")]
+    for line in output_of("flake8", *python, check=False).splitlines() if python else []:
+        findings.get(line.partition(":")[0], findings[python[0]]).append(line)
+    for path in paths:
+        if path not in python:
+            findings[path] += output_of("shellcheck", "-x", "-f", "gcc", path, check=False).splitlines()
+        elif not path.startswith("tests/"):
+            findings[path] += output_of("mypy", "--strict", "--ignore-missing-imports", "--follow-imports=silent",
+                                        "--no-error-summary", path, check=False).splitlines()
+    return list(findings.values())
 
 
 def page_findings(*command: str) -> list[str]:
@@ -173,10 +177,10 @@ def page_findings(*command: str) -> list[str]:
     return [f"{PAGE}: {command[0]} failed", *done.stdout.splitlines()] if done.returncode != 0 else []
 
 
-def format_findings() -> list[str]:
+def format_findings(since: str) -> list[str]:
     """Returns a line for each file whose changed lines clang-format would lay out otherwise."""
-    said = output_of("git", "clang-format", "--diff", "--extensions", "cpp,hpp", BASE, check=False)
-    return [f"{path}: clang-format lays out changed lines otherwise (git clang-format {BASE})"
+    said = output_of("git", "clang-format", "--diff", "--extensions", "cpp,hpp", since, check=False)
+    return [f"{path}: clang-format lays out changed lines otherwise (git clang-format {since})"
             for path in re.findall(r"^\+\+\+ b/(.*)$", said, re.MULTILINE)]
 
 
@@ -194,19 +198,32 @@ def run_in_parallel(checks: list[Check]) -> Iterator[list[str]]:
         pool.shutdown(cancel_futures=True)
 
 
+def part_of(paths: list[str], part: Part) -> list[str]:
+    """Neighbors stay in one part, because they are analyzed together."""
+    groups = {path: tuple(os.path.dirname(path).split("/")[:2]) for path in paths}
+    chosen = part.of(sorted(set(groups.values())))
+    return [path for path in paths if groups[path] in chosen]
+
+
 def main() -> int:
-    since = sys.argv[2:3]
-    for commit in [BASE, *since]:
+    parser = argparse.ArgumentParser(prog="tools/lint", usage="see tools/lint --help")
+    parser.add_argument("directory", help="a build directory that is configured with Clang")
+    parser.add_argument("--since", default=BASE)
+    parser.add_argument("--changed", action="store_true")
+    parser.add_argument("--shard", type=Part.parse, default=Part())
+    options = parser.parse_args()
+    since = base_of_change() if options.changed else options.since
+    for commit in (BASE, since):
         require_commit(commit)
-    paths = new_files()
-    if since:
-        also = current_slice(paths) if sys.argv[3:] == ["--slice"] else []
-        paths = sorted(set(paths).intersection(changed_files(since[0])).union(also))
+    changed = set(changed_files(since))
+    paths = part_of([path for path in new_files() if path in changed], options.shard)
+    print(f"orrery: linting the changes since {since}", file=sys.stderr)
     scripts = [path for path in paths if is_script(path, "python") or is_script(path, "bash")]
     # The quick checks start first, and findings are printed at once.
-    checks = [single(format_findings), single(page_findings, "tsc", "--noEmit"), single(page_findings, "eslint", "."),
-              lambda: [findings_of_script(path) for path in scripts],  # in turn, because they share mypy's cache
-              *cpp_checks(paths, sys.argv[1])]
+    checks: list[Check] = [single(format_findings, since), functools.partial(findings_of_scripts, scripts)]
+    if any(path.startswith(PAGE) for path in changed):
+        checks += [single(page_findings, "tsc", "--noEmit"), single(page_findings, "eslint", ".")]
+    checks += cpp_checks(paths, options.directory)
     passed = failed = 0
     for findings in run_in_parallel(checks):
         if findings:

@@ -1,4 +1,4 @@
-"""Remembers the C++ files that clang-tidy has passed, so that tools/lint continues where it was stopped.
+"""Remembers the C++ files that clang-tidy has passed, so that tools/lint does not check them again.
 
 A record holds until the file, a header of the project that it includes, or the settings change. It depends on
 contents alone, so clones and worktrees share their records, as they share ccache's objects.

@@ -1,11 +1,10 @@
-"""Selects the files that CI lints and sanitizes: the new ones, those that have changed, and a slice of the others."""
+"""Selects the files that CI lints: the new ones, and those that have changed."""
 
 import os
 import subprocess
-from collections.abc import Sequence
 
 BASE = "8385e27"  # the last commit before these checks
-SLICES = 32
+RECENT_COMMITS = 100  # about a day's work
 
 
 def git_paths(command: str, *arguments: str) -> list[str]:
@@ -27,14 +26,13 @@ def new_files() -> list[str]:
     return sorted(path for path in added + untracked_files() if os.path.isfile(path))
 
 
-def slice_of(paths: Sequence[str], commit_hash: str) -> list[str]:
-    """Returns one of SLICES parts. Neighbors stay together, because they are compiled and tested together."""
-    index = int(commit_hash, 16) % SLICES
-    return list(paths[index * len(paths) // SLICES:(index + 1) * len(paths) // SLICES])
-
-
-def current_slice(paths: Sequence[str]) -> list[str]:
-    """The slice that HEAD chooses: some of the C++ files, and some of the others."""
-    head = subprocess.check_output(["git", "rev-parse", "HEAD"], text=True)
-    cpp = [path for path in paths if path.endswith((".cpp", ".hpp"))]
-    return slice_of(cpp, head) + slice_of(sorted(set(paths).difference(cpp)), head)
+def base_of_change() -> str:
+    """Returns CI_BASE, or else where HEAD left the default branch of `origin`, or else a recent commit."""
+    if given := os.environ.get("CI_BASE"):
+        return given
+    recent = subprocess.check_output(["git", "rev-list", "--first-parent", f"-{RECENT_COMMITS + 1}", "HEAD"],
+                                     text=True).split()
+    fork = subprocess.run(["git", "merge-base", "HEAD", "origin/HEAD"], capture_output=True, text=True,
+                          check=False).stdout.strip()
+    # In a fresh clone the two are equal, which says nothing about what has been checked.
+    return fork if fork not in ("", recent[0]) else recent[-1]

@@ -20,7 +20,7 @@ sys.path[:0] = [str(ROOT / "tests/layout"), str(ROOT / "tests/support")]
 import needs  # noqa: E402
 import small_checkout  # noqa: E402
 from local_runner import JobRun, matrix_of, step_name  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 try:
     import yaml
@@ -159,8 +159,9 @@ class WorkflowsTest(unittest.TestCase):
                     for stage in re.findall(r"\.ci/run +(\$\{\{.*?\}\}|\S+)", step["run"]):
                         scheduled |= {self.job(name, job_name, matrix=each).expand(stage) for each in matrix_of(job)}
         # A .ci/run that ignored the option would start a whole CI run, including this test.
-        self.assertIn("--list", (ROOT / ".ci/run").read_text())
-        self.assertCountEqual(scheduled, subprocess.check_output([ROOT / ".ci/run", "--list"], text=True).split())
+        self.assertIn("--list-shards", (ROOT / ".ci/run").read_text())
+        listed = subprocess.check_output([ROOT / ".ci/run", "--list-shards"], text=True)
+        self.assertCountEqual(scheduled, listed.splitlines())
 
     def test_jobs_that_run_real_servers_have_the_container_options_of_the_template(self):
         template = yaml.safe_load((ROOT / PROGRAMS).read_text().replace("@", "_"))
@@ -180,12 +181,14 @@ class WorkflowsTest(unittest.TestCase):
                 job.upload(self.artifacts)
         return job, failed
 
+    @slow
     def test_fuzz_runs_each_seed_once(self):
         report, failed = self.fuzz_and_report()
         self.assertEqual(failed, {})
         self.assertIn("3 passed, 0 failed, 0 skipped", (report.home / "GITHUB_STEP_SUMMARY").read_text())
         self.assertEqual(json.loads((self.artifacts / "report/echo-chaos/report.json").read_text())["seeds_run"], 8)
 
+    @slow
     def test_fuzz_fails_on_a_bug_and_keeps_it(self):
         report, failed = self.fuzz_and_report(mutants=[small_checkout.SEEDED_BUG])
         self.assertCountEqual(failed, ["Fuzz every swarm", "Merge the shards"])
@@ -261,6 +264,7 @@ class WorkflowsTest(unittest.TestCase):
         self.assertCountEqual(failed, failing, failed)
         return job
 
+    @slow
     def test_the_template_for_real_servers_fuzzes_its_scenario(self):
         needs.seccomp(ORRERY)
         needs.program("curl", "/usr/bin")
@@ -268,6 +272,7 @@ class WorkflowsTest(unittest.TestCase):
         job.upload(self.artifacts)
         self.assertEqual(json.loads((self.artifacts / "orrery-out/report.json").read_text())["seeds_run"], 2)
 
+    @slow
     def test_the_classroom_template_reports_a_grade(self):
         needs.seccomp(ORRERY)
         job = self.run_template(CLASSROOM, "run-autograding-tests", "lab", failing=["Require full points"])
