@@ -21,7 +21,8 @@ consteval std::string_view enumerator_word() {
   const std::string_view function = __PRETTY_FUNCTION__;  // ends in "Value = orrery::Role::leader]", or ";" and more
   const std::string_view value = function.substr(function.find("Value = ") + 8);
   const std::string_view whole = value.substr(0, value.find_first_of(";]"));
-  return whole.starts_with('(') ? std::string_view() : whole.substr(whole.rfind(':') + 1);
+  const std::string_view last = whole.substr(whole.rfind(':') + 1);
+  return last.find(')') == std::string_view::npos ? last : std::string_view();  // otherwise a cast, as in "(Role)3"
 }
 /// The name, null-terminated.
 template <auto Value>

@@ -14,6 +14,11 @@
 
 #include "algorithms/process/process.hpp"
 
+namespace {
+enum class FileLocal : std::uint8_t { first, second };  // Clang's name for it starts with "(anonymous namespace)"
+static_assert(orrery::name_of(FileLocal::second) == "second" && orrery::value_names<FileLocal>().size() == 2);
+}  // namespace
+
 namespace orrery::fields_test {
 namespace {
 
