@@ -74,8 +74,14 @@ TEST_CASE("a bundled scenario with another seed gives a diagram without layout d
   }
 }
 
+TEST_CASE("where the failovers of two shards overlap, neither hides a label of the other") {
+  const Checked checked = check_run("scenarios/cluster/failover-chaos.json", 1021, 60'000);
+  CHECK(checked.pages > 0);
+  for (const std::string& fault : checked.faults) FAIL_CHECK(fault);
+}
+
 TEST_CASE("200 runs of all shipped scenarios give pictures without a fault" * tier::nightly()) {
-  NEEDS(need::no_sanitizer());  // takes several minutes
+  NEEDS(need::no_sanitizer());
   std::vector<std::string> files;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("scenarios"))
     if (entry.path().extension() == ".json" && entry.path().filename() != "scenario.schema.json" &&

@@ -152,6 +152,10 @@ TEST_CASE("storyboards of some shipped scenarios have no layout defects") {
     check_layout(std::string("scenarios/") + name + ".json");
 }
 
+TEST_CASE("a slide keeps its text size when the captions of four nodes do not fit") {
+  check_layout("scenarios/locking/lease-failover-chaos.json");
+}
+
 TEST_CASE("storyboards of all shipped lessons have no layout defects" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   for (const char* directory : {"raft", "locking", "cluster", "hashing", "keyspace", "transactions", "echo"})

@@ -18,7 +18,6 @@ namespace orrery::diagrams::storyboard {
 namespace {
 
 constexpr std::size_t kFramesByDefault = 12;
-constexpr std::size_t kCaptionsMax = 4;
 
 // The number of records before the first one that matches.
 std::size_t records_before(const TraceFile& trace, const auto& matches) {
@@ -112,10 +111,6 @@ class SnapshotTaker {
     if (state.pending.size() == 1) captions.push_back("pending: " + state.pending.begin()->second);
     if (state.pending.size() > 1) captions.push_back(fmt::format("{} pending", state.pending.size()));
     add_beliefs(node, captions);
-    if (captions.size() > kCaptionsMax) {
-      captions[kCaptionsMax - 1] = fmt::format("and {} more", captions.size() - kCaptionsMax + 1);
-      captions.resize(kCaptionsMax);
-    }
     return captions;
   }
 

@@ -427,8 +427,9 @@ class FailoverPicture : StripPicture {
     return total;
   }
 
-  // Returns the phases whose bars are too short for their durations.
-  std::vector<Handover::Part> paint_phases(std::size_t row, const Handover& handover) {
+  // Returns the phases whose bars are too short for their durations. The next failover is drawn over them from
+  // `visible_to` on, which happens when two shards fail over at once.
+  std::vector<Handover::Part> paint_phases(std::size_t row, const Handover& handover, double visible_to) {
     std::vector<Handover::Part> unlabeled;
     for (const Handover::Part& part : handover.parts) {
       const TraceTime took = part.time.to - part.time.from;
@@ -439,6 +440,7 @@ class FailoverPicture : StripPicture {
         canvas_.box(box, part_style(phase), fmt::format("{} {}", part.name, time_text(took)));
         told_parts_.insert(phase);
       }
+      box.right = std::max(box.left, std::min(box.right, visible_to));
       const Color ink = readable_on(theme_.owner(phase).fill, theme_);
       if (label_inside(box, {part.name + " " + rounded_text(took)}, ink, true)) continue;
       label_inside(box, {part.name}, ink, true);
@@ -455,7 +457,7 @@ class FailoverPicture : StripPicture {
       const Handover& handover = handovers_[i];
       const double room = i + 1 < handovers_.size() ? strip_.x(handovers_[i + 1].begins) : strip_.plot.right + 1;
       const double end = strip_.x(handover.ends.value_or(story_.end));
-      std::vector<Handover::Part> unlabeled = paint_phases(row, handover);
+      std::vector<Handover::Part> unlabeled = paint_phases(row, handover, room);
       const std::vector<std::string> totals = total_wordings(handover);
       const auto beside = std::ranges::find_if(
           totals, [&](const std::string& text) { return end + 5 + text_width(text, kStateWords) < room; });

@@ -33,6 +33,18 @@ constexpr double kRowDistanceRoomy = 95;
 constexpr std::size_t kStageNodesMax = 12, kStageNodesMin = 4;
 constexpr std::size_t kStageNodesRoomy = 6;  // beyond these, idle auxiliary nodes are omitted
 constexpr std::size_t kNamedFaultsMax = 2;
+constexpr std::size_t kCaptionsMax = 4, kCaptionsMin = 3;  // of one node
+
+// The last caption that a node keeps counts those that it loses.
+std::vector<Snapshot> with_captions_limited(std::vector<Snapshot> frames, std::size_t limit) {
+  for (Snapshot& frame : frames)
+    for (std::vector<std::string>& captions : frame.captions) {
+      if (captions.size() <= limit) continue;
+      captions[limit - 1] = fmt::format("and {} more", captions.size() - limit + 1);
+      captions.resize(limit);
+    }
+  return frames;
+}
 
 class StoryboardPages {
  public:
@@ -52,21 +64,32 @@ class StoryboardPages {
       for (const auto& [node, left] : frame.timers) timer_max_ = std::max(timer_max_, left);
   }
 
-  // On a slide, omits nodes until the captions of the others fit.
+  // On a slide, omits nodes until the captions of the others fit. If that is not enough, also omits captions.
   std::vector<Figure> draw() {
-    const auto fits = [&](const Figure& figure) {
-      return options_.size != PageSize::slide || figure.height <= page_.height + 0.5;
-    };
+    const std::vector<Snapshot> whole = std::move(board_.frames);
+    for (std::size_t captions = kCaptionsMax;; --captions) {
+      board_.frames = with_captions_limited(whole, captions);
+      std::vector<Figure> figures = draw_nodes_that_fit();
+      if (captions == kCaptionsMin || all_fit(figures)) return figures;
+    }
+  }
+
+ private:
+  [[nodiscard]] bool all_fit(const std::vector<Figure>& figures) const {
+    return options_.size != PageSize::slide ||
+           std::ranges::all_of(figures, [&](const Figure& figure) { return figure.height <= page_.height + 0.5; });
+  }
+
+  std::vector<Figure> draw_nodes_that_fit() {
     for (std::size_t count = std::min(kStageNodesMax, 2 * columns_max());; count = nodes_.size() - 1) {
       choose_nodes(count);
       std::vector<Figure> figures;
       figures.reserve(board_.frames.size());
       for (std::size_t i = 0; i < board_.frames.size(); ++i) figures.push_back(draw_frame(i));
-      if (nodes_.size() <= kStageNodesMin || std::ranges::all_of(figures, fits)) return figures;
+      if (nodes_.size() <= kStageNodesMin || all_fit(figures)) return figures;
     }
   }
 
- private:
   [[nodiscard]] std::size_t columns_max() const { return static_cast<std::size_t>(stage_width_ / kColumnWidthMin); }
 
   // How much each node matters to the frames. The members of a group share its weight, so a minority comes first.
