@@ -89,7 +89,7 @@ foreach name, parts : test_programs + runners
 endforeach
 if not has_programs
   test('programs and labs', python, args: [files('support/report_skip.py'), 'programs and labs', 'x86-64 Linux'],
-    suite: 'unit')
+    suite: ['unit', 'quick'])
 endif
 
 # A doctest program whose cases crash, hang and skip on purpose, as input for the runner.
@@ -137,10 +137,11 @@ test('components', python, args: [files('layout/components_test.py'), orrery, pa
 
 # What looks at the sources alone, whatever the compiler.
 test('layout', python, args: files('../tools/dev/layout_check.py'), suite: ['tree', 'slow'], timeout: 120)
-test('architecture diagram', python, args: [files('../tools/dev/architecture.py'), '--check'], suite: 'tree', timeout: 120)
-test('docs', python, args: files('../tools/dev/docs_check.py'), suite: 'tree', timeout: 120)
+test('architecture diagram', python, args: [files('../tools/dev/architecture.py'), '--check'], suite: ['tree', 'quick'],
+  timeout: 120)
+test('docs', python, args: files('../tools/dev/docs_check.py'), suite: ['tree', 'quick'], timeout: 120)
 test('docs check', python, args: files('layout/docs_check_test.py'), suite: 'tree', timeout: 120)
-test('messages', python, args: files('../tools/dev/messages_check.py'), suite: 'tree', timeout: 120)
+test('messages', python, args: files('../tools/dev/messages_check.py'), suite: ['tree', 'quick'], timeout: 120)
 test('messages check', python, args: files('layout/messages_check_test.py'), suite: 'tree', timeout: 120)
 test('layout check', python, args: files('layout/layout_check_test.py'), suite: 'tree', timeout: 120)
 test('public headers', python, args: files('layout/public_headers_test.py'), suite: 'tree', timeout: 120)
@@ -265,9 +266,9 @@ else
   test('all golden digests', python, args: [files('../tools/dev/golden_digests.py'), orrery], suite: ['golden', 'nightly'],
     timeout: 900, workdir: meson.project_source_root())
 endif
-test('golden digests', python, args: [files('../tools/dev/golden_digests.py'), orrery] + golden_options, suite: 'golden',
+test('golden digests', python, args: [files('../tools/dev/golden_digests.py'), orrery] + golden_options, suite: ['golden', 'quick'],
   timeout: 900, workdir: meson.project_source_root())
-test('golden scripts', python, args: [files('../tools/dev/golden_scripts.py'), orrery], suite: 'golden', timeout: 300,
+test('golden scripts', python, args: [files('../tools/dev/golden_scripts.py'), orrery], suite: ['golden', 'quick'], timeout: 300,
   workdir: meson.project_source_root())
 
 if cpp.get_id() == 'clang' and cpp.has_link_argument('-fsanitize=fuzzer-no-link')
@@ -279,5 +280,5 @@ test('every command', python, args: [files('system/every_command_test.py'), orre
 # The manual says what the program does.
 test('manual', python, args: [files('system/manual_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('manual site', python, args: [files('system/manual_site_test.py'), orrery], suite: 'unit', timeout: test_time)
-test('generated reference', python, args: [files('../tools/dev/reference.py'), orrery, '--check'], suite: 'unit',
+test('generated reference', python, args: [files('../tools/dev/reference.py'), orrery, '--check'], suite: ['unit', 'quick'],
   timeout: test_time)

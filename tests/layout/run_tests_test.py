@@ -183,6 +183,7 @@ class CommandLine(unittest.TestCase):
         self.assertIn("left out: 2 cases and 1 whole script; to run them: tools/test --tier slow,nightly", lines)
         self.assertEqual(self.run_main("--tier=quick", "--only=long", "--only=mixed", more=more)[0], 1)
         self.assertEqual(self.run_main("--tier=nightly", "--only=long", more=more)[0], 0)
+        self.assertEqual(self.run_main("--tier=slow", "--only=short", more=[meson_test("short", "quick")])[0], 1)
 
     def test_the_shards_have_every_test_once(self):
         self.assertCountEqual([self.run_main(f"--shard={number}/2")[1][-1] for number in (1, 2)],

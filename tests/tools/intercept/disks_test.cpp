@@ -115,12 +115,26 @@ bool is_found(const std::string& store) {
   });
 }
 
-TEST_CASE("file-handling bugs are found, and correct stores survive the same faults" * tier::slow()) {
+std::vector<std::string> failing_syncs() {
+  return {"--fault", R"({"at": "50ms", "disk_error": "n1", "calls": "sync", "for": "50ms"})",
+          "--set",   "faults.power.from=400ms",
+          "--set",   R"(check=["programs.history"])"};
+}
+
+void check_correct_stores(const std::string& seeds) {
   NEEDS(need::seccomp());
   for (const char* store : {"log", "synchronous", "replaced", "segments", "slots", "pointed"}) {
     CAPTURE(store);
-    CHECK(campaign(store, "6") == 0);
+    CHECK(campaign(store, seeds) == 0);
   }
+  CHECK(campaign("log", seeds, failing_syncs()) == 0);
+}
+
+TEST_CASE("correct stores survive the faults of one seed" * tier::slow()) { check_correct_stores("1"); }
+TEST_CASE("correct stores survive a campaign" * tier::nightly()) { check_correct_stores("6"); }
+
+TEST_CASE("the same faults find file-handling bugs" * tier::slow()) {
+  NEEDS(need::seccomp());
   for (const char* store :
        {"log no-sync", "log sync-before-flush", "log wrong-file-synced", "log sync-file-range",
         "log torn-taken-for-whole", "log torn-tail-stays", "replaced folder-not-synced", "replaced rename-before-data",
@@ -129,12 +143,7 @@ TEST_CASE("file-handling bugs are found, and correct stores survive the same fau
     CAPTURE(store);
     CHECK(is_found(store));
   }
-  const std::vector<std::string> failing{
-      "--fault", R"({"at": "50ms", "disk_error": "n1", "calls": "sync", "for": "50ms"})",
-      "--set",   "faults.power.from=400ms",
-      "--set",   R"(check=["programs.history"])"};
-  CHECK(campaign("log", "6", failing) == 0);
-  CHECK(campaign("log failed-sync-tried-again", "6", failing) == 1);
+  CHECK(campaign("log failed-sync-tried-again", "6", failing_syncs()) == 1);
 }
 
 }  // namespace

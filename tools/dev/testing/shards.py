@@ -53,8 +53,8 @@ def is_in_suite(name: str, test: MesonTest) -> bool:
 
 
 def may_have_cases_in(tiers: Sequence[str], test: MesonTest) -> bool:
-    """The Meson suites `slow` and `nightly` set the tier of a whole script. Other tests mark their own cases."""
-    return selection.tier_of(suites_of(test)) in ("quick", *tiers)
+    """A Meson suite with the name of a tier sets that of a whole script. Other tests mark their own cases."""
+    return all(suite in tiers for suite in suites_of(test) if suite in selection.TIERS)
 
 
 def plan(ready: Sequence[str], broken: Sequence[str],

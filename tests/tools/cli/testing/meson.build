@@ -6,7 +6,7 @@ runners += {'testing': [files(
 
 # Whole programs, as users write them. gdb needs the sample's debug information.
 as_users_build = {'include_directories': [root_include, include_directories('../../../../tools/sdk/include')],
-  'override_options': ['optimization=0'], 'dependencies': tools_dep}
+  'override_options': ['optimization=0', 'unity=off'], 'dependencies': tools_dep}
 one_file_programs = [executable('sample', 'sample.cpp', cpp_args: '-g', kwargs: as_users_build)]
 one_file_main = static_library('one_file_main', '../../../../tools/cli/templates/project/one_file/main.cpp',
   override_options: ['optimization=0'])

@@ -102,7 +102,15 @@ TEST_CASE("labs: the Python solution gets full points and the starter code none"
   check_python_solutions(campaign::has_sanitizer() ? "1" : "6");
 }
 
-TEST_CASE("labs: the same holds for the first seed of each stage") { check_python_solutions("1"); }
+TEST_CASE("labs: the same holds for the first seed of each stage" * tier::slow()) { check_python_solutions("1"); }
+
+TEST_CASE("labs: the Python solution passes the first seed of the first stage") {
+  NEEDS(need::seccomp());
+  for (const std::string& lab : labs::lab_names()) {
+    const Json grade = Course(lab).grades({"solutions/python"}, {"--stage", "1", "--seeds", "1"}).at(0);
+    CHECK_MESSAGE(grade.at("stages").at(0).at("passed") == true, grade.dump());
+  }
+}
 
 /// Grades a bug in its stage, with these seeds or else the stage's own. Returns the seed that failed first, if it
 /// violated the expected property.
