@@ -76,7 +76,7 @@ TEST_CASE("a lookup finds the first point at or after the hash, and the first of
 }
 
 TEST_CASE("a ring that grew and shrank is the ring that is built of those who are left, in whatever order" *
-          tier::slow()) {
+          orrery::tier::slow()) {
   for (std::uint64_t seed = 0; seed < (orrery::sanitized ? 16 : 60); ++seed) {
     CAPTURE(seed);
     Dice dice(seed);

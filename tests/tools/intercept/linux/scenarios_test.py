@@ -22,7 +22,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 import oracle  # noqa: E402
-from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SCENARIOS = oracle.DATA / "scenarios"
@@ -130,7 +130,7 @@ class Processes(Case):
         needs.program("cc")
         self.assertEqual(self.passes("spin").printed(), ["done"])
 
-    @nightly
+    @slow
     def test_a_loop_that_counts_is_reported_as_a_limit_of_orrery(self) -> None:
         self.build(SCENARIOS / "counting.c")
         (self.directory / "s.json").write_text(json.dumps(scenario_of({"n1": "exec {cwd}/counting"})))
