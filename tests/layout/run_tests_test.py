@@ -181,7 +181,9 @@ class CommandLine(unittest.TestCase):
         status, lines = self.run_main("--tier=quick", more=more)
         self.assertEqual((status, lines[-1]), (0, "1 passed, 0 failed, 1 skipped"))
         self.assertIn("left out: 2 cases and 1 whole script; to run them: tools/test --tier slow,nightly", lines)
-        self.assertEqual(self.run_main("--tier=quick", "--only=long", "--only=mixed", more=more)[0], 1)
+        status, lines = self.run_main("--tier=quick", "--only=mixed", more=more)
+        self.assertEqual((status, lines[0]),
+                         (1, "left out: 2 cases; to run them: tools/test --tier slow,nightly --only=mixed"))
         self.assertEqual(self.run_main("--tier=nightly", "--only=long", more=more)[0], 0)
         self.assertEqual(self.run_main("--tier=slow", "--only=short", more=[meson_test("short", "quick")])[0], 1)
 
@@ -197,6 +199,10 @@ class CommandLine(unittest.TestCase):
             self.assertEqual(pins.load(), {"a": 1, "b": 2})
             self.run_main("--update-pins", more=more)
             self.assertEqual(pins.load(), {"a": 7, "b": 2})
+            pins.FILE.write_text("a = 1\nb 2\n")
+            with contextlib.redirect_stderr(io.StringIO()) as error:
+                self.assertEqual(self.run_main("--update-pins", more=more), (2, []))
+            self.assertIn("p:2: expected NAME = SEED", error.getvalue())
 
 
 class SkipList(unittest.TestCase):

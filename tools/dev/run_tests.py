@@ -10,6 +10,7 @@ tests/expected_skips.txt does not list is a failure. JOBS=N sets the number of p
 import argparse
 import concurrent.futures
 import os
+import shlex
 import signal
 import sys
 import tempfile
@@ -94,13 +95,14 @@ def handle_new_pins(finished: Sequence[Finished], should_update: bool) -> None:
         print("tests had to search for these seeds; to pin them, run the same tests with --update-pins")
 
 
-def print_left_out(finished: Sequence[Finished], tiers: Sequence[str]) -> None:
+def print_left_out(finished: Sequence[Finished], tiers: Sequence[str], patterns: Sequence[str]) -> None:
     counts = {"case": sum(done.result.cases_left_out for done in finished),
               "whole script": sum(done.result.scripts_left_out for done in finished)}
     parts = [f"{count} {noun}{'s' if count > 1 else ''}" for noun, count in counts.items() if count]
     if parts:
         others = ",".join(tier for tier in selection.TIERS if tier not in tiers)
-        print(f"left out: {' and '.join(parts)}; to run them: tools/test --tier {others}")
+        command = shlex.join(["tools/test", "--tier", others, *(f"--only={pattern}" for pattern in patterns)])
+        print(f"left out: {' and '.join(parts)}; to run them: {command}")
 
 
 def report(finished: Sequence[Finished], errors: Sequence[str], allowed: Sequence[expected_skips.Entry] | None) -> int:
@@ -125,6 +127,11 @@ def report(finished: Sequence[Finished], errors: Sequence[str], allowed: Sequenc
 
 def main(arguments: Sequence[str]) -> int:
     options = parse(arguments)
+    try:
+        pins.load()
+    except ValueError as error:
+        print(error, file=sys.stderr)
+        return 2
     tests, errors = shards.plan(options.ready, options.broken, options.program)
     allowed = None
     if os.environ.get("CI") == "true":
@@ -134,16 +141,16 @@ def main(arguments: Sequence[str]) -> int:
             errors.append(str(error))
     listed = [shard for build, test in tests for shard in shards.shards_of(build, test, options.tier)]
     selected = shards.select(listed, options.only)
-    for pattern in options.only:
-        if not any(shard.matches(pattern) for shard in selected):
-            print(f"note: --only={pattern} matches no test")
     finished = run_all(options.shard.of(selected), options.tier)
     if any(done.result.has_run() for done in finished):
         print_costs(finished, options.times)
     else:
-        errors.append("no test was selected")
+        errors.append("no test was selected by --tier, --only and --shard together")
     handle_new_pins(finished, options.update_pins)
-    print_left_out(finished, options.tier)
+    print_left_out(finished, options.tier, options.only)
+    for pattern in options.only:
+        if not any(shard.matches(pattern) for shard in selected):
+            print(f"note: --only={pattern} matches no test; expected a test's name, or a path from the root")
     return report(finished, errors, allowed)
 
 

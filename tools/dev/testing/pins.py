@@ -17,7 +17,12 @@ def printed_in(output: str) -> dict[str, int]:
 
 
 def load() -> dict[str, int]:
-    return pins_in(FILE.read_text(encoding="utf-8")) if FILE.is_file() else {}
+    """Raises ValueError for a line that is not a pin, such as the marker of a merge conflict."""
+    text = FILE.read_text(encoding="utf-8") if FILE.is_file() else ""
+    for number, line in enumerate(text.splitlines(), 1):
+        if line.strip() and not line.startswith("#") and not pins_in(line):
+            raise ValueError(f"{FILE}:{number}: expected NAME = SEED; correct or delete the line")
+    return pins_in(text)
 
 
 def update(found: Mapping[str, int]) -> None:
