@@ -19,6 +19,7 @@ import needs  # noqa: E402
 from unittest_summary import nightly, run_and_summarise, slow, suite_of  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
+LONG = ("leases", "seats")  # each run takes over ten seconds
 
 
 def require_programs(system: Any) -> None:
@@ -72,6 +73,7 @@ def check_search(path: pathlib.Path) -> None:
 if __name__ == "__main__":
     checks = {}
     for each in sorted(ROOT.glob("scenarios/applications/[!_]*.json")):
-        checks[f"{each.stem}: replay"] = slow(functools.partial(check_replay, each))
+        tier = nightly if each.stem in LONG else slow
+        checks[f"{each.stem}: replay"] = tier(functools.partial(check_replay, each))
         checks[f"{each.stem}: search"] = nightly(functools.partial(check_search, each))
     sys.exit(run_and_summarise(suite_of(checks)))

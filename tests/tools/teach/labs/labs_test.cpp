@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/search/executor/instrumentation.hpp"
+#include "tools/teach/labs/grader/grading.hpp"
 #include "tools/teach/labs/grader/handout.hpp"
 #include "tools/teach/labs/grader/manifest.hpp"
 #include "tools/teach/labs/systems.hpp"
@@ -112,14 +114,22 @@ TEST_CASE("labs: the Python solution passes the first seed of the first stage") 
   }
 }
 
-/// Grades a bug in its stage, with these seeds or else the stage's own. Returns the seed that failed first, if it
-/// violated the expected property.
-std::optional<std::uint64_t> seed_that_shows(const Json& bug, const Course& course, Words options = {}) {
-  options.insert(options.end(), {"--stage", bug.at("stage").get<std::string>(), "--jobs", "1"});
-  const Json grade = course.grades({"mistakes/" + bug.at("name").get<std::string>()}, options).at(0);
-  if (grade.value("/stages/0/failure/claim"_json_pointer, "") == bug.at("claim"))
-    return grade.at("/stages/0/failure/seed"_json_pointer).get<std::uint64_t>();
-  MESSAGE(grade.dump());
+/// Grades a bug in its stage, with one seed or else all of the stage's. Returns the seed that failed first, if it
+/// violated the expected property. It calls the grader directly, because the command would also draw the failure.
+std::optional<std::uint64_t> seed_that_shows(const Json& bug, const Course& course,
+                                             std::optional<std::uint64_t> seed = {}) {
+  labs::Grading grading;
+  grading.tests = course.folder.str();
+  grading.stages = {bug.at("stage").get<std::string>()};
+  grading.may_be_unconfined = true;
+  grading.listen = [](const labs::Grade&) {};
+  if (seed) grading.seeds = campaign::Seeds::parse(fmt::format("{0}..{0}", *seed), 1);
+  std::stringstream unused;
+  Console console{unused, unused, unused, with_shipped({})};
+  const std::string name = bug.at("name");
+  const auto failure = labs::grade(course.folder.at("mistakes/" + name), grading, console).value().stages.at(0).failure;
+  if (failure && failure->claim == bug.at("claim").get<std::string>()) return failure->seed;
+  MESSAGE(name, " violates ", (failure ? failure->claim + ": " + failure->evidence : "nothing"));
   return std::nullopt;
 }
 
@@ -135,7 +145,7 @@ TEST_CASE("labs: each typical bug violates the expected property in the expected
       if (!graded.insert(stage).second && !need::is_met(need::no_sanitizer())) continue;
       const std::string name = fmt::format("{}-lab {}", lab, bug.at("name").get<std::string>());
       const auto pinned = pins::pinned_seed(name, seeds.at(stage));
-      if (pinned && seed_that_shows(bug, course, {"--seeds", fmt::format("{0}..{0}", *pinned)})) continue;
+      if (pinned && seed_that_shows(bug, course, pinned)) continue;
       const auto found = seed_that_shows(bug, course);
       CHECK_MESSAGE(found.has_value(), name);
       if (found) pins::print_new_pin(name, *found);
