@@ -17,11 +17,16 @@ namespace orrery::conformance {
   return std::string(node.value < world.node_count() ? world.name(node) : "nobody");
 }
 template <class T>
-[[nodiscard]] std::string field_text(const T& value, const WorldView&) {
-  if constexpr (std::is_integral_v<T>)  // print() takes only fixed-width types, which size_t is not everywhere
+[[nodiscard]] std::string field_text(const T& value, const WorldView& world) {
+  if constexpr (std::is_integral_v<T>) {  // visit() takes only fixed-width types, which size_t is not everywhere
     return fmt::to_string(value);
-  else
-    return print(value);
+  } else {
+    std::vector<std::string> names;
+    for (NodeId node{0}; node.value < world.node_count(); ++node.value) names.emplace_back(world.name(node));
+    TextPrinter printer(names);
+    visit(printer, value);
+    return printer.str();
+  }
 }
 
 [[nodiscard]] inline std::string cause_text(const Step& step) {

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/needs.hpp"
+
 namespace orrery {
 
 SystemSetup standard_setup(const System& system) {
@@ -74,6 +76,7 @@ class Check {
   std::vector<std::string> run() {
     if (!is_word(system_.name, "-")) fail("\"{}\" is not a valid system name", system_.name);
     options();
+    for (const std::string& problem : unknown_names_in(system_)) fail("{}", problem);
     roles();
     added();
     types();

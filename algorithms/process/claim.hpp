@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/deadline.hpp"
 #include "algorithms/process/effect.hpp"
 #include "algorithms/process/face.hpp"
 #include "algorithms/process/process.hpp"
@@ -33,10 +34,8 @@ struct ClaimInfo {
   std::string_view name;  ///< dotted: family, then the words
   ClaimKind kind;
   std::string_view about;  ///< one sentence, with its source
-  Duration within{};       ///< eventually: the default bound
-  /// Without which there is nothing to judge: an option that is on (`pre_vote`), a choice (`reads=lease`), one of
-  /// several (`algorithm=ring|ketama`), or a workload whose operations somebody asks for (`workload=membership`),
-  /// or an operation that somebody asks for (`operation=leave`); of several words all. Empty: nothing.
+  Duration within{};       ///< eventually: the shortest default deadline; see Judge::deadline_terms()
+  /// The condition (needs.hpp) without which there is nothing to check, such as `reads=lease`. Empty: none.
   std::string_view needs{};
   /// It falls at a mistake's cause, before the harm. A scenario that expects another claim to be violated wants to see
   /// that harm, and is not judged by this one. Those of the bundle `reference` also give way to a mutant that is listed
@@ -240,6 +239,9 @@ class Judge : public Recycled {
   /// Notes what it remembers that may decide an always or step claim later, and that the nodes' states do not tell
   /// (exploring.hpp). False: "cannot"; a search then has to keep apart all orders of the steps that concern it.
   virtual bool recall(Remembered&) const { return false; }
+  /// What a liveness property, by its position in claims(), may have to wait for after the faults. Its default deadline
+  /// is the sum of these, or ClaimInfo::within if that is longer.
+  [[nodiscard]] virtual DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays&) const { return {}; }
 };
 
 }  // namespace orrery

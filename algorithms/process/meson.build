@@ -1,9 +1,12 @@
 # What an algorithm may ask of its host; everybody depends on it.
 process_sources = files(
   'check_system.cpp',
+  'deadline.cpp',
   'digest.cpp',
   'math.cpp',
   'message.cpp',
+  'needs.cpp',
+  'options.cpp',
   'process.cpp',
   'quantiles.cpp',
   'showing.cpp',

@@ -1,5 +1,10 @@
-// Options: a system's knobs, each declared once beside the struct that holds them: name, type, default, one line of
-// help. The loader, `orrery describe` and the schema all read this declaration.
+// A system's options, each declared once: its name, type, default, help, scope, sensible range, and what it needs in
+// order to have an effect. The loader, the schema, `orrery describe` and the scenario generator read this declaration.
+//
+//   option("heartbeat", &Options::heartbeat, "how often a leader sends heartbeats")
+//       .local_to("servers")
+//       .needing("nodes>1")
+//       .sensible(percent_of(5, "election_timeout"), percent_of(50, "election_timeout"))
 #pragma once
 
 #include <concepts>
@@ -15,6 +20,7 @@
 #include <variant>
 #include <vector>
 
+#include "algorithms/process/configuration_space.hpp"
 #include "algorithms/process/ensure.hpp"
 #include "algorithms/process/fields.hpp"
 #include "algorithms/process/spread.hpp"
@@ -55,6 +61,12 @@ class OptionError : public std::runtime_error {
   std::string option_;
 };
 
+enum class OptionScope : std::uint8_t {
+  undeclared,
+  node,     ///< `per_node` can set it, and the system reads it with SystemSetup::options_of()
+  cluster,  ///< all nodes must agree on it
+};
+
 struct OptionSpec {
   std::string name;  ///< with a dot: a part of an object, see options_within()
   OptionKind kind{};
@@ -67,9 +79,37 @@ struct OptionSpec {
   std::function<void(void* options, const OptionValue& value)> store;
   /// What is to be said of a value that is taken, and may not do what is expected of it; empty: nothing. Null: never.
   std::string (*caution)(const OptionValue& value) = nullptr;
+  OptionScope scope = OptionScope::undeclared;
+  std::string nodes{};
+  std::string needs{};
+  std::vector<RangeEnd> lower_ends{};
+  std::vector<RangeEnd> upper_ends{};
+  bool zero_is_sensible = false;
+  std::vector<OptionValue> values{};
+  std::map<std::string, OptionValues> presets{};
+
+  /// The kinds of node that read their own value, separated by spaces: `servers`, `clients` and added groups.
+  [[nodiscard]] OptionSpec local_to(std::string_view kinds) &&;
+  [[nodiscard]] OptionSpec cluster_wide() &&;
+  /// Adds a condition (needs.hpp) without which the option can have no effect.
+  [[nodiscard]] OptionSpec needing(std::string_view condition) &&;
+  /// The values with which the system keeps its promises; a scenario may still set others. All ends apply. They limit
+  /// both ends of a range, Spread::upper() of a distribution, and the length of a list of nodes. The generator leaves a
+  /// number at its default unless it has an upper end.
+  [[nodiscard]] OptionSpec sensible(RangeEnd lowest, RangeEnd highest) &&;
+  [[nodiscard]] OptionSpec at_least(RangeEnd lowest) &&;
+  [[nodiscard]] OptionSpec at_most(RangeEnd highest) &&;
+  /// For an option that 0 turns off.
+  [[nodiscard]] OptionSpec or_zero() &&;
+  /// In place of a range. Without this, every value of a flag or a choice is sensible.
+  [[nodiscard]] OptionSpec sensible_values(std::vector<OptionValue> all) &&;
+  /// Makes one choice of this option change the defaults of others.
+  [[nodiscard]] OptionSpec preset(std::string choice, OptionValues defaults) &&;
 };
 
 namespace detail {
+void store_options(std::span<const OptionSpec> specs, const OptionValues& values, void* options);
+
 template <class T>
 constexpr OptionKind option_kind() {
   if constexpr (std::same_as<T, bool>)
@@ -132,7 +172,8 @@ template <class Options, class T>
 }
 
 /// Declares the option that gives others the values of a product: `apply` sets them. REQUIRES: in the list it stands
-/// before those, so that what a scenario gives besides is kept.
+/// before those, so that what a scenario gives besides is kept. Prefer OptionSpec::preset(), whose values the
+/// loader can see.
 template <class Options, NamedEnum Preset>
 [[nodiscard]] OptionSpec preset_option(std::string name, Preset Options::*member, std::string help,
                                        void (*apply)(Options& options, Preset preset)) {
@@ -159,13 +200,16 @@ template <class Options, class Part>
   return parts;
 }
 
+/// The value of an option in `values`, or in a preset that they choose. Null: it has its default.
+[[nodiscard]] const OptionValue* given_value(std::span<const OptionSpec> specs, const OptionValues& values,
+                                             std::string_view name);
+
 /// An options struct from the defaults and `values`. REQUIRES: every value's name and kind is one of `specs`, as the
 /// loader has checked.
 template <class Options>
 [[nodiscard]] Options read_options(std::span<const OptionSpec> specs, const OptionValues& values) {
   Options options;
-  for (const OptionSpec& spec : specs)
-    if (const auto given = values.find(spec.name); given != values.end()) spec.store(&options, given->second);
+  detail::store_options(specs, values, &options);
   return options;
 }
 

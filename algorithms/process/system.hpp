@@ -170,6 +170,7 @@ struct WorkloadSpec {
   bool overlaps = false;
   /// With a rate, what was due while its client was busy is left out, and does not wait.
   bool skips = false;
+  std::string ignores{};  ///< the keys of a workload that have no effect on this kind, separated by spaces
 };
 
 /// Nodes that a system brings besides its servers: a storage, monitors, backends, spares. In a scenario the name is a
@@ -205,6 +206,7 @@ struct SystemSetup {
   std::vector<MachineFault> machine_faults{};  ///< those that the scenario may inject, so that a system can prepare
   bool may_fork = true;                        ///< false: the run does not depend on copying its processes
   Stances stances{};
+  ScenarioDelays delays{};  ///< for checkers only
 
   /// Mutants 64 * `word` to 64 * `word` + 63, a bit each. REQUIRES: word < mutants_max / 64.
   [[nodiscard]] std::uint64_t mutant_bits(std::size_t word) const {
@@ -279,6 +281,9 @@ struct Parts {
   std::function<LoadCounts()> load{};
   /// Asked when the time limit of a liveness property has expired. False: that is no violation, and the limit restarts.
   std::function<bool(std::string_view property, const std::string& evidence)> confirm_timeout{};
+  /// The properties and groups that this configuration promises, which are checked unless the scenario lists others.
+  /// Empty: the group that has the system's name, or else every property.
+  std::vector<std::string> promised{};
 };
 
 /// What a user can do about a run that lacks evidence.
@@ -341,6 +346,7 @@ struct System {
   /// The properties that also hold if the code under test does nothing useful. They are no evidence for a pass.
   std::vector<std::string> generic_claims{};
   EvidenceAdvice evidence_advice{};
+  ConfigurationSpace space{};
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

@@ -66,6 +66,9 @@ struct Options {
 /// Throws OptionError when the options contradict each other.
 void check_options(const Options& options);
 
+/// What a cluster may wait for after faults, until a leader has committed an entry of its term.
+[[nodiscard]] DeadlineTerms election_terms(const Options& options, const ScenarioDelays& delays);
+
 /// All that a server knows before it starts. Shared by its copies; never changes.
 struct Config {
   Options options;

@@ -58,7 +58,8 @@ void EarlyEnd::check(World& world, const WrittenClaims& written) {
 }
 
 bool EarlyEnd::is_overdue(const World& world, const WrittenClaims& written) const {
-  const Duration waited = world.now() - world.quiet_since() + plan_->grace;  // the plan's limits include the grace
+  const Duration waited =
+      world.now() - world.quiet().deadlines_start() + plan_->grace;  // the plan's limits include the grace
   for (std::size_t i = 0; i < plan_->written_claims.size(); ++i) {
     const WrittenClaim& claim = plan_->written_claims[i];
     if (claim.kind == WrittenClaim::Kind::eventually && waited > claim.within && !written.states()[i].holds)

@@ -121,7 +121,8 @@ bool WrittenClaims::awaits_liveness(const World& world) const {
   for (std::size_t i = 0; i < states_.size(); ++i) {
     const WrittenClaim& claim = plan_->written_claims[i];
     if (claim.kind == WrittenClaim::Kind::eventually && !states_[i].coming.is_settled(world.quiet())) return true;
-    if (claim.kind == WrittenClaim::Kind::settles && world.now() - world.quiet_since() <= claim.within) return true;
+    if (claim.kind == WrittenClaim::Kind::settles && world.now() - world.quiet().deadlines_start() <= claim.within)
+      return true;
   }
   return false;
 }
@@ -141,7 +142,7 @@ void WrittenClaims::judge_settling(World& world, const RunState& run, const Dire
   State& state = states_[claim];
   const bool held = state.holds;
   if (may_differ) state.holds = Evaluator(world, *plan_, run).holds(written.condition, happening);
-  if (world.quiet_since() > world.now() || world.now() - world.quiet_since() <= written.within) return;
+  if (world.quiet_since() > world.now() || world.now() - world.quiet().deadlines_start() <= written.within) return;
   ++state.checks;
   if (held && state.holds) return;
   std::string evidence = held ? "did not stay true" : "not true within " + print_duration(written.within);

@@ -3,4 +3,6 @@ sim_plan_sources = files(
   'bind_names.cpp',
   'doubts.cpp',
   'fault_kinds.cpp',
+  'needs.cpp',
+  'plan.cpp',
 )

@@ -42,6 +42,17 @@ struct Expectation {
   std::vector<std::pair<std::string, std::string>> state;  ///< expression at the end, test
 };
 
+/// The deadline of a liveness property to which the scenario gives no `within`.
+struct DefaultDeadline {
+  std::string property;
+  Duration minimum{};
+  DeadlineTerms terms;
+
+  [[nodiscard]] Duration length() const { return std::max(minimum, sum_of(terms)); }
+  /// Such as `6s = 2 x lease 3s`.
+  [[nodiscard]] std::string text() const;
+};
+
 /// The world that it makes, but for what luck decides, and what is to happen there. Of `nodes` the servers come first,
 /// in rank order, then those that the system adds, then clients.
 struct Plan : WorldSetup {
@@ -87,6 +98,7 @@ struct Plan : WorldSetup {
   bool is_fuzzed = false;                   ///< it is a run of a fuzzing campaign, which needs faults, load and checks
   bool counts_from_setup = false;           ///< the times of its faults count from the end of the setup
   std::vector<std::string> named_claims{};  ///< the properties that "check" names by themselves
+  std::vector<DefaultDeadline> deadlines{};  ///< for reports; the run uses `claims`
 };
 
 /// The names of the statistics that somebody wants to know: expected ones, and those of the picture.

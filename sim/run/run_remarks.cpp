@@ -58,15 +58,23 @@ class PassReview {
     return std::ranges::count(plan_.written_claims, claim.info.name, &WrittenClaim::id) > 0;
   }
 
-  /// A time limit that is longer than the recovery period cannot expire, so a stuck system would pass silently.
+  [[nodiscard]] std::string remedy_for_short_run(std::string_view property) const {
+    const auto deadline = std::ranges::find(plan_.deadlines, property, &DefaultDeadline::property);
+    return fmt::format(R"(set a longer "{}": after the faults, the property has {})",
+                       plan_.calm > Duration(0) ? "recovery" : "duration",
+                       deadline == plan_.deadlines.end() ? R"(the time in its "within")" : deadline->text());
+  }
+
+  /// A time limit that is longer than the rest of the run cannot expire, so a stuck system would pass silently.
   void review_late_recovery() {
-    if (plan_.calm == Duration(0) || plan_.system->runs_programs || world_.quiet_since() > world_.now()) return;
-    const auto open = std::ranges::find_if(result_.claims, [this](const ClaimReport& claim) {
-      return is_unmet_liveness(claim) && claim.checks > 0 && (is_written(claim) || world_.awaits_liveness());
+    if (plan_.steps_only || plan_.system->runs_programs || world_.quiet_since() > world_.now()) return;
+    const auto open = std::ranges::find_if(result_.claims, [](const ClaimReport& claim) {
+      return is_unmet_liveness(claim) && claim.checks > 0 && !claim.excused;
     });
     if (open != result_.claims.end())
       raise(doubts::liveness,
-            fmt::format("{} was still false when the run ended, before its time limit", open->info.name));
+            fmt::format("{} was still false when the run ended, before its time limit", open->info.name),
+            remedy_for_short_run(open->info.name));
     else if (director_of(world_).early_end().needed_grace())
       result_.remarks.warnings.emplace_back(
           "the system recovered only in the grace period; if many seeds do, it is too slow");

@@ -139,8 +139,10 @@ class ClaimsBinder {
                    fmt::format(R"(this suspicion violates {0}, so "check" cannot have "!{0}")", doubt->property));
   }
 
-  /// The bundle that is called like the system, or every claim.
+  /// See Parts::promised.
   void select_standard() {
+    for (const std::string& name : binding_.parts.promised) add_named(binding_.root, name, selected_);
+    if (!binding_.parts.promised.empty()) return;
     for (const BundleSpec& bundle : binding_.system.bundles)
       if (bundle.name == binding_.system.name) {
         selected_.insert(bundle.claims.begin(), bundle.claims.end());

@@ -133,6 +133,7 @@ class SystemBinder {
       if (!group.each.empty()) keys.push_back(group.name);
     read_.check_keys(system, system_keys(), keys);
     each_option(system, "", [&](const OptionSpec& spec, const JsonValue& value) {
+      binding_.option_settings.push_back({&spec, &value});
       if (auto option = read_option(binding_, read_, spec, value))
         plan_.system_setup.options[spec.name] = std::move(*option);
     });
@@ -210,7 +211,10 @@ class SystemBinder {
         std::ranges::any_of(plan_.nodes, [&](const sim::NodeSetup& node) { return node.name == who.key; });
     const int rank = by_name ? 2 : who.key == "all" || who.key == "*" ? 0 : 1;
     each_option(who.value, "", [&](const OptionSpec& spec, const JsonValue& value) {
-      for (const NodeId node : *nodes) add(settings, node, spec.name, {rank, who.key, canonical_text(value), &value});
+      for (const NodeId node : *nodes) {
+        add(settings, node, spec.name, {rank, who.key, canonical_text(value), &value});
+        binding_.option_settings.push_back({&spec, &value, who.key, node});
+      }
     });
     for (const NodeId node : *nodes)
       for (const JsonMember& member : who.value.members) {
@@ -273,8 +277,6 @@ class SystemBinder {
       setup.disk_size = read.size(value);
     } else if (what == "disk.blocks") {
       setup.disk_blocks = read.flag(value).value_or(false);
-      if (setup.disk_blocks && binding_.system.name == "programs")
-        read.warn(value.error(R"("blocks" has no effect on unmodified binaries: only the thread that syncs blocks)"));
     } else if (what == "clock.offset") {
       if (const auto offset = read.spread(value, sim::Sign::allowed)) {
         const auto u = offset->is_fixed() ? 0 : luck_of(what, setup.name, std::numeric_limits<std::uint32_t>::max());
@@ -357,7 +359,7 @@ class SystemBinder {
       learn_claims(plan_.system_setup);
     } catch (const OptionError& error) {
       learn_default_claims();
-      const JsonValue* value = find_path(binding_.root, "system." + error.option());
+      const JsonValue* value = place_of_error(error);
       if (value != nullptr)
         read_.fail(*value, error.what());
       else
@@ -365,9 +367,30 @@ class SystemBinder {
     }
   }
 
+  /// The setting that an error is about: one in `per_node` if the options are consistent without that. May be null.
+  [[nodiscard]] const JsonValue* place_of_error(const OptionError& error) const {
+    for (const Binding::OptionSetting& setting : binding_.option_settings) {
+      if (setting.node == no_node || setting.option->name != error.option()) continue;
+      SystemSetup common = plan_.system_setup;
+      std::erase_if(common.per_node, [&](const auto& each) { return each.first != setting.node; });
+      if (!is_refused(common)) continue;
+      common.per_node.clear();
+      if (!is_refused(common)) return setting.value;
+    }
+    return find_path(binding_.root, "system." + error.option());
+  }
+
+  [[nodiscard]] bool is_refused(const SystemSetup& setup) const try {
+    binding_.system.bind(setup);
+    return false;
+  } catch (const OptionError&) {
+    return true;
+  }
+
   void learn_claims(const SystemSetup& setup) {
-    const Parts parts = binding_.system.bind(setup);
-    for (const std::unique_ptr<Judge>& judge : parts.judges())
+    binding_.parts = binding_.system.bind(setup);
+    binding_.checkers = binding_.parts.judges();
+    for (const std::unique_ptr<Judge>& judge : binding_.checkers)
       for (const ClaimInfo& claim : judge->claims())
         binding_.claims.push_back({std::string(claim.name), claim.kind, claim.early, claim.within});
     if (!binding_.system.history.model.empty())

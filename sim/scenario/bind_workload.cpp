@@ -94,8 +94,6 @@ class WorkloadBinder {
     read_.check_keys(value, retry_keys());
     if (spec != nullptr && !spec->retries)
       read_.fail(value, fmt::format("the clients of \"{}\" have their own retry policy", spec->kind));
-    else if (binding_.system.runs_programs)
-      read_.warn(value.error(R"("retry" has no effect on the clients of unmodified binaries)"));
     if (const JsonValue* attempts = given(value, "attempts"))
       result.attempts = static_cast<std::uint32_t>(read_.count(*attempts, 1, kMostAttempts).value_or(1));
     if (const JsonValue* backoff = given(value, "backoff"))

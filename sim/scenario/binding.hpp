@@ -62,6 +62,17 @@ struct Binding {
   std::vector<std::string> asked_for;
   /// By bind_claims(): where a bound is written for a claim that comes true eventually, and the bound.
   std::vector<std::pair<const JsonValue*, Duration>> bounds{};
+
+  // Filled by bind_system().
+  struct OptionSetting {
+    const OptionSpec* option;
+    const JsonValue* value;
+    std::string selector{};  ///< its key in `per_node`, which has one setting for each node
+    NodeId node = no_node;
+  };
+  std::vector<OptionSetting> option_settings{};
+  Parts parts{};
+  std::vector<std::unique_ptr<Judge>> checkers{};  ///< of `parts`
 };
 
 /// name, about, seed, runs, luck, duration, calm, and what is accepted without a meaning for the run.
@@ -86,6 +97,8 @@ void bind_questions(Binding& binding);
 /// budget, stop, check.
 void bind_claims(Binding& binding);
 void bind_expectation(Binding& binding);
+/// SystemSetup::delays, and the deadlines that "check" does not set.
+void bind_deadlines(Binding& binding);
 /// The statistics that the curves of `draw` are of.
 void bind_draw(Binding& binding);
 /// That what comes true eventually can be judged. REQUIRES: every part was bound without errors.

@@ -36,6 +36,8 @@ struct LoadOptions {
   std::vector<std::string> faults;                         ///< actions as JSON, appended to the file's
   std::string variant;                                     ///< only this one; empty: all
   std::function<void(const System&)> before_binding{};     ///< receives the system that the file names; may throw
+  /// Looks for settings that can have no effect. Each is a warning, or an error if the scenario is strict.
+  bool reviews_settings = false;
 };
 
 struct Document {

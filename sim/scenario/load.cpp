@@ -10,7 +10,9 @@
 
 #include "sim/plan/bind_names.hpp"
 #include "sim/scenario/binding.hpp"
+#include "sim/scenario/generate.hpp"
 #include "sim/scenario/meant.hpp"
+#include "sim/scenario/settings_review.hpp"
 #include "sim/scenario/variable_length.hpp"
 
 namespace orrery::scenario {
@@ -57,9 +59,46 @@ struct Bound {
   std::vector<ScenarioError> warnings{};
 };
 
+/// Binds a document without picks, as far as its errors allow.
+sim::Plan bind_plan(const JsonValue& root, const Document& document, const std::string& file, const System& system,
+                    Luck& luck, const Reader& read, SettingsReview* review = nullptr) {
+  const auto is_valid = [&, before = read.errors().errors().size()] { return read.errors().errors().size() == before; };
+  Binding binding{root, system, read, luck, Names(system), {}, {}, {}, {}, {}, {}, {}};
+  binding.plan.file = file;
+  binding.plan.variant = document.variant;
+  binding.plan.sweep = document.sweep;
+  for (const auto& [path, value] : document.swept) binding.swept.push_back(path);
+  binding.plan.system = &system;
+  read.check_keys(root, top_level_keys());
+  bind_frame(binding);
+  bind_cast(binding);
+  bind_system(binding);
+  binding.names.set_setup(binding.plan.system_setup);
+  bind_network(binding);
+  bind_workloads(binding);
+  bind_faults(binding);
+  bind_steps(binding);
+  bind_questions(binding);
+  bind_claims(binding);
+  bind_expectation(binding);
+  bind_deadlines(binding);
+  bind_draw(binding);
+  if (is_valid()) check_calm(binding);
+  if (is_valid()) bind_variable_end(binding);
+  if (is_valid() && review != nullptr) review->add(binding);
+  return std::move(binding.plan);
+}
+
+bool generate_into(JsonValue& root, const System& system, Luck& luck, const Reader& read) {
+  const auto bind = [&](const JsonValue& draft, ErrorList& errors) {
+    return bind_plan(draft, {}, {}, system, luck, Reader(errors));
+  };
+  return generate_configuration(root, system, luck, bind, read);
+}
+
 /// One binding of a document, with this luck.
 Bound bind_document(const Document& document, const std::string& file, std::span<const System* const> systems,
-                    Luck luck, ErrorList& errors, const LoadOptions& options = {}) {
+                    Luck luck, ErrorList& errors, const LoadOptions& options = {}, SettingsReview* review = nullptr) {
   Document own = document;
   const std::size_t before = errors.errors().size();
   Bound result;
@@ -68,34 +107,16 @@ Bound bind_document(const Document& document, const std::string& file, std::span
   if (errors.errors().size() != before) return {};
   shorten_run(own.root);
   const bool is_elsewhere = tell_meant_system(own.root, systems, read);
-  read.check_keys(own.root, top_level_keys());
-  if (!is_elsewhere) result.system = find_system(own, systems, read);
-  if (result.system != nullptr) {
+  ErrorList about_system;
+  if (!is_elsewhere) result.system = find_system(own, systems, Reader(about_system));
+  if (result.system == nullptr) {
+    read.check_keys(own.root, top_level_keys());
+    for (const ScenarioError& error : about_system.errors()) errors.add(error);
+  } else {
     if (options.before_binding) options.before_binding(*result.system);
-    Binding binding{own.root, *result.system, read, luck, Names(*result.system), {}, {}, {}, {}, {}, {}, {}};
-    binding.plan.file = file;
-    binding.plan.variant = own.variant;
-    binding.plan.sweep = own.sweep;
-    for (const auto& [path, value] : own.swept) binding.swept.push_back(path);
-    binding.plan.system = result.system;
-    bind_frame(binding);
-    bind_cast(binding);
-    bind_system(binding);
-    binding.names.set_setup(binding.plan.system_setup);
-    bind_network(binding);
-    bind_workloads(binding);
-    bind_faults(binding);
-    bind_steps(binding);
-    bind_questions(binding);
-    bind_claims(binding);
-    bind_expectation(binding);
-    bind_draw(binding);
-    if (errors.errors().size() == before) check_calm(binding);
-    if (errors.errors().size() == before) bind_variable_end(binding);
-    if (errors.errors().size() == before) {
-      result.plan = std::move(binding.plan);
-      sim::bind_names(*result.plan);
-    }
+    if (!generate_into(own.root, *result.system, luck, read)) return {};
+    sim::Plan plan = bind_plan(own.root, own, file, *result.system, luck, read, review);
+    if (errors.errors().size() == before) sim::bind_names(result.plan.emplace(std::move(plan)));
   }
   result.varies = luck.used();
   result.alternatives = luck.most();
@@ -128,6 +149,18 @@ void keep_earlier_behavior(JsonValue& root) {
   if (format == nullptr || format->as_integer() == 2) set_default("final_after", "ready");
 }
 
+/// The settings that have no effect even in more of the file's configurations than loading has bound.
+std::vector<ScenarioError> confirmed_findings(SettingsReview& review, const std::vector<Document>& documents,
+                                              const Scenario& loaded) {
+  constexpr std::uint64_t seeds = 100;
+  ErrorList ignored;
+  for (const Document& document : documents)
+    for (std::uint64_t seed = 1; seed <= seeds && !review.findings().empty(); ++seed)
+      if (!bind_document(document, loaded.file, {&loaded.system, 1}, Luck::seeded(seed), ignored, {}, &review).varies)
+        break;
+  return review.findings();
+}
+
 }  // namespace
 
 std::vector<Scenario> load_scenarios(const std::string& file, std::string_view text,
@@ -135,16 +168,27 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
                                      const LoadOptions& options) {
   ErrorList errors;
   std::vector<Scenario> scenarios;
+  SettingsReview settings;
+  SettingsReview* const review = options.reviews_settings ? &settings : nullptr;
   for (Document& document : expand(file, text, read_file, options, errors)) {
     keep_earlier_behavior(document.root);
-    Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors, options);
+    Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors, options, review);
     for (std::uint32_t i = 0; i < std::min(bound.alternatives, kMostAlternatives); ++i)
-      (void)bind_document(document, file, systems, Luck::always(i), errors, options);
+      (void)bind_document(document, file, systems, Luck::always(i), errors, options, review);
     if (!bound.plan) continue;
     scenarios.push_back(
         {std::move(document), file, bound.system, std::move(*bound.plan), bound.varies, std::move(bound.warnings)});
   }
   errors.without_repetition().throw_if_any();
+  if (settings.findings().empty()) return scenarios;
+  LoadOptions all_variants = options;
+  all_variants.variant.clear();
+  const std::vector<ScenarioError> findings =
+      confirmed_findings(settings, expand(file, text, read_file, all_variants, errors), scenarios.front());
+  for (Scenario& each : scenarios) {
+    if (each.plan.is_strict && !findings.empty()) throw BadScenario(findings);
+    each.warnings.insert(each.warnings.end(), findings.begin(), findings.end());
+  }
   return scenarios;
 }
 
@@ -165,6 +209,8 @@ JsonValue resolved(const Scenario& scenario) {
   resolve_picks(root, luck, errors);
   errors.throw_if_any();
   shorten_run(root);
+  generate_into(root, *scenario.system, luck, Reader(errors));
+  errors.throw_if_any();
   return root;
 }
 

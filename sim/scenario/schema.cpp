@@ -9,6 +9,7 @@
 
 #include "algorithms/process/assertion_names.hpp"
 #include "algorithms/process/check_system.hpp"
+#include "algorithms/process/needs.hpp"
 #include "sim/plan/doubts.hpp"
 #include "sim/scenario/schema_object.hpp"
 
@@ -289,6 +290,15 @@ class Schema {
     }
   }
 
+  static std::string description_of(const System& system, const OptionSpec& option) {
+    std::string text = option.help;
+    if (const std::string range = sensible_range_text(system, option); !range.empty()) text += ". Sensible: " + range;
+    if (!option.needs.empty()) text += ". No effect unless " + needs_text(system, option.needs, option.name);
+    if (option.scope == OptionScope::cluster) text += ". No effect in per_node";
+    if (option.scope == OptionScope::node) text += ". In per_node: " + option.nodes;
+    return text;
+  }
+
   /// The options below this prefix; those with a dot behind it are parts of an object.
   static void add_options(Object& object, const System& system, const std::string& prefix) {
     std::set<std::string> parts;
@@ -297,7 +307,7 @@ class Schema {
       const std::string rest = option.name.substr(prefix.size());
       const std::size_t dot = rest.find('.');
       if (dot == std::string::npos) {
-        object.add(rest, described(option.help, one_of({of(option), reference("instead")})));
+        object.add(rest, described(description_of(system, option), one_of({of(option), reference("instead")})));
       } else if (const std::string part = rest.substr(0, dot); parts.insert(part).second) {
         Object inner;
         inner.add(part_keys());

@@ -65,12 +65,16 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"mutants", Value::mutants, "seeded bugs to enable"},
     {"strict", Value::flag,
      "an undecided result exits with status 4, and no suspicion is a violation unless `check` names it"},
-    {"check", Value::check, "the invariants and other properties to check (default: the system's own property group)"},
+    {"check", Value::check,
+     "the invariants and other properties to check (default: all that the configuration promises)"},
     {"expect", Value::expect, "the expected outcome of the run (default: \"pass\")"},
     {"variants", Value::variants, "named modifications of the scenario; each is a separate run"},
     {"sweep", Value::sweep,
      "a parameter sweep: for each path of a key in the scenario, the values to try; each combination is a separate "
      "run"},
+    {"generate", Value::words,
+     "what each seed draws from the system's declarations, where the scenario does not set it: \"all\", or a list of "
+     "system, network, disk, clock, workload and faults"},
     {"ask", Value::ask, "questions of an exercise"},
     {"draw", Value::draw, "diagram options"},
     {"explore", Value::explore, "the bounds for model checking with `orrery explore`"},

@@ -3,6 +3,7 @@
 // those that a scenario defines.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "algorithms/process/types.hpp"
@@ -13,6 +14,9 @@ struct QuietTime {
   Duration since{};          ///< max(): temporary faults are active
   std::uint32_t number = 0;  ///< how often it has begun or ended
   bool beside = false;       ///< it began with a permanent fault, so what is already true may predate that fault
+  Duration late_until{};     ///< when the last message or sync that a fault has delayed is due
+
+  [[nodiscard]] Duration deadlines_start() const { return std::max(since, late_until); }
 };
 
 /// Tracks one liveness property during quiet time. Being true once is enough. However, a property that was already true
@@ -27,14 +31,14 @@ class ComingTrue {
       came_ = !lasts_ || now - since_ > within;
       return true;
     }
-    if (lasts_) since_ = now;
+    if (lasts_) since_ = std::max(now, quiet.late_until);
     lasts_ = false;
     return now - since_ <= within;
   }
   /// The property is excused for now: its time limit starts later.
   void put_off(const QuietTime& quiet, Duration now) {
     number_ = quiet.number;
-    since_ = now;
+    since_ = std::max(now, quiet.late_until);
     came_ = lasts_ = false;
   }
   /// Whether nothing is left to check in this quiet time.
@@ -48,7 +52,7 @@ class ComingTrue {
   void begin(const QuietTime& quiet, bool lasts) {
     if (number_ == quiet.number) return;
     number_ = quiet.number;
-    since_ = quiet.since;
+    since_ = quiet.deadlines_start();
     came_ = false;
     lasts_ = lasts;
   }

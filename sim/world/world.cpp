@@ -310,9 +310,21 @@ void World::fail(Violation violation) {
   if (observer_.pointer != nullptr) observer_.pointer->on_violation(*this, *violation_);
 }
 
+/// An event is late if it is due after one that began now would be.
+Duration World::last_late_event() const {
+  Duration last{};
+  for_each_pending([&](const PendingEvent& event) {
+    if (event.kind != EventKind::deliver && event.kind != EventKind::durable) return;
+    const bool is_sync = event.kind == EventKind::durable;
+    const Spread& usual = is_sync ? nodes_[event.node.value]->sync : network_->link(event.from, event.node).latency;
+    if (event.at > now_ + usual.upper()) last = std::max(last, event.at);
+  });
+  return last;
+}
+
 void World::set_quiet_since(Duration since, bool beside) {
   if (since == quiet_.since && !beside) return;
-  quiet_ = {since, quiet_.number + 1, beside};
+  quiet_ = {since, quiet_.number + 1, beside, since <= now_ ? last_late_event() : Duration(0)};
   eventuals_open_ = !eventuals_.empty();
   if (eventuals_open_ && since <= now_ && !nodes_.empty()) judge_status({0});
 }
@@ -390,7 +402,7 @@ std::vector<ClaimReport> World::claims() const {
       bool holds = marks[i].holds;
       for (const Eventual& eventual : eventuals_)
         if (eventual.judge == j && eventual.claim == i) holds = eventual.coming.holds(quiet_);
-      reports.push_back({infos[i], marks[i].checks, marks[i].ignored, holds, marks[i].broken});
+      reports.push_back({infos[i], marks[i].checks, marks[i].ignored, holds, marks[i].broken, marks[i].excused});
     }
   }
   // Judged only while every part of it could be: what was given up on is not said to hold.

@@ -110,6 +110,7 @@ struct ClaimReport {
   bool ignored = false;
   bool holds = false;   ///< eventually: came true in time; sometimes: reached
   bool broken = false;  ///< always, step: was false, be it in the event of another claim's violation
+  bool excused = false;  ///< eventually: it is not required in the current state
 };
 
 struct Counters {
@@ -391,6 +392,7 @@ class World final : public WorldView {
   void finish_operation(NodeId client, Node& node, const Finish& finish);
   void count_retry(const Node& client, const AskAgain& again);
   void judge_eventually();
+  [[nodiscard]] Duration last_late_event() const;
   /// Nothing: it stands in the queue, but will not happen.
   [[nodiscard]] std::optional<PendingEvent> as_pending(Duration at, EventId id, const Event& event) const;
   void read_commits();

@@ -1,6 +1,7 @@
 # What several test programs share, compiled once.
 test_support_lib = static_library('orrery_test_support', files(
   'echo_world.cpp',
+  'generated.cpp',
   'probe.cpp',
   'story.cpp',
   'timeline.cpp',

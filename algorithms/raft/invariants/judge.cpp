@@ -296,6 +296,10 @@ class RaftJudge final : public Judge {
     return step.after.get<Face>() != nullptr || referee_.follows() || changes_operation(step);
   }
 
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return election_terms(config_->options, delays);
+  }
+
   void judge(const Step& step, Verdicts& verdicts) override {
     const bool was_violated = verdicts.broken().has_value();
     const Face* after = step.after.get<Face>();

@@ -4,59 +4,124 @@
 namespace orrery::raft {
 
 std::span<const OptionSpec> option_specs() {
+  using namespace std::chrono_literals;
   static const std::vector<OptionSpec> specs{
       option("election_timeout", &Options::election_timeout,
              "a follower starts an election after this long without hearing from a leader; chosen at random for each "
-             "wait"),
-      option("heartbeat", &Options::heartbeat, "a leader sends a message to each follower at least this often"),
+             "wait")
+          .local_to("servers")
+          .sensible(multiple_of(5, "round_trip"), 60s)
+          .at_least(20ms),
+      option("heartbeat", &Options::heartbeat, "a leader sends a message to each follower at least this often")
+          .local_to("servers")
+          .sensible(percent_of(5, "election_timeout"), percent_of(34, "election_timeout")),
       option("keep_timer", &Options::keep_timer,
              "a candidate that learns of a newer term keeps its election timer running, as in LogCabin, instead of "
-             "resetting it, as in etcd"),
+             "resetting it, as in etcd")
+          .local_to("servers")
+          .needing("nodes>1"),
       option("pre_vote", &Options::pre_vote,
              "a server asks whether it would be elected before it starts an election, so a server that rejoins after a "
-             "partition does not disrupt the cluster"),
+             "partition does not disrupt the cluster")
+          .local_to("servers"),
       option("check_quorum", &Options::check_quorum,
              "a leader steps down if a quorum does not respond, and a server that is hearing from a leader votes for "
-             "no other"),
+             "no other")
+          .local_to("servers"),
       option("reads", &Options::reads,
              "how reads avoid stale data: by going through the log, by confirming leadership with a quorum, by holding "
-             "a lease, or not at all (local)"),
+             "a lease, or not at all (local)")
+          .local_to("servers"),
       option("drift_bound", &Options::drift_bound,
-             "for reads under a lease: the assumed bound on how far the rate of each clock differs from real time"),
+             "for reads under a lease: the assumed bound on how far the rate of each clock differs from real time")
+          .local_to("servers")
+          .needing("reads=lease")
+          .sensible(Ratio{500'000}, per_mille(200)),
       option("max_entries_per_append", &Options::max_entries_per_append,
-             "maximum number of entries in one AppendEntries", 1, 65'536),
+             "maximum number of entries in one AppendEntries", 1, 65'536)
+          .local_to("servers")
+          .needing("nodes>1")
+          .sensible(1, 1024),
       option("max_bytes_per_append", &Options::max_bytes_per_append,
              "the maximum total size in bytes of the entries in one AppendEntries; a single larger entry is still "
-             "sent, alone; 0: unlimited"),
+             "sent, alone; 0: unlimited")
+          .local_to("servers")
+          .needing("nodes>1")
+          .sensible(16, 1 << 20)
+          .or_zero(),
       option("max_entries_in_flight", &Options::max_entries_in_flight,
-             "maximum number of unacknowledged entries per follower", 1, 1'048'576),
+             "maximum number of unacknowledged entries per follower", 1, 1'048'576)
+          .local_to("servers")
+          .needing("nodes>1")
+          .sensible(1, 4096),
       option("max_bytes_in_flight", &Options::max_bytes_in_flight,
              "the maximum total size in bytes of the unacknowledged entries per follower; a single larger entry is "
-             "still sent; 0: unlimited"),
+             "still sent; 0: unlimited")
+          .local_to("servers")
+          .needing("nodes>1")
+          .sensible(16, 1 << 24)
+          .or_zero(),
       option("max_messages_in_flight", &Options::max_messages_in_flight,
-             "maximum number of unacknowledged, non-empty AppendEntries per follower; 0: unlimited"),
+             "maximum number of unacknowledged, non-empty AppendEntries per follower; 0: unlimited")
+          .local_to("servers")
+          .needing("nodes>1")
+          .sensible(1, 512)
+          .or_zero(),
       option("snapshot_every", &Options::snapshot_every,
-             "a server takes a snapshot each time it has applied this many entries; 0: never"),
+             "a server takes a snapshot each time it has applied this many entries; 0: never")
+          .local_to("servers")
+          .sensible(1, 100'000)
+          .or_zero(),
       option("snapshot_bytes", &Options::snapshot_bytes,
              "with `snapshot_every`: a server takes a snapshot earlier, once the entries since the last one have this "
-             "many bytes and are at least as large as that snapshot; 0: sizes do not matter"),
+             "many bytes and are at least as large as that snapshot; 0: sizes do not matter")
+          .local_to("servers")
+          .needing("snapshot_every")
+          .sensible(64, 1 << 25)
+          .or_zero(),
       option("keep_entries", &Options::keep_entries,
-             "number of entries kept in memory after a snapshot covers them, for followers that lag slightly"),
+             "number of entries kept in memory after a snapshot covers them, for followers that lag slightly")
+          .local_to("servers")
+          .needing("snapshot_every")
+          .sensible(1, 10'000)
+          .or_zero(),
       option("keep_bytes", &Options::keep_bytes,
-             "the maximum total size in bytes of the entries that `keep_entries` keeps; 0: unlimited"),
-      option("snapshot_chunk", &Options::snapshot_chunk, "maximum bytes of a snapshot in one message", 1),
-      option("members", &Options::members, "the initial voters; by default all servers"),
+             "the maximum total size in bytes of the entries that `keep_entries` keeps; 0: unlimited")
+          .local_to("servers")
+          .needing("snapshot_every")
+          .sensible(16, 1 << 25)
+          .or_zero(),
+      option("snapshot_chunk", &Options::snapshot_chunk, "maximum bytes of a snapshot in one message", 1)
+          .local_to("servers")
+          .needing("snapshot_every")
+          .sensible(16, 1 << 20),
+      option("members", &Options::members, "the initial voters; by default all servers")
+          .cluster_wide()
+          .sensible(1, multiple_of(1, "nodes"))
+          .or_zero(),
       option("catch_up_rounds", &Options::catch_up_rounds,
              "how many rounds of replication a joining server gets to catch up; if it is still behind, it stays a "
-             "learner; 0: it becomes a voter immediately"),
+             "learner; 0: it becomes a voter immediately")
+          .local_to("servers")
+          .sensible(0, 10),
       option("voters_min", &Options::voters_min,
-             "the minimum number of voters; a membership change that would leave fewer is rejected", 1, 64),
+             "the minimum number of voters; a membership change that would leave fewer is rejected", 1, 64)
+          .local_to("servers")
+          .sensible(1, 3),
       option("sessions_max", &Options::sessions_max,
              "maximum number of client sessions, beyond which the least recently used one expires; 0: sessions never "
-             "expire"),
+             "expire")
+          .cluster_wide()
+          .sensible(1, 1024)
+          .or_zero(),
       option("client_timeout", &Options::client_timeout,
-             "a client gives up on an operation after this long, with an unknown outcome"),
-      option("client_retry", &Options::client_retry, "a client tries the next server after this long without a reply"),
+             "a client gives up on an operation after this long, with an unknown outcome")
+          .local_to("clients")
+          .sensible(multiple_of(1, "election_timeout"), multiple_of(10, "election_timeout")),
+      option("client_retry", &Options::client_retry, "a client tries the next server after this long without a reply")
+          .local_to("clients")
+          .sensible(percent_of(10, "election_timeout"), multiple_of(1, "election_timeout"))
+          .at_least(multiple_of(2, "round_trip")),
   };
   return specs;
 }
@@ -74,6 +139,13 @@ void check_options(const Options& options) {
                       "expected a fraction of at least 0 and below 0.5: otherwise a lease would have no duration");
   if (options.client_timeout <= Duration::zero()) throw OptionError("client_timeout", "expected a duration above 0s");
   if (options.client_retry <= Duration::zero()) throw OptionError("client_retry", "expected a duration above 0s");
+}
+
+DeadlineTerms election_terms(const Options& options, const ScenarioDelays& delays) {
+  constexpr std::int64_t elections = 10;  // votes may split
+  return {{elections, "election_timeout", options.election_timeout.max},
+          {delays.attempts(), "heartbeat", options.heartbeat},
+          {4, "round trip", delays.round_trip}};
 }
 
 Voters voters_of(const Configuration& configuration, const Config& config) {

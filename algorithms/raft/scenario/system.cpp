@@ -133,6 +133,10 @@ System make_system() {
   system.initial = initial_spec();
   system.result_text = kv::result_text;
   system.default_nodes = 5;
+  system.space = {.groups = {{"nodes", 1, 7}},
+                  .roles = {{"leader"}},
+                  .expendable = {{"leader"}, {"servers"}},
+                  .latency_max = std::chrono::milliseconds(200)};
   system.bind = bind;
   return system;
 }

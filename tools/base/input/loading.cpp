@@ -86,6 +86,9 @@ scenario::LoadOptions load_options(const Target& target, const Overrides& overri
 
 std::string text_of(const std::string& file, Console& console) {
   if (is_pack(file) && console.open_pack != nullptr) return console.open_pack(file);
+  if (const std::optional<std::string> kind = generated_system(file))
+    return trace::line_of(
+        {{"orrery", 1}, {"name", "Generated " + *kind}, {"generate", "all"}, {"system", {{"kind", *kind}}}});
   std::string text = plain_input(console.in, file, most_bytes, located(file));
   if (file == "-") note_standard_input(text);
   return text;
@@ -216,6 +219,7 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   if (const std::string traced = traced_target(text); !traced.empty())
     throw BadInput(fmt::format("{}: this is a trace, but this command needs its scenario: {}", target.file, traced));
   scenario::LoadOptions options = load_options(target, overrides);
+  options.reviews_settings = true;
   options.before_binding = validate_declaration;  // validating all systems takes longer than a short run
   std::vector<scenario::Scenario> scenarios =
       scenario::load_scenarios(target.file, text, console.systems, extended_file, options);

@@ -206,6 +206,12 @@ Target find_file(const std::string& argument) {
 
 }  // namespace
 
+std::optional<std::string> generated_system(const std::string& argument) {
+  constexpr std::string_view prefix = "generated:";
+  if (!argument.starts_with(prefix) || is_there(argument)) return std::nullopt;
+  return argument.substr(prefix.size());
+}
+
 std::vector<std::string> json_files_in(const std::string& folder) { return files_in(folder, json_endings); }
 
 std::vector<Target> find_targets(const std::vector<std::string>& arguments, std::vector<PassedOver>* passed_over) {
@@ -215,7 +221,7 @@ std::vector<Target> find_targets(const std::vector<std::string>& arguments, std:
     if (is_folder(argument)) {
       for (std::string& file : scenarios_in(argument, false, passed_over)) targets.push_back({std::move(file), {}});
     } else {
-      targets.push_back(find_file(argument));
+      targets.push_back(generated_system(argument) ? Target{argument, {}} : find_file(argument));
     }
   }
   return targets;

@@ -1,6 +1,7 @@
 // Targets: what the arguments FILE, DIR, FILE#variant and - of a command mean.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,9 @@ struct Target {
   std::string file;     ///< as given, or as found in a folder; `-`: standard input
   std::string variant;  ///< only this one; empty: all
 };
+
+/// KIND, if the argument is `generated:KIND` and no file has that name.
+[[nodiscard]] std::optional<std::string> generated_system(const std::string& argument);
 
 /// The files that end in .json below a folder, in order of path. Hidden ones are passed over, and build folders.
 [[nodiscard]] std::vector<std::string> json_files_in(const std::string& folder);

@@ -1,7 +1,6 @@
 # Campaigns: many seeds of a scenario, in processes of their own.
 campaign_sources = files(
   'campaign.cpp',
-  'claim_needs.cpp',
   'confidence.cpp',
   'deeds.cpp',
   'earlier.cpp',

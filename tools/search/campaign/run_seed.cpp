@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "sim/plan/needs.hpp"
 #include "sim/plan/simulator_limit.hpp"
 #include "sim/world/event_text.hpp"
-#include "tools/search/campaign/claim_needs.hpp"
 #include "tools/search/campaign/deeds.hpp"
 #include "tools/search/campaign/trail.hpp"
 #include "tools/search/executor/lost_run.hpp"
@@ -110,7 +110,8 @@ SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::R
   for (const sim::ClaimReport& claim : result.claims) {
     const bool counts = claim.info.kind == ClaimKind::sometimes || claim.info.kind == ClaimKind::eventually;
     // Nobody waits for what a feature does that is off.
-    const bool out_of_question = claim.info.kind == ClaimKind::sometimes && !has_what_it_needs(plan, claim.info.needs);
+    const bool out_of_question =
+        claim.info.kind == ClaimKind::sometimes && !sim::has_what_it_needs(plan, claim.info.needs);
     record.claims.push_back({std::string(claim.info.name), claim.info.kind, claim.checks, counts && claim.holds,
                              claim.ignored || out_of_question});
   }

@@ -14,8 +14,8 @@ struct ResultParts {
     return std::tie(name, kind, about, within, needs, early, reached_by, title);
   }
   static auto of(sim::ClaimReport& x) {
-    auto& [info, checks, ignored, holds, broken] = x;
-    return std::tie(info, checks, ignored, holds, broken);
+    auto& [info, checks, ignored, holds, broken, excused] = x;
+    return std::tie(info, checks, ignored, holds, broken, excused);
   }
   static auto of(sim::Violation& x) {
     auto& [claim, node, at, event, evidence, shown] = x;

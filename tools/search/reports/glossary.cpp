@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/check_system.hpp"
+#include "algorithms/process/needs.hpp"
 #include "algorithms/process/visit.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/measure/statistic_names.hpp"
@@ -55,6 +56,14 @@ void add_system(Terms& terms, const System& system) {
                     {"options", fmt::format("{}", system.options.size())},
                     {"claims", fmt::format("{}", claims_of(system).size())},
                     {"mutants", fmt::format("{}", system.mutants.size())}}});
+  for (std::size_t i = 0; i < system.space.limitations.size(); ++i) {
+    const ConfigurationSpace::Limitation& each = system.space.limitations[i];
+    std::string text = each.when.empty() ? "" : fmt::format("if {}: ", needs_text(system, each.when));
+    text += each.why;
+    if (!each.faults.empty()) text += "; not tolerated: " + each.faults;
+    if (!each.properties.empty()) text += "; not promised: " + each.properties;
+    terms.back().details.emplace_back(fmt::format("limitation {}", i + 1), text);
+  }
 }
 
 void add_options(Terms& terms, const System& system) {
@@ -66,6 +75,13 @@ void add_options(Terms& terms, const System& system) {
       term.details.emplace_back("bounds", fmt::format("{}..{}", option.min, option.max));
     if (!option.choices.empty())
       term.details.emplace_back("choices", fmt::format("{}", fmt::join(option.choices, ", ")));
+    std::string sensible = sensible_range_text(system, option);
+    for (const OptionValue& value : option.values)
+      sensible += (sensible.empty() ? "" : ", ") + std::visit(PrintOption{}, value);
+    if (!sensible.empty()) term.details.emplace_back("sensible", sensible);
+    if (option.scope != OptionScope::undeclared)
+      term.details.emplace_back("scope", option.scope == OptionScope::cluster ? "cluster" : "node: " + option.nodes);
+    if (!option.needs.empty()) term.details.emplace_back("needs", needs_text(system, option.needs, option.name));
     terms.push_back(std::move(term));
   }
 }

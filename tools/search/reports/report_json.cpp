@@ -47,6 +47,10 @@ Json sometimes_json(const PlanResult& result) {
   return list;
 }
 
+Json deadline_json(const sim::DefaultDeadline& deadline) {
+  return {{"name", deadline.property}, {"within_ns", deadline.length().count()}, {"sum", sum_text(deadline.terms)}};
+}
+
 Json fault_json(const sim::FaultReport& fault) {
   return {{"id", fault.id}, {"fired", fault.fired}, {"skipped", fault.skipped}};
 }
@@ -121,6 +125,7 @@ Json result_json(const Reported& reported) {
   json["failures"] = result.failures;
   if (!result.warnings.empty()) json["warnings"] = result.warnings;
   json["claims"] = list_of(result.claims, claim_json);
+  if (!plan.deadlines.empty()) json["deadlines"] = list_of(plan.deadlines, deadline_json);
   json["sometimes"] = sometimes_json(result);
   json["faults"] = list_of(result.faults, fault_json);
   json["expectations"] = list_of(result.expectations, expectation_json);

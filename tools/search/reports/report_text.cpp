@@ -170,6 +170,10 @@ void write_violations(Console& console, Paragraph& paragraph, const PlanResult& 
     if (result.runs > 1) line += fmt::format(", seed {}", seed);
     paragraph.line("violation", line);
     for (const std::string_view part : sim::parts_of(violation.evidence, '\n')) paragraph.deeper(visible(part));
+    const std::vector<sim::DefaultDeadline>& deadlines = result.plan->deadlines;
+    if (const auto deadline = std::ranges::find(deadlines, violation.claim, &sim::DefaultDeadline::property);
+        deadline != deadlines.end() && seed == result.plan->seed && sum_of(deadline->terms) > Duration(0))
+      paragraph.line("deadline", deadline->text() + R"(; "within" in "check" sets another)");
     std::string_view heading = "last lines";
     if (i == 0)
       for (const std::string& printed : last_lines_text(last_lines))
@@ -256,6 +260,8 @@ void write_details(Paragraph& paragraph, const PlanResult& result) {
   for (const ClaimResult& claim : result.claims)
     paragraph.line("property", fmt::format("{:<11} {:>12}  {}", status_text(claim.status), grouped(claim.checks),
                                            visible(claim.name)));
+  for (const sim::DefaultDeadline& deadline : result.plan->deadlines)
+    paragraph.line("deadline", visible(fmt::format("{}: {}", deadline.property, deadline.text())));
   for (const auto& [id, outcome] : result.operations)
     paragraph.line("operation", visible(fmt::format("{}: {}", id, outcome)));
   for (const auto& [name, value] : result.statistics) {

@@ -7,9 +7,9 @@
 
 #include "algorithms/process/codec.hpp"
 #include "algorithms/process/ensure.hpp"
+#include "sim/plan/needs.hpp"
 #include "sim/run/expected_statistics.hpp"
 #include "sim/trace/reading.hpp"
-#include "tools/search/campaign/claim_needs.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -48,7 +48,7 @@ void fold_claims(PlanResult& result, const sim::RunResult& run) {
                                        result.claims.begin());
     if (place == result.claims.size())
       result.claims.push_back({std::string(claim.info.name), claim.info.kind, 0, status, 0,
-                               campaign::has_what_it_needs(*result.plan, claim.info.needs)});
+                               sim::has_what_it_needs(*result.plan, claim.info.needs)});
     ClaimResult& all = result.claims[place];
     all.checks += claim.checks;
     all.status = joined(all.status, status);

@@ -1,6 +1,5 @@
 // Tests the prerequisites of reachability properties: one that needs a disabled feature is not expected, and one that
 // was never reached comes with a hint.
-#include "tools/search/campaign/claim_needs.hpp"
 
 #include <algorithm>
 #include <sstream>
@@ -10,6 +9,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "algorithms/process/check_system.hpp"
+#include "sim/plan/needs.hpp"
 
 namespace orrery::campaign::claim_needs_test {
 namespace {
@@ -41,24 +41,24 @@ TEST_CASE("prerequisites: an enabled option, a choice, any of several values, or
   for (const char* name : {"flag", "count", "share", "part.choice"}) system.options.emplace_back().name = name;
   const sim::Plan plan =
       plan_with(system, {{"count", std::int64_t{3}}, {"share", Ratio{0}}, {"part.choice", std::string("slow")}});
-  CHECK(has_what_it_needs(plan, ""));
-  CHECK_FALSE(has_what_it_needs(plan, "flag"));
-  CHECK(has_what_it_needs(plan, "count"));
-  CHECK_FALSE(has_what_it_needs(plan, "share"));
-  CHECK(has_what_it_needs(plan, "choice=slow"));
-  CHECK(has_what_it_needs(plan, "choice=quick|slow"));
-  CHECK_FALSE(has_what_it_needs(plan, "choice=quick|slower"));
-  CHECK(has_what_it_needs(plan, "count choice=slow"));
-  CHECK_FALSE(has_what_it_needs(plan, "count choice=slow flag"));
+  CHECK(sim::has_what_it_needs(plan, ""));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "flag"));
+  CHECK(sim::has_what_it_needs(plan, "count"));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "share"));
+  CHECK(sim::has_what_it_needs(plan, "choice=slow"));
+  CHECK(sim::has_what_it_needs(plan, "choice=quick|slow"));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "choice=quick|slower"));
+  CHECK(sim::has_what_it_needs(plan, "count choice=slow"));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "count choice=slow flag"));
 }
 
 TEST_CASE("prerequisites: an operation that some script requests") {
   const System system;
   sim::Plan plan = plan_with(system, {});
-  CHECK_FALSE(has_what_it_needs(plan, "operation=leave"));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "operation=leave"));
   plan.scripts.emplace_back().operations.emplace_back().text = "leave n1";
-  CHECK(has_what_it_needs(plan, "operation=leave"));
-  CHECK_FALSE(has_what_it_needs(plan, "operation=le"));
+  CHECK(sim::has_what_it_needs(plan, "operation=leave"));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "operation=le"));
 }
 
 TEST_CASE("every bundled reachability property has a hint, and its prerequisites exist") {

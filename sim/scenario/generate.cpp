@@ -1,0 +1,251 @@
+// A configuration is drawn from the bottom up: the network and the nodes, the options that fit them, and then load and
+// faults on the scale of those options. One that the system refuses is drawn again.
+#include "sim/scenario/generate.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/language/text_values.hpp"
+#include "sim/language/words.hpp"
+#include "sim/plan/needs.hpp"
+#include "sim/scenario/generate_parts.hpp"
+
+namespace orrery::scenario {
+namespace {
+
+const std::vector<std::string>& generated_parts() {
+  static const std::vector<std::string> names{"all", "system", "network", "disk", "clock", "workload", "faults"};
+  return names;
+}
+
+/// The longest timer that a deadline depends on, or else a time in which something can happen.
+Duration time_scale_of(const sim::Plan& plan) {
+  Duration scale = std::max<Duration>(10 * plan.system_setup.delays.round_trip, std::chrono::milliseconds(1));
+  for (const sim::DefaultDeadline& deadline : plan.deadlines)
+    for (const DeadlineTerm& term : deadline.terms)
+      if (term.count > 0) scale = std::max(scale, term.each);
+  if (std::ranges::all_of(plan.deadlines, [](const auto& each) { return sum_of(each.terms) == Duration(0); }))
+    for (const OptionSpec& option : plan.system->options)
+      if (const auto* time = std::get_if<Duration>(sim::values_of(plan, option).front()))
+        scale = std::max(scale, *time);
+  return std::chrono::ceil<std::chrono::milliseconds>(std::min<Duration>(scale, std::chrono::days(1)));
+}
+
+/// One attempt to complete a document.
+class ConfigurationDraw {
+ public:
+  ConfigurationDraw(JsonValue root, const System& system, const std::vector<std::string>& parts, const Sampler& random)
+      : root_(std::move(root)), system_(system), parts_(parts), random_(random) {}
+
+  /// Nothing if there are errors.
+  std::optional<JsonValue> run(const BindDocument& bind, bool checks_given, ErrorList& errors) && {
+    draw_hardware();
+    draw_nodes();
+    if (draws_length_) supply(root_, "duration", R"("1000h")");  // until the options are known
+    ErrorList with_default_options;
+    plan_ = bind(root_, with_default_options);
+    if (const OptionSpec* const option =
+            generate_options(root_, plan_, random_["options"], {draws("system"), checks_given})) {
+      errors.add(root_.find("system")->error(fmt::format(
+          "no sensible value of `{}` fits the settings of this scenario; expected a value for it", option->name)));
+      return std::nullopt;
+    }
+    plan_ = bind(root_, errors);
+    if (!errors.errors().empty()) return std::nullopt;
+    const FaultTimes times = draw_length();
+    draw_clocks();
+    for (std::size_t i = 0; i < loads_.size(); ++i) draw_pace(i, times.period);
+    if (draws_faults_) generate_faults(root_, plan_, random_["faults"], times);
+    exclude_unpromised_properties();
+    bind(root_, errors);
+    return errors.errors().empty() ? std::optional(std::move(root_)) : std::nullopt;
+  }
+
+ private:
+  [[nodiscard]] bool draws(std::string_view part) const {
+    return sim::contains(parts_, "all") || sim::contains(parts_, part);
+  }
+
+  void supply_sometimes(std::string_view path, const std::string& json) {
+    if (random_[path]["present"].one_in(4)) supply(root_, path, json);
+  }
+
+  void supply_latency(std::string_view path, Duration longest) {
+    const Sampler own = random_[path];
+    const Duration upper = own.between(std::min<Duration>(std::chrono::microseconds(200), longest), longest);
+    supply(root_, path, json_string(sim::text_of(own["shape"].spread(upper))));
+  }
+
+  void draw_hardware() {
+    if (draws("network")) {
+      supply_latency("network.latency", space_.latency_max);
+      const std::int64_t loss_max = space_.loss_max.parts_per_billion;
+      if (loss_max > 0)
+        supply_sometimes("network.loss", print_ratio({random_["loss"].between(loss_max / 10, loss_max)}));
+      supply_sometimes("network.reorder", "0.05");
+      if (random_["ordered"].one_in(4))
+        supply(root_, "network.ordered", "true");
+      else
+        supply_sometimes("network.duplicate", "0.05");
+    }
+    if (draws("disk")) {
+      supply_latency("disk.sync", space_.latency_max);
+      supply_sometimes("disk.blocks", "true");
+    }
+  }
+
+  /// Conditions on groups and workloads are evaluated on a plan that has only those.
+  void draw_nodes() {
+    sim::Plan cast;
+    cast.system = &system_;
+    const auto set_size = [&](const std::string& group, std::size_t size) {
+      if (const JsonValue* const own = root_.find("system")->find(group))
+        size = static_cast<std::uint16_t>(own->as_integer().value_or(std::ssize(own->items)));
+      (group == "nodes" ? cast.system_setup.servers : cast.system_setup.added[group]).resize(size);
+    };
+    const auto is_present = [&](const auto& part, const Sampler& own) {
+      return sim::has_what_it_needs(cast, part.needs) && (!part.is_optional || own["present"].one_in(2));
+    };
+    set_size("nodes", system_.default_nodes);
+    for (const AddedNodes& group : system_.added) set_size(group.name, group.standard);
+    if (draws("system"))
+      for (const ConfigurationSpace::Group& group : space_.groups) {
+        const Sampler own = random_["groups"][group.name];
+        const std::uint32_t size = is_present(group, own) ? group.min + own.below(group.max - group.min + 1) : 0;
+        supply(root_, "system." + group.name, fmt::to_string(size));
+        set_size(group.name, size);
+      }
+    if (!draws("workload") || root_.find("workload") != nullptr || system_.workloads.empty()) return;
+    std::vector<std::string> workloads;
+    const std::vector<ConfigurationSpace::Load> by_default{{system_.workloads.front().kind}};
+    for (const ConfigurationSpace::Load& load : space_.loads.empty() ? by_default : space_.loads) {
+      const Sampler own = random_["loads"][load.kind];
+      if (!is_present(load, own)) continue;
+      cast.streams.emplace_back().spec = &*std::ranges::find(system_.workloads, load.kind, &WorkloadSpec::kind);
+      loads_.push_back(load);
+      workloads.push_back(fmt::format(R"({{"id": "load{}", "kind": {}, "clients": {}, "think": "0s"}})", loads_.size(),
+                                      json_string(load.kind), 1 + own.below(load.clients_max)));
+    }
+    supply(root_, "workload", fmt::format("[{}]", fmt::join(workloads, ", ")));
+  }
+
+  /// The run ends soon after it has recovered, so a long recovery period costs only in a run that needs it.
+  FaultTimes draw_length() {
+    const Duration scale = time_scale_of(plan_);
+    if (!draws_length_) {
+      const Duration length = std::min<Duration>(plan_.duration, std::chrono::days(1));
+      const bool adds_recovery = draws_faults_ && plan_.calm == Duration(0);
+      if (adds_recovery) supply(root_, "calm", json_string(sim::text_of(length / 2)));
+      return {scale, std::max(length - (adds_recovery ? length / 2 : plan_.calm), length / 100)};
+    }
+    const Duration period = random_["length"].between(4 * scale, 12 * scale);
+    Duration longest = scale;
+    for (const sim::DefaultDeadline& each : plan_.deadlines) longest = std::max(longest, each.length());
+    for (const sim::ClaimSetup& each : plan_.claims) longest = std::max(longest, each.within.value_or(longest));
+    for (const sim::WrittenClaim& each : plan_.written_claims) longest = std::max(longest, each.within);
+    const Duration recovery =
+        plan_.calm > Duration(0) ? plan_.calm : std::chrono::ceil<std::chrono::seconds>(2 * longest + period);
+    root_.members.erase("duration");
+    supply(root_, "duration.max", json_string(sim::text_of(period + recovery)));
+    supply(root_, "duration.after_recovery", json_string(sim::text_of(scale)));
+    supply(root_, "calm", json_string(sim::text_of(recovery)));
+    return {scale, period};
+  }
+
+  void draw_clocks() {
+    if (!draws("clock")) return;
+    const std::string offset =
+        sim::text_of(random_["offset"].between(std::chrono::milliseconds(1), std::chrono::hours(1)));
+    if (tolerates(plan_, "clock_jump")) supply_sometimes("clock.offset", fmt::format(R"("-{0}..{0}")", offset));
+    if (tolerates(plan_, "clock_drift")) supply_sometimes("clock.drift_ppm", R"("-200..200")");
+  }
+
+  void draw_pace(std::size_t index, Duration period) {
+    const ConfigurationSpace::Load& load = loads_[index];
+    const Sampler own = random_["pace"][load.kind];
+    JsonValue& workload = root_.members.value_of("workload")->items[index];
+    Duration shortest = std::max(period / load.operations_max, Duration(1));
+    const Duration longest = 5 * shortest;
+    for (const RangeEnd& end : load.interval_min)
+      shortest = std::max(shortest, Duration(lower_limit(plan_, end).value_or(0)));
+    const Duration interval = own.between(shortest, std::max(longest, shortest + shortest / 2));
+    const std::int64_t per_minute = std::chrono::minutes(1) / interval;
+    workload.members.erase("think");
+    if (per_minute > 0 && own["open"].one_in(2))
+      supply(workload, "rate",
+             json_string(per_minute < 600 ? fmt::format("{}/m", per_minute) : fmt::format("{}/s", per_minute / 60)));
+    else
+      supply(workload, "think", json_string(sim::text_of(interval * workload.find("clients")->as_integer().value())));
+    if (!sim::has_word(std::ranges::find(system_.workloads, load.kind, &WorkloadSpec::kind)->ignores, "keys"))
+      supply(workload, "keys", fmt::to_string(own["keys"].between(1, 16)));
+  }
+
+  /// A property that the document's "check" names stays.
+  void exclude_unpromised_properties() {
+    for (const ConfigurationSpace::Limitation& limitation : space_.limitations) {
+      if (!sim::has_what_it_needs(plan_, limitation.when)) continue;
+      for (const std::string_view property : sim::words_in(limitation.properties)) {
+        supply(root_, "check", "[]");
+        std::vector<JsonValue>& check = root_.members.value_of("check")->items;
+        const std::string exclusion = fmt::format("!{}", property);
+        if (!sim::contains(plan_.named_claims, property) && std::ranges::count(check, exclusion, &JsonValue::text) == 0)
+          check.push_back(read_json("generated", json_string(exclusion)));
+      }
+    }
+  }
+
+  [[nodiscard]] bool has_own_faults() const {
+    const JsonValue* const faults = root_.find("faults");
+    return faults != nullptr && !faults->items.empty();
+  }
+
+  JsonValue root_;
+  const System& system_;
+  const ConfigurationSpace& space_ = system_.space;
+  const std::vector<std::string>& parts_;
+  Sampler random_;
+  bool draws_faults_ = draws("faults") && root_.find("faults") == nullptr;
+  bool draws_length_ = root_.find("duration") == nullptr && !has_own_faults();
+  std::vector<ConfigurationSpace::Load> loads_;  // of the generated workloads
+  sim::Plan plan_;                               // of the document as far as it is drawn
+};
+
+std::vector<std::string> read_generated_parts(const JsonValue& value, const Reader& read) {
+  std::vector<std::string> parts;
+  for (const JsonValue& item : value.is(JsonValue::Kind::array) ? value.items : std::vector{value})
+    if (read.one_of(item, generated_parts(), "part to generate")) parts.push_back(item.text);
+  return parts;
+}
+
+}  // namespace
+
+bool generate_configuration(JsonValue& root, const System& system, Luck& luck, const BindDocument& bind,
+                            const Reader& read) {
+  const JsonValue* const request = given(root, "generate");
+  if (request == nullptr) return true;
+  if (system.runs_programs) {
+    read.fail(*request, "unmodified binaries declare no options to draw; expected a C++ system");
+    return false;
+  }
+  const std::vector<std::string> parts = read_generated_parts(*request, read);
+  root.members.erase("generate");
+  const Sampler random(luck.pick("generate", std::numeric_limits<std::uint32_t>::max()));
+  // The document's own values may fit no sensible configuration. Then the later attempts take them unchecked.
+  constexpr int attempts = 200;
+  ErrorList errors;
+  for (int i = 0; i < attempts; ++i) {
+    errors = {};
+    std::optional<JsonValue> complete =
+        ConfigurationDraw(root, system, parts, random[fmt::to_string(i)]).run(bind, i < attempts / 2, errors);
+    if (!complete) continue;
+    root = *std::move(complete);
+    return true;
+  }
+  for (const ScenarioError& error : errors.errors()) read.errors().add(error);
+  return false;
+}
+
+}  // namespace orrery::scenario
