@@ -35,7 +35,7 @@ const OptionSpec* embedded_option(const System& system, std::string_view name) {
 bool satisfies(const OptionValue& value, const Need& need) {
   if (const auto* flag = std::get_if<bool>(&value)) return *flag;
   if (const auto* count = std::get_if<std::int64_t>(&value))
-    return *count > number_in<std::uint32_t>(need.operand).value_or(0);
+    return *count > sim::number_in<std::int64_t>(need.operand).value_or(0);
   if (const auto* duration = std::get_if<Duration>(&value)) return *duration != Duration(0);
   if (const auto* spread = std::get_if<Spread>(&value)) return *spread != Spread();
   if (const auto* ratio = std::get_if<Ratio>(&value)) return ratio->parts_per_billion != 0;
