@@ -47,6 +47,7 @@ bool shift_faults(trace::Json& file, Duration by) {
 /// Splits `FILE#variant [sweep point]`. Nothing if there is no such file.
 std::optional<Target> target_in(const std::string& label) {
   const std::string target = label.ends_with(']') ? label.substr(0, label.find(" [")) : label;
+  if (generated_system(target)) return Target{target, {}};
   for (const std::size_t end : {target.size(), std::min(target.rfind('#'), target.size())})
     if (std::error_code failed; !target.starts_with("/dev/") && is_regular_file(located(target.substr(0, end)), failed))
       return Target{target.substr(0, end), target.substr(std::min(end + 1, target.size()))};

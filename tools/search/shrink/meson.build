@@ -6,6 +6,7 @@ shrink_sources = files(
   'binaries.cpp',
   'budget.cpp',
   'candidate.cpp',
+  'defaults.cpp',
   'draft.cpp',
   'failing_seed.cpp',
   'fault_list.cpp',

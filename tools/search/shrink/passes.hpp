@@ -33,6 +33,10 @@ void lower_load(Reduction& reduction);
 /// Switches to default choices, so that every seed gives the same run.
 void use_default_choices(Reduction& reduction);
 
+// defaults.cpp
+/// Removes options and other settings, until the failure needs each of those that are left.
+void restore_defaults(Reduction& reduction);
+
 // random_changes.cpp
 /// Changes the system's timeouts, intervals and sizes so that the run has fewer events.
 void shorten_run(Reduction& reduction);

@@ -136,6 +136,20 @@ void improve(BestOfSeeds& best, const ShrinkRequest& request, const Recorded& fo
   if (!best.candidate.is_within(best.before)) best.before = found.fell.size;
 }
 
+/// In a generated scenario, the options that are left tell which configurations have the bug.
+void minimize_options(BestOfSeeds& best, const Acceptance& acceptance) {
+  if (best.request.scenario->document.root.find("generate") == nullptr) return;
+  acceptance.budget().add_reserve();
+  acceptance.budget().report("restoring default options");
+  const Recorded recorded = record(best.request, acceptance.budget());
+  Reduction reduction(recorded, best.request, acceptance, best.before);
+  reduction.set_current(best.candidate);
+  reduction.return_within_input();
+  pass::restore_defaults(reduction);
+  reduction.offer_current();
+  best.candidate = reduction.best().value_or(best.candidate);
+}
+
 void describe_seeds(const Candidate& candidate, Shrunk& report) {
   const Candidate::Seeds& others = candidate.others;
   report.rare = candidate.is_rare();
@@ -204,6 +218,7 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
   const Acceptance acceptance(request, found, budget);
   if (std::optional<BestOfSeeds> best = best_of_seeds(request, found, acceptance)) {
     improve(*best, request, found, acceptance);
+    minimize_options(*best, acceptance);
     write_minimized(*best, found, acceptance, report);
   } else {
     report.outcome = Shrunk::Outcome::not_shrunk;
