@@ -14,33 +14,48 @@ namespace orrery::guest {
 namespace {
 
 std::vector<OptionSpec> cache_options() {
+  using namespace std::chrono_literals;
   return {
-      option("distribution", &CacheOptions::distribution, "how the library distributes keys across caches"),
-      option("answer_timeout", &CacheOptions::answer_timeout, "how long a client waits for a cache"),
+      option("distribution", &CacheOptions::distribution, "how the library distributes keys across caches")
+          .cluster_wide(),
+      option("answer_timeout", &CacheOptions::answer_timeout, "how long a client waits for a cache")
+          .local_to("clients")
+          .sensible(multiple_of(2, "round_trip"), 5s),
       option("failure_limit", &CacheOptions::failure_limit,
-             "a client ejects a cache after this many consecutive failed connection attempts (SERVER_FAILURE_LIMIT)",
-             1),
+             "a client ejects a cache after this many consecutive failed connection attempts (SERVER_FAILURE_LIMIT)", 1)
+          .local_to("clients")
+          .sensible(1, 10),
       option("retry_timeout", &CacheOptions::retry_timeout,
-             "how long a client avoids a cache after each failed attempt, in whole seconds (RETRY_TIMEOUT)"),
+             "how long a client avoids a cache after each failed attempt, in whole seconds (RETRY_TIMEOUT)")
+          .local_to("clients")
+          .sensible(1s, 30s),
       option("dead_timeout", &CacheOptions::dead_timeout,
              "how long an ejected cache stays ejected, in whole seconds; 0: requests for its keys fail from then on "
-             "(DEAD_TIMEOUT)")};
+             "(DEAD_TIMEOUT)")
+          .local_to("clients")
+          .sensible(1s, 60s)
+          .or_zero()};
 }
 
-Parts bind_caches(const SystemSetup& setup) {
+std::shared_ptr<const CacheConfig> cache_config(const SystemSetup& setup, NodeId client) {
   auto config = std::make_shared<CacheConfig>();
-  config->options = read_options<CacheOptions>(cache_options(), setup.options);
+  config->options = read_options<CacheOptions>(memcached_system().options, setup.options_of(client));
+  config->options.distribution = read_options<CacheOptions>(memcached_system().options, setup.options).distribution;
   for (const auto& [name, length] :
        {std::pair("answer_timeout", config->options.answer_timeout), {"retry_timeout", config->options.retry_timeout}})
     if (length <= Duration(0)) throw OptionError(name, "expected a duration above 0");
   config->caches = setup.servers;
   for (const NodeId cache : setup.servers) config->names.push_back(setup.name_of(cache));
   config->make = memcached_homes;
+  return config;
+}
+
+Parts bind_caches(const SystemSetup& setup) {
+  std::map<NodeId, std::shared_ptr<const CacheConfig>> configs{{no_node, cache_config(setup, no_node)}};
+  for (const NodeId client : setup.clients) configs[client] = cache_config(setup, client);
   Parts parts;
   parts.server = [](NodeId) { return std::make_unique<Cache>(); };
-  parts.client = [shared = std::shared_ptr<const CacheConfig>(std::move(config))](NodeId) {
-    return std::make_unique<CacheClient>(shared);
-  };
+  parts.client = [configs](NodeId node) { return std::make_unique<CacheClient>(configs.at(node)); };
   parts.judges = [] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_cache_judge());
@@ -93,6 +108,7 @@ System make_memcached_system() {
   system.operations.push_back(
       {"unlist", "unlist CACHE", "removes a cache from the client's server list", parse_unlist});
   system.workloads = {{"kv", "a mix of get and put on a few keys", {"get", "put"}, generate_cached}};
+  system.workloads.front().ignores = "timeout";
   system.measures = {
       titled("keys that moved, of 1,000",
              {"memcached.moved", "keys that were remapped when a client ejected a cache or added it back", Kind::value,
@@ -101,6 +117,9 @@ System make_memcached_system() {
              {"memcached.elsewhere", "remapped keys that moved between two other caches", Kind::value,
               &type_of<HomesChanged>(), "elsewhere"})};
   system.default_nodes = 5;
+  system.space = {.groups = {{"nodes", 1, 12}},
+                  .limitations = {{"", "", "memcached.newest_or_nothing",
+                                   "a cache that was ejected, or that receives a write late, serves old values"}}};
   system.bind = bind_caches;
   return system;
 }

@@ -51,6 +51,10 @@ class DhtJudge final : public Judge {
  public:
   explicit DhtJudge(std::shared_ptr<const DhtConfig> config) : config_(std::move(config)) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return dht_infos; }
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return {{2, "client_timeout", std::max(config_->options.client_timeout, delays.request_timeout)},
+            {10, "time between requests", delays.request_interval}};
+  }
   [[nodiscard]] bool concerns(const Step& step) const override {
     return step.kind != EventKind::timer || step.process.as<kv::Client>() != nullptr;
   }

@@ -16,20 +16,32 @@ namespace orrery::guest {
 namespace {
 
 std::vector<OptionSpec> dht_options() {
+  using namespace std::chrono_literals;
   return {
       option("maintain_storage", &DhtOptions::maintain_storage,
-             "a peer hands off its values when it leaves or is no longer among the peers closest to their keys"),
-      option("permanent", &DhtOptions::permanent, "the peer through which a value was put refreshes it indefinitely"),
-      option("expiration", &DhtOptions::expiration, "how long a value lives; the library's default is 10 minutes"),
+             "a peer hands off its values when it leaves or is no longer among the peers closest to their keys")
+          .local_to("servers"),
+      option("permanent", &DhtOptions::permanent, "the peer through which a value was put refreshes it indefinitely")
+          .cluster_wide(),
+      option("expiration", &DhtOptions::expiration, "how long a value lives; the library's default is 10 minutes")
+          .cluster_wide()
+          .sensible(30s, 10min),
       option("client_timeout", &DhtOptions::client_timeout,
-             "how long a client waits for an operation, including retries"),
-      option("client_retry", &DhtOptions::client_retry,
-             "a client tries the next peer after this long without a reply")};
+             "how long a client waits for an operation, including retries")
+          .local_to("clients")
+          .sensible(5s, 60s),
+      option("client_retry", &DhtOptions::client_retry, "a client tries the next peer after this long without a reply")
+          .local_to("clients")
+          .sensible(1s, 10s)};
 }
 
-Parts bind_dht(const SystemSetup& setup) {
+std::shared_ptr<const DhtConfig> dht_config(const SystemSetup& setup, NodeId node) {
   auto config = std::make_shared<DhtConfig>();
-  config->options = read_options<DhtOptions>(dht_options(), setup.options);
+  config->options = read_options<DhtOptions>(opendht_system().options, setup.options);
+  const auto own = read_options<DhtOptions>(opendht_system().options, setup.options_of(node));
+  config->options.maintain_storage = own.maintain_storage;
+  config->options.client_timeout = own.client_timeout;
+  config->options.client_retry = own.client_retry;
   if (config->options.expiration < std::chrono::seconds(1)) throw OptionError("expiration", "expected 1s or more");
   if (config->options.client_timeout <= Duration(0) || config->options.client_retry <= Duration(0))
     throw OptionError("client_timeout", "expected client_timeout and client_retry to be above 0");
@@ -37,14 +49,21 @@ Parts bind_dht(const SystemSetup& setup) {
     throw OptionError("nodes", fmt::format("expected at most {} peers", Memory::places));
   config->peers = setup.servers;
   config->mutants = Mutants<DhtMutant>(setup.mutants);
-  const std::shared_ptr<const DhtConfig> shared = std::move(config);
+  return config;
+}
+
+Parts bind_dht(const SystemSetup& setup) {
+  const std::shared_ptr<const DhtConfig> shared = dht_config(setup, no_node);
+  std::vector configs(setup.node_count(), shared);
+  for (const auto& [node, overrides] : setup.per_node) configs[node.value] = dht_config(setup, node);
   Parts parts;
 #ifdef ORRERY_OPENDHT
-  parts.server = [shared](NodeId node) { return std::make_unique<DhtPeer>(shared, node); };
+  parts.server = [configs](NodeId node) { return std::make_unique<DhtPeer>(configs[node.value], node); };
 #endif
   // Each client has a peer of its own, and asks the next one when that does not answer.
-  parts.client = [shared, clients = setup.clients](NodeId node) {
-    kv::ClientConfig own{shared->peers, shared->options.client_timeout, shared->options.client_retry};
+  parts.client = [configs, clients = setup.clients](NodeId node) {
+    const DhtConfig& config = *configs[node.value];
+    kv::ClientConfig own{config.peers, config.options.client_timeout, config.options.client_retry};
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();
     std::rotate(own.servers.begin(), own.servers.begin() + rank % std::ssize(own.servers), own.servers.end());
     return std::make_unique<kv::Client>(std::make_shared<const kv::ClientConfig>(std::move(own)));
@@ -130,6 +149,7 @@ System make_opendht_system() {
   system.workloads = {{"kv", "a mix of get and put on a few keys", {"get", "put"}, generate_dht}};
   system.result_text = kv::result_text;
   system.default_nodes = 8;
+  system.space = {.groups = {{"nodes", 3, 12}}};
   system.bind = bind_dht;
   return system;
 }
