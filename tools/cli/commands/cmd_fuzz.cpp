@@ -216,6 +216,20 @@ void note_unvaried_scenarios(const Prepared& prepared, Console& console) {
           label_of(each.plan), program_name());
 }
 
+/// A flag that can have no effect is a warning, or an error if a scenario is strict.
+void review_flags(const FuzzOptions& given, const Prepared& prepared, Console& console) {
+  const auto report = [&](std::string_view flag, std::string_view why) {
+    const std::string message = fmt::format("{} has no effect: {}", flag, why);
+    if (std::ranges::any_of(prepared.scenarios, [](const auto& each) { return each.plan.is_strict; }))
+      throw BadInput(message);
+    if (console.verbosity >= 0) console.err << "note: " << message << '\n';
+  };
+  if (given.base && prepared.seeds.at(0) != given.base)
+    report("--base", "--seeds lists the seeds; give it a count instead");
+  if (!given.shrink_time.empty() && (prepared.options.out.empty() || prepared.options.no_shrink.value_or(false)))
+    report("--shrink-time", "failures are minimized only with --out, and without --no-shrink");
+}
+
 /// If a scenario fails without faults, the campaign becomes one of that run, which is then reported like any failure.
 void narrow_to_failing_baseline(Prepared& prepared, Console& console) {
   const std::optional<std::uint64_t> seed = prepared.seeds.at(campaign::position_of(prepared.shard, 0));
@@ -246,6 +260,7 @@ Prepared prepare(const FuzzOptions& given, Console& console) {
     prepared.limits.is_known = [&known = *prepared.known](const campaign::Failure& each) { return known.has(each); };
   prepared.scenarios = load_all(options.selection, console);
   check_strategy(prepared.limits.strategy, prepared.scenarios);
+  review_flags(given, prepared, console);
   note_unvaried_scenarios(prepared, console);
   narrow_to_failing_baseline(prepared, console);
   if (options.explore) look_from_rare_moments(*options.explore, prepared.scenarios, prepared.limits);

@@ -87,7 +87,7 @@ Json scenario_json(const std::string& name, const System& system, bool has_schem
                      {"crash", "n1"},
                      {"for", "500ms"},
                      {"//", "try \"leader\" or \"1 of servers\" if the system has such roles"}}};
-  if (!system.bundles.empty()) json["check"] = {system.bundles.front().name};
+  if (system.runs_programs && !system.bundles.empty()) json["check"] = {system.bundles.front().name};
   adapt_to_system(system, json);
   json["variants"] = {{"steady",
                        {{"faults.crash", nullptr},
@@ -141,6 +141,16 @@ int new_command(Console& console, const NewOptions& options) {
                         servers.probes.empty() && servers.suites.empty()))
     throw BadInput(
         "--setup, --driver, --final, --probe and --suite need --programs SERVERS: the servers that these jobs test");
+  const auto note_unused = [&](bool is_unused, std::string_view flag, std::string_view why) {
+    if (is_unused && console.verbosity >= 0) console.err << fmt::format("note: {} has no effect: {}\n", flag, why);
+  };
+  const bool writes_code = options.name.empty();
+  note_unused(writes_code && !options.system.empty(), "--system",
+              "new code always starts from the same template; `new NAME --system KIND` writes a scenario");
+  note_unused(writes_code && has_servers, "--programs", "it needs a NAME, and not --project or --algorithm");
+  note_unused(writes_code && !options.output.empty(), "--output", "--project and --algorithm name the directory");
+  note_unused(!writes_code && has_servers && !options.system.empty() && options.system != "programs", "--system",
+              "with --programs, the system is your servers");
   if (!options.project.empty()) return new_project(console, options);
   if (!options.algorithm.empty()) return new_algorithm(console, options);
   check_name(options);

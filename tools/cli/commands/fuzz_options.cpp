@@ -79,7 +79,9 @@ Overrides overrides_in(const WordList& words) {
 }  // namespace
 
 void add_fuzz_options(Arguments& command, FuzzOptions& into) {
-  command.list("TARGET", into.selection.targets, "FILE, DIR, FILE#variant or - for standard input");
+  command.list(
+      "TARGET", into.selection.targets,
+      "FILE, DIR, FILE#variant, - for standard input, or generated:KIND for random configurations of a system");
   command.option("--seeds SEEDS", into.seeds,
                  "the seeds to run: a range A..B, a list A,B,C, or a count (default: 1000)");
   command.option("--base N", into.base, "the first seed, when only a count or a time is given (default: 1)");
