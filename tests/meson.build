@@ -178,6 +178,7 @@ test('names and labels', python, args: [files('tools/search/runs/display_names_t
 test('first diagrams', python, args: [files('tools/search/runs/first_diagram_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
+test('settings', python, args: [files('sim/scenario/settings_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 test('outputs of one run', python, args: [files('tools/search/runs/run_files_test.py'), orrery], suite: 'unit',

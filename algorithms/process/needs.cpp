@@ -31,6 +31,7 @@ bool is_about_load(const Need& need) { return need.name == "workload" || need.na
 
 std::string need_text(const System& system, const Need& need, std::string_view user) {
   const std::string operand = fmt::to_string(fmt::join(split_needs(need.operand, '|'), " or "));
+  if (need.name == "never") return "it is used in another system: this one lacks the feature";
   if (is_about_load(need)) return fmt::format("the {} {} is {}used", need.name, operand, need.is_negated ? "not " : "");
   const OptionSpec* const spec = option_named(system.options, need.name, user);
   const std::string_view name = spec == nullptr ? need.name : spec->name;
@@ -96,6 +97,7 @@ class NameCheck {
   void condition(std::string_view needs, std::string_view user = {}) {
     for (const AnyNeed& any : parse_needs(needs))
       for (const Need& need : any) {
+        if (need.name == "never") continue;
         const OptionSpec* const spec = option_named(system_.options, need.name, user);
         if (spec == nullptr && !is_about_load(need) && !is_node_kind(system_, need.name)) unknown(need.name, user);
         if (need.relation != '=') continue;

@@ -5,6 +5,7 @@
 //   monitors, nodes>1    there are such nodes, or more than so many; `>` also compares an option that is a count
 //   workload=membership  the scenario has that workload, or a script with one of its operations
 //   operation=leave      a script has that operation
+//   never                false: for an option of an embedded algorithm that this system has no use for
 //   !stores              the opposite
 //   a/b c                (a or b) and c
 #pragma once

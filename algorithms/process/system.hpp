@@ -185,6 +185,7 @@ struct AddedNodes {
   std::vector<ProcessSpec> processes;  ///< the classes that Parts::added may make for them
   std::vector<std::string> timers{};   ///< by TimerId
   bool runs_commands = false;          ///< the scenario gives a command line for each; without the key there are none
+  bool can_join = false;               ///< they are spare servers, which WorkloadShape::servers lists too
 };
 
 /// How many mutants a system may have.

@@ -46,6 +46,7 @@ bool satisfies(const OptionValue& value, const Need& need) {
 }
 
 bool is_one_met(const Plan& plan, const Need& need, std::string_view user, NodeId node) {
+  if (need.name == "never") return false;
   if (need.name == "printed-workload") return false;  // a scenario does not say which workloads its programs print
   if ((need.name == "workload" || need.name == "operation") && need.relation == '=') {
     const auto has = need.name == "workload" ? has_workload : has_scripted_operation;

@@ -139,10 +139,23 @@ class ClaimsBinder {
                    fmt::format(R"(this suspicion violates {0}, so "check" cannot have "!{0}")", doubt->property));
   }
 
+  /// A scenario may show that its configuration violates a property that it does not promise.
+  void select_expected(const JsonValue* expect) {
+    if (expect == nullptr) return;
+    if (expect->is(Kind::string)) selected_.insert(expect->text);
+    for (const JsonValue& item : expect->items) select_expected(&item);
+    for (const char* key : {"violates", "sometimes", "not_reached"}) select_expected(given(*expect, key));
+  }
+
   /// See Parts::promised.
   void select_standard() {
     for (const std::string& name : binding_.parts.promised) add_named(binding_.root, name, selected_);
-    if (!binding_.parts.promised.empty()) return;
+    // A history has one operation of a client at a time.
+    if (std::ranges::any_of(plan_.streams, [](const sim::StreamSetup& stream) {
+          return stream.spec != nullptr && stream.spec->overlaps && !stream.closed;
+        }))
+      selected_.erase(std::string(linearizable_claim.name));
+    if (!binding_.parts.promised.empty()) return select_expected(given(binding_.root, "expect"));
     for (const BundleSpec& bundle : binding_.system.bundles)
       if (bundle.name == binding_.system.name) {
         selected_.insert(bundle.claims.begin(), bundle.claims.end());

@@ -31,6 +31,9 @@ class WorkloadBinder {
   explicit WorkloadBinder(Binding& binding) : binding_(binding), read_(binding.read), plan_(binding.plan) {
     auto servers = std::make_shared<std::vector<std::string>>();
     for (const NodeId server : plan_.system_setup.servers) servers->push_back(plan_.nodes[server.value].name);
+    for (const AddedNodes& group : binding.system.added)
+      for (const NodeId node : plan_.system_setup.added_called(group.name))
+        if (group.can_join) servers->push_back(plan_.nodes[node.value].name);
     servers_ = std::move(servers);
   }
 

@@ -82,8 +82,8 @@ void generate_faults(JsonValue& root, const sim::Plan& plan, const Sampler& rand
     const auto [pattern, target] = own.one_of(candidates);
     const Duration lasting = own["for"].between(times.scale / (own["brief"].one_in(3) ? 100 : 2), 3 * times.scale);
     const Duration time = own["when"].between(times.period / (recurs ? 10 : 4), times.period / 2);
-    faults.push_back(fmt::format(R"({{"id": "{}_{}", "chance": 1, "{}": "{}", "{}": {}}})", pattern->verb,
-                                 faults.size() + 1, recurs ? "every" : "at",
+    faults.push_back(fmt::format(R"({{"id": "fault{}", "chance": 1, "{}": "{}", "{}": {}}})", faults.size() + 1,
+                                 recurs ? "every" : "at",
                                  sim::text_of(recurs ? Spread::exponential(time) : Spread::fixed(time)), pattern->verb,
                                  fmt::format(fmt::runtime(pattern->rest), target, sim::text_of(lasting))));
   };

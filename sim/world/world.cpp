@@ -401,7 +401,8 @@ std::vector<ClaimReport> World::claims() const {
     for (std::size_t i = 0; i < infos.size(); ++i) {
       bool holds = marks[i].holds;
       for (const Eventual& eventual : eventuals_)
-        if (eventual.judge == j && eventual.claim == i) holds = eventual.coming.holds(quiet_);
+        if (eventual.judge == j && eventual.claim == i)
+          holds = eventual.coming.holds(quiet_) || (marks[i].excused && marks[i].holds);
       reports.push_back({infos[i], marks[i].checks, marks[i].ignored, holds, marks[i].broken, marks[i].excused});
     }
   }

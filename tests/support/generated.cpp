@@ -118,6 +118,7 @@ std::string violation(const System& system, const std::string& mutant, std::uint
 std::string options_without_effect(const System& system, std::uint64_t seeds_max) {
   std::vector<Setting> unproven;
   for (const OptionSpec& option : system.options) {
+    if (sim::has_word(option.needs, "never")) continue;  // the loader reports it
     unproven.emplace_back(&option, "");
     for (const std::string_view kind : sim::words_in(option.nodes)) unproven.emplace_back(&option, kind);
   }
