@@ -28,8 +28,9 @@ std::span<const ClaimInfo> heartbeat_claim_infos() {
              {"heartbeats.completeness",
               step,
               "Strong completeness: a node that has been down for long enough is suspected by every node that stayed "
-              "up. Long enough means the longest silence that the failure detector tolerates (at least `first_wait`), "
-              "plus 15 s for a heartbeat in flight.",
+              "up. Long enough means the longest silence that the failure detector tolerates (at "
+              "least `first_wait`), "
+              "plus 15 s for a heartbeat in flight, or more if one arrived later.",
               {}}),
       ClaimInfo{"heartbeats.accuracy", eventually, "Eventually no failure detector suspects a running node.",
                 std::chrono::seconds(90)},
@@ -51,11 +52,9 @@ constexpr std::size_t index_of(HeartbeatClaim claim) { return static_cast<std::s
 
 class HeartbeatJudge final : public Judge {
  public:
-  explicit HeartbeatJudge(const HeartbeatConfig& config)
-      : nodes_(config.node_count),
-        detector_(config.options.detector),
-        longest_interval_(config.options.longest_interval),
-        enough_(long_enough(config.options)),
+  explicit HeartbeatJudge(std::shared_ptr<const HeartbeatConfig> config)
+      : config_(std::move(config)),
+        nodes_(config_->node_count),
         up_(nodes_),
         since_(nodes_),
         suspects_(std::size_t{nodes_} * nodes_),
@@ -70,22 +69,20 @@ class HeartbeatJudge final : public Judge {
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<HeartbeatJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override;
 
  private:
   void judge_seen(const Step& step, const Message& fact, Verdicts& verdicts);
   [[nodiscard]] std::size_t at(NodeId observer, NodeId subject) const {
     return std::size_t{observer.value} * nodes_ + subject.value;
   }
-  static Duration long_enough(const HeartbeatOptions& options);
   void judge_patience(const Step& step, const Heartbeat& heartbeat, Verdicts& verdicts);
   void judge_return(const Step& step, Verdicts& verdicts);
   void count_pair(NodeId observer, NodeId subject, std::int64_t by);
   void set(NodeId observer, NodeId subject, bool suspected);
 
+  std::shared_ptr<const HeartbeatConfig> config_;
   std::uint32_t nodes_;
-  DetectorKind detector_;
-  Duration longest_interval_;
-  Duration enough_;
   std::vector<bool> up_;         // nodes that have begun to listen, and run
   std::vector<Duration> since_;  // how they are now, up or down
   std::vector<bool> suspects_;   // by observer and subject
@@ -94,6 +91,7 @@ class HeartbeatJudge final : public Judge {
     std::pair<std::uint64_t, std::uint64_t> number{};  // generation and sequence
     Duration at{};
     Duration patience{};  // from then on
+    Duration timeout_from{};  // `at`, or for Chen's detector when it would have arrived with the longest delay so far
   };
   std::vector<Came> came_;  // the newest heartbeat, by observer and subject
   bool marked_ = false;
@@ -145,20 +143,34 @@ std::string HeartbeatJudge::why_not(std::size_t, const WorldView& world, Duratio
   return {};
 }
 
-Duration HeartbeatJudge::long_enough(const HeartbeatOptions& options) {
-  // The last heartbeat was sent before the node went down and came at most `on_its_way` later: from then on the
-  // observer waits as its detector has it. Or it never came, and the observer, which was up before, waits for the
-  // first.
-  constexpr Duration on_its_way = std::chrono::seconds(15);
-  return std::max(options.first_wait, patience_most(options)) + on_its_way;
+/// Heartbeats that were lost before the faults ended can still cause a suspicion, which the next heartbeat ends.
+DeadlineTerms HeartbeatJudge::deadline_terms(std::size_t, const ScenarioDelays& delays) const {
+  Duration interval{};
+  Duration timeout{};
+  for (const HeartbeatOptions& options : config_->options) {
+    Arrivals first;
+    options.hear(first, 1, Monotonic());
+    timeout = std::max(timeout, options.suspects_from(first).time_since_epoch());
+    interval = std::max(interval, options.interval);
+  }
+  return {{1, "detector timeout", timeout},
+          {delays.attempts(1) + 1, "interval", interval},
+          {1, "round trip", delays.round_trip}};
 }
 
-/// The node is up again: who had the time to find that it was not?
+/// When a node restarts, checks the observers that have had enough time to detect its crash.
 void HeartbeatJudge::judge_return(const Step& step, Verdicts& verdicts) {
+  constexpr Duration in_flight = std::chrono::seconds(15);
   const Duration down_since = since_[step.node.value];
-  if (step.now - down_since < enough_) return;
+  if (step.now - down_since < in_flight) return;
   for (NodeId other{}; other.value < nodes_; ++other.value) {
     if (other == step.node || !up_[other.value] || since_[other.value] > down_since) continue;
+    const HeartbeatOptions options = config_->options_for(other, step.node);
+    const Duration timeout = std::max(options.first_wait, patience_most(options));
+    if (step.now - down_since < timeout + in_flight) continue;
+    // A busy observer or a longer delay postpones the detection.
+    if (step.world.timer_is_late(other)) continue;
+    if (step.now <= came_[at(other, step.node)].timeout_from + timeout + timeout / 50) continue;
     verdicts.check(HeartbeatClaim::completeness, suspects_[at(other, step.node)], other, [&] {
       return fmt::format("{} was down for {} ns, but {} does not suspect it", step.world.name(step.node),
                          (step.now - down_since).count(), step.world.name(other));
@@ -168,16 +180,21 @@ void HeartbeatJudge::judge_return(const Step& step, Verdicts& verdicts) {
 
 /// A heartbeat ends a silence: if that was an outage, the node bears the next no longer than it would have this one.
 void HeartbeatJudge::judge_patience(const Step& step, const Heartbeat& heartbeat, Verdicts& verdicts) {
-  if (detector_ != DetectorKind::phi_akka && detector_ != DetectorKind::phi_cassandra) return;  // learn no silences
   const auto& peers = step.process.as<Watcher>()->state.peers;
   const auto peer = std::find_if(peers.begin(), peers.end(), [&](const Peer& each) { return each.node == step.from; });
   Came& came = came_[at(step.node, step.from)];
   const std::pair number{heartbeat.generation, heartbeat.sequence};
   if (peer == peers.end() || number <= came.number) return;
-  const Came before = std::exchange(came, {number, step.now, peer->suspect_from - peer->arrivals.last});
+  const Came before = std::exchange(came, {number, step.now, peer->suspect_from - peer->arrivals.last, step.now});
   if (before.number.first != heartbeat.generation) return;  // another life: nothing is known of it
+  const HeartbeatOptions options = config_->options_for(step.node, step.from);
+  if (options.detector == DetectorKind::chen) {
+    const auto beats = static_cast<std::int64_t>(heartbeat.sequence - before.number.second);
+    came.timeout_from = std::max(step.now, before.timeout_from + beats * options.interval);
+  }
+  if (options.detector != DetectorKind::phi_akka && options.detector != DetectorKind::phi_cassandra) return;
   const Duration silence = step.now - before.at;
-  const Duration longest = detector_ == DetectorKind::phi_akka ? before.patience : longest_interval_;
+  const Duration longest = options.detector == DetectorKind::phi_akka ? before.patience : options.longest_interval;
   // Its clock may be a little off.
   if (silence <= longest + longest / 50 + std::chrono::milliseconds(1)) return;
   verdicts.check(HeartbeatClaim::outage_not_learned, came.patience <= before.patience, step.node, [&] {
@@ -204,7 +221,7 @@ void HeartbeatJudge::judge_seen(const Step& step, const Message& fact, Verdicts&
 }  // namespace
 
 std::unique_ptr<Judge> make_heartbeat_judge(std::shared_ptr<const HeartbeatConfig> config) {
-  return std::make_unique<HeartbeatJudge>(*config);
+  return std::make_unique<HeartbeatJudge>(std::move(config));
 }
 
 }  // namespace orrery::membership

@@ -2,4 +2,5 @@
 membership_sources += files(
   'heartbeat_claims.cpp',
   'swim_claims.cpp',
+  'swim_liveness.cpp',
 )

@@ -11,9 +11,9 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/membership/invariants/swim_liveness.hpp"
 #include "algorithms/membership/protocol/facts.hpp"
 #include "algorithms/membership/protocol/messages.hpp"
-#include "algorithms/membership/protocol/timers.hpp"
 #include "algorithms/process/shared.hpp"
 
 namespace orrery::membership {
@@ -63,21 +63,18 @@ std::span<const ClaimInfo> swim_claim_infos() {
               "each member that has joined in the meantime (SWIM, 4.3).",
               {}}),
       titled("Completeness: every failed member is eventually detected",
-             ClaimInfo{"swim.completeness",
-                       eventually,
+             ClaimInfo{"swim.completeness", eventually,
                        "Completeness: if a member is down, every live member eventually considers it dead or departed.",
-                       {}}),
+                       std::chrono::milliseconds(1)}),
       titled("Accuracy: live members are eventually considered alive",
              ClaimInfo{
-                 "swim.accuracy",
-                 eventually,
+                 "swim.accuracy", eventually,
                  "Accuracy: eventually, every live member knows that each other running member of the group is alive.",
-                 {}}),
+                 std::chrono::milliseconds(1)}),
       titled("Every live member learns the latest incarnation numbers",
-             ClaimInfo{"swim.dissemination",
-                       eventually,
+             ClaimInfo{"swim.dissemination", eventually,
                        "Every live member eventually learns the latest incarnation number of every other.",
-                       {}}),
+                       std::chrono::milliseconds(1)}),
       sometimes_claim("swim.suspicion", "A running member is wrongly suspected of having failed.",
                       "a member answers neither direct nor indirect probes in time: use the fault `pause` or "
                       "`isolate`, or message `loss`"),
@@ -101,10 +98,6 @@ std::span<const ClaimInfo> swim_claim_infos() {
 }
 
 namespace {
-
-/// Clocks that members go by may be off by one part in so many: that much earlier a suspicion may end in true time, and
-/// that much later all that takes time is done.
-constexpr std::int64_t drift_most = 1000;
 
 /// The news that a message brings; null: it is of another kind.
 const Updates* news_in(const Message& message) {
@@ -142,7 +135,7 @@ struct Cell {
 /// A suspicion that an observer has told of.
 struct Told {
   NodeId subject;
-  Duration since;
+  Monotonic since;  ///< by the observer's clock
   Duration timeout;
 };
 struct Observer {
@@ -169,10 +162,10 @@ struct Wrong {
 
 class SwimJudge final : public Judge {
  public:
-  explicit SwimJudge(std::shared_ptr<const SwimConfig> config) : config_(std::move(config)), infos_(bounded(*config_)) {
+  explicit SwimJudge(std::shared_ptr<const SwimConfig> config) : config_(std::move(config)) {
     observers_.resize(config_->node_count);
   }
-  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return infos_; }
+  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return swim_claim_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override {
     if (step.kind == EventKind::start || step.kind == EventKind::fault) return true;
     if (const Updates* news = news_told(step); news != nullptr && !news->empty()) return true;
@@ -182,10 +175,11 @@ class SwimJudge final : public Judge {
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<SwimJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return convergence_terms(*config_, delays);
+  }
 
  private:
-  static std::vector<ClaimInfo> bounded(const SwimConfig& config);
-
   /// Returns the greatest incarnation in which the node hears that it is suspected or gone; 0: it hears no such thing.
   std::uint64_t judge_news(const Step& step, const Updates& news, Verdicts& verdicts);
   void judge_fact(const Step& step, const Message& fact, Verdicts& verdicts);
@@ -207,31 +201,10 @@ class SwimJudge final : public Judge {
   void count_all(NodeId node, std::int64_t by);
 
   std::shared_ptr<const SwimConfig> config_;
-  std::vector<ClaimInfo> infos_;
   std::vector<Observer> observers_;  // by node
   Wrong wrong_;
   bool marked_ = false;
 };
-
-/// The bounds of what comes true in the end, from the options.
-std::vector<ClaimInfo> SwimJudge::bounded(const SwimConfig& config) {
-  std::vector<ClaimInfo> infos(swim_claim_infos().begin(), swim_claim_infos().end());
-  const SwimOptions& options = config.options;
-  const std::int64_t n = config.most_members;
-  const Duration period = options.period * (options.local_health ? options.health_max : 1U);
-  const Duration suspicion = config.suspicion_max_of(config.most_members);
-  // SWIM, section 4.1: the share of members that news has not reached after 3 ln n periods is n^-4.
-  const Duration spread = retellings(3, config.most_members) * period;
-  // Everybody probes it once in 2n - 1 periods; then it may deny; then all must hear of it.
-  const Duration found = period * (2 * n) + suspicion + spread;
-  // Two who have lost each other try again in turn; what they then say of others is denied or confirmed once more.
-  const Duration met = options.reconnect * n + found;
-  const Duration within = (found + met) * (drift_most + 1) / drift_most;
-  infos[index_of(SwimClaim::completeness)].within = within;
-  infos[index_of(SwimClaim::accuracy)].within = within;
-  infos[index_of(SwimClaim::dissemination)].within = within;
-  return infos;
-}
 
 void SwimJudge::count(NodeId observer, NodeId subject, std::int64_t by) {
   const Observer& who = observers_[observer.value];
@@ -452,7 +425,7 @@ void SwimJudge::judge_probed(const Step& step, NodeId subject, Verdicts& verdict
   Observer& self = observers_[step.node.value];
   ++self.periods;
   self.asked_about = no_node;
-  if (config_->options.probe_order != ProbeChoice::round_robin) return;
+  if (config_->options[step.node.value].probe_order != ProbeChoice::round_robin) return;
   Cell& cell = self.cells.write()[subject.value];
   const std::uint32_t gap = self.periods - cell.probed;
   const std::uint32_t most = 2 * self.most_others - 1 + self.joined - cell.joined;
@@ -493,7 +466,8 @@ void SwimJudge::judge_suspected(const Step& step, const Suspected& suspected, Ve
   verdicts.reach(SwimClaim::suspicion, step.world.up(subject));
   if (!is_told(step, subject, suspected.incarnation, Standing::suspect)) {
     const bool tried = self.asked_about == subject;
-    const std::uint32_t wanted = std::min(config_->options.indirect, tried ? self.candidates : self.others - 1);
+    const std::uint32_t wanted =
+        std::min(config_->options[step.node.value].indirect, tried ? self.candidates : self.others - 1);
     const bool asked = (tried && self.helpers >= wanted) || wanted == 0;
     verdicts.check(SwimClaim::asks_helpers, asked, step.node, [&] {
       return fmt::format("{} suspects {} after requesting only {} of {} indirect probes", step.world.name(step.node),
@@ -502,7 +476,7 @@ void SwimJudge::judge_suspected(const Step& step, const Suspected& suspected, Ve
   }
   take(step, subject, suspected.incarnation, Standing::suspect, verdicts);
   end_told(step.node, subject);
-  self.told.push_back({subject, step.now, config_->suspicion_min_of(self.others + 1)});
+  self.told.push_back({subject, step.inputs.now, config_->options[step.node.value].suspicion_min_of(self.others + 1)});
 }
 
 void SwimJudge::judge_died(const Step& step, const Died& died, Verdicts& verdicts) {
@@ -511,13 +485,13 @@ void SwimJudge::judge_died(const Step& step, const Died& died, Verdicts& verdict
   if (!is_told(step, died.subject, died.incarnation, Standing::dead)) {
     const auto told = std::find_if(self.told.begin(), self.told.end(),
                                    [&](const Told& each) { return each.subject == died.subject; });
-    const bool waited = told != self.told.end() && step.now - told->since >= told->timeout - told->timeout / drift_most;
+    const bool waited = told != self.told.end() && step.inputs.now - told->since >= told->timeout;
     verdicts.check(SwimClaim::suspicion_first, waited, step.node, [&] {
       return fmt::format("{} declares {} dead {}", step.world.name(step.node), step.world.name(died.subject),
                          told == self.told.end()
                              ? std::string("without suspecting it first")
                              : fmt::format("after {} ns of suspicion instead of {} ns",
-                                           (step.now - told->since).count(), told->timeout.count()));
+                                           (step.inputs.now - told->since).count(), told->timeout.count()));
     });
   }
   take(step, died.subject, died.incarnation, Standing::dead, verdicts);

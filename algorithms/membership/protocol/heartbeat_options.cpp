@@ -27,12 +27,18 @@ auto with_detector(const HeartbeatOptions& options, Use&& use) {
 
 }  // namespace
 
-void HeartbeatConfig::hear(Arrivals& arrivals, std::uint64_t sequence, Monotonic now) const {
-  with_detector(options, [&](const auto& detector) { detector.hear(arrivals, sequence, now); });
+void HeartbeatOptions::hear(Arrivals& arrivals, std::uint64_t sequence, Monotonic now) const {
+  with_detector(*this, [&](const auto& chosen) { chosen.hear(arrivals, sequence, now); });
 }
 
-Monotonic HeartbeatConfig::suspects_from(const Arrivals& heard) const {
-  return with_detector(options, [&](const auto& detector) { return detector.suspects_from(heard); });
+Monotonic HeartbeatOptions::suspects_from(const Arrivals& heard) const {
+  return with_detector(*this, [&](const auto& chosen) { return chosen.suspects_from(heard); });
+}
+
+HeartbeatOptions HeartbeatConfig::options_for(NodeId observer, NodeId sender) const {
+  HeartbeatOptions result = options[observer.value];
+  result.interval = options[sender.value].interval;
+  return result;
 }
 
 Duration patience_most(const HeartbeatOptions& options) {

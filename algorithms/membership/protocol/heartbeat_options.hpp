@@ -1,9 +1,10 @@
-// What a world of heartbeats is set to, and the ways to get it wrong.
+// The options of the system "heartbeats", and the configuration that its nodes share.
 #pragma once
 
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -23,16 +24,6 @@ enum class HeartbeatPreset : std::uint8_t { none, cassandra_4 };
 inline constexpr std::array<std::string_view, 2> heartbeat_preset_names{"none", "cassandra-4.0"};
 constexpr std::span<const std::string_view> names_of(HeartbeatPreset) { return heartbeat_preset_names; }
 
-/// In the order of the bits of SystemSetup::mutants.
-enum class HeartbeatMutant : std::uint8_t {
-  learns_outages,
-  never_trusts_again,
-  judges_once,
-  beats_before_written,
-  beats_drift,
-  old_life_believed
-};
-
 struct HeartbeatOptions {
   DetectorKind detector = DetectorKind::timeout;
   Duration interval = std::chrono::seconds(1);
@@ -45,6 +36,10 @@ struct HeartbeatOptions {
   std::uint32_t window = 1000;
   Duration first_wait = std::chrono::seconds(10);
   HeartbeatPreset preset = HeartbeatPreset::none;
+
+  /// These call the chosen detector.
+  void hear(Arrivals& arrivals, std::uint64_t sequence, Monotonic now) const;
+  [[nodiscard]] Monotonic suspects_from(const Arrivals& heard) const;
 };
 
 [[nodiscard]] std::span<const OptionSpec> heartbeat_option_specs();
@@ -53,16 +48,17 @@ void check_options(const HeartbeatOptions& options);
 /// How long the chosen detector bears the silence of a node that it has heard, at most.
 [[nodiscard]] Duration patience_most(const HeartbeatOptions& options);
 
+class WatcherRules;
+
 /// Shared by all nodes of a world; never changes.
 struct HeartbeatConfig {
-  HeartbeatOptions options;
-  Mutants<HeartbeatMutant> mutants;
+  std::vector<HeartbeatOptions> options;  ///< by node
+  std::shared_ptr<const WatcherRules> rules;
   std::vector<NodeId> servers;
   std::uint32_t node_count = 0;
 
-  /// As the chosen detector has it.
-  void hear(Arrivals& arrivals, std::uint64_t sequence, Monotonic now) const;
-  [[nodiscard]] Monotonic suspects_from(const Arrivals& heard) const;
+  /// The observer's options, with the `interval` of the node that it monitors.
+  [[nodiscard]] HeartbeatOptions options_for(NodeId observer, NodeId sender) const;
 };
 
 }  // namespace orrery::membership

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "algorithms/membership/protocol/facts.hpp"
+#include "algorithms/membership/protocol/member_rules.hpp"
 #include "algorithms/membership/protocol/member_timers.hpp"
 
 namespace orrery::membership {
@@ -30,7 +31,7 @@ void Member::on_start(Context& context, const Durable& durable) {
     state.role = config_->is_founder(self_) ? MemberRole::member : MemberRole::outside;
   } else {
     const auto& last = *durable.records[cut.usable - 1].content.as<Lived>();
-    state.incarnation = wrong(SwimMutant::incarnation_forgotten) ? Incarnation{1} : last.incarnation + 1;
+    state.incarnation = rules().incarnation_after_restart(last);
     state.role = last.member ? MemberRole::joining : MemberRole::outside;
   }
   context.append(Message::of(Lived{state.incarnation, takes_part()}));
@@ -95,13 +96,11 @@ void Member::begin_probe(Context& context) {
 
 void Member::ask_helpers(Context& context) {
   const NodeId subject = state.probe.subject;
-  if (subject == no_node || state.probe.answered || wrong(SwimMutant::helpers_not_asked)) return;
+  if (!rules().needs_indirect_probes(state.probe)) return;
   std::vector<NodeId> others = state.order.members;
   std::erase(others, subject);
-  // A suspect may be as dead as the subject: it is asked only where too few are trusted.
-  const auto suspects = std::stable_partition(others.begin(), others.end(), [&](NodeId other) {
-    return standing_of(other) == Standing::alive || wrong(SwimMutant::suspects_asked);
-  });
+  const auto suspects = std::stable_partition(
+      others.begin(), others.end(), [&](NodeId other) { return rules().is_preferred_helper(standing_of(other)); });
   const auto trusted = static_cast<std::size_t>(suspects - others.begin());
   const auto count = std::min<std::size_t>(options().indirect, others.size());
   for (std::size_t i = 0; i < count; ++i) {
@@ -121,35 +120,23 @@ void Member::probe_failed(Context& context) {
   const NodeId subject = state.probe.subject;
   const Entry& entry = state.view[subject.value];
   if (!is_present(entry.standing)) return;
-  Update suspicion{subject, entry.incarnation, Standing::suspect, self_};
-  if (wrong(SwimMutant::accuser_raises)) ++suspicion.incarnation;
-  learn(context, suspicion, self_);
-  if (!wrong(SwimMutant::dead_at_once)) return;
-  suspicion.standing = Standing::dead;
-  learn(context, suspicion, self_);
+  for (const Update& update : rules().updates_for_failed_probe(subject, entry.incarnation, self_))
+    learn(context, update, self_);
 }
 
 void Member::change_health(std::int64_t by) {
-  if (!options().local_health || (by < 0 && wrong(SwimMutant::health_never_recovers))) return;
-  const std::int64_t health = std::int64_t{state.health} + by;
-  state.health =
-      static_cast<std::uint32_t>(std::clamp<std::int64_t>(health, 0, std::int64_t{options().health_max} - 1));
+  if (options().local_health) state.health = rules().adjusted_health(state.health, by, options().health_max);
 }
 
 void Member::on(Context& context, NodeId from, const Ping& ping) {
-  if (!takes_part()) {
-    if (wrong(SwimMutant::leaves_unsaid)) say(context, from, Ack{ping.number, {}});
-    return;
-  }
-  hear(context, from, ping.updates);
-  if (wrong(SwimMutant::suspects_not_answered) && standing_of(from) == Standing::suspect) return;
-  say(context, from, Ack{ping.number, news_for(from)});
+  if (takes_part()) hear(context, from, ping.updates);
+  if (rules().answers_ping(state.role, standing_of(from))) say(context, from, Ack{ping.number, news_for(from)});
 }
 
 void Member::on(Context& context, NodeId from, const Ack& ack) {
   if (!takes_part()) return;
   hear(context, from, ack.updates);
-  if (from == state.probe.subject && (ack.number == state.probe.number || wrong(SwimMutant::any_ack_counts))) {
+  if (rules().is_ack_for(state.probe, from, ack)) {
     if (state.probe.answered) return;
     state.probe.answered = true;
     change_health(-1);
@@ -159,10 +146,9 @@ void Member::on(Context& context, NodeId from, const Ack& ack) {
   const auto relay = std::find_if(state.relays.begin(), state.relays.end(),
                                   [&](const Relay& each) { return each.about == from && each.number == ack.number; });
   if (relay == state.relays.end()) return;
-  if (wrong(SwimMutant::relay_keeps_own_number)) relay->asked = relay->number;
   const Relay done = *relay;
   state.relays.erase(relay);
-  say(context, done.asker, PingReqAck{done.about, done.asked, news_for(done.asker)});
+  say(context, done.asker, PingReqAck{done.about, rules().number_to_relay(done), news_for(done.asker)});
 }
 
 void Member::on(Context& context, NodeId from, const PingReq& request) {
@@ -189,9 +175,7 @@ void Member::on(Context& context, NodeId from, const PingReqAck& ack) {
 void Member::on(Context& context, NodeId from, const Nack& nack) {
   if (!takes_part()) return;
   hear(context, from, nack.updates);
-  if (wrong(SwimMutant::any_word_saves) && nack.number == state.probe.number) state.probe.answered = true;
-  // The network may bring it twice: it counts once.
-  if (nack.about == state.probe.subject && nack.number == state.probe.number) std::erase(state.probe.silent, from);
+  rules().record_nack(state.probe, from, nack);
 }
 
 void Member::look_after_relays(Context& context) {

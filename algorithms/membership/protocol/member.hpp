@@ -109,8 +109,8 @@ class Member final : public ProcessOf<Member, MemberWire> {
   MemberState state;
 
  private:
-  [[nodiscard]] const SwimOptions& options() const { return config_->options; }
-  [[nodiscard]] bool wrong(SwimMutant mutant) const { return config_->mutants.on(mutant); }
+  [[nodiscard]] const SwimOptions& options() const { return config_->options[self_.value]; }
+  [[nodiscard]] const MemberRules& rules() const { return *config_->rules; }
   [[nodiscard]] bool takes_part() const { return state.role != MemberRole::outside; }
   /// Lifeguard: as many times the usual as it is unwell.
   [[nodiscard]] Duration stretched(Duration usual) const { return usual * (state.health + 1); }
@@ -131,7 +131,8 @@ class Member final : public ProcessOf<Member, MemberWire> {
   /// `from`: who said so; this member itself, if it is its own finding.
   void learn(Context& context, const Update& update, NodeId from);
   void hear_of_self(Context& context, NodeId from, const Update& update);
-  void confirm(Context& context, const Update& update);
+  /// Returns whether the update is a new confirmation of a suspicion.
+  bool confirm(Context& context, const Update& update);
   void begin_suspicion(Context& context, const Update& update, NodeId by);
   void end_suspicion(Context& context, NodeId subject);
   void end_overdue_suspicions(Context& context);

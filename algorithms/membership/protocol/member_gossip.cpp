@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "algorithms/membership/protocol/member.hpp"
+#include "algorithms/membership/protocol/member_rules.hpp"
 #include "algorithms/membership/protocol/member_timers.hpp"
 #include "algorithms/membership/protocol/timers.hpp"
 
@@ -28,8 +29,7 @@ void Member::begin_gossip(Context& context) {
 }
 
 void Member::gossip(Context& context) {
-  if (wrong(SwimMutant::gossip_stops_when_idle) && state.rumours.rumours.empty()) return;
-  context.set_timer(timers::gossip, options().gossip_interval);
+  if (rules().keeps_gossip_timer(state)) context.set_timer(timers::gossip, options().gossip_interval);
   if (state.rumours.rumours.empty()) return;
   std::vector<NodeId> others = state.order.members;
   const auto count = std::min<std::size_t>(options().gossip_nodes, others.size());

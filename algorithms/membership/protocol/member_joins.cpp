@@ -5,6 +5,7 @@
 
 #include "algorithms/membership/protocol/facts.hpp"
 #include "algorithms/membership/protocol/member.hpp"
+#include "algorithms/membership/protocol/member_rules.hpp"
 #include "algorithms/membership/protocol/member_timers.hpp"
 
 namespace orrery::membership {
@@ -27,24 +28,17 @@ void Member::forget_others(Context& context) {
 }
 
 NodeId Member::next_contact() {
-  const bool joining = state.role == MemberRole::joining;
   for (std::uint32_t i = 0; i < config_->node_count; ++i) {
     state.tried = (state.tried + 1) % config_->node_count;
     const NodeId node{state.tried};
-    if (node == self_) continue;
-    const Standing standing = standing_of(node);
-    if (joining ? standing != Standing::left && config_->is_founder(node)
-                : standing == Standing::dead || (standing == Standing::unknown && config_->is_founder(node)))
-      return node;
+    if (node != self_ && rules().is_contact(state.role, node, standing_of(node), *config_)) return node;
   }
   return no_node;
 }
 
 void Member::look_for_others(Context& context) {
   const bool joining = state.role == MemberRole::joining;
-  // The request after a refutation may have been lost, or its receiver may be gone. Without `push_pull`, nothing else
-  // would bring the updates that this member has missed. A joining member repeats its request below anyway.
-  if (const auto& others = state.order.members; state.awaits_list && !joining && !others.empty()) {
+  if (const auto& others = state.order.members; rules().repeats_list_request(state) && !others.empty()) {
     const NodeId other = others[context.pick(site_list_request, static_cast<std::uint32_t>(others.size()))];
     say(context, other, Join{whole_view()});
   }
@@ -84,10 +78,8 @@ void Member::leave(Context& context) {
   const Update farewell{self_, state.incarnation, Standing::left, self_};
   context.append(Message::of(Lived{state.incarnation, false}));
   context.sync();
-  // As many hear of it at once as would be told by and by: who has left tells nobody any more.
   std::vector<NodeId> others = state.order.members;
-  if (wrong(SwimMutant::leaves_unsaid)) others.clear();
-  const auto count = std::min<std::size_t>(config_->retellings_of(state.present), others.size());
+  const std::uint32_t count = rules().leave_notifications(options(), state.present);
   for (std::size_t i = 0; i < count; ++i) {
     const auto left = static_cast<std::uint32_t>(others.size() - i);
     std::swap(others[i], others[i + context.pick(site_farewell, left)]);

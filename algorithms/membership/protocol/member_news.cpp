@@ -4,6 +4,7 @@
 
 #include "algorithms/membership/protocol/facts.hpp"
 #include "algorithms/membership/protocol/member.hpp"
+#include "algorithms/membership/protocol/member_rules.hpp"
 #include "algorithms/membership/protocol/member_timers.hpp"
 #include "algorithms/membership/protocol/timers.hpp"
 
@@ -19,9 +20,7 @@ Duration time_left(Context& context, const Suspicion& suspicion) {
 }  // namespace
 
 void Member::hear(Context& context, NodeId from, const Updates& updates, bool whole) {
-  // Who has started again may be known to a member whom it does not know, and would never hear of by itself.
-  if (!whole && standing_of(from) == Standing::unknown && !wrong(SwimMutant::strangers_ignored))
-    say(context, from, Join{whole_view()});
+  if (!whole && rules().requests_list_from(standing_of(from))) say(context, from, Join{whole_view()});
   for (Update update : updates) {
     if (update.member == self_) {
       hear_of_self(context, from, update);
@@ -41,18 +40,18 @@ void Member::hear(Context& context, NodeId from, const Updates& updates, bool wh
 void Member::hear_of_self(Context& context, NodeId from, const Update& update) {
   if (!is_news(update, Entry{state.incarnation, Standing::alive})) return;
   context.observe(Accused{update.incarnation});
-  if (wrong(SwimMutant::no_refutation)) return;
+  if (!rules().must_refute(update.incarnation, state.incarnation)) return;
   change_health(1);
   raise(context, update.incarnation);
   context.observe(Refuted{state.incarnation});
   // Who was taken for dead may have been out for longer than news lives.
   say(context, from, Join{whole_view()});
-  state.awaits_list = !wrong(SwimMutant::list_requested_once);
+  state.awaits_list = true;
 }
 
 void Member::raise(Context& context, Incarnation above) {
   state.incarnation = std::max(state.incarnation, above) + 1;
-  if (!wrong(SwimMutant::denial_not_written)) context.append(Message::of(Lived{state.incarnation, true}));
+  rules().persist_incarnation(context, state.incarnation);
   context.sync();
   context.observe(Raised{state.incarnation});
   state.rumours.add(own_update());
@@ -62,29 +61,27 @@ Update Member::own_update() const { return {self_, state.incarnation, Standing::
 
 void Member::learn(Context& context, const Update& update, NodeId from) {
   const Entry known = state.view[update.member.value];
-  const bool denies = wrong(SwimMutant::incarnation_not_compared) && update.standing == Standing::alive &&
-                      known.standing == Standing::suspect;
-  if (!is_news(update, known) && !denies) return confirm(context, update);
+  if (!rules().overrides(update, known)) {
+    if (rules().spreads_known_update(confirm(context, update))) state.rumours.add(update);
+    return;
+  }
   const bool was_present = is_present(known.standing);
-  if (is_gone(known.standing) && wrong(SwimMutant::dead_for_ever)) return;
   state.view.write(update.member.value) = {update.incarnation, update.standing};
   // What it said in an earlier life, and hears again in this, is not its own finding any more.
   const NodeId by = update.by == self_ ? from : update.by;
 
   if (is_present(update.standing) && !was_present) {
     ++state.present;
-    state.order.insert(context, update.member);
+    rules().update_probe_order(context, state.order, update);
     context.observe(Joined{update.member, update.incarnation, is_gone(known.standing)});
   } else if (is_gone(update.standing) && was_present) {
     --state.present;
-    state.order.remove(update.member);
+    rules().update_probe_order(context, state.order, update);
   }
-  if (is_present(update.standing) != was_present && wrong(SwimMutant::round_restarts)) state.order.next = 0;
   if (known.standing == Standing::dead) --state.dead;
   if (update.standing == Standing::dead) ++state.dead;
 
-  const bool forgets = !wrong(SwimMutant::suspicion_survives) || update.standing != Standing::alive;
-  if (known.standing == Standing::suspect && forgets) end_suspicion(context, update.member);
+  if (rules().ends_suspicion(known.standing, update.standing)) end_suspicion(context, update.member);
   switch (update.standing) {
     case Standing::unknown:
       break;
@@ -105,34 +102,26 @@ void Member::learn(Context& context, const Update& update, NodeId from) {
 }
 
 void Member::begin_suspicion(Context& context, const Update& update, NodeId by) {
-  const Duration least = config_->suspicion_min_of(state.present);
+  const Duration least = options().suspicion_min_of(state.present);
   context.observe(Suspected{update.member, update.incarnation, by, least});
   state.suspicions.push_back({update.member,
                               context.now(),
                               least,
-                              config_->suspicion_max_of(state.present),
-                              config_->confirmations_expected(state.present),
+                              options().suspicion_max_of(state.present),
+                              options().confirmations_expected(state.present),
                               {update.by}});
   set_suspicion_timer(context);
 }
 
-/// Somebody else suspects a suspect too.
-void Member::confirm(Context& context, const Update& update) {
-  if (wrong(SwimMutant::old_news_retold)) state.rumours.add(update);
-  if (update.standing != Standing::suspect) return;
-  const Entry& known = state.view[update.member.value];
-  if (known.standing != Standing::suspect || known.incarnation != update.incarnation) return;
-  for (Suspicion& suspicion : state.suspicions) {
-    if (suspicion.subject != update.member) continue;
-    auto& accusers = suspicion.accusers;
-    const bool heard_before = std::find(accusers.begin(), accusers.end(), update.by) != accusers.end();
-    if (heard_before && !wrong(SwimMutant::accuser_counts_twice)) return;
-    if (accusers.size() > suspicion.expected) return;
-    accusers.push_back(update.by);
-    state.rumours.add(update);
-    set_suspicion_timer(context);
-    return;
-  }
+bool Member::confirm(Context& context, const Update& update) {
+  if (update.standing != Standing::suspect) return false;
+  if (state.view[update.member.value] != Entry{update.incarnation, Standing::suspect}) return false;
+  const auto suspicion = std::ranges::find(state.suspicions, update.member, &Suspicion::subject);
+  if (suspicion == state.suspicions.end() || suspicion->accusers.size() > suspicion->expected) return false;
+  if (!rules().is_confirmation(*suspicion, update.by)) return false;
+  suspicion->accusers.push_back(update.by);
+  set_suspicion_timer(context);
+  return true;
 }
 
 void Member::end_suspicion(Context& context, NodeId subject) {
@@ -163,14 +152,10 @@ void Member::end_overdue_suspicions(Context& context) {
 
 Updates Member::news_for(NodeId to) {
   Updates updates;
-  // Who is taken for dead and speaks all the same is told so, and can deny it. Lifeguard's buddy system does the same
-  // for a suspect, before the suspicion has spread to it.
   const Entry& known = state.view[to.value];
-  if (is_gone(known.standing) || (options().buddy && known.standing == Standing::suspect))
-    updates.push_back({to, known.incarnation, known.standing, to});
-  if (is_gone(known.standing) && wrong(SwimMutant::dead_not_told)) updates.clear();
+  if (rules().notifies(known.standing, options())) updates.push_back({to, known.incarnation, known.standing, to});
   if (state.rumours.rumours.empty()) return updates;
-  state.rumours.tell(updates, options().piggyback, config_->retellings_of(state.present));
+  state.rumours.tell(updates, options().piggyback, rules().transmissions(options(), state.present));
   return updates;
 }
 

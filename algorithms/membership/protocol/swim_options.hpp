@@ -3,10 +3,10 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <vector>
 
-#include "algorithms/membership/protocol/swim_switches.hpp"
 #include "algorithms/membership/protocol/types.hpp"
 #include "algorithms/process/options.hpp"
 #include "algorithms/process/shared.hpp"
@@ -39,29 +39,30 @@ struct SwimOptions {
   std::uint32_t gossip_nodes = 3;
   std::uint32_t retransmit_mult = 0;
   Duration push_pull{};
+
+  /// The least and the greatest time that a suspect has, with so many members.
+  [[nodiscard]] Duration suspicion_min_of(std::uint32_t members) const;
+  [[nodiscard]] Duration suspicion_max_of(std::uint32_t members) const;
+  /// How many accusers besides the first make a suspicion run out as soon as it can (memberlist: the multiplier - 2).
+  [[nodiscard]] std::uint32_t confirmations_expected(std::uint32_t members) const;
 };
 
 [[nodiscard]] std::span<const OptionSpec> swim_option_specs();
 /// Throws OptionError when the options contradict each other.
 void check_options(const SwimOptions& options);
 
+class MemberRules;
+
 /// Shared by all nodes of a world; never changes.
 struct SwimConfig {
-  SwimOptions options;
-  Mutants<SwimMutant> mutants;
+  std::vector<SwimOptions> options;  ///< by node
+  std::shared_ptr<const MemberRules> rules;
   std::vector<NodeId> founders;    ///< members from the beginning, in rank order; who joins later asks one of them
   std::uint32_t node_count = 0;    ///< of all nodes, of whatever kind
   std::uint32_t most_members = 0;  ///< founders and spares: all that may ever be members
   Chunked<Entry> first_view;       ///< what a founder knows at first, by node: its copies share it
 
   [[nodiscard]] bool is_founder(NodeId node) const;
-  /// The least and the greatest time that a suspect has, with so many members.
-  [[nodiscard]] Duration suspicion_min_of(std::uint32_t members) const;
-  [[nodiscard]] Duration suspicion_max_of(std::uint32_t members) const;
-  /// How many accusers besides the first make a suspicion run out as soon as it can (memberlist: the multiplier - 2).
-  [[nodiscard]] std::uint32_t confirmations_expected(std::uint32_t members) const;
-  /// How often a piece of news is told.
-  [[nodiscard]] std::uint32_t retellings_of(std::uint32_t members) const;
 };
 
 }  // namespace orrery::membership

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "algorithms/membership/protocol/watcher_rules.hpp"
+
 namespace orrery::membership {
 
 namespace {
@@ -22,10 +24,10 @@ void Watcher::on_start(Context& context, const Durable& durable) {
     if (node == context.self()) continue;
     Peer& peer = state.peers.emplace_back();
     peer.node = node;
-    peer.suspect_from = context.now() + config_->options.first_wait;
+    peer.suspect_from = context.now() + config_->options[context.self().value].first_wait;
   }
   context.observe(Listens{static_cast<std::uint32_t>(state.peers.size())});
-  const DurationRange phases{Duration(0), config_->options.interval - Duration(1)};
+  const DurationRange phases{Duration(0), config_->options[context.self().value].interval - Duration(1)};
   const Duration phase = context.pick(site_beat_phase, phases);
   state.first = context.now() + phase;
   context.set_timer(timer_beat, phase);
@@ -40,44 +42,32 @@ void Watcher::on_timer(Context& context, TimerId timer) {
 void Watcher::beat(Context& context) {
   // Number i is due at its own time, whatever became of those before it: a node that was stopped leaves out what it
   // has missed, and keeps step with what Chen's detector expects of it.
-  const Duration interval = config_->options.interval;
+  const Duration interval = config_->options[context.self().value].interval;
   const auto due = static_cast<std::uint64_t>((context.now() - state.first) / interval) + 1;
   state.sequence = std::max(state.sequence + 1, due);
   const Message heartbeat = Message::of(Heartbeat{state.generation, state.sequence});
-  const Lsn written = config_->mutants.on(HeartbeatMutant::beats_before_written) ? Lsn{} : context.appended();
+  const Lsn written = config_->rules->record_to_await(context);
   for (const Peer& peer : state.peers) context.send_after(peer.node, heartbeat, written);
-  if (config_->mutants.on(HeartbeatMutant::beats_drift)) return context.set_timer(timer_beat, interval);
-  const Monotonic next = state.first + interval * static_cast<std::int64_t>(state.sequence);
-  context.set_timer(timer_beat, std::max(Duration(0), next - context.now()));
+  context.set_timer(timer_beat, config_->rules->time_to_next_beat(state, interval, context.now()));
 }
 
 void Watcher::on(Context& context, NodeId from, const Heartbeat& heartbeat) {
   const auto peer =
       std::find_if(state.peers.begin(), state.peers.end(), [&](const Peer& each) { return each.node == from; });
-  if (peer == state.peers.end()) return;
+  if (peer == state.peers.end() || !config_->rules->is_fresh(*peer, heartbeat)) return;
   Arrivals& arrivals = peer->arrivals;
-  const bool life_is_over = heartbeat.generation < peer->generation;
-  if (life_is_over && !config_->mutants.on(HeartbeatMutant::old_life_believed)) return;
   if (heartbeat.generation > peer->generation) {
     peer->generation = heartbeat.generation;
     arrivals = {};
   }
-  if (heartbeat.sequence <= arrivals.sequence) return;
   const Duration silence = arrivals.heard == 0 ? Duration(0) : context.now() - arrivals.last;
-  const std::int64_t before = arrivals.window.sum;
-  const bool learns = peer->suspected && config_->mutants.on(HeartbeatMutant::learns_outages) && arrivals.heard > 0;
-  config_->hear(arrivals, heartbeat.sequence, context.now());
-  if (learns)
-    arrivals.window.add(std::chrono::floor<std::chrono::microseconds>(silence).count(), config_->options.window);
-  peer->suspect_from = config_->suspects_from(arrivals);
-  if (peer->suspected && !config_->mutants.on(HeartbeatMutant::never_trusts_again)) {
+  const HeartbeatOptions options = config_->options_for(context.self(), from);
+  const bool is_sample = config_->rules->record_arrival(options, *peer, heartbeat.sequence, context.now());
+  peer->suspect_from = options.suspects_from(arrivals);
+  if (config_->rules->ends_suspicion(*peer)) {
     peer->suspected = false;
     --state.suspects;
-    // Chen's samples are delays, not silences: whatever has ended is one of them. A fixed time-out has no samples.
-    const DetectorKind detector = config_->options.detector;
-    const bool of_silences = detector == DetectorKind::phi_akka || detector == DetectorKind::phi_cassandra;
-    const bool learned = of_silences && silence > Duration(0) && arrivals.window.sum != before && !learns;
-    context.observe(PeerTrusted{from, context.now() - peer->since, silence, learned});
+    context.observe(PeerTrusted{from, context.now() - peer->since, silence, is_sample && silence > Duration(0)});
   }
   set_judge_timer(context);
 }
@@ -95,10 +85,7 @@ void Watcher::judge_peers(Context& context) {
 }
 
 void Watcher::set_judge_timer(Context& context) {
-  if (config_->mutants.on(HeartbeatMutant::judges_once) && state.suspects > 0) return context.cancel_timer(timer_judge);
-  Monotonic next = Monotonic::max();
-  for (const Peer& peer : state.peers)
-    if (!peer.suspected) next = std::min(next, peer.suspect_from);
+  const Monotonic next = config_->rules->next_timeout(state);
   if (next == Monotonic::max()) return context.cancel_timer(timer_judge);
   context.set_timer(timer_judge, std::max(Duration(0), next - context.now()));
 }

@@ -150,11 +150,11 @@ void hear(const Setting& setting, Watcher& me, const Event& event, const Heartbe
 
 }  // namespace
 
-Setting setting_of(const HeartbeatConfig& config) {
-  Setting setting{config.options, config.node_count};
-  if (config.options.detector != DetectorKind::phi_akka) return setting;
+Setting setting_of(const HeartbeatConfig& config, NodeId node) {
+  Setting setting{config.options[node.value], config.node_count};
+  if (setting.options.detector != DetectorKind::phi_akka) return setting;
   // Akka's phi is log10(1 + exp(z)) with z = y (1.5976 + 0.070566 y^2): so z = ln(10^phi - 1).
-  const double exponent = threshold_of(config.options) * ln_of_10;
+  const double exponent = threshold_of(setting.options) * ln_of_10;
   const double z =
       exponent > 40 ? exponent : natural_log(solve([](double x) { return natural_log(1 + x); }, exponent, 0, 3e17));
   setting.deviations = solve([](double y) { return y * (1.5976 + 0.070566 * y * y); }, z, -20, 20);

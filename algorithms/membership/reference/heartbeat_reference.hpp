@@ -22,7 +22,7 @@ struct Setting {
   std::uint32_t nodes = 0;
   double deviations = 0;  ///< phi-akka: standard deviations of lateness at which phi reaches the threshold
 };
-[[nodiscard]] Setting setting_of(const HeartbeatConfig& config);
+[[nodiscard]] Setting setting_of(const HeartbeatConfig& config, NodeId node);
 
 /// The latest samples from one generation of a peer, in microseconds.
 struct Samples {

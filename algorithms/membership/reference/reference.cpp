@@ -430,7 +430,7 @@ struct Rules {
 }  // namespace
 
 void step(const SwimConfig& config, Member& member, const Event& event, std::span<const NodeId> drawn, Duties& duties) {
-  Rules rules{config, config.options, member, event, drawn, duties};
+  Rules rules{config, config.options[event.self.value], member, event, drawn, duties};
   if (event.kind == EventKind::start) return rules.start();
   if (const auto* order = event.brings<Order>()) return rules.handle_operator_order(*order);
   if (!member.inside) return duties.under(follows_orders, "the node is not a member of the group");

@@ -287,7 +287,7 @@ class SwimReferenceJudge final : public Judge {
 class HeartbeatReferenceJudge final : public Judge {
  public:
   explicit HeartbeatReferenceJudge(std::shared_ptr<const HeartbeatConfig> config)
-      : config_(std::move(config)), setting_(heartbeat_reference::setting_of(*config_)), nodes_(config_->node_count) {}
+      : config_(std::move(config)), nodes_(config_->node_count) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return heartbeat_rule_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override {
     return step.node.value < nodes_.size() && conformance::is_eventful(step);
@@ -309,7 +309,10 @@ class HeartbeatReferenceJudge final : public Judge {
       verdicts.reach(HeartbeatSeen::lost_for_good, down_.any_for_good(step.now));
     }
     heartbeat_reference::Duties duties(step, event, terms, node.conduct);
-    heartbeat_reference::step(setting_, node.watcher, event, phase(step), duties);
+    if (node.setting.nodes == 0) node.setting = heartbeat_reference::setting_of(*config_, step.node);
+    const NodeId sender = step.kind == EventKind::deliver ? step.from : step.node;
+    node.setting.options.interval = config_->options[sender.value].interval;
+    heartbeat_reference::step(node.setting, node.watcher, event, phase(step), duties);
     duties.close();
     const auto suspects = std::ranges::count_if(node.watcher.peers, [](const auto& peer) { return peer.suspected; });
     duties.shows(duties.governing(), "a suspect count of", step.after.get<WatcherFace>()->suspects,
@@ -321,6 +324,7 @@ class HeartbeatReferenceJudge final : public Judge {
   using Rule = heartbeat_reference::Rule;
   struct Followed {
     conformance::Conduct conduct;
+    heartbeat_reference::Setting setting;
     heartbeat_reference::Watcher watcher;
   };
   /// The delay of the node's first timer, which is all that the model learns of its random choices.
@@ -337,7 +341,6 @@ class HeartbeatReferenceJudge final : public Judge {
       Rule::counts_its_lives, [](const Message& fact) { return fact.as<Listens>() == nullptr; }, timer_names, nullptr};
 
   std::shared_ptr<const HeartbeatConfig> config_;
-  heartbeat_reference::Setting setting_;
   std::vector<Cow<Followed>> nodes_;  // by node
   Absences down_;
 };

@@ -3,50 +3,61 @@
 
 namespace orrery::membership {
 
-namespace {
-
-/// Cassandra 4.0: gms/FailureDetector.java takes no interval for a sample that is longer than its first value, two
-/// intervals of gossip (Gossiper.intervalInMillis); `phi_convict_threshold` is 8 (config/Config.java).
-void take_preset(HeartbeatOptions& options, HeartbeatPreset preset) {
-  if (preset == HeartbeatPreset::none) return;
-  options.detector = DetectorKind::phi_cassandra;
-  options.interval = std::chrono::seconds(1);
-  options.threshold = Ratio{8'000'000'000};
-  options.longest_interval = std::chrono::seconds(2);
-  options.window = 1000;
-}
-
-}  // namespace
-
 std::span<const OptionSpec> heartbeat_option_specs() {
+  using namespace std::chrono_literals;
   using O = HeartbeatOptions;
   static const std::vector<OptionSpec> specs{
-      preset_option("preset", &O::preset,
-                    "use a product's defaults for options that are not set here. cassandra-4.0: the detector "
-                    "phi-cassandra with a `longest_interval` of 2s, so that outages do not lengthen its timeout",
-                    take_preset),
-      option("detector", &O::detector,
-             "the failure detector; options that are marked with the names of other detectors are ignored"),
-      option("interval", &O::interval, "how often a node sends a heartbeat to every other node; at most 30 s"),
-      option("timeout", &O::timeout,
-             "for the detector `timeout`: a node is suspected after this long without a heartbeat"),
-      option("margin", &O::margin,
-             "for the detector chen: the safety margin by which a heartbeat may be later than expected"),
-      option("threshold", &O::threshold,
-             "for the detectors phi-akka and phi-cassandra: the suspicion level (phi) at which a node is suspected"),
-      option("acceptable_pause", &O::acceptable_pause,
-             "for the detector phi-akka: additional silence that is tolerated"),
-      option("min_deviation", &O::min_deviation,
-             "for the detector phi-akka: the minimum standard deviation of the intervals between heartbeats"),
+      // Source: gms/FailureDetector.java. Its interval, threshold and window are the defaults here.
+      option("preset", &O::preset,
+             "use a product's defaults for options that are not set here. cassandra-4.0: the detector "
+             "phi-cassandra with a `longest_interval` of 2s, so that outages do not lengthen its timeout")
+          .cluster_wide()
+          .preset("cassandra-4.0", {{"detector", std::string("phi-cassandra")}, {"longest_interval", Duration(2s)}}),
+      option("detector", &O::detector, "the failure detector").local_to("servers"),
+      option("interval", &O::interval,
+             "how often a node sends a heartbeat to every other node, whose detectors know this value; at most 30 s")
+          .local_to("servers")
+          .sensible(50ms, 30s)
+          .at_least(multiple_of(1, "round_trip")),
+      option("timeout", &O::timeout, "a node is suspected after this long without a heartbeat")
+          .local_to("servers")
+          .needing("detector=timeout")
+          .sensible(percent_of(150, "interval"), multiple_of(20, "interval")),
+      option("margin", &O::margin, "the safety margin by which a heartbeat may be later than expected")
+          .local_to("servers")
+          .needing("detector=chen")
+          .sensible(percent_of(10, "interval"), multiple_of(10, "interval")),
+      option("threshold", &O::threshold, "the suspicion level (phi) at which a node is suspected")
+          .local_to("servers")
+          .needing("detector=phi-akka|phi-cassandra")
+          .sensible(per_mille(1000), per_mille(16'000)),
+      option("acceptable_pause", &O::acceptable_pause, "additional silence that is tolerated")
+          .local_to("servers")
+          .needing("detector=phi-akka")
+          .sensible(percent_of(50, "interval"), multiple_of(10, "interval"))
+          .or_zero(),
+      option("min_deviation", &O::min_deviation, "the minimum standard deviation of the intervals between heartbeats")
+          .local_to("servers")
+          .needing("detector=phi-akka")
+          .sensible(percent_of(1, "interval"), multiple_of(1, "interval")),
       option("longest_interval", &O::longest_interval,
-             "for the detector phi-cassandra: longer intervals between heartbeats are not kept as samples; at most 1 "
-             "min. Cassandra uses 2s: see `preset`"),
+             "longer intervals between heartbeats are not kept as samples; at most 1 "
+             "min. Cassandra uses 2s: see `preset`")
+          .local_to("servers")
+          .needing("detector=phi-cassandra")
+          .sensible(percent_of(150, "interval"), multiple_of(20, "interval"))
+          .at_most(60s),
       option("window", &O::window,
-             "for the detectors chen, phi-akka and phi-cassandra: the number of recent heartbeats from which the next "
+             "the number of recent heartbeats from which the next "
              "arrival is estimated",
-             1, 2000),
+             1, 2000)
+          .local_to("servers")
+          .needing("detector=chen|phi-akka|phi-cassandra")
+          .sensible(1, 2000),
       option("first_wait", &O::first_wait,
-             "a node from which no heartbeat has ever arrived is suspected after this time"),
+             "a node from which no heartbeat has ever arrived is suspected after this time")
+          .local_to("servers")
+          .sensible(percent_of(100, "interval"), multiple_of(30, "interval")),
   };
   return specs;
 }

@@ -48,9 +48,13 @@ class Idle final : public ProcessOf<Idle, WatcherWire> {
 
 Parts bind_heartbeats(const SystemSetup& setup) {
   auto config = std::make_shared<HeartbeatConfig>();
-  config->options = read_options<HeartbeatOptions>(heartbeat_option_specs(), setup.options);
-  check_options(config->options);
-  config->mutants = Mutants<HeartbeatMutant>(setup.mutants);
+  for (const NodeId node : setup.servers) {
+    OptionValues values = setup.options_of(node);
+    values.erase("preset");  // all nodes share it
+    values.insert(setup.options.begin(), setup.options.end());
+    check_options(config->options.emplace_back(read_options<HeartbeatOptions>(heartbeat_option_specs(), values)));
+  }
+  config->rules = watcher_rules_with(setup.mutants);
   config->servers = setup.servers;
   config->node_count = static_cast<std::uint32_t>(setup.servers.size());
 
@@ -124,6 +128,8 @@ System make_heartbeats_system() {
   system.mutants = heartbeat_mutant_specs();
   system.measures = heartbeat_measures();
   system.default_nodes = 3;
+  system.space = {
+      .groups = {{"nodes", 2, 6}}, .expendable = {{"servers"}}, .latency_max = std::chrono::milliseconds(100)};
   system.bind = bind_heartbeats;
   return system;
 }

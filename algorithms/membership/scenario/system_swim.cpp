@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "algorithms/membership/invariants/swim_claims.hpp"
+#include "algorithms/membership/invariants/swim_liveness.hpp"
 #include "algorithms/membership/mutants/swim_mutants.hpp"
 #include "algorithms/membership/protocol/facts.hpp"
 #include "algorithms/membership/protocol/member.hpp"
@@ -40,9 +41,15 @@ bool takes_for(const WorldView& world, NodeId node, const RoleOf& of) {
 
 Parts bind_swim(const SystemSetup& setup) {
   auto config = std::make_shared<SwimConfig>();
-  config->options = read_options<SwimOptions>(swim_option_specs(), setup.options);
-  check_options(config->options);
-  config->mutants = Mutants<SwimMutant>(setup.mutants);
+  const auto common = read_options<SwimOptions>(swim_option_specs(), setup.options);
+  check_options(common);
+  config->options.assign(setup.node_count(), common);
+  for (const auto& [node, values] : setup.per_node) {
+    if (std::ranges::count(setup.clients, node) > 0) continue;
+    config->options[node.value] = read_options<SwimOptions>(swim_option_specs(), setup.options_of(node));
+    check_options(config->options[node.value]);
+  }
+  config->rules = member_rules_with(setup.mutants);
   config->founders = setup.servers;
   config->node_count = setup.node_count();
   config->most_members = static_cast<std::uint32_t>(setup.servers.size() + setup.added_called("spares").size());
@@ -58,6 +65,7 @@ Parts bind_swim(const SystemSetup& setup) {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_swim_judge(shared));
     judges.push_back(make_swim_reference_judge(shared));
+    judges.push_back(make_join_checker(shared));
     return judges;
   };
   return parts;
@@ -175,13 +183,18 @@ System make_swim_system() {
   system.client_timers = {"again"};
   system.records = {&type_of<Lived>(), &type_of<Enter>(), &type_of<Depart>()};
   BundleSpec bundle{"swim", {}};
-  for (const ClaimInfo& info : swim_claim_infos()) bundle.claims.emplace_back(info.name);
-  for (const ClaimInfo& info : swim_rule_infos()) bundle.claims.emplace_back(info.name);
+  for (const auto infos : {swim_claim_infos(), swim_rule_infos(), join_claim_infos()})
+    for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);
   system.bundles = {std::move(bundle), reference_bundle(swim_rule_infos())};
   system.mutants = swim_mutant_specs();
   system.operations = membership_operations();
   system.measures = swim_measures();
   system.default_nodes = 5;
+  system.space = {.groups = {{"nodes", 2, 8}},
+                  .expendable = {{"servers"}},
+                  .limitations = {{"!push_pull", "", "swim.dissemination",
+                                   "gossip alone reaches every member only with high probability"}},
+                  .latency_max = std::chrono::milliseconds(100)};
   system.bind = bind_swim;
   return system;
 }

@@ -33,8 +33,8 @@ TEST_CASE("chaos finds every mutant of SWIM, and every claim that can fall falls
   NEEDS(need::no_sanitizer());
   CHECK(swarm::finds(swim_swarm, rules::of_harm(membership::swim_mutant_specs(), membership::swim_rule_infos())) ==
         std::set<std::string>{"swim.accuracy", "swim.asks_helpers", "swim.completeness", "swim.dissemination",
-                              "swim.incarnation_by_owner", "swim.incarnation_grows", "swim.news_only_newer",
-                              "swim.refutes", "swim.round_robin", "swim.suspicion_first"});
+                              "swim.incarnation_by_owner", "swim.incarnation_grows", "swim.joins_complete",
+                              "swim.news_only_newer", "swim.refutes", "swim.round_robin", "swim.suspicion_first"});
 }
 TEST_CASE("chaos finds every mutant of heartbeats, and every claim that can fall falls") {
   NEEDS(need::no_sanitizer());

@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include "algorithms/membership/protocol/facts.hpp"
+#include "algorithms/membership/protocol/member_rules.hpp"
 #include "algorithms/membership/protocol/member_timers.hpp"
 #include "algorithms/process/digest.hpp"
 
@@ -32,7 +33,8 @@ class Alone {
  public:
   explicit Alone(SwimOptions options = {}) {
     auto config = std::make_shared<SwimConfig>();
-    config->options = options;
+    config->options.assign(7, options);
+    config->rules = std::make_shared<MemberRules>();
     config->node_count = config->most_members = 7;
     for (std::uint32_t node = 0; node < 7; ++node) {
       config->founders.push_back({node});

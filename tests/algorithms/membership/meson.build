@@ -1,6 +1,7 @@
 runners += {'membership': [files(
   'chaos_test.cpp',
   'detectors_test.cpp',
+  'generated_test.cpp',
   'heartbeats_test.cpp',
   'lists_test.cpp',
   'member_test.cpp',

@@ -68,9 +68,9 @@ TEST_CASE("members must try again whom they have lost, and helpers must be in ti
   options.ping_timeout = 600ms;
   CHECK(refused(options).empty());
   options.local_health = true;
+  CHECK(refused(options).empty());  // as in memberlist's settings for a WAN
+  options.ping_timeout = 1s;
   CHECK(refused(options) == "ping_timeout");
-  options.ping_timeout = 550ms;
-  CHECK(refused(options).empty());
 }
 
 TEST_CASE("a preset takes Cassandra's own values, and what is given besides is kept") {
