@@ -2,6 +2,7 @@
 #include "algorithms/hashing/commands.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <optional>
 
@@ -40,7 +41,39 @@ Message parse_reweigh(Arguments arguments) {
   return Message::of(Reweigh{std::string(arguments[0]), *weight});
 }
 
+std::string_view pick_command(Picker& picker, const WorkloadShape& shape) {
+  static constexpr Site site("hashing.command");
+  static const decltype(shape.mix) default_mix{{"leave", 2}, {"join", 3}, {"weight", 2}};
+  const auto& mix = shape.mix.empty() ? default_mix : shape.mix;
+  std::uint32_t total = 0;
+  for (const auto& each : mix) total += each.second;
+  auto chosen = mix.begin();
+  for (std::uint32_t rest = picker.pick(site, total); rest >= chosen->second; ++chosen) rest -= chosen->second;
+  return chosen->first;
+}
+
+/// The workload does not know the current members, so the system refuses some of its commands.
+Message generate_command(Picker& picker, const WorkloadShape& shape, NodeId, std::uint64_t) {
+  static constexpr Site node_site("hashing.node");
+  static constexpr Site weight_site("hashing.weight");
+  static constexpr std::array weights{2000, 1000, 1000, 3000, 500, 1500};
+  ENSURE(shape.servers != nullptr && !shape.servers->empty());
+  const std::string& node = (*shape.servers)[picker.pick(node_site, static_cast<std::uint32_t>(shape.servers->size()))];
+  const std::string_view command = pick_command(picker, shape);
+  if (command == "join") return Message::of(Join{node});
+  if (command == "leave") return Message::of(Leave{node});
+  return Message::of(Reweigh{node, per_mille(weights[picker.pick(weight_site, std::uint32_t{weights.size()})])});
+}
+
 }  // namespace
+
+WorkloadSpec membership_workload() {
+  return {.kind = "membership",
+          .about = "simulated operators who add and remove random nodes and change their weights",
+          .operations = {"join", "leave", "weight"},
+          .generate = generate_command,
+          .ignores = "keys skew"};
+}
 
 std::vector<OperationSpec> operations() {
   return {{"join", "join NODE", "adds a node to the members", parse_named<Join>},

@@ -25,6 +25,8 @@ struct Reweigh {
 
 /// `join`, `leave` and `weight`.
 [[nodiscard]] std::vector<OperationSpec> operations();
+/// The workload `membership`: these commands, for random nodes.
+[[nodiscard]] WorkloadSpec membership_workload();
 /// The types of the commands.
 [[nodiscard]] std::vector<const Type*> command_types();
 /// Whether it is one of them.

@@ -85,6 +85,12 @@ std::span<const ClaimInfo> claim_infos() {
       sometimes_claim("hashing.overflow", "Keys overflow from a full node to another node.",
                       "set the option `bounded_load` close to 1, or send many requests to one key with `hot_share`",
                       "bounded_load"),
+      titled("Acknowledged commands take effect",
+             {"hashing.commands_applied",
+              step,
+              "A join, leave or weight change succeeds only if the directory has applied it since it was invoked.",
+              {},
+              "workload=membership"}),
   };
   static_assert(infos.size() == claim_count);
   return infos;
@@ -131,6 +137,7 @@ class PlacementJudge final : public Judge {
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claim_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override {
+    if (step.after.get<OperatorFace>() != nullptr) return true;
     return step.node == config_->directory && (step.face_changed || step.kind == EventKind::start);
   }
   void judge(const Step& step, Verdicts& verdicts) override;
@@ -157,6 +164,7 @@ class PlacementJudge final : public Judge {
   /// Brings the members up to date. Returns what has changed them; nothing: no order was carried out.
   std::optional<Change> follow_orders(const Step& step);
   [[nodiscard]] Change carry_out(const Message& command, std::vector<NodeOf>& members) const;
+  void check_operator(const Step& step, Verdicts& verdicts);
   void judge_owners(const Moment& moment) const;
   void judge_ring(const Moment& moment, const hashing::Ring& ring) const;
   void judge_moves(const Moment& moment) const;
@@ -171,9 +179,21 @@ class PlacementJudge final : public Judge {
   std::shared_ptr<const Config> config_;
   const hashing::AlgorithmInfo* info_;
   Ghost ghost_;
+  std::map<NodeId, Message> unapplied_;  // the latest command of each operator, until the directory applies it
 };
 
+void PlacementJudge::check_operator(const Step& step, Verdicts& verdicts) {
+  if (step.kind == EventKind::arrival) unapplied_[step.node] = step.inputs.operation->command;
+  for (const Effect& effect : step.effects)
+    if (const auto* finish = std::get_if<Finish>(&effect); finish != nullptr && finish->outcome == Outcome::ok)
+      verdicts.check(Claim::commands_applied, !unapplied_.contains(step.node), step.node, [&] {
+        return fmt::format("`{}` succeeded at {}, but the directory has not applied it",
+                           hashing::command_text(unapplied_.at(step.node)), step.world.name(step.node));
+      });
+}
+
 void PlacementJudge::judge(const Step& step, Verdicts& verdicts) {
+  if (step.node != config_->directory) return check_operator(step, verdicts);
   const auto* directory = step.process.as<Directory>();
   if (directory == nullptr || directory->state.epoch == 0) return;
   const std::size_t orders = ghost_.standings.size();
@@ -214,6 +234,8 @@ std::optional<Change> PlacementJudge::follow_orders(const Step& step) {
   if (order == nullptr) return std::nullopt;
   for (const Effect& effect : step.effects)
     if (const auto* append = std::get_if<Append>(&effect)) {
+      std::erase_if(unapplied_,
+                    [&](const auto& each) { return each.first == step.from && each.second == order->command; });
       Standing next{append->lsn, standings.back().members};
       const Change change = carry_out(order->command, next.members);
       standings.push_back(std::move(next));

@@ -25,8 +25,9 @@ enum class Claim : std::uint8_t {
   past_the_last_point,
   tie,
   overflow,
+  commands_applied,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::overflow) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::commands_applied) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 [[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config);

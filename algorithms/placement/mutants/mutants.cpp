@@ -30,6 +30,9 @@ std::vector<MutantSpec> mutant_specs() {
       {"hashing.newcomers_alike",
        "a joining node's points are computed before it has a name, so all joining nodes get the same points",
        "hashing.first_point", "haproxy/haproxy#3413: servers added at run time were hashed before they had an id"},
+      {"hashing.command_numbers_reused",
+       "a restarted operator reuses its command numbers, so the directory mistakes a new command for a duplicate",
+       "hashing.commands_applied", "a bug that Orrery's own implementation once had"},
   };
 }
 

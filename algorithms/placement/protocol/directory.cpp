@@ -40,6 +40,10 @@ std::vector<std::pair<NodeId, Ratio>> pairs(const std::vector<NodeOf>& members) 
   return all;
 }
 
+bool is_same_session(const LastOrder& last, NodeId client, std::uint64_t number) {
+  return last.client == client && last.answer.number >> 32U == number >> 32U;
+}
+
 }  // namespace
 
 std::vector<const Type*> directory_records() { return {&type_of<Seeded>(), &type_of<Ordered>()}; }
@@ -76,7 +80,7 @@ void Directory::place_first() {
   } else {
     bounded_.emplace(std::move(placement),
                      hashing::BoundedLoadsConfig{bound, config_->mutants.on(Mutant::cap_from_old_count)});
-    for (std::uint32_t i = 0; i < config_->options.keys; ++i) bounded_->assign(fmt::format("{}", i), config_->key(i));
+    for (std::uint32_t i = 0; i < config_->options.keys; ++i) bounded_->assign(std::to_string(i), config_->key(i));
   }
   state.epoch = 1;
   find_owners();
@@ -93,7 +97,7 @@ void Directory::find_owners() {
   std::vector<NodeId> owners;
   owners.reserve(config_->options.keys);
   for (std::uint32_t i = 0; i < config_->options.keys; ++i) {
-    const hashing::Slot slot = bounded_ ? *bounded_->find(fmt::format("{}", i)) : placement_->lookup(config_->key(i));
+    const hashing::Slot slot = bounded_ ? *bounded_->find(std::to_string(i)) : placement_->lookup(config_->key(i));
     owners.push_back(slot < nodes.size() ? nodes[slot] : no_node);
   }
   state.owners = Cow<std::vector<NodeId>>(std::move(owners));
@@ -153,7 +157,7 @@ void Directory::apply(const Change& change) {
 
 void Directory::on(Context& context, NodeId from, const Order& order) {
   for (const LastOrder& last : state.answered) {
-    if (last.client != from || order.number > last.answer.number) continue;
+    if (!is_same_session(last, from, order.number) || order.number > last.answer.number) continue;
     if (order.number == last.answer.number) context.send(from, Message::of(last.answer));
     return;
   }
@@ -170,7 +174,7 @@ void Directory::on(Context& context, NodeId from, const Order& order) {
 }
 
 void Directory::remember(NodeId client, const Carried& answer) {
-  std::erase_if(state.answered, [&](const LastOrder& last) { return last.client == client; });
+  std::erase_if(state.answered, [&](const LastOrder& last) { return is_same_session(last, client, answer.number); });
   state.answered.push_back({client, answer});
 }
 
@@ -250,7 +254,7 @@ void Operator::on_operation(Context& context, const Operation& operation) {
   state.operation = operation.id;
   state.order = Message::of(Order{state.orders, operation.command});
   state.deadline = context.now() + (operation.timeout > Duration(0) ? operation.timeout : std::chrono::seconds(1));
-  context.send_now(directory_, state.order);
+  context.send_now(config_->directory, state.order);
   context.set_timer(retry_timer, std::chrono::milliseconds(100));
 }
 
@@ -262,7 +266,7 @@ void Operator::on_timer(Context& context, TimerId) {
     return;
   }
   context.ask_again(state.operation);
-  context.send_now(directory_, state.order);
+  context.send_now(config_->directory, state.order);
   context.set_timer(retry_timer, std::chrono::milliseconds(100));
 }
 

@@ -132,17 +132,20 @@ struct OperatorState {
 class Operator final : public ProcessOf<Operator, OperatorWire> {
  public:
   static constexpr TimerId retry_timer{0};
-  explicit Operator(NodeId directory) : directory_(directory) {}
-  void on_start(Context&, const Durable&) override {}
+  explicit Operator(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
+
+  void on_start(Context& context, const Durable&) override {
+    state.orders = config_->session_of_boot(context.boot_number()) << 32U;
+  }
   void on_timer(Context& context, TimerId timer) override;
   void on_durable(Context&, Lsn) override {}
   void on_operation(Context& context, const Operation& operation) override;
   void on(Context& context, NodeId from, const Carried& carried);
-  [[nodiscard]] OperatorFace face() const { return {state.orders}; }
+  [[nodiscard]] OperatorFace face() const { return {state.orders & 0xffff'ffffU}; }
   OperatorState state;
 
  private:
-  NodeId directory_;
+  std::shared_ptr<const Config> config_;
 };
 
 }  // namespace orrery::placement

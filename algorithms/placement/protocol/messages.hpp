@@ -10,7 +10,7 @@ namespace orrery::placement {
 
 /// An operator to the directory.
 struct Order {
-  std::uint64_t number = 0;  ///< of this client, from 1
+  std::uint64_t number = 0;  ///< the client's session in the upper 32 bits, and a count from 1 in the lower ones
   Message command;
   ORRERY_DESCRIBE(Order, number, command);
 };

@@ -1,7 +1,7 @@
 // What nodes derive from their configuration: the keys, the members and the placement.
 #include "algorithms/placement/protocol/options.hpp"
 
-#include <fmt/format.h>
+#include <string>
 
 namespace orrery::placement {
 
@@ -11,13 +11,17 @@ bool Config::is_hot(std::uint32_t i) const {
   return hot_of_first(i + std::uint64_t{1}) > hot_of_first(i);
 }
 
-std::string Config::key(std::uint32_t i) const { return fmt::format("k{}", is_hot(i) ? 0 : i); }
+std::string Config::key(std::uint32_t i) const { return 'k' + std::to_string(is_hot(i) ? 0 : i); }
 
 NodeId Config::node_called(std::string_view name) const {
   for (const auto* group : {&servers, &spares})
     for (const NodeId node : *group)
       if (names[node.value] == name) return node;
   return no_node;
+}
+
+std::uint64_t Config::session_of_boot(std::uint32_t boot) const {
+  return mutants.on(Mutant::command_numbers_reused) ? 0 : boot;
 }
 
 hashing::Member Config::member(NodeId node, Ratio weight) const {

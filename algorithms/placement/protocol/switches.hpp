@@ -16,6 +16,7 @@ enum class Mutant : std::uint8_t {
   cap_from_old_count,
   points_in_a_row,
   newcomers_alike,
+  command_numbers_reused,
 };
 
 }  // namespace orrery::placement

@@ -7,27 +7,58 @@ namespace orrery::placement {
 
 std::span<const OptionSpec> option_specs() {
   static const std::vector<OptionSpec> specs{
-      option("algorithm", &Options::algorithm, "how keys are placed"),
-      option("hash", &Options::hash, "the hash function for keys and points, unless the algorithm prescribes one"),
-      option("vnodes", &Options::vnodes,
-             "for the algorithm ring: virtual nodes (points on the ring) per node of weight 1", 1, 100'000),
-      option("table_size", &Options::table_size,
-             "for the algorithm maglev: the size of the lookup table, which must be a prime", 2, 16'777'216),
-      option("probes", &Options::probes, "for the algorithm multi-probe: how many times each key is hashed", 1, 1000),
-      option("capacity", &Options::capacity,
-             "for the algorithms anchor and dx: the maximum number of nodes; 0: the algorithm's default", 0, 1'048'576),
-      option("keys", &Options::keys, "how many keys are placed: k0, k1, ...", 1, 1'000'000),
+      option("algorithm", &Options::algorithm, "how keys are placed").cluster_wide(),
+      option("hash", &Options::hash, "the hash function for keys and points")
+          .cluster_wide()
+          .needing("!algorithm=ketama|ketama-weighted|redis-cluster|twemproxy|nginx|cassandra"),
+      option("vnodes", &Options::vnodes, "virtual nodes (points on the ring) per node of weight 1", 1, 100'000)
+          .cluster_wide()
+          .needing("algorithm=ring")
+          .sensible(1, 1000),
+      option("table_size", &Options::table_size, "the size of the lookup table, which must be a prime", 2, 16'777'216)
+          .cluster_wide()
+          .needing("algorithm=maglev")
+          .sensible_values({251, 1009, 16'381, 65'537}),
+      option("probes", &Options::probes, "how many times each key is hashed", 1, 1000)
+          .cluster_wide()
+          .needing("algorithm=multi-probe")
+          .sensible(1, 40),
+      option("capacity", &Options::capacity, "the maximum number of nodes; 0: the algorithm's default", 0, 1'048'576)
+          .cluster_wide()
+          .needing("algorithm=anchor|dx")
+          .sensible(multiple_of(1, "nodes"), 1024)
+          .or_zero(),
+      option("keys", &Options::keys, "how many keys are placed: k0, k1, ...", 1, 1'000'000)
+          .cluster_wide()
+          .sensible(10, 10'000),
       option("replicas", &Options::replicas, "replicas per key that are looked up when replica placement is checked", 1,
-             100),
-      option("weight", &Options::weight,
-             "a node's weight relative to the others; set it for individual nodes with per_node"),
+             100)
+          .cluster_wide()
+          .sensible(1, 5),
+      option("weight", &Options::weight, "a node's weight relative to the others")
+          .local_to("servers spares")
+          .sensible_values({per_mille(500), per_mille(1000), per_mille(2000)}),
       option("bounded_load", &Options::bounded_load,
-             "no node gets more than this multiple of its fair share, 1 to 1000 (for example 1.25); 0: no bound"),
-      option("hot_share", &Options::hot_share, "the fraction of all requests that go to one hot key, k0"),
-      option("shown_keys", &Options::shown_keys, "number of keys in the ring diagram", 0, 10'000),
-      option("shown_copies", &Options::shown_copies, "additional replicas of each key in the ring diagram", 0, 99),
-      option("num_tokens", &Options::num_tokens, "for the algorithm cassandra: tokens per node of weight 1", 1,
-             100'000),
+             "no node gets more than this multiple of its fair share, 1 to 1000 (for example 1.25); 0: no bound")
+          .cluster_wide()
+          .sensible(per_mille(1000), per_mille(2000))
+          .or_zero(),
+      option("hot_share", &Options::hot_share, "the fraction of all requests that go to one hot key, k0")
+          .cluster_wide()
+          .sensible(per_mille(10), per_mille(500))
+          .or_zero(),
+      option("shown_keys", &Options::shown_keys, "number of keys in the ring diagram", 0, 10'000)
+          .cluster_wide()
+          .needing("algorithm=ring")
+          .sensible(0, 100),
+      option("shown_copies", &Options::shown_copies, "additional replicas of each key in the ring diagram", 0, 99)
+          .cluster_wide()
+          .needing("algorithm=ring shown_keys")
+          .sensible(0, 4),
+      option("num_tokens", &Options::num_tokens, "tokens per node of weight 1", 1, 100'000)
+          .cluster_wide()
+          .needing("algorithm=cassandra")
+          .sensible(1, 256),
   };
   return specs;
 }

@@ -54,7 +54,7 @@ Parts bind(const SystemSetup& setup) {
     if (node == shared->directory) return std::make_unique<Directory>(shared);
     return std::make_unique<Holder>();
   };
-  parts.client = [shared](NodeId) { return std::make_unique<Operator>(shared->directory); };
+  parts.client = [shared](NodeId) { return std::make_unique<Operator>(shared); };
   parts.judges = [shared] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(shared));
@@ -136,8 +136,13 @@ System make_system() {
   system.bundles = {std::move(bundle)};
   system.mutants = mutant_specs();
   system.operations = hashing::operations();
+  system.workloads = {hashing::membership_workload()};
   system.measures = measures();
   system.default_nodes = 4;
+  system.space = {.groups = {{"nodes", 2, 10}, {"spares", 0, 3}},
+                  .loads = {{.kind = "membership", .clients_max = 2, .operations_max = 40}},
+                  .limitations = {{"algorithm=mod", "", "hashing.monotone hashing.moved_share",
+                                   "hash mod n moves most keys whenever n changes"}}};
   system.bind = bind;
   return system;
 }

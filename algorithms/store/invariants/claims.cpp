@@ -10,6 +10,7 @@
 
 #include "algorithms/process/exploring.hpp"
 #include "algorithms/store/invariants/ghost.hpp"
+#include "algorithms/store/invariants/liveness.hpp"
 #include "algorithms/store/protocol/coordinator.hpp"
 #include "algorithms/store/protocol/facts.hpp"
 #include "algorithms/store/protocol/records.hpp"
@@ -104,6 +105,9 @@ class StoreJudge final : public Judge {
     return true;
   }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return ring_change_terms(*config_, delays);
+  }
 
  private:
   template <class Evidence>

@@ -1,4 +1,5 @@
 # The checkers.
 store_sources += files(
   'claims.cpp',
+  'liveness.cpp',
 )

@@ -114,6 +114,9 @@ std::vector<MutantSpec> mutant_specs() {
       replacing("Rules::write_replaces",
                 {"store.last_write_wins", "a replica keeps the write that arrived last, even if its version is older",
                  "store.replica_keeps_newest", "invented for Orrery, not taken from a bug report"}),
+      replacing("Rules::needs_new_epoch",
+                {"store.weight_change_ignored", "the coordinator accepts a weight change, but starts no epoch for it",
+                 "store.commands_complete", "invented for Orrery, not taken from a bug report"}),
   };
 }
 

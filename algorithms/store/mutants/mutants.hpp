@@ -38,6 +38,7 @@ enum class Mutant : std::uint8_t {
   put_to_next_router,
   timeout_is_failure,
   last_write_wins,
+  weight_change_ignored,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

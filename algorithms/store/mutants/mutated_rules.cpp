@@ -75,6 +75,10 @@ class MutatedRules final : public Rules {
   void persist_command(Context& context, const Wanted& wanted) const override {
     if (!on(Mutant::order_not_written)) Rules::persist_command(context, wanted);
   }
+  bool needs_new_epoch(const std::vector<MemberOf>& ring, const std::vector<MemberOf>& desired) const override {
+    if (!on(Mutant::weight_change_ignored)) return Rules::needs_new_epoch(ring, desired);
+    return !std::ranges::equal(ring, desired, {}, &MemberOf::identity, &MemberOf::identity);
+  }
   void announce(Context& context, NodeId to, const Message& update) const override {
     if (on(Mutant::same_epoch_twice)) return context.send_now(to, update);
     Rules::announce(context, to, update);

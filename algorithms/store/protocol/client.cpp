@@ -18,7 +18,8 @@ void Client::on_start(Context& context, const Durable&) {
 void Client::on_operation(Context& context, const Operation& operation) {
   ENSURE(!state.asking);
   ++state.serial;
-  const Duration timeout = operation.timeout > Duration::zero() ? operation.timeout : config_->options.client_timeout;
+  const Duration timeout =
+      operation.timeout > Duration::zero() ? operation.timeout : config_->of(context.self()).client_timeout;
   Asking asking;
   asking.operation = operation.id;
   asking.command = operation.command;
@@ -46,7 +47,7 @@ void Client::ask(Context& context) {
   asking.asked_boot = boot;
   const Duration patience = std::max(asking.deadline - context.now(), Duration(0));
   context.send_now(whom, Message::of(Ask{state.session, state.serial, boot, patience, asking.command}));
-  wait(context, config_->options.client_retry);
+  wait(context, config_->of(context.self()).client_retry);
 }
 
 void Client::wait(Context& context, Duration patience) {

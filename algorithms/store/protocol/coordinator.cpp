@@ -29,7 +29,7 @@ void Coordinator::on_start(Context& context, const Durable& durable) {
   if (!cut.broken.empty()) return context.halt(cut.broken);
   for (const NodeId node : config_->storage()) {
     const bool member = std::find(config_->servers.begin(), config_->servers.end(), node) != config_->servers.end();
-    state.nodes.push_back({{node, member, config_->weights[node.value]}, {}, context.now(), {}});
+    state.nodes.push_back({{node, member, config_->of(node).weight}, {}, context.now(), {}});
   }
   for (std::size_t i = 0; i < cut.usable; ++i) {
     const Message& record = durable.records[i].content;
@@ -41,12 +41,12 @@ void Coordinator::on_start(Context& context, const Durable& durable) {
       rules().presume_alive(*watched(member.identity.node), member);
   state.started = context.now();
   state.epoch_began = context.now();
-  context.set_timer(watch_timer, config_->options.heartbeat);
+  context.set_timer(watch_timer, config_->of(config_->coordinator).heartbeat);
 }
 
 void Coordinator::on_timer(Context& context, TimerId) {
   decide(context);
-  context.set_timer(watch_timer, config_->options.heartbeat);
+  context.set_timer(watch_timer, config_->of(config_->coordinator).heartbeat);
 }
 
 Watched* Coordinator::watched(NodeId node) {
@@ -99,7 +99,7 @@ void Coordinator::on(Context& context, NodeId from, const Ask& ask) {
 }
 
 bool Coordinator::alive(const Watched& node, Monotonic now) const {
-  return node.incarnation != Incarnation{} && now - node.heard <= config_->options.suspect_after;
+  return node.incarnation != Incarnation{} && now - node.heard <= config_->of(config_->coordinator).suspect_after;
 }
 
 std::vector<MemberOf> Coordinator::desired(Monotonic now) const {
@@ -144,12 +144,12 @@ void Coordinator::decide(Context& context) {
     // The first ring is of all servers; of those that came, if some do not come.
     const auto wanted = static_cast<std::size_t>(
         std::count_if(state.nodes.begin(), state.nodes.end(), [](const Watched& node) { return node.wanted.member; }));
-    const bool waited = now - state.started > config_->options.suspect_after;
+    const bool waited = now - state.started > config_->of(config_->coordinator).suspect_after;
     if (members.size() < wanted && !(waited && members.size() >= config_->options.replicas)) return;
     if (members.empty()) return;
   } else {
     before = state.view.active.back().members;
-    if (members == before) return;
+    if (!rules().needs_new_epoch(before, members)) return;
     // A disk that is gone for good can't hold the hand-off up: it must leave the newest ring, whatever else waits.
     const bool gone = std::any_of(before.begin(), before.end(), [&](const MemberOf& member) {
       return watched(member.identity.node)->incarnation != member.identity.incarnation;
@@ -186,7 +186,7 @@ void Coordinator::decide(Context& context) {
 }
 
 void Coordinator::show_ring(Context& context, std::string change) const {
-  const std::uint32_t keys = config_->options.shown_keys;
+  const std::uint32_t keys = config_->of(config_->coordinator).shown_keys;
   if (keys == 0) return;
   const std::vector<MemberOf>& members = state.view.active.back().members;
   const hashing::Ring ring = ring_of(state.view.active.back(), *config_);

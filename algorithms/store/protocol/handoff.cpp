@@ -27,7 +27,7 @@ void Storage::begin_taking_over(Context& context) {
   state.givers.erase(std::unique(state.givers.begin(), state.givers.end()), state.givers.end());
   if (took_over_enough(context.self())) return finish_taking_over(context);
   for (const Giver& giver : state.givers) pull(context, giver);
-  rules().schedule_pull_retry(context, config_->options);
+  rules().schedule_pull_retry(context, config_->of(context.self()));
 }
 
 void Storage::pull(Context& context, const Giver& giver) {
@@ -43,7 +43,7 @@ void Storage::on(Context& context, NodeId from, const Pull& pull) {
   HandOff part{pull.epoch, state.incarnation, pull.after, {}, true};
   state.entries.for_each_after(pull.after, [&](const Entry& entry) {
     if (!rules().hands_off(*layout_, layout_->segment_of(entry.key), own, taker)) return true;
-    part.last = part.entries.size() < config_->options.batch;
+    part.last = part.entries.size() < config_->of(context.self()).batch;
     if (part.last) part.entries.push_back(entry);
     return part.last;
   });

@@ -39,7 +39,8 @@ void check_options(const Options& options);
 
 /// All that a node knows before it starts. Shared by all nodes of a world; never changes.
 struct Config {
-  Options options;
+  Options options;                ///< for those that all nodes share
+  std::vector<Options> per_node;  ///< by NodeId
   hashing::RingConfig ring;
   std::shared_ptr<const Rules> rules;
   NodeId coordinator = no_node;
@@ -48,7 +49,8 @@ struct Config {
   std::vector<NodeId> routers;
   std::vector<std::string> names;  ///< of all nodes, by NodeId
   std::vector<std::string> zones;  ///< likewise; empty: a zone of its own
-  std::vector<Ratio> weights;      ///< likewise: at the beginning
+
+  [[nodiscard]] const Options& of(NodeId node) const { return per_node[node.value]; }
   [[nodiscard]] std::vector<NodeId> storage() const;
   /// A name for the zone of the node; a node without one is a zone of its own.
   [[nodiscard]] std::string zone_of(NodeId node) const;

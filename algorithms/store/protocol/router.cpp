@@ -15,20 +15,20 @@ void Router::on_start(Context& context, const Durable&) {
   state.boot = std::max<std::uint64_t>(static_cast<std::uint64_t>(context.wall().time_since_epoch().count()), 1);
   state.rounds = state.boot;
   context.send_now(config_->coordinator, Message::of(GetRing{}));
-  context.set_timer(retry_timer, config_->options.retry);
-  context.set_timer(refresh_timer, config_->options.suspect_after);
+  context.set_timer(retry_timer, config_->of(context.self()).retry);
+  context.set_timer(refresh_timer, config_->of(context.self()).suspect_after);
 }
 
 void Router::on_timer(Context& context, TimerId timer) {
   if (timer == refresh_timer) {
     context.send_now(config_->coordinator, Message::of(GetRing{state.view.stamp()}));
-    context.set_timer(refresh_timer, config_->options.suspect_after);
+    context.set_timer(refresh_timer, config_->of(context.self()).suspect_after);
     return;
   }
   std::erase_if(state.operations, [&](const Routed& operation) { return operation.given_up <= context.now(); });
   config_->rules->resend_to_replicas(*this, context);
   if (state.view.empty()) context.send_now(config_->coordinator, Message::of(GetRing{}));
-  context.set_timer(retry_timer, config_->options.retry);
+  context.set_timer(retry_timer, config_->of(context.self()).retry);
 }
 
 void Router::on(Context& context, NodeId, const RingUpdate& update) { adopt(context, update.view); }
@@ -80,14 +80,11 @@ void Router::on(Context& context, NodeId from, const Ask& asked) {
 }
 
 bool Router::is_newest(Context& context, NodeId client, const Ask& asked) {
-  auto known =
-      std::find_if(state.asked.begin(), state.asked.end(), [&](const Asked& each) { return each.client == client; });
-  if (known == state.asked.end()) known = state.asked.insert(known, {client, {}, {}, {}});
-  const std::tuple before(known->session, known->serial);
-  const std::tuple now(asked.session, asked.serial);
-  if (now == before && config_->rules->repeats_reply(*known)) context.send_now(client, known->answer);
-  if (now <= before) return false;
-  std::erase_if(state.operations, [&](const Routed& operation) { return operation.client == client; });
+  auto known = std::ranges::find(state.asked, asked.session, &Asked::session);
+  if (known == state.asked.end()) known = state.asked.insert(known, {client, asked.session, {}, {}});
+  if (asked.serial == known->serial && config_->rules->repeats_reply(*known)) context.send_now(client, known->answer);
+  if (asked.serial <= known->serial) return false;
+  std::erase_if(state.operations, [&](const Routed& operation) { return operation.session == asked.session; });
   *known = {client, asked.session, asked.serial, {}};
   return true;
 }

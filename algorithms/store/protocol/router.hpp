@@ -56,8 +56,8 @@ struct Routed {
                   given_up);
 };
 
-/// The newest question of a client. Older ones are not looked at again, whenever a copy of them comes: their client has
-/// moved on, and what was carried out once must not be twice.
+/// The latest request of a session. Older ones are ignored, so that none is executed twice. A client's sessions have no
+/// order, because its wall clock may be set back between two boots.
 struct Asked {
   NodeId client = no_node;
   kv::SessionId session{};
@@ -116,7 +116,7 @@ class Router final : public ProcessOf<Router, RouterWire> {
   [[nodiscard]] bool heard_majority(const Routed& operation, std::uint32_t configuration, Version least) const;
   void end_read(Context& context, Routed& operation);
   void answer(Context& context, const Routed& operation);
-  /// Whether the question is its client's newest and was not there before; a copy of the newest is answered again.
+  /// Whether the question is its session's newest and was not there before; a copy of the newest is answered again.
   [[nodiscard]] bool is_newest(Context& context, NodeId client, const Ask& asked);
 
   std::shared_ptr<const Config> config_;

@@ -97,6 +97,12 @@ class CoordinatorRules {
   }
   /// An operator's command is acknowledged, so it must survive a crash.
   virtual void persist_command(Context& context, const Wanted& wanted) const { context.append(wanted); }
+  /// Keys move when a member, its disk or its weight changes.
+  [[nodiscard]] virtual bool needs_new_epoch(const std::vector<MemberOf>& ring,
+                                             const std::vector<MemberOf>& desired) const {
+    return ring != desired;
+  }
+
   /// A view leaves once it is on disk. Otherwise a restart could give its epoch to another ring.
   virtual void announce(Context& context, NodeId to, const Message& update) const { context.send(to, update); }
   /// Old owners are retired once a majority of each segment's new replicas has the data: every later read meets one.

@@ -25,7 +25,7 @@ void Storage::on_start(Context& context, const Durable& durable) {
     begin_taking_over(context);
   }
   beat(context);
-  context.set_timer(heartbeat_timer, config_->options.heartbeat);
+  context.set_timer(heartbeat_timer, config_->of(context.self()).heartbeat);
 }
 
 void Storage::replay(std::span<const JournalRecord> records) {
@@ -78,12 +78,12 @@ void Storage::beat(Context& context) {
 void Storage::on_timer(Context& context, TimerId timer) {
   if (timer == heartbeat_timer) {
     beat(context);
-    context.set_timer(heartbeat_timer, config_->options.heartbeat);
+    context.set_timer(heartbeat_timer, config_->of(context.self()).heartbeat);
     return;
   }
   for (const Giver& giver : state.givers)
     if (!giver.done) pull(context, giver);
-  if (!state.givers.empty()) context.set_timer(pull_timer, config_->options.retry);
+  if (!state.givers.empty()) context.set_timer(pull_timer, config_->of(context.self()).retry);
 }
 
 void Storage::on(Context& context, NodeId, const RingUpdate& update) { adopt(context, update.view); }

@@ -57,7 +57,7 @@ struct StorageRules {
   Storage& me;
   const Event& event;
   Duties& owed;
-  const Options& options = atlas.config->options;
+  const Options& options = atlas.config->of(event.self);
   const Stamp& stamp = me.chart.stamp;
   const NodeId from = event.from;
 
@@ -240,7 +240,7 @@ struct RouterRules {
   Router& me;
   const Event& event;
   Duties& owed;
-  const Options& options = atlas.config->options;
+  const Options& options = atlas.config->of(event.self);
   const Stamp& stamp = me.chart.stamp;
   const NodeId from = event.from;
 
@@ -297,30 +297,30 @@ struct RouterRules {
     }
   }
 
-  Question& question_of(NodeId client) {
-    const auto found = std::ranges::find(me.questions, client, &Question::client);
-    return found != me.questions.end() ? *found : me.questions.emplace_back(Question{client});
+  Question& question_of(kv::SessionId session) {
+    const auto found = std::ranges::find(me.questions, session, &Question::session);
+    return found != me.questions.end() ? *found : me.questions.emplace_back(Question{session.client, session});
   }
-  /// A request is executed once: in the boot that it names, and only while it is its client's latest.
+  /// A request is executed once: in the boot that it names, and only while it is its session's latest.
   void take(const Ask& asked) {
     owed.under(carries_out_once);
     const auto refuse = [&](AnswerStatus why) {
       owed.send_now(carries_out_once, from, Answer{asked.session, asked.serial, why, me.boot, {}});
     };
     if (asked.boot != me.boot) return refuse(AnswerStatus::other_boot);
-    Question& newest = question_of(from);
-    const auto its = std::pair(asked.session, asked.serial);
-    const auto last = std::pair(newest.session, newest.serial);
-    if (its == last && newest.answer) owed.send_now(carries_out_once, from, *newest.answer);
-    if (its <= last) return owed.under(carries_out_once, "it has already received this request or a later one");
+    Question& newest = question_of(asked.session);
+    if (asked.serial == newest.serial && newest.answer) owed.send_now(carries_out_once, from, *newest.answer);
+    if (asked.serial <= newest.serial)
+      return owed.under(carries_out_once, "it has already received this request or a later one");
     newest = {from, asked.session, asked.serial};
-    std::erase_if(me.tasks, [&](const Task& task) { return task.client == from; });
+    std::erase_if(me.tasks, [&](const Task& task) { return task.session == asked.session; });
     ++me.begun;
     const auto* put = asked.command.as<kv::Put>();
     const auto* get = asked.command.as<kv::Get>();
     if (put == nullptr && get == nullptr) return refuse(AnswerStatus::rejected);
     const Entry entry = put != nullptr ? Entry{put->key, {}, put->value} : Entry{get->key, {}, {}};
-    me.tasks.push_back({from, me.begun, put != nullptr, entry, atlas.place(entry.key), event.now + asked.patience});
+    me.tasks.push_back(
+        {asked.session, me.begun, put != nullptr, entry, atlas.place(entry.key), event.now + asked.patience});
     begin_round(asks_the_replicas, me.tasks.back(), false);
   }
 
@@ -338,7 +338,7 @@ struct RouterRules {
   void ask(Rule rule, const Task& task) {
     if (me.chart.view.empty()) return;
     std::vector<NodeId> replicas;
-    replicas.reserve(options.replicas * me.chart.rings.size());
+    replicas.reserve(atlas.config->options.replicas * me.chart.rings.size());
     for (const auto& ring : std::span(me.chart.rings).last(task.writing ? 1 : me.chart.rings.size()))
       for (const Identity& replica : ring->at(task.place))
         if (!has_answered(task, replica.node) && std::ranges::count(replicas, replica.node) == 0)
@@ -384,12 +384,12 @@ struct RouterRules {
     begin_round(task.put ? waits_for_majority : picks_newest_version, task, true);
   }
   void answer(const Task& task) {
-    Question& question = question_of(task.client);
+    Question& question = question_of(task.session);
     const kv::Value value{task.entry.version != Version{}, task.entry.value};
     question.answer = {question.session, question.serial, AnswerStatus::ok, me.boot,
                        task.put ? Message::of(kv::Done{}) : Message::of(value)};
     owed.send_now(waits_for_majority, question.client, *question.answer);
-    std::erase_if(me.tasks, [&](const Task& each) { return each.client == question.client; });
+    std::erase_if(me.tasks, [&](const Task& each) { return each.session == question.session; });
   }
 };
 

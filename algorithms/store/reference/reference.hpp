@@ -87,7 +87,7 @@ struct Storage {
 };
 void step(Atlas& atlas, Storage& node, const Event& event, Duties& duties);
 
-/// A client's latest request to a router, and its status.
+/// A session's latest request to a router, and its status.
 struct Question {
   NodeId client;
   kv::SessionId session{};
@@ -96,7 +96,7 @@ struct Question {
 };
 /// A get or a put under way.
 struct Task {
-  NodeId client;
+  kv::SessionId session;
   std::uint64_t number = 0;
   bool put = false;
   Entry entry;              ///< a put: what to write, with its version once it has one. A get: the newest found

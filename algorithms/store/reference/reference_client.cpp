@@ -33,7 +33,8 @@ struct ClientRules {
     if (hashing::is_command(operation.command)) operation.to = config.coordinator;
     if (operation.to != me.router && std::ranges::count(config.routers, operation.to) > 0) turn_to(operation.to);
     ++me.serial;
-    me.deadline = event.now + (operation.timeout > Duration(0) ? operation.timeout : config.options.client_timeout);
+    me.deadline =
+        event.now + (operation.timeout > Duration(0) ? operation.timeout : config.of(event.self).client_timeout);
     me.attempts = 1;
     ask();
   }
@@ -48,7 +49,7 @@ struct ClientRules {
     me.backing_off = false;
     const Duration patience = std::max(me.deadline - event.now, Duration(0));
     owed.send_now(client_asks_again, whom(), Ask{me.session, me.serial, named_boot(), patience, operation.command});
-    wait_until(event.now + config.options.client_retry);
+    wait_until(event.now + config.of(event.self).client_retry);
   }
   void wait_until(Monotonic then) { owed.wake(client_asks_again, retry_timer, std::min(then, me.deadline)); }
   void end(Outcome outcome, const Message& result = {}) {

@@ -30,8 +30,8 @@ struct CoordinatorRules {
     me = {{}, {}, event.now};
     const JournalCut cut = inspect(*event.journal);
     if (!cut.broken.empty()) return owed.halt(starts_from_its_disk);
-    for (const NodeId node : config.servers) me.nodes[node] = {{node, true, config.weights[node.value]}, {}, event.now};
-    for (const NodeId node : config.spares) me.nodes[node] = {{node, false, config.weights[node.value]}, {}, event.now};
+    for (const NodeId node : config.servers) me.nodes[node] = {{node, true, config.of(node).weight}, {}, event.now};
+    for (const NodeId node : config.spares) me.nodes[node] = {{node, false, config.of(node).weight}, {}, event.now};
     const View* last = nullptr;
     for (const auto& [lsn, record] : std::span(event.journal->records).first(cut.usable)) {
       if (const auto* adopted = record.as<ViewAdopted>()) last = &adopted->view;
@@ -102,7 +102,8 @@ struct CoordinatorRules {
     std::vector<MemberOf> next;
     next.reserve(me.nodes.size());
     for (const auto& [node, each] : me.nodes)
-      if (each.wanted.member && each.disk != Incarnation{} && event.now <= each.heard + options.suspect_after)
+      if (each.wanted.member && each.disk != Incarnation{} &&
+          event.now <= each.heard + config.of(event.self).suspect_after)
         next.push_back({{node, each.disk}, each.wanted.weight});
     for (const MemberOf& member : members()) {
       if (std::ranges::find(next, node_of(member), node_of) != next.end()) continue;
@@ -125,7 +126,7 @@ struct CoordinatorRules {
     owed.under(ring_follows_members, "no ring change is needed");
     std::vector<MemberOf> next = next_members();
     if (std::ranges::equal(next, members())) return;
-    const bool waited = event.now > me.started + options.suspect_after && next.size() >= options.replicas;
+    const bool waited = event.now > me.started + config.of(event.self).suspect_after && next.size() >= options.replicas;
     if (view.empty() && next.size() < count_wanted() && !waited) return;
     const auto has_its_disk = [&](const MemberOf& member) { return is_there(member.identity); };
     if (view.active.size() >= active_most && std::ranges::all_of(members(), has_its_disk)) return;
@@ -168,7 +169,7 @@ void step(Atlas& atlas, Coordinator& coordinator, const Event& event, Duties& du
   if (event.kind == EventKind::start) rules.start();
   if (event.kind == EventKind::timer) rules.decide();
   if (event.kind != EventKind::durable)
-    duties.wake(ring_follows_members, TimerId{0}, event.now + atlas.config->options.heartbeat);
+    duties.wake(ring_follows_members, TimerId{0}, event.now + atlas.config->of(event.self).heartbeat);
 }
 
 }  // namespace orrery::store::reference

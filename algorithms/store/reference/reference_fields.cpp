@@ -66,7 +66,7 @@ void compare_entries(const StorageState& state, const Storage& model, const Step
 
 void compare_operation(const Routed& operation, const Task& task, const FieldCheck& same) {
   same(carries_out_once, "operations.number", operation.number, task.number);
-  same(carries_out_once, "operations.client", operation.client, task.client);
+  same(carries_out_once, "operations.client", operation.client, task.session.client);
   same(carries_out_once, "operations.write", operation.write, task.put);
   same(waits_for_majority, "operations.round", operation.round, task.writing ? Round::write : Round::read);
   same(answer_fits_question, "operations.round_number", operation.round_number, task.round);
@@ -81,19 +81,20 @@ void compare_operation(const Routed& operation, const Task& task, const FieldChe
   same(picks_newest_version, "operations.versioned", operation.versioned, task.put && task.entry.version != Version{});
 }
 
-/// Compares what a router stores about a client's latest request.
-void compare_request(const RouterState& state, const Router& model, NodeId client, const FieldCheck& same) {
+/// Compares what a router stores about a session's latest request.
+void compare_request(const RouterState& state, const Router& model, kv::SessionId session, const FieldCheck& same) {
   if (!same(carries_out_once, "asked.size", state.asked.size(), model.questions.size())) return;
-  const auto question = std::ranges::find(model.questions, client, &Question::client);
+  const auto question = std::ranges::find(model.questions, session, &Question::session);
   if (question == model.questions.end()) return;
   const Asked& asked = *(state.asked.begin() + (question - model.questions.begin()));
-  same(carries_out_once, "asked.client", asked.client, client);
+  same(carries_out_once, "asked.client", asked.client, session.client);
   same(carries_out_once, "asked.session", asked.session, question->session);
   same(carries_out_once, "asked.serial", asked.serial, question->serial);
   const auto* answer = asked.answer.as<Answer>();
   same(carries_out_once, "asked.answer", answer == nullptr ? std::nullopt : std::optional(*answer), question->answer);
-  const auto operation = std::ranges::find(state.operations, client, &Routed::client);
-  if (operation == state.operations.end()) return;
+  const auto task = std::ranges::find(model.tasks, session, &Task::session);
+  if (task == model.tasks.end() || model.tasks.size() != state.operations.size()) return;
+  const auto operation = state.operations.begin() + (task - model.tasks.begin());
   same(answer_fits_question, "operations.session", operation->session, question->session);
   same(answer_fits_question, "operations.serial", operation->serial, question->serial);
 }
@@ -140,10 +141,10 @@ void compare_fields(const Router& model, const Step& step, Verdicts& verdicts) {
     if (const Task& task = model.tasks[i]; touches_all || task.round == answered || task.round == model.rounds)
       compare_operation(state.operations[i], task, same);
 
-  if (event.brings<Ask>() != nullptr) return compare_request(state, model, step.from, same);
+  if (const auto* ask = event.brings<Ask>()) return compare_request(state, model, ask->session, same);
   for (const Effect& effect : step.effects)
     if (const auto* send = std::get_if<Send>(&effect); send != nullptr && send->message.as<Answer>() != nullptr)
-      compare_request(state, model, send->to, same);
+      compare_request(state, model, send->message.as<Answer>()->session, same);
 }
 
 void compare_fields(const Coordinator& model, const Step& step, Verdicts& verdicts) {

@@ -75,9 +75,10 @@ std::span<const ClaimInfo> rule_infos() {
       rule_claim("store.picks_newest_version", "A get returns the newest version; a put writes a higher one",
                  "A get returns the newest version that it found, after writing it back if too few replicas have it. A "
                  "put chooses one version, higher than all that it found."),
-      rule_claim("store.carries_out_once", "A request is executed once",
-                 "A router executes only a client's latest request, once, and only if the router has not restarted "
-                 "since the client addressed it. A duplicate gets the same reply as before."),
+      rule_claim(
+          "store.carries_out_once", "A request is executed once",
+          "A router executes only a client session's latest request, once, and only if the router has not restarted "
+          "since the client addressed it. A duplicate gets the same reply as before."),
       rule_claim("store.ring_follows_members", "An epoch begins exactly when the members change",
                  "The coordinator's next ring consists of the nodes that should be members and are alive, plus any "
                  "that are needed to place the replicas. All nodes are notified."),

@@ -4,21 +4,47 @@
 namespace orrery::store {
 
 std::span<const OptionSpec> option_specs() {
+  using namespace std::chrono_literals;
   static const std::vector<OptionSpec> specs{
-      option("replicas", &Options::replicas, "copies of each key, on different nodes", 1, 15),
-      option("vnodes", &Options::vnodes, "virtual nodes (points on the ring) per node of weight 1", 1, 4096),
-      option("hash", &Options::hash, "the hash function for keys and points"),
-      option("weight", &Options::weight,
-             "a node's weight on the ring relative to the others; set it for individual nodes with per_node"),
-      option("heartbeat", &Options::heartbeat, "a storage node sends a heartbeat to the coordinator this often"),
+      option("replicas", &Options::replicas, "copies of each key, on different nodes", 1, 15)
+          .cluster_wide()
+          .sensible(1, 5)
+          .at_most(multiple_of(1, "nodes")),
+      option("vnodes", &Options::vnodes, "virtual nodes (points on the ring) per node of weight 1", 1, 4096)
+          .cluster_wide()
+          .sensible(1, 256),
+      option("hash", &Options::hash, "the hash function for keys and points").cluster_wide(),
+      option("weight", &Options::weight, "a node's weight on the ring relative to the others")
+          .local_to("servers spares")
+          .sensible(per_mille(250), per_mille(3000)),
+      option("heartbeat", &Options::heartbeat,
+             "how often a storage node sends a heartbeat, and the coordinator checks for missing ones")
+          .local_to("servers spares coordinator")
+          .sensible(20ms, 10s)
+          .at_least(multiple_of(2, "round_trip")),
       option("suspect_after", &Options::suspect_after,
-             "the coordinator removes a node from the ring after this long without a heartbeat"),
-      option("retry", &Options::retry, "routers, and nodes in a handoff, retry after this long without a reply"),
-      option("batch", &Options::batch, "maximum number of entries in one handoff message", 1, 65'536),
-      option("shown_keys", &Options::shown_keys, "number of keys (k0, k1, ...) in the ring diagram", 0, 10'000),
+             "the coordinator removes a node from the ring after this long without a heartbeat; a router requests the "
+             "latest ring this often")
+          .local_to("coordinator routers")
+          .sensible(multiple_of(3, "heartbeat"), multiple_of(20, "heartbeat")),
+      option("retry", &Options::retry, "routers, and nodes in a handoff, retry after this long without a reply")
+          .local_to("servers spares routers")
+          .sensible(percent_of(20, "heartbeat"), multiple_of(2, "heartbeat"))
+          .at_least(multiple_of(2, "round_trip")),
+      option("batch", &Options::batch, "maximum number of entries in one handoff message", 1, 65'536)
+          .local_to("servers spares")
+          .sensible(1, 128),
+      option("shown_keys", &Options::shown_keys, "number of keys (k0, k1, ...) in the ring diagram", 0, 10'000)
+          .local_to("coordinator")
+          .sensible(0, 100),
       option("client_timeout", &Options::client_timeout,
-             "a client gives up on an operation after this long, with an unknown outcome"),
-      option("client_retry", &Options::client_retry, "a client retries after this long without a reply"),
+             "a client gives up on an operation after this long, with an unknown outcome")
+          .local_to("clients")
+          .sensible(multiple_of(4, "retry"), multiple_of(3, "suspect_after")),
+      option("client_retry", &Options::client_retry, "a client retries after this long without a reply")
+          .local_to("clients")
+          .sensible(percent_of(5, "client_timeout"), percent_of(50, "client_timeout"))
+          .at_least(multiple_of(4, "round_trip")),
   };
   return specs;
 }

@@ -14,6 +14,7 @@
 #include "algorithms/kv/lost.hpp"
 #include "algorithms/kv/operations.hpp"
 #include "algorithms/store/invariants/claims.hpp"
+#include "algorithms/store/invariants/liveness.hpp"
 #include "algorithms/store/mutants/mutants.hpp"
 #include "algorithms/store/protocol/client.hpp"
 #include "algorithms/store/protocol/coordinator.hpp"
@@ -77,9 +78,7 @@ Parts bind(const SystemSetup& setup) {
   for (NodeId node{}; node.value < setup.node_count(); ++node.value) {
     config->names.push_back(setup.name_of(node));
     config->zones.push_back(setup.zone_of(node));
-    const auto options = read_options<Options>(option_specs(), setup.options_of(node));
-    check_options(options);
-    config->weights.push_back(options.weight);
+    check_options(config->per_node.emplace_back(read_options<Options>(option_specs(), setup.options_of(node))));
   }
 
   Parts parts;
@@ -99,8 +98,10 @@ Parts bind(const SystemSetup& setup) {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(shared));
     judges.push_back(make_reference_judge(shared, clients));
+    judges.push_back(make_command_checker(shared));
     return judges;
   };
+  parts.promised = {"sharded-kv", "linearizable"};
   return parts;
 }
 
@@ -170,16 +171,27 @@ System make_system() {
     system.records.push_back(type);
   for (const Type* type : hashing::command_types()) system.records.push_back(type);
   BundleSpec bundle{"sharded-kv", {}};
-  for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
-  for (const ClaimInfo& info : rule_infos()) bundle.claims.emplace_back(info.name);
+  for (const auto infos : {claim_infos(), rule_infos(), command_claim_infos()})
+    for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);
   system.bundles = {std::move(bundle), reference_bundle(rule_infos())};
   system.mutants = mutant_specs();
   system.operations = operations();
   system.workloads = {{"kv", "a mix of get and put on a few keys", {"get", "put"}, generate, true, kv::lost_writes}};
+  system.workloads.push_back(hashing::membership_workload());
+  system.workloads.back().retries = true;
   system.measures = measures();
   system.history = {"key-value", call_of, kv::history().result};
   system.result_text = kv::result_text;
   system.default_nodes = 5;
+  system.space = {.groups = {{"nodes", 1, 6}, {"routers", 1, 3}, {"spares", 0, 2}},
+                  .loads = {{.kind = "kv", .operations_max = 200},
+                            {.kind = "membership",
+                             .is_optional = true,
+                             .clients_max = 1,
+                             .operations_max = 12,
+                             .interval_min = {multiple_of(1, "suspect_after")}}},
+                  .roles = {{"syncing"}},
+                  .expendable = {{"servers", "replicas>2"}}};
   system.bind = bind;
   return system;
 }

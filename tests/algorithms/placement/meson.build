@@ -1,3 +1,4 @@
 runners += {'placement': [files(
+  'generated_test.cpp',
   'placement_test.cpp',
 ), [tools_dep]]}

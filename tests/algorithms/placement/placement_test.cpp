@@ -221,6 +221,9 @@ TEST_CASE("each mutant breaks its claim, and the same story does a correct place
       {"hashing.points_in_a_row", {R"(, "vnodes": 1000)", come_and_go, ""}},
       {"hashing.newcomers_alike", {"", come_and_go, ""}},
       {"hashing.cap_from_old_count", {R"(, "bounded_load": 1.1)", come_and_go, ""}},
+      {"hashing.command_numbers_reused",
+       {"", R"({"at": "1s", "op": "join E"}, {"at": "3s", "op": "leave E"})",
+        R"(, "faults": [{"at": "2s", "crash": "admin", "for": "20ms"}])"}},
   };
   std::set<std::string> fallen;
   for (const MutantSpec& mutant : mutant_specs()) {

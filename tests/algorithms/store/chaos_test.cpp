@@ -57,6 +57,7 @@ TEST_CASE("chaos finds every mutant, and every claim that can fall falls") {
     const sim::RunResult twice = sim::run(forgetful("\"store.same_epoch_twice\""), seed);
     if (twice.violation) fallen.insert(twice.violation->claim);
   }
+  CHECK(fallen.contains("store.commands_complete"));
   for (const ClaimInfo& info : claim_infos()) {
     CAPTURE(info.name);
     if (info.kind != ClaimKind::sometimes) CHECK(fallen.count(std::string(info.name)) == 1);

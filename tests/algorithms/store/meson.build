@@ -1,6 +1,7 @@
 runners += {'store': [files(
   'chaos_test.cpp',
   'fields_test.cpp',
+  'generated_test.cpp',
   'layout_test.cpp',
   'protocol_test.cpp',
   'reference_test.cpp',
