@@ -275,6 +275,7 @@ TEST_CASE("the pictures in the README are what their commands draw today" * tier
   for (const auto& [scenario, picture] :
        {std::pair{"scenarios/raft/leader-crash.json", "leader-crash.svg"},
         std::pair{"scenarios/locking/gc-pause.json#fenced", "gc-pause.svg"},
+        std::pair{"scenarios/hashing/ring-join-leave.json#ring", "ring-join-leave.svg"},
         std::pair{"scenarios/cluster/primary-crash.json", "primary-crash.svg"},
         std::pair{"scenarios/cluster/balancers-compared.json#two-are-slow", "balancers-compared.svg"}}) {
     const std::string file = scenario;
