@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "algorithms/failover/mutants/mutants.hpp"
 #include "algorithms/failover/protocol/controller.hpp"
 #include "algorithms/failover/protocol/log_monitor.hpp"
 #include "algorithms/failover/protocol/node.hpp"
@@ -59,7 +60,16 @@ std::vector<AddedNodes> store_nodes() {
 }
 
 std::vector<OptionSpec> store_option_specs() {
-  return options_within("store", &StoreOptions::store, failover::option_specs_in(words));
+  std::vector<OptionSpec> specs = failover::option_specs_in(words);
+  for (OptionSpec& spec : specs) spec = std::move(spec).needing("stores");
+  return options_within("store", &StoreOptions::store, std::move(specs));
+}
+
+void add_store_space(ConfigurationSpace& space) {
+  space.groups.push_back({"stores", 1, 4, "", true});
+  space.groups.push_back({"sentinels", 1, 3, "stores"});
+  space.groups.push_back({"controllers", 1, 2, "stores"});
+  failover::add_fault_space(space, words, within);
 }
 
 std::shared_ptr<const failover::Config> store_of(const SystemSetup& setup, const std::vector<NodeId>& backends,
@@ -83,11 +93,7 @@ std::shared_ptr<const failover::Config> store_of(const SystemSetup& setup, const
 }
 
 std::unique_ptr<Process> store_process(const std::shared_ptr<const failover::Config>& store, NodeId node) {
-  if (store == nullptr) return nullptr;
-  if (store->is_node(node)) return std::make_unique<failover::Node>(store, node);
-  if (failover::has(store->cast.monitors, node)) return failover::make_monitor(store, node);
-  if (failover::has(store->cast.controllers, node)) return std::make_unique<failover::Controller>(store);
-  return nullptr;
+  return store == nullptr ? nullptr : failover::make_process(store, node);
 }
 
 std::vector<Message> store_founding(const std::shared_ptr<const failover::Config>& store, NodeId node) {

@@ -16,6 +16,8 @@ namespace orrery::cluster {
 [[nodiscard]] std::vector<AddedNodes> store_nodes();
 /// Those of failover, within `store`.
 [[nodiscard]] std::vector<OptionSpec> store_option_specs();
+/// Appends the store's groups, which are empty in half of the runs, and its roles, expendable nodes and limitations.
+void add_store_space(ConfigurationSpace& space);
 /// The store of this world, whose callers are `backends`; null: there is none. `mutants`: those of failover. Throws
 /// OptionError.
 [[nodiscard]] std::shared_ptr<const failover::Config> store_of(const SystemSetup& setup,

@@ -134,6 +134,9 @@ std::span<const ClaimInfo> claim_infos() {
                       "the operation `transfer` to a node that is up and in sync", "workload=operators"),
       sometimes_claim("failover.recovery_blocked", "A failover is delayed because the previous one was too recent.",
                       "one shard loses two primaries within the time `recovery_block`", "recovery_block"),
+      titled("Every transfer ends",
+             {"failover.transfer_ends", eventually, "An operator's `transfer` eventually succeeds, fails or times out.",
+              std::chrono::seconds(10), "workload=operators"}),
   };
   static_assert(infos.size() == claim_count);
   return infos;

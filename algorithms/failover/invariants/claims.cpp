@@ -32,6 +32,9 @@ class FailoverJudge final : public Judge {
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<FailoverJudge>(*this); }
   bool recall(Remembered& memory) const override { return ghost_->recall(memory); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t claim, const ScenarioDelays& delays) const override {
+    return recovery_terms(static_cast<Claim>(claim), *config_, delays);
+  }
 
  private:
   template <class Evidence>
@@ -52,8 +55,6 @@ class FailoverJudge final : public Judge {
   void judge_choice(const Step& step, Ghost& ghost, const Chosen& fact, Verdicts& verdicts) const;
   void judge_election(const Step& step, Ghost& ghost, const Elected& fact, Verdicts& verdicts) const;
   void judge_asked(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
-  [[nodiscard]] bool may_serve(const WorldView& world) const;
-  [[nodiscard]] bool has_heir(const WorldView& world, Shard shard) const;
   void judge_operations(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
   void judge_heeded(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
   [[nodiscard]] bool is_unheeded(const ShardGhost& shard, const WorldView& world) const;
@@ -90,7 +91,8 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
     ghost.shards.resize(config_->members.size());
     ghost.nodes.resize(config_->shard_of.size());
     ghost.heard.begin(*config_);
-    for (auto claim = static_cast<std::size_t>(Claim::failover); claim < claim_count; ++claim)
+    for (auto claim = static_cast<std::size_t>(Claim::failover);
+         claim <= static_cast<std::size_t>(Claim::recovery_blocked); ++claim)
       verdicts.reach(claim, false);
   }
   if (step.kind == EventKind::deliver)
@@ -102,6 +104,7 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
     if (const auto* observe = std::get_if<Observe>(&effect)) judge_fact(step, ghost, observe->fact, verdicts);
   }
   judge_operations(step, ghost, verdicts);
+  ghost.transfers.check(step, *config_, verdicts);
   judge_asked(step, ghost, verdicts);
   if (config_->is_node(step.node)) {
     judge_promises(step, ghost.nodes[step.node.value], verdicts);
@@ -110,40 +113,11 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
   const bool all = std::all_of(ghost.shards.begin(), ghost.shards.end(), [&](const ShardGhost& shard) {
     return shard.serving != no_node && step.world.up(shard.serving);
   });
-  if (!all && !may_serve(step.world))
+  if (!all && !may_serve(*config_, step.world))
     verdicts.excuse(Claim::primary_again);
   else
     verdicts.hold(Claim::primary_again, all);
   judge_heeded(step, ghost, verdicts);
-}
-
-/// Whether the faults leave enough monitors for an election, and enough nodes in each shard to acknowledge a write.
-bool FailoverJudge::may_serve(const WorldView& world) const {
-  const auto within_reach = [&](const std::vector<NodeId>& nodes, NodeId of) {
-    return static_cast<std::uint32_t>(
-        std::count_if(nodes.begin(), nodes.end(), [&](NodeId node) { return !world.parted(of, node); }));
-  };
-  const auto some_reach = [&](const std::vector<NodeId>& nodes, std::uint32_t needed) {
-    return std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) { return within_reach(nodes, node) >= needed; });
-  };
-  const std::uint32_t copies = config_->options.replication == Replication::sync ? 1 + config_->options.min_in_sync : 1;
-  if (!some_reach(config_->cast.monitors, config_->votes_needed())) return false;
-  for (Shard shard = 0; shard < config_->members.size(); ++shard)
-    if (!some_reach(config_->members[shard], copies) || !has_heir(world, shard)) return false;
-  return true;
-}
-
-/// Whether the faults leave a node with all the data. False if every such node is gone or has lost its disk.
-bool FailoverJudge::has_heir(const WorldView& world, Shard shard) const {
-  const ShardConfig* newest = nullptr;
-  for_each_running<Monitor>(world, [&](NodeId, const Monitor& monitor) {
-    const ShardConfig& known = monitor.state.shards[shard].config;
-    if (newest == nullptr || is_newer(known, *newest)) newest = &known;
-  });
-  const bool any = newest == nullptr || config_->options.replication == Replication::async;
-  return std::ranges::any_of(any ? config_->members[shard] : newest->in_sync, [&](NodeId node) {
-    return !world.parted(node, node) && (!world.up(node) || world.process(node).as<Node>()->state.whole);
-  });
 }
 
 void FailoverJudge::judge_operations(const Step& step, Ghost& ghost, Verdicts& verdicts) const {
@@ -155,7 +129,7 @@ void FailoverJudge::judge_operations(const Step& step, Ghost& ghost, Verdicts& v
   });
   if (first) verdicts.hold(Claim::writes_again, false);
   const bool asked = ghost.demand.is_there(step.now);
-  if (!asked || (!ghost.ends.well() && !may_serve(step.world))) verdicts.excuse(Claim::writes_again);
+  if (!asked || (!ghost.ends.well() && !may_serve(*config_, step.world))) verdicts.excuse(Claim::writes_again);
 }
 
 /// A primary may keep serving although its monitors have moved to an epoch that was never completed.
@@ -185,7 +159,8 @@ bool FailoverJudge::is_unheeded(const ShardGhost& shard, const WorldView& world)
   return up >= config_->votes_needed() && heeding < config_->votes_needed();
 }
 
-std::string FailoverJudge::why_not(std::size_t claim, const WorldView& world, Duration) const {
+std::string FailoverJudge::why_not(std::size_t claim, const WorldView& world, Duration now) const {
+  if (claim == static_cast<std::size_t>(Claim::transfer_ends)) return ghost_->transfers.evidence(world, now);
   if (claim == static_cast<std::size_t>(Claim::writes_again)) return "most of the last ten operations failed";
   if (claim == static_cast<std::size_t>(Claim::primary_heeded)) {
     for (const ShardGhost& shard : ghost_->shards)
@@ -422,8 +397,10 @@ void FailoverJudge::judge_take_over(const Step& step, Ghost& ghost, const TookOv
     reach(verdicts, Claim::failover);
     const auto choice = shard.choices.find(step.node);
     if (!planned && choice != shard.choices.end()) {
-      // The monitors' clocks may be a little fast.
-      const Duration block = config_->options.recovery_block - config_->options.recovery_block / 20;
+      Duration block = Duration::max();
+      for (const NodeId monitor : config_->cast.monitors)
+        block = std::min(block, config_->options_of(monitor).recovery_block);
+      block -= block / 20;  // the monitors' clocks may be a little fast
       const Duration chosen = choice->second;
       check(verdicts, step, Claim::one_per_block_period, !shard.failed_over || chosen >= *shard.failed_over + block,
             [&] {
@@ -506,7 +483,7 @@ void FailoverJudge::judge_election(const Step& step, Ghost& ghost, const Elected
 
 /// How long a primary that is asked to hand over keeps writes waiting, and how soon it is asked again.
 void FailoverJudge::judge_asked(const Step& step, Ghost& ghost, Verdicts& verdicts) const {
-  const Duration most = config_->options.failover_timeout;
+  const Duration most = config_->options_of(step.node).failover_timeout;
   const Duration slack = most / 50 + std::chrono::milliseconds(10);
   if (!config_->is_node(step.node)) {
     if (step.kind == EventKind::start)  // its earlier handover requests are not stored on disk

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "algorithms/failover/invariants/heard.hpp"
+#include "algorithms/failover/invariants/liveness.hpp"
 #include "algorithms/failover/invariants/stored_log.hpp"
 #include "algorithms/failover/protocol/facts.hpp"
 #include "algorithms/process/demand.hpp"
@@ -71,6 +72,7 @@ struct Ghost {
   Heard heard;
   Demand demand;
   LastOnes ends;
+  PendingTransfers transfers;
 
   /// As Judge::recall().
   bool recall(Remembered& memory) const;

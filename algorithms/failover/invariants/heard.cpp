@@ -79,7 +79,8 @@ void Heard::follow(const Step& step, const Config& config) {
   if (step.kind == EventKind::fault && !step.world.up(step.node))
     for (Elections& shard : shards_)
       for (const auto& [epoch, reign] : shard.reigns)
-        if (silence(told, reign.primary, epoch, reign.since, step.now) >= at_least(config.options.dead_after))
+        if (silence(told, reign.primary, epoch, reign.since, step.now) >=
+            at_least(config.options_of(step.node).dead_after))
           add_to(shard.silent_to[epoch], step.node);
   if (step.kind == EventKind::start) {
     HeardNode unheard;
@@ -116,12 +117,14 @@ void Heard::follow(const Step& step, const Config& config) {
 void Heard::hear(const Step& step, const Config& config, const NodeBeat& beat) {
   Told& told = told_[step.node.value];
   HeardNode& node = told.nodes[step.from.value];
-  if (beat.boot < node.last.boot || (beat.boot == node.last.boot && beat.sent < node.last.sent)) return;
+  if (beat.boot == node.last.boot && beat.sent < node.last.sent) return;
+  // An earlier boot time means a delayed heartbeat or a clock that was set back, so the monitor may accept it.
+  if (beat.boot < node.last.boot && step.effects.empty()) return;
   Elections& shard = shards_[config.shard_of[step.from.value]];
   // Include earlier epochs: a candidate may not know yet that the same node was chosen again.
   for (const auto& [epoch, reign] : shard.reigns)
     if (reign.primary == step.from &&
-        silence(told, step.from, epoch, reign.since, step.now) >= at_least(config.options.dead_after))
+        silence(told, step.from, epoch, reign.since, step.now) >= at_least(config.options_of(step.node).dead_after))
       add_to(shard.silent_to[epoch], step.node);
   node.last = beat;
   node.heard = step.now;
@@ -180,7 +183,7 @@ std::size_t Heard::may_believe_dead(const Config& config, Shard shard, Epoch epo
       std::count_if(config.cast.monitors.begin(), config.cast.monitors.end(), [&](NodeId monitor) {
         if (known != elections.silent_to.end() && has(known->second, monitor)) return true;
         return silence(told_[monitor.value], reign->second.primary, epoch, reign->second.since, now) >=
-               at_least(config.options.dead_after);
+               at_least(config.options_of(monitor).dead_after);
       }));
 }
 
@@ -194,15 +197,15 @@ NodeId Heard::better_than(const Config& config, const Chosen& fact, NodeId monit
   };
   const auto rank = [&](NodeId node) {
     const NodeBeat& last = told.nodes[node.value].last;
-    return std::tuple{-static_cast<std::int64_t>(config.node_options[node.value].priority), last.last_epoch,
-                      last.last_index, -static_cast<std::int64_t>(node.value)};
+    return std::tuple{-static_cast<std::int64_t>(config.options_of(node).priority), last.last_epoch, last.last_index,
+                      -static_cast<std::int64_t>(node.value)};
   };
   const auto is_never_promoted = [&](NodeId node) {
-    return config.node_options[node.value].priority == 0 && node != fact.before;
+    return config.options_of(node).priority == 0 && node != fact.before;
   };
   if (!is_fit(fact.of, synced.perhaps) || is_never_promoted(fact.of)) return fact.of;
   for (const NodeId node : config.members[fact.shard]) {
-    const bool surely_up = now - told.nodes[node.value].heard < at_least(config.options.suspect_after);
+    const bool surely_up = now - told.nodes[node.value].heard < at_least(config.options_of(monitor).suspect_after);
     if (surely_up && is_fit(node, synced.surely) && !is_never_promoted(node) && rank(node) > rank(fact.of)) return node;
   }
   return no_node;

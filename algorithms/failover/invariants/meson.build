@@ -4,5 +4,6 @@ failover_sources += files(
   'claims.cpp',
   'ghost.cpp',
   'heard.cpp',
+  'liveness.cpp',
   'stored_log.cpp',
 )

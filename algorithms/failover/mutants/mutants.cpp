@@ -139,6 +139,13 @@ std::vector<MutantSpec> mutant_specs() {
        "failover.asks_the_newest_primary", "invented for Orrery, not taken from a bug report"},
       {"failover.voter_impatient", "a monitor starts its own election immediately after voting for another",
        "failover.waits_its_time", "invented for Orrery; it models dueling proposers in Paxos"},
+      {"failover.boot_time_trusted",
+       "a monitor ignores a node forever if the node's wall-clock time at boot is below zero or before its previous "
+       "boot",
+       "failover.primary_again", "a bug that Orrery's own implementation had"},
+      {"failover.transfer_retried_forever",
+       "an operator's `transfer` has no timeout, so it never ends if the node cannot become primary",
+       "failover.transfer_ends", "invented for Orrery, not taken from a bug report"},
   };
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "algorithms/failover/protocol/rules.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/process/boot_id.hpp"
 
@@ -11,7 +12,6 @@ namespace orrery::failover {
 
 namespace {
 constexpr Site site_reader("failover.reader");
-constexpr std::uint32_t redirections_max = 4;
 }  // namespace
 
 std::string_view called_key(const Message& command) {
@@ -51,7 +51,8 @@ void Caller::begin(Context& context, const Config& config, const CallRequest& ca
   lane->reads = call.command.as<kv::Get>() != nullptr;
   lane->shard = config.shard_of_key(called_key(call.command));
   lane->only = call.only;
-  lane->deadline = context.now() + (call.timeout > Duration(0) ? call.timeout : config.options.client_timeout);
+  lane->deadline =
+      context.now() + (call.timeout > Duration(0) ? call.timeout : config.options_of(context.self()).client_timeout);
   lane->attempts_max = call.retry.attempts;
   lane->backoff = call.retry.backoff;
   lane->budget = call.retry.budget;
@@ -66,7 +67,7 @@ void Caller::begin(Context& context, const Config& config, const CallRequest& ca
 
 void Caller::ask(Context& context, const Config& config, Lane& lane) {
   lane.backing_off = false;
-  lane.due = std::min(lane.deadline, context.now() + config.options.client_retry);
+  lane.due = std::min(lane.deadline, context.now() + config.options_of(context.self()).client_retry);
   context.send_now(lane.asked, lane.request);
 }
 
@@ -81,12 +82,10 @@ void Caller::learn(Context& context, Shard shard, NodeId primary, Epoch epoch) {
 
 std::optional<Ended> Caller::take(Context& context, const Config& config, NodeId from, const Answer& answer) {
   const auto lane = std::find_if(lanes.begin(), lanes.end(), [&](const Lane& each) {
-    return each.busy && (each.serial == answer.serial || config.on(Mutant::any_answer_taken)) &&
-           each.session == answer.session;
+    return each.busy && config.rules->is_response_to(each, answer);
   });
-  if (answer.primary != no_node && lane != lanes.end() && !config.on(Mutant::stale_route_kept))
-    learn(context, lane->shard, answer.primary, answer.epoch);
   if (lane == lanes.end()) return {};
+  if (config.rules->names_primary(answer)) learn(context, lane->shard, answer.primary, answer.epoch);
   if (answer.status == AnswerStatus::done) {
     routes[lane->shard].troubled.reset();
     lane->busy = false;
@@ -98,10 +97,9 @@ std::optional<Ended> Caller::take(Context& context, const Config& config, NodeId
   }
   Route& route = routes[lane->shard];
   if (!route.troubled && !lane->reads) route.troubled = context.now();
-  if (answer.status == AnswerStatus::not_primary && !config.on(Mutant::stale_route_kept) && lane->only == no_node &&
-      answer.primary != no_node && answer.primary != from && lane->redirections < redirections_max) {
+  if (const NodeId target = config.rules->redirect_target(*lane, from, answer); target != no_node) {
     ++lane->redirections;
-    if (!config.on(Mutant::redirection_ignored)) lane->asked = answer.primary;
+    lane->asked = target;
     ask(context, config, *lane);
   }
   return {};
@@ -138,21 +136,7 @@ std::vector<Ended> Caller::wake(Context& context, const Config& config, std::vec
       continue;
     }
     lane.redirections = 0;
-    if (config.on(Mutant::retry_renumbered)) {
-      lane.own = ++lane.serial;
-      lane.request = Message::of(kv::Request{lane.session, lane.serial, lane.request.as<kv::Request>()->command});
-    }
-    if (lane.only == no_node && !config.on(Mutant::stale_route_kept)) {
-      // First whom it knows of, then round the shard.
-      const std::vector<NodeId>& members = config.members[lane.shard];
-      const NodeId primary = routes[lane.shard].primary;
-      if (lane.asked != primary && lane.attempts % 2 == 0) {
-        lane.asked = primary;
-      } else {
-        const auto at = std::find(members.begin(), members.end(), lane.asked);
-        lane.asked = at == members.end() || at + 1 == members.end() ? members.front() : *(at + 1);
-      }
-    }
+    config.rules->prepare_retry(lane, routes[lane.shard].primary, config.members[lane.shard]);
     ask(context, config, lane);
   }
   return ended;

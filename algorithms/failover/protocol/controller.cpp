@@ -20,7 +20,6 @@ Port& Controller::port_of(NodeId node) {
 void Controller::on_start(Context& context, const Durable& durable) {
   const JournalCut cut = inspect(durable);
   if (!cut.broken.empty()) return context.halt(cut.broken);
-  if (config_->on(Mutant::port_forgotten)) return;
   for (std::uint64_t i = 0; i < cut.usable; ++i)
     if (const auto* closed = durable.records[i].content.as<PortClosed>()) port_of(closed->of).least = closed->epoch;
 }
@@ -34,14 +33,15 @@ void Controller::on(Context& context, NodeId from, const FenceOrder& order) {
     if (state.works[i - 1].order.of == order.of && state.works[i - 1].order.epoch < order.epoch)
       state.works.erase(state.works.begin() + static_cast<std::ptrdiff_t>(i - 1));
   state.works.push_back({from, order});
-  if (config_->on(Mutant::fence_reported_at_once)) report(context, wanted);
-  if (state.works.size() == 1) context.work(work_timer, context.pick(site_fence, config_->options.fence_time));
+  if (state.works.size() == 1)
+    context.work(work_timer, context.pick(site_fence, config_->options_of(context.self()).fence_time));
 }
 
 void Controller::on_timer(Context& context, TimerId) {
   const Work work = state.works.front();
   state.works.erase(state.works.begin());
-  if (!state.works.empty()) context.work(work_timer, context.pick(site_fence, config_->options.fence_time));
+  if (!state.works.empty())
+    context.work(work_timer, context.pick(site_fence, config_->options_of(context.self()).fence_time));
   Port& port = port_of(work.order.of);
   if (work.order.epoch > port.least) {
     port.least = work.order.epoch;

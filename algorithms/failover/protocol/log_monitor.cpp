@@ -8,6 +8,18 @@
 #include "algorithms/process/boot_id.hpp"
 
 namespace orrery::failover {
+namespace {
+
+std::shared_ptr<const raft::Config> raft_config_of(const Config& config, NodeId monitor) {
+  auto own = std::make_shared<raft::Config>(*config.log);
+  own->options = config.options_of(monitor).raft;
+  return own;
+}
+
+}  // namespace
+
+LogMonitor::LogMonitor(const std::shared_ptr<const Config>& config, NodeId self)
+    : monitor_(config, self), log_(raft_config_of(*config, self), self) {}
 
 bool LogMonitor::digest(DigestSink& sink) const {
   encode(sink, seen_);
@@ -96,7 +108,7 @@ std::vector<std::string> monitor_timers() { return {"hello", "watch", "election 
 
 std::unique_ptr<Process> make_monitor(const std::shared_ptr<const Config>& config, NodeId self) {
   if (config->log != nullptr) return std::make_unique<LogMonitor>(config, self);
-  return std::make_unique<Monitor>(config);
+  return std::make_unique<Monitor>(config, self);
 }
 
 }  // namespace orrery::failover

@@ -34,7 +34,7 @@ class LogMonitor final : public Process {
   static constexpr std::uint32_t log_timers = 2;
 
   /// REQUIRES: config is not null, has a `log`, and `self` is one of its monitors.
-  LogMonitor(const std::shared_ptr<const Config>& config, NodeId self) : monitor_(config), log_(config->log, self) {}
+  LogMonitor(const std::shared_ptr<const Config>& config, NodeId self);
 
   void on_start(Context& context, const Durable& durable) override;
   void on_message(Context& context, NodeId from, const Message& message) override;

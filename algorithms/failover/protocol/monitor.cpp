@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -26,8 +27,9 @@ void Monitor::on_start(Context& context, const Durable& durable) {
   if (!replay(durable, cut.usable)) return context.halt("the write-ahead log contains contradictory records");
   state.durable = durable.base + cut.usable;
   if (!by_log() && cut.usable == 0) {
-    state.voteless = !mutant(Mutant::lost_vote_cast_again);
-    context.append(Message::of(DiskLabel{founding_disk + 1, !state.voteless}));
+    const DiskId replacement = founding_disk + 1;
+    state.voteless = !rules().votes_with(replacement);
+    context.append(Message::of(DiskLabel{replacement, !state.voteless}));
   }
   for (const NodeId node : config_->cast.nodes) {
     Watched& watched = state.watched.emplace_back();
@@ -43,7 +45,7 @@ void Monitor::on_start(Context& context, const Durable& durable) {
     if (reboot && view.config.epoch > config_->first_config(view.config.shard).epoch)
       view.blocked_until = context.now() + options().recovery_block;
     // What it was about to do before is over, and so it waits as a voter does.
-    if (reboot) view.quiet_until = context.now() + 2 * options().failover_timeout;
+    if (reboot) view.quiet_until = context.now() + options().voter_wait();
     if (reboot) spare(context, view);
   }
   context.set_timer(hello_timer, options().heartbeat);
@@ -57,7 +59,6 @@ bool Monitor::replay(const Durable& durable, std::uint64_t count) {
       state.voteless = !label->whole;
     } else if (const auto* promised = record.content.as<Promised>()) {
       if (promised->shard >= state.shards.size()) return false;
-      if (mutant(Mutant::vote_forgotten)) continue;
       state.shards[promised->shard].promised = promised->epoch;
       state.shards[promised->shard].voted_for = promised->voted_for;
     } else if (const auto* agreed = record.content.as<ConfigAgreed>()) {
@@ -84,7 +85,7 @@ void Monitor::on_durable(Context& context, Lsn upto) {
   state.durable = std::max(state.durable, upto);
   for (ShardView& view : state.shards) {
     if (!view.attempt) continue;
-    if (view.attempt->phase == Phase::voting && view.vote_lsn <= state.durable && !mutant(Mutant::own_vote_uncounted) &&
+    if (view.attempt->phase == Phase::voting && rules().has_own_vote(view, state.durable) &&
         add_to(view.attempt->votes, context.self()))
       count_votes(context, view);
     if (view.attempt && view.attempt->phase == Phase::configuring && view.config == view.attempt->wanted &&
@@ -159,7 +160,7 @@ void Monitor::agree_to(Context& context, const ShardConfig& config) {
 void Monitor::on(Context& context, NodeId from, const Configure& configure) {
   const ShardConfig& config = configure.config;
   ShardView& view = state.shards[config.shard];
-  if (config.epoch < view.promised && !mutant(Mutant::consents_below_promise)) return;
+  if (rules().breaks_promise(view, config.epoch)) return;
   if (by_log())
     propose(Message::of(configure));
   else if (is_newer(config, view.config))

@@ -117,8 +117,8 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   static constexpr TimerId hello_timer{0};
   static constexpr TimerId watch_timer{1};
 
-  /// REQUIRES: config is not null.
-  explicit Monitor(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
+  /// REQUIRES: config is not null and `self` is one of its monitors.
+  Monitor(std::shared_ptr<const Config> config, NodeId self) : config_(std::move(config)), self_(self) {}
 
   void on_start(Context& context, const Durable& durable) override;
   void on_timer(Context& context, TimerId timer) override;
@@ -142,8 +142,8 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   MonitorState state;
 
  private:
-  [[nodiscard]] const Options& options() const { return config_->options; }
-  [[nodiscard]] bool mutant(Mutant which) const { return config_->on(which); }
+  [[nodiscard]] const Options& options() const { return config_->options_of(self_); }
+  [[nodiscard]] const Rules& rules() const { return *config_->rules; }
   [[nodiscard]] bool by_log() const { return config_->log != nullptr; }
   [[nodiscard]] Watched& watched(NodeId node);
 
@@ -155,6 +155,7 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
 
   // monitor_watch.cpp
   void look(Context& context);
+  [[nodiscard]] Monotonic next_miss(const Watched& node) const;
   void look_at_beats(Context& context);
   void look_at_vacancy(Context& context, ShardView& view);
   void look_at_agreement(Context& context, ShardView& view);
@@ -194,6 +195,7 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   [[nodiscard]] NodeId best_candidate(Context& context, const ShardView& view, bool tell);
 
   std::shared_ptr<const Config> config_;
+  NodeId self_;
 };
 
 }  // namespace orrery::failover

@@ -5,11 +5,11 @@
 // end with a primary, even if its coordinator fails: a healthy old primary continues in a newer epoch. (Viewstamped
 // Replication and Raft do the same: a failed view or term is followed by the next, never by the previous one.)
 #include <algorithm>
-#include <chrono>
 
 #include "algorithms/failover/protocol/monitor.hpp"
 #include "algorithms/failover/protocol/records.hpp"
 #include "algorithms/failover/protocol/registry.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -26,7 +26,7 @@ bool Monitor::may_stand(Context& context, const ShardView& view) const {
 void Monitor::consider(Context& context, ShardView& view) {
   if (!view.agreed || !may_stand(context, view)) return view.stands_at.reset();
   const bool stays = is_fit(view.config.primary);
-  if (context.now() < view.blocked_until && !stays && !mutant(Mutant::block_ignored)) {
+  if (rules().is_blocked(view, context.now()) && !stays) {
     if (!view.block_told) context.observe(RecoveryBlocked{view.config.shard, view.config.epoch});
     view.block_told = true;
     return view.stands_at.reset();
@@ -41,8 +41,7 @@ void Monitor::look_at_open_epoch(Context& context, ShardView& view) {
   const Watched& primary = watched(view.config.primary);
   const bool goes_on =
       is_fit(view.config.primary) && primary.last.leading && primary.last.epoch == view.config.epoch && !view.vacant;
-  if (view.promised == view.config.epoch || !goes_on || view.attempt || mutant(Mutant::epoch_left_open))
-    return view.open_since.reset();
+  if (!rules().has_open_epoch(view) || !goes_on || view.attempt) return view.open_since.reset();
   if (!view.open_since) view.open_since = context.now();
   // That epoch's coordinator may still be working. After that, monitors take turns to avoid split votes. With Raft
   // there is one coordinator, which knows that there is no other.
@@ -62,11 +61,9 @@ bool Monitor::hears_majority(Context& context) const {
   return static_cast<std::uint32_t>(heard) + 1 >= config_->votes_needed();
 }
 
-/// Whatever the result of a vote, a primary that stays is not asked to hand over for ten times the maximum duration of
-/// a handover, because each failed handover blocks writes.
+/// Whatever the result of a vote, a primary that stays is not asked to hand over for a while.
 void Monitor::spare(Context& context, ShardView& view) {
-  if (mutant(Mutant::hand_over_repeated)) return;
-  view.spared_until = context.now() + 10 * options().failover_timeout;
+  view.spared_until = context.now() + rules().handover_backoff(options());
 }
 
 /// `planned_to`: the successor in a planned handover from a healthy primary; otherwise no_node.
@@ -74,7 +71,7 @@ void Monitor::stand(Context& context, ShardView& view, NodeId planned_to) {
   spare(context, view);
   view.stands_at.reset();
   Attempt attempt;
-  attempt.epoch = mutant(Mutant::epoch_reused) ? view.promised : view.promised + 1;
+  attempt.epoch = rules().next_epoch(view);
   attempt.planned = planned_to != no_node;
   attempt.to = planned_to;
   attempt.best = view.config;
@@ -95,21 +92,17 @@ void Monitor::on(Context& context, NodeId from, const AskVote& ask) {
   if (state.voteless) return;
   ShardView& view = state.shards[ask.shard];
   spare(context, view);
-  const bool again = ask.epoch == view.promised && (view.voted_for == from || mutant(Mutant::votes_twice) ||
-                                                    (mutant(Mutant::epoch_reused) && view.voted_for == no_node));
-  const bool granted = ask.epoch > view.promised || again;
-  if (granted && (!again || view.voted_for != from)) {
-    if (view.attempt && view.attempt->epoch < ask.epoch && !mutant(Mutant::works_for_older))
-      drop(context, view, Duration(0));
+  const bool granted = rules().grants_vote(view, ask.epoch, from);
+  if (granted && (ask.epoch > view.promised || view.voted_for != from)) {
+    if (view.attempt && rules().is_superseded(*view.attempt, ask.epoch)) drop(context, view, Duration(0));
     view.promised = ask.epoch;
     view.voted_for = from;
-    if (!mutant(Mutant::voter_impatient)) view.quiet_until = context.now() + 2 * options().failover_timeout;
+    view.quiet_until = rules().election_after_vote(view, options(), context.now());
     view.stands_at.reset();
     context.append(Message::of(Promised{ask.shard, ask.epoch, from}));
     context.observe(Voted{ask.shard, ask.epoch, from});
   }
-  context.send_after(from, Message::of(Vote{ask.shard, ask.epoch, granted, view.promised, view.config}),
-                     mutant(Mutant::votes_before_disk) ? Lsn{} : context.appended());
+  context.send(from, Vote{ask.shard, ask.epoch, granted, view.promised, view.config});
   arm(context);
 }
 
@@ -117,7 +110,7 @@ void Monitor::on(Context& context, NodeId from, const Vote& vote) {
   ShardView& view = state.shards[vote.shard];
   if (!view.attempt || view.attempt->phase != Phase::voting || view.attempt->epoch != vote.epoch) return;
   if (is_newer(vote.config, view.attempt->best)) view.attempt->best = vote.config;
-  if (vote.granted || mutant(Mutant::refusal_counted)) {
+  if (vote.granted) {
     if (add_to(view.attempt->votes, from)) count_votes(context, view);
   } else if (vote.promised > view.promised) {
     // Others have promised a higher epoch, so the next attempt starts from there.
@@ -138,8 +131,7 @@ void Monitor::count_votes(Context& context, ShardView& view) {
 void Monitor::drop(Context& context, ShardView& view, Duration quiet) {
   view.attempt.reset();
   view.stands_at.reset();
-  if (mutant(Mutant::stands_once) && quiet > Duration(0)) quiet = std::chrono::hours(1);
-  view.quiet_until = std::max(view.quiet_until, context.now() + quiet);
+  view.quiet_until = rules().election_after_failure(view, context.now(), quiet);
 }
 
 }  // namespace orrery::failover

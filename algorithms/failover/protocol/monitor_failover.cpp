@@ -1,9 +1,10 @@
 // What a coordinator does, in this order: it makes sure that the old primary writes nothing any more, chooses the next
 // one, has the monitors agree, and promotes it. If a step fails nobody is promoted: safety costs availability.
 #include <algorithm>
-#include <tuple>
+#include <utility>
 
 #include "algorithms/failover/protocol/monitor.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -39,14 +40,11 @@ void Monitor::elected(Context& context, ShardView& view) {
 
 void Monitor::fence(Context& context, ShardView& view) {
   Attempt& attempt = *view.attempt;
-  if (options().fencing == Fencing::none) return choose(context, view);
-  context.observe(FencingBegan{attempt.best.primary, attempt.epoch});
-  if (mutant(Mutant::promotes_before_fencing)) return choose(context, view);
-  const bool was_begun = by_log() && attempt.epoch > attempt.best.epoch + 1;
-  if (was_begun && mutant(Mutant::fencing_taken_for_done)) return choose(context, view);
+  if (options().fencing != Fencing::none) context.observe(FencingBegan{attempt.best.primary, attempt.epoch});
+  if (!rules().awaits_fencing(attempt, options())) return choose(context, view);
   if (options().fencing == Fencing::lease) {
     // Those who voted renew no older lease, and without them there is no majority: what is left runs out.
-    begin_phase(context, view, Phase::fencing, config_->lease_wait());
+    begin_phase(context, view, Phase::fencing, rules().lease_wait(options()));
     return;
   }
   begin_phase(context, view, Phase::fencing, Duration(0));
@@ -73,8 +71,8 @@ void Monitor::on(Context& context, NodeId, const FenceReport& report) {
 void Monitor::fencing_ended(Context& context, ShardView& view, bool done) {
   const Attempt& attempt = *view.attempt;
   context.observe(FencingEnded{attempt.best.primary, attempt.epoch, done, context.now() - attempt.phase_began});
-  if (done || mutant(Mutant::fence_result_ignored)) return choose(context, view);
-  drop(context, view, 2 * options().failover_timeout);
+  if (const auto backoff = rules().backoff_after_fencing(done, options())) return drop(context, view, *backoff);
+  choose(context, view);
 }
 
 /// Whether the node can be primary, or go on: it lives, and has all that it ever had.
@@ -83,35 +81,27 @@ bool Monitor::is_fit(NodeId node) {
   return each.belief == Belief::alive && each.last.whole;
 }
 
-/// The best of those who live: least priority number, then the longest log, then the least id. A replica of priority 0
-/// is never promoted (sentinelSelectSlave in Redis' src/sentinel.c). With sync replication only in-sync nodes have all
-/// that was acknowledged.
+/// The live node with the lowest priority number, then the longest log, then the lowest ID. With synchronous
+/// replication, only in-sync nodes have every acknowledged write.
 NodeId Monitor::best_candidate(Context& context, const ShardView& view, bool tell) {
   const Attempt& attempt = *view.attempt;
   const bool sync = options().replication == Replication::sync;
-  NodeId best = no_node;
-  const auto rank = [&](NodeId node) {
-    const NodeBeat& last = watched(node).last;
-    const bool turned = mutant(Mutant::oldest_replica);
-    const std::uint64_t whole = ~std::uint64_t{0};
-    const std::uint64_t epoch = turned ? last.last_epoch.value : whole - last.last_epoch.value;
-    const std::uint64_t index = turned ? last.last_index.value : whole - last.last_index.value;
-    return std::tuple{config_->node_options[node.value].priority, epoch, index, node};
+  std::vector<NodeId> fit = config_->members[view.config.shard];
+  std::erase_if(fit, [&](NodeId node) { return !is_fit(node) || (sync && !has(attempt.best.in_sync, node)); });
+  const auto is_better = [&](NodeId a, NodeId b) {
+    const auto order = config_->options_of(a).priority <=> config_->options_of(b).priority;
+    return std::is_eq(order) ? rules().has_better_log(watched(a).last, watched(b).last) : std::is_lt(order);
   };
-  for (const NodeId node : config_->members[view.config.shard]) {
+  NodeId best = no_node;
+  for (const NodeId node : rules().eligible(std::move(fit), attempt.best.primary, *config_)) {
     const bool in_sync = has(attempt.best.in_sync, node);
-    if (!is_fit(node) || (sync && !in_sync)) continue;
-    const bool never = config_->node_options[node.value].priority == 0 && node != attempt.best.primary;
-    if (never && !mutant(Mutant::first_fit_taken)) continue;
     const NodeBeat& last = watched(node).last;
     if (tell)
       context.observe(Candidate{view.config.shard, attempt.epoch, node, last.last_epoch, last.last_index, in_sync});
-    if (best == no_node || rank(node) < rank(best)) best = node;
-    if (mutant(Mutant::first_fit_taken)) break;
+    if (best == no_node || is_better(node, best)) best = node;
   }
   // Within the block period the primary may be made to go on, and nobody else.
-  const bool blocked = context.now() < view.blocked_until && !mutant(Mutant::block_ignored);
-  if (!blocked || best == attempt.best.primary) return best;
+  if (!rules().is_blocked(view, context.now()) || best == attempt.best.primary) return best;
   return is_fit(attempt.best.primary) ? attempt.best.primary : no_node;
 }
 
@@ -120,16 +110,11 @@ void Monitor::choose(Context& context, ShardView& view) {
   const NodeId best = attempt.planned ? attempt.to : best_candidate(context, view, true);
   if (best == no_node) return drop(context, view, 2 * options().failover_timeout);
   context.observe(Chosen{view.config.shard, attempt.epoch, best, attempt.best.primary});
-  const std::uint64_t version = mutant(Mutant::epoch_reused) ? attempt.best.version + 1 : 1;
-  const Epoch reign = best == attempt.best.primary ? attempt.best.reign : attempt.epoch;
-  attempt.wanted = {view.config.shard, attempt.epoch, version, best, reign, {}};
+  attempt.wanted = rules().successor(attempt, best);
   for (const NodeId node : attempt.best.in_sync)
     if (is_fit(node)) add_to(attempt.wanted.in_sync, node);
-  add_to(attempt.wanted.in_sync, best);
-  // Who is dead may have the only other copy: it stays until somebody takes its place.
   for (const NodeId node : attempt.best.in_sync)
-    if (attempt.wanted.in_sync.size() <= options().min_in_sync && watched(node).belief != Belief::alive &&
-        !mutant(Mutant::silent_copy_dropped))
+    if (watched(node).belief != Belief::alive && rules().keeps_silent_replica(attempt.wanted, options()))
       add_to(attempt.wanted.in_sync, node);
   begin_phase(context, view, Phase::configuring, options().failover_timeout);
   configure(context, view);

@@ -4,6 +4,7 @@
 
 #include "algorithms/failover/protocol/monitor.hpp"
 #include "algorithms/failover/protocol/registry.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -15,7 +16,7 @@ void Monitor::heed(Context& context, const Registry& decided, const Registry& lo
   for (ShardView& view : state.shards) {
     const Shard shard = view.config.shard;
     if (!leads) view.attempt.reset();
-    const Epoch opened = (mutant(Mutant::lease_renewed_until_applied) ? decided : logged).shards[shard].opened;
+    const Epoch opened = rules().promised_epoch(decided.shards[shard], logged.shards[shard]);
     if (opened > view.promised) spare(context, view);
     view.promised = opened;
     const ShardRecord& record = decided.shards[shard];

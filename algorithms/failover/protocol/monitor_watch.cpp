@@ -4,14 +4,13 @@
 #include <algorithm>
 
 #include "algorithms/failover/protocol/monitor.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
 void Monitor::on(Context& context, NodeId from, const NodeBeat& beat) {
   Watched& node = watched(from);
-  if (beat.boot < node.last.boot) return;  // late, from a life that is over
-  const bool first = beat.boot > node.last.boot;
-  if (!first && beat.sent < node.last.sent) return;
+  if (!rules().accepts_heartbeat(node, beat)) return;
   node.heard = context.now();
   node.missed = 0;
   node.last = beat;
@@ -46,11 +45,16 @@ void Monitor::look(Context& context) {
   arm(context);
 }
 
+/// When one more heartbeat of the node counts as missed.
+Monotonic Monitor::next_miss(const Watched& node) const {
+  const Duration interval = config_->options_of(node.node).heartbeat;
+  return node.heard + interval * (node.missed + 1) + interval / 10;
+}
+
 void Monitor::look_at_beats(Context& context) {
-  const Duration slack = options().heartbeat / 10;
   for (Watched& node : state.watched) {
     const Duration silent = context.now() - node.heard;
-    while (node.belief != Belief::dead && silent >= options().heartbeat * (node.missed + 1) + slack) {
+    while (node.belief != Belief::dead && context.now() >= next_miss(node)) {
       ++node.missed;
       context.observe(HeartbeatMissed{node.node});
     }
@@ -69,8 +73,7 @@ void Monitor::look_at_vacancy(Context& context, ShardView& view) {
   // Who was promoted and works to take over is given more time.
   const bool at_it = primary.last.leading && primary.last.epoch == view.config.epoch;
   const Duration patience = at_it ? options().dead_after + options().failover_timeout : options().dead_after;
-  const Belief enough = mutant(Mutant::suspects_for_dead) ? Belief::suspect : Belief::dead;
-  const bool vacant = primary.belief >= enough || idle >= patience;
+  const bool vacant = rules().is_down(primary) || idle >= patience;
   if (vacant == view.vacant) return;
   view.vacant = vacant;
   context.observe(VacancyBelieved{view.config.shard, view.config.epoch, view.config.primary, vacant});
@@ -83,7 +86,7 @@ void Monitor::look_at_agreement(Context& context, ShardView& view) {
   std::uint32_t monitors = 1;
   for (const Opinion& opinion : view.opinions)
     if (opinion.epoch == view.config.epoch && context.now() - opinion.heard <= options().dead_after) ++monitors;
-  if (monitors < config_->quorum() && !mutant(Mutant::quorum_ignored)) return;
+  if (!rules().is_quorum(monitors, *config_)) return;
   view.agreed = true;
   context.observe(
       Agreed{view.config.primary, view.config.shard, view.config.epoch, monitors, context.now() - view.served});
@@ -93,14 +96,9 @@ void Monitor::look_at_agreement(Context& context, ShardView& view) {
 bool Monitor::may_take_over(Context& context, const ShardView& view, NodeId to) {
   const Watched& node = watched(to);
   const Watched& primary = watched(view.config.primary);
-  // What is shipped in intervals is behind by what was written in one, however much that is.
-  const Duration interval = options().ship_every;
-  const bool keeps_up =
-      node.last.last_index + 16 >= primary.last.last_index ||
-      (interval > Duration(0) && context.now() - node.marked <= 2 * interval + 3 * options().heartbeat);
   return to != view.config.primary && node.belief == Belief::alive && primary.belief == Belief::alive &&
          primary.last.serving && node.last.epoch == view.config.epoch &&
-         (mutant(Mutant::failback_unready) || keeps_up) &&
+         rules().keeps_up(node, primary, config_->options_of(primary.node), context.now()) &&
          (options().replication == Replication::async || has(view.config.in_sync, to));
 }
 
@@ -111,7 +109,7 @@ bool Monitor::may_hand_over(Context& context, const ShardView& view) const {
 void Monitor::look_for_failback(Context& context, ShardView& view) {
   if (options().failback == Failback::never || view.vacant || state.voteless) return;
   const NodeId first = config_->members[view.config.shard].front();
-  if (config_->node_options[first.value].priority == 0) return;  // nobody promotes it unasked
+  if (config_->options_of(first).priority == 0) return;  // nobody promotes it unasked
   if (!may_take_over(context, view, first)) return view.well_since.reset();
   if (!view.well_since) view.well_since = context.now();
   if (!may_hand_over(context, view) || context.now() < view.blocked_until) return;
@@ -136,17 +134,15 @@ void Monitor::announce(Context& context, ShardView& view) {
   const Watched& primary = watched(view.config.primary);
   if (view.announced >= view.config.epoch || !primary.last.serving || primary.last.epoch != view.config.epoch) return;
   view.announced = view.config.epoch;
-  if (mutant(Mutant::stale_route_kept)) return;
   const Message message = Message::of(Announce{view.config.shard, view.config.epoch, view.config.primary});
   for (const NodeId client : config_->cast.clients) context.send_now(client, message);
 }
 
 void Monitor::arm(Context& context) {
   Monotonic next = Monotonic::max();
-  const Duration slack = options().heartbeat / 10;
   for (const Watched& node : state.watched) {
     if (node.belief == Belief::dead) continue;
-    next = std::min(next, node.heard + options().heartbeat * (node.missed + 1) + slack);
+    next = std::min(next, next_miss(node));
     next = std::min(next, node.heard + (node.belief == Belief::alive ? options().suspect_after : options().dead_after));
   }
   for (const ShardView& view : state.shards) {

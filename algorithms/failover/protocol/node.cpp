@@ -7,6 +7,7 @@
 
 #include "algorithms/failover/protocol/caller.hpp"
 #include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/process/boot_id.hpp"
 
@@ -26,7 +27,7 @@ void Node::on_start(Context& context, const Durable& durable) {
   rebuild();
   if (state.disk == DiskId{}) {
     state.disk = std::max(DiskId{pick_boot_id(context)}, founding_disk + 1);
-    label_disk(context, mutant(Mutant::empty_disk_trusted));
+    label_disk(context, rules().starts_complete(state.disk));
     context.observe(LostDisk{shard_});
   } else if (state.epoch == Epoch{} && state.whole) {  // the first boot of a founder
     const ShardConfig first = config_->first_config(shard_);
@@ -59,7 +60,6 @@ bool Node::replay(const Durable& durable, std::uint64_t count) {
       if (cut->from.value == 0 || cut->from > last_index()) return false;
       state.log.truncate(cut->from.value - 1);
     } else if (const auto* seen = record.content.as<EpochSeen>()) {
-      if (mutant(Mutant::epoch_forgotten)) continue;
       state.epoch = seen->epoch;
       state.promoted = seen->promoted;
     } else {
@@ -105,20 +105,19 @@ void Node::beat(Context& context) {
                       state.leading,
                       state.authority,
                       last_epoch(),
-                      mutant(Mutant::beat_tells_unsynced) ? last_index() : state.durable_index,
+                      state.durable_index,
                       state.whole};
   const Message message = Message::of(beat);
   for (const NodeId monitor : config_->cast.monitors) context.send_now(monitor, message);
   if (state.leading) {
     look_at_followers(context);
     for (Follower& follower : state.followers) {
-      // What was sent and not answered may be lost.
-      if (!follower.answered && !mutant(Mutant::loss_unnoticed)) follower.next = follower.match + 1;
+      follower.next = rules().next_after_heartbeat(follower);
       follower.answered = false;
       ship_to(context, follower);
     }
   }
-  context.set_timer(beat_timer, config_->options.heartbeat);
+  context.set_timer(beat_timer, options().heartbeat);
 }
 
 void Node::on(Context& context, NodeId from, const kv::Request& request) {
@@ -134,20 +133,14 @@ void Node::serve(Context& context, NodeId from, const kv::Request& request) {
   const bool mine = config_->shard_of_key(called_key(request.command)) == shard_;
   const bool is_read = request.command.as<kv::Get>() != nullptr;
   look_at_authority(context);
-  if (mine && is_read && !state.authority && !state.fenced && config_->options.reads == Reads::any)
+  if (mine && is_read && !state.authority && !state.fenced && options().reads == Reads::any)
     return read(context, from, request, false);
-  const kv::Session* session = state.machine.sessions.find(request.session);
-  if (!mine || !state.authority || state.giving_way) {
-    if (session != nullptr && session->serial == request.serial && mutant(Mutant::repeats_answered_by_all))
-      return answer(context, from,
-                    Message::of(Answer{request.session, request.serial, AnswerStatus::done, session->result, no_node,
-                                       state.epoch}),
-                    last_index());
+  if (!mine || !state.authority || state.giving_way)
     return turn_away(context, from, request, AnswerStatus::not_primary);
-  }
   if (is_read) return read(context, from, request, true);
-  if (session != nullptr && request.serial <= session->serial && !mutant(Mutant::repeat_logged_again)) {
-    if (request.serial < session->serial && !mutant(Mutant::old_copy_answered))
+  const kv::Session* session = state.machine.sessions.find(request.session);
+  if (session != nullptr && rules().is_retry(request.serial, session->serial)) {
+    if (!rules().has_result(request.serial, session->serial))
       return turn_away(context, from, request, AnswerStatus::superseded);
     state.waiting.push_back({from, last_index(), true,
                              Message::of(Answer{request.session, request.serial, AnswerStatus::done, session->result,
@@ -161,7 +154,7 @@ void Node::serve(Context& context, NodeId from, const kv::Request& request) {
       {from, last_index(), true,
        Message::of(Answer{request.session, request.serial, AnswerStatus::done, session->result, self_, state.epoch})});
   context.sync();
-  if (config_->options.ship_every == Duration(0)) ship_all(context);
+  if (options().ship_every == Duration(0)) ship_all(context);
   release(context);
 }
 
@@ -182,7 +175,7 @@ void Node::turn_away(Context& context, NodeId from, const kv::Request& request, 
 }
 
 void Node::answer(Context& context, NodeId to, Message answer, Index acknowledges) {
-  if (config_->options.fencing == Fencing::controller) {
+  if (options().fencing == Fencing::controller) {
     context.send_now(config_->controller_of[self_.value],
                      Message::of(Outgoing{to, shard_, state.epoch, acknowledges, std::move(answer)}));
     return;
@@ -191,17 +184,11 @@ void Node::answer(Context& context, NodeId to, Message answer, Index acknowledge
   context.send_now(to, std::move(answer));
 }
 
-Index Node::released_upto() const {
-  if (mutant(Mutant::acknowledges_before_disk)) return last_index();
-  return mutant(Mutant::acknowledges_unshipped) ? state.durable_index : state.settled;
-}
-
 void Node::release(Context& context) {
   // After a pause the lease may be over, and its timer still in the queue.
   look_at_authority(context);
   if (!state.authority) return;
-  const Index upto = released_upto();
-  while (!state.waiting.empty() && state.waiting[0].index <= upto) {
+  while (!state.waiting.empty() && rules().may_respond(state, state.waiting[0].index)) {
     const Waiting next = state.waiting[0];
     state.waiting.drop_front(1);
     state.acknowledged = std::max(state.acknowledged, next.index);

@@ -144,8 +144,8 @@ class Node final : public ProcessOf<Node, NodeWire> {
   NodeState state;
 
  private:
-  [[nodiscard]] const Options& options() const { return config_->node_options[self_.value]; }
-  [[nodiscard]] bool mutant(Mutant which) const { return config_->on(which); }
+  [[nodiscard]] const Options& options() const { return config_->options_of(self_); }
+  [[nodiscard]] const Rules& rules() const { return *config_->rules; }
   [[nodiscard]] bool syncs() const { return config_->options.replication == Replication::sync; }
 
   // node.cpp
@@ -157,7 +157,6 @@ class Node final : public ProcessOf<Node, NodeWire> {
   void answer(Context& context, NodeId to, Message answer, Index acknowledges);
   void turn_away(Context& context, NodeId from, const kv::Request& request, AnswerStatus status);
   void release(Context& context);
-  [[nodiscard]] Index released_upto() const;
 
   // node_primacy.cpp
   void follow(Context& context, Epoch epoch, NodeId primary, Cause cause);

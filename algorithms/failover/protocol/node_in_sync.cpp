@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "algorithms/failover/protocol/node.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -20,7 +21,7 @@ Index Node::settled_by_replicas() const {
     ++replicas;
     upto = std::min(upto, follower.match);
   }
-  return replicas < config_->options.min_in_sync ? state.settled : upto;
+  return replicas < options().min_in_sync ? state.settled : upto;
 }
 
 void Node::look_at_followers(Context& context) {
@@ -29,17 +30,14 @@ void Node::look_at_followers(Context& context) {
       follower.lag = context.now();
       follower.mark = last_index();
     }
-  // The coordinator has given up by then: writes go on.
-  if (state.giving_way && context.now() >= state.giving_way_until && !mutant(Mutant::hand_over_never_ends))
-    state.giving_way.reset();
+  if (state.giving_way && rules().abandons_handover(state, context.now())) state.giving_way.reset();
   if (!syncs() || !state.authority) return;
   if (state.proposed) return propose(context);
   std::vector<NodeId> wanted = state.config.in_sync;
-  const std::size_t least = mutant(Mutant::in_sync_emptied) ? 1 : 1 + config_->options.min_in_sync;
   for (const Follower& follower : state.followers) {
     const bool is_in = has(wanted, follower.node);
-    const bool lags = follower.lag && context.now() - *follower.lag > config_->options.drop_after;
-    if (is_in && lags && wanted.size() > least) wanted.erase(std::find(wanted.begin(), wanted.end(), follower.node));
+    const bool lags = follower.lag && context.now() - *follower.lag > options().drop_after;
+    if (is_in && lags && rules().may_shrink(wanted, options())) std::erase(wanted, follower.node);
     if (!is_in && follower.known && follower.match >= state.settled && follower.match + 8 >= last_index())
       add_to(wanted, follower.node);
   }
@@ -47,10 +45,6 @@ void Node::look_at_followers(Context& context) {
   ShardConfig next = state.config;
   ++next.version;
   next.in_sync = std::move(wanted);
-  if (mutant(Mutant::in_sync_shrunk_alone)) {
-    state.config = std::move(next);
-    return settle(context);
-  }
   state.proposed = std::move(next);
   state.consents.clear();
   propose(context);

@@ -5,6 +5,7 @@
 
 #include "algorithms/failover/protocol/node.hpp"
 #include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -50,18 +51,18 @@ void Node::lead(Context& context, const ShardConfig& config) {
   context.observe(CatchingUp{shard_, state.epoch});
   append(context, Entry{state.epoch, {}});
   context.sync();
-  if (config_->options.ship_every > Duration(0)) context.set_timer(ship_timer, config_->options.ship_every);
-  if (config_->options.promotion == Spread::fixed(Duration(0)) || config.epoch == config_->first_config(shard_).epoch)
+  if (options().ship_every > Duration(0)) context.set_timer(ship_timer, options().ship_every);
+  if (options().promotion == Spread::fixed(Duration(0)) || config.epoch == config_->first_config(shard_).epoch)
     state.caught_up = true;
   else
-    context.work(promotion_timer, context.pick(site_promotion, config_->options.promotion));
+    context.work(promotion_timer, context.pick(site_promotion, options().promotion));
   ship_all(context);
 }
 
 void Node::on(Context& context, NodeId, const Promote& promote) {
   const ShardConfig& config = promote.config;
   if (config.shard != shard_ || config.primary != self_) return;
-  if (config.epoch < state.epoch || (config.epoch <= state.promoted && !mutant(Mutant::promoted_twice))) return;
+  if (!rules().accepts_promotion(state, config.epoch)) return;
   // It was chosen for what its disk held then; this is another, and somebody who has all will be chosen.
   if (!state.whole) return;
   abdicate(context, Cause::newer_epoch);
@@ -87,13 +88,13 @@ Monotonic Node::lease_until() const {
   std::vector<Monotonic> sent = state.leases;
   const auto nth = sent.begin() + (config_->majority() - 1);
   std::nth_element(sent.begin(), nth, sent.end(), std::greater<>());
-  return *nth == Monotonic::min() ? *nth : *nth + config_->options.lease;
+  return *nth == Monotonic::min() ? *nth : *nth + options().lease;
 }
 
 /// Authority: it leads, has caught up, its promise is on disk, and with leases one lasts.
 void Node::look_at_authority(Context& context) {
   bool may = state.leading && state.caught_up && state.promise <= state.durable;
-  if (may && config_->options.fencing == Fencing::lease && !mutant(Mutant::lease_ignored)) {
+  if (may && rules().needs_lease(options())) {
     const Monotonic until = lease_until();
     may = context.now() < until;
     if (may) context.set_timer(lease_timer, until - context.now());
@@ -131,10 +132,10 @@ void Node::on(Context& context, NodeId, const PowerOff& off) {
 
 void Node::on(Context& context, NodeId from, const HandOver& hand_over) {
   if (hand_over.epoch <= state.epoch || !state.leading || !state.authority) return;
-  if (!state.giving_way) state.giving_way_until = context.now() + config_->options.failover_timeout;
+  if (!state.giving_way) state.giving_way_until = context.now() + options().failover_timeout;
   state.giving_way = hand_over;
   state.giving_way_to = from;
-  if (!mutant(Mutant::failback_unready)) ship_all(context);
+  ship_all(context);
   give_way(context);
 }
 
@@ -145,7 +146,7 @@ void Node::give_way(Context& context) {
   const auto to = std::find_if(state.followers.begin(), state.followers.end(),
                                [&](const Follower& each) { return each.node == wanted.to; });
   if (to == state.followers.end()) return state.giving_way.reset();
-  if (!mutant(Mutant::failback_unready) && (to->match < last_index() || !state.waiting.empty())) return;
+  if (!rules().completes_handover(*this, *to)) return;
   const HandedOver done{shard_, wanted.epoch, state.config};
   const NodeId coordinator = state.giving_way_to;
   state.giving_way.reset();

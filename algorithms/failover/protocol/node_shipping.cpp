@@ -4,6 +4,7 @@
 
 #include "algorithms/failover/protocol/node.hpp"
 #include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
 
@@ -21,8 +22,7 @@ void Node::append(Context& context, Entry entry) {
 
 /// REQUIRES: 1 <= from <= last_index().
 void Node::cut_from(Context& context, Index from) {
-  const std::uint64_t lost = state.acknowledged >= from ? state.acknowledged - from + 1 : 0;
-  context.observe(Discarded{shard_, state.epoch, from, last_index(), mutant(Mutant::loss_untold) ? 0 : lost});
+  context.observe(Discarded{shard_, state.epoch, from, last_index(), rules().acknowledged_from(state, from)});
   context.append(Message::of(LogCut{from}));
   state.log.truncate(from.value - 1);
   state.acknowledged = std::min(state.acknowledged, last_index());
@@ -33,7 +33,7 @@ void Node::cut_from(Context& context, Index from) {
 
 /// Carries out the whole log again.
 void Node::rebuild() {
-  if (!mutant(Mutant::cut_not_undone)) state.machine = {};
+  state.machine = {};
   std::uint64_t hash = 0;
   for (std::uint64_t i = 0; i < state.log.size(); ++i) {
     const Entry& entry = state.log[i].entry;
@@ -69,50 +69,38 @@ void Node::ship_all(Context& context) {
 }
 
 void Node::ship_round(Context& context) {
-  if (!state.leading || config_->options.ship_every == Duration(0)) return;
+  if (!state.leading || options().ship_every == Duration(0)) return;
   ship_all(context);
-  if (!mutant(Mutant::one_round_shipped)) context.set_timer(ship_timer, config_->options.ship_every);
+  context.set_timer(ship_timer, options().ship_every);
 }
 
 void Node::on(Context& context, NodeId from, const Ship& ship) {
   const auto reply = [&](Epoch epoch, bool ok, Index index) {
     return Message::of(ShipReply{epoch, ok, index, state.disk, ship.disk});
   };
-  if (ship.epoch < state.epoch && !mutant(Mutant::old_epoch_taken))
-    return context.send(from, reply(state.epoch, false, {}));
+  if (!rules().accepts_entries(ship.epoch, state.epoch)) return context.send(from, reply(state.epoch, false, {}));
   follow(context, ship.epoch, from, Cause::newer_epoch);
   if (state.leading) return;
   if (ship.prev_index > last_index()) return context.send(from, reply(ship.epoch, false, last_index()));
-  if (epoch_at(ship.prev_index) != ship.prev_epoch && !mutant(Mutant::suffix_kept)) {
+  if (!rules().entries_match(epoch_at(ship.prev_index), ship.prev_epoch)) {
     // Nothing of that epoch agrees: look before its first entry.
     Index before = ship.prev_index - 1;
     while (before.value > 0 && epoch_at(before) == epoch_at(ship.prev_index)) before = before - 1;
     return context.send(from, reply(ship.epoch, false, before));
   }
+  if (const std::optional<Index> first = rules().first_to_discard(*this, ship)) cut_from(context, *first);
   Index index = ship.prev_index;
-  for (const Entry& entry : ship.entries) {
-    ++index;
-    if (index <= last_index()) {
-      if (epoch_at(index) == entry.epoch || mutant(Mutant::suffix_kept)) continue;
-      cut_from(context, index);
-    }
-    append(context, entry);
-  }
-  if (mutant(Mutant::late_ship_cuts) && !ship.entries.empty() && index < last_index()) cut_from(context, index + 1);
+  for (const Entry& entry : ship.entries)
+    if (++index > last_index()) append(context, entry);
   state.settled = std::max(state.settled, std::min(ship.settled, index));
-  // Once the primary counts on this disk and has settled an entry of its own epoch, nothing is settled without it.
-  const bool all = ship.disk == state.disk && ship.settled <= index && epoch_at(ship.settled) == ship.epoch;
-  if ((all || mutant(Mutant::whole_too_soon)) && !state.whole) {
+  if (!state.whole && rules().has_caught_up(*this, ship, index)) {
     label_disk(context, true);
     context.observe(RegainedAll{shard_});
   }
-  const Message confirmed = reply(ship.epoch, true, index);
-  if (mutant(Mutant::confirms_before_disk)) return context.send_now(from, confirmed);
-  context.send(from, confirmed);
+  context.send(from, reply(ship.epoch, true, index));
 }
 
 void Node::on(Context& context, NodeId from, const ShipReply& reply) {
-  if (reply.epoch > state.epoch && mutant(Mutant::newer_epoch_ignored)) return;
   if (reply.epoch > state.epoch) return follow(context, reply.epoch, no_node, Cause::newer_epoch);
   if (!state.leading || reply.epoch < state.epoch) return;
   const auto follower = std::find_if(state.followers.begin(), state.followers.end(),
@@ -136,7 +124,7 @@ void Node::on(Context& context, NodeId from, const ShipReply& reply) {
   follower->next = std::max(follower->next, follower->match + 1);
   if (follower->match >= follower->mark) follower->lag.reset();
   // Who is to take over gets the rest at once: writes wait for it.
-  const bool at_once = config_->options.ship_every == Duration(0) || (state.giving_way && state.giving_way->to == from);
+  const bool at_once = options().ship_every == Duration(0) || (state.giving_way && state.giving_way->to == from);
   if (follower->next <= last_index() && at_once) ship_to(context, *follower);
   settle(context);
 }

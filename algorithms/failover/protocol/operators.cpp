@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/failover/protocol/rules.hpp"
+
 namespace orrery::failover {
 
 namespace {
@@ -26,7 +28,7 @@ Message generate(Picker& picker, const WorkloadShape& shape, NodeId, std::uint64
 void ask(Context& context, const Config& config, OrderUnderWay& order) {
   const std::vector<NodeId>& monitors = config.cast.monitors;
   context.send_now(monitors[order.asked++ % monitors.size()], Message::of(TransferOrder{order.number, order.to}));
-  order.due = std::min(order.deadline, context.now() + config.options.client_retry);
+  order.due = std::min(order.deadline, context.now() + config.options_of(context.self()).client_retry);
 }
 
 }  // namespace
@@ -34,8 +36,9 @@ void ask(Context& context, const Config& config, OrderUnderWay& order) {
 void Orders::begin(Context& context, const Config& config, const Operation& operation) {
   const NodeId to = config.node_called(operation.command.as<MakePrimary>()->node);
   if (to == no_node) return context.finish(operation.id, Outcome::fail);
-  const Duration patience = operation.timeout > Duration(0) ? operation.timeout : config.options.client_timeout;
-  under_way.push_back({operation.id, ++given, to, 0, context.now() + patience, {}});
+  const Monotonic deadline =
+      config.rules->transfer_deadline(operation, config.options_of(context.self()), context.now());
+  under_way.push_back({operation.id, ++given, to, 0, deadline, {}});
   ask(context, config, under_way.back());
 }
 
@@ -77,6 +80,7 @@ WorkloadSpec operators_workload() {
   spec.about = "simulated administrators who ask primaries to hand their role over to other nodes";
   spec.operations = {"transfer"};
   spec.generate = generate;
+  spec.ignores = "keys skew";
   return spec;
 }
 

@@ -1,4 +1,4 @@
-// What nodes derive from their configuration: the wait for a lease, a key's shard and a shard's first members.
+// What nodes derive from their configuration: waiting times, a key's shard and a shard's first members.
 #include "algorithms/failover/protocol/options.hpp"
 
 #include <algorithm>
@@ -7,10 +7,12 @@
 
 namespace orrery::failover {
 
-Duration Config::lease_wait() const {
-  if (on(Mutant::lease_wait_short)) return options.lease / 4;
-  return options.lease + options.lease / 1'000'000 * (options.clock_drift.parts_per_billion / 1000) + Duration(1);
+Duration Options::fencing_time() const {
+  if (fencing == Fencing::none) return {};
+  return fencing == Fencing::lease ? lease + lease_drift() : fence_attempts * fence_timeout;
 }
+
+Duration Options::voter_wait() const { return 2 * failover_timeout; }
 
 Shard Config::shard_of_key(std::string_view key) const { return static_cast<Shard>(name_hash(key) % members.size()); }
 

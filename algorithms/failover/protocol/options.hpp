@@ -4,13 +4,13 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "algorithms/failover/protocol/switches.hpp"
 #include "algorithms/failover/protocol/types.hpp"
 #include "algorithms/process/options.hpp"
 #include "algorithms/process/system.hpp"
@@ -43,13 +43,18 @@ struct Options {
   Failback failback = Failback::never;
   Duration failback_delay = std::chrono::seconds(1);
   Reads reads = Reads::primary;
-  // of nodes, and so also in per_node
   std::uint32_t priority = 100;  ///< 0: never promoted
   Spread service_time = Spread::fixed(Duration(0));
   std::uint32_t queue = 1000;
-  // of clients
   Duration client_timeout = std::chrono::seconds(1);
   Duration client_retry = std::chrono::milliseconds(100);
+
+  /// How far two clocks can drift apart during a lease.
+  [[nodiscard]] Duration lease_drift() const { return lease / 1'000'000 * (clock_drift.parts_per_billion / 1000); }
+  /// The longest time that a coordinator spends on fencing.
+  [[nodiscard]] Duration fencing_time() const;
+  /// How long a monitor that has voted for another starts no election.
+  [[nodiscard]] Duration voter_wait() const;
 };
 
 /// What the parts are called in help and errors: a system that has failover within it may have nodes of its own.
@@ -61,10 +66,10 @@ struct CastWords {
 
 /// The options as users set them.
 [[nodiscard]] std::span<const OptionSpec> option_specs();
-/// The same with other words in their help.
+/// The same with other words in their help, scopes, conditions and ranges.
 [[nodiscard]] std::vector<OptionSpec> option_specs_in(const CastWords& words);
-/// Throws OptionError when the options contradict each other.
-void check_options(const Options& options);
+/// Appends the roles, expendable nodes and limitations. `prefix` precedes the names of options.
+void add_fault_space(ConfigurationSpace& space, const CastWords& words, std::string_view prefix);
 
 /// Who takes part.
 struct Cast {
@@ -75,10 +80,13 @@ struct Cast {
   CastWords words{};
 };
 
+class Rules;
+
 /// All that a node knows before it starts. Shared by all nodes of a world; never changes.
 struct Config {
-  Options options;
-  Mutants<Mutant> mutants;
+  Options options;  ///< read only the cluster-wide ones here, and the others with options_of()
+  std::uint64_t mutants = 0;
+  std::shared_ptr<const Rules> rules;
   Cast cast;
   std::vector<std::vector<NodeId>> members;  ///< by shard, in rank order
   std::vector<Shard> shard_of;               ///< by node id
@@ -87,15 +95,25 @@ struct Config {
   std::vector<std::string> names;            ///< likewise
   std::shared_ptr<const raft::Config> log;   ///< of the monitors; null: votes decide
 
-  [[nodiscard]] bool on(Mutant mutant) const { return mutants.on(mutant); }
+  [[nodiscard]] const Options& options_of(NodeId node) const { return node_options[node.value]; }
+  /// The longest value that `timer`, a member or function of Options, has on these nodes.
+  template <class Timer>
+  [[nodiscard]] Duration longest(const std::vector<NodeId>& nodes, Timer timer) const {
+    Duration result{};
+    for (const NodeId node : nodes) result = std::max(result, std::invoke(timer, options_of(node)));
+    return result;
+  }
+  /// Whether no failover loses an acknowledged write, and no read is stale.
+  [[nodiscard]] bool is_linearizable() const {
+    return options.replication == Replication::sync && options.fencing != Fencing::none &&
+           options.reads == Reads::primary;
+  }
   [[nodiscard]] std::uint32_t majority() const { return static_cast<std::uint32_t>(cast.monitors.size() / 2 + 1); }
   [[nodiscard]] std::uint32_t quorum() const { return options.quorum == 0 ? majority() : options.quorum; }
   /// How many monitors must vote for a coordinator, or agree to a configuration.
   [[nodiscard]] std::uint32_t votes_needed() const { return std::max(majority(), quorum()); }
   /// How many monitors must tell a primary that they have agreed: one that has it from the log speaks for all.
   [[nodiscard]] std::uint32_t consents_needed() const { return log != nullptr ? 1 : votes_needed(); }
-  /// How long a coordinator waits for a lease to be over, whatever the clocks.
-  [[nodiscard]] Duration lease_wait() const;
   [[nodiscard]] Shard shard_of_key(std::string_view key) const;
   /// How a shard begins.
   [[nodiscard]] ShardConfig first_config(Shard shard) const;

@@ -80,10 +80,6 @@ std::string Audit::shown(Duration span) {
   return print_duration(std::chrono::duration_cast<std::chrono::microseconds>(span));
 }
 
-std::string Audit::shown(const Message& message) { return print(message); }
-
-std::string Audit::shown(NodeId node) const { return node == no_node ? "nobody" : std::string(step.world.name(node)); }
-
 std::string Audit::shown(const ShardConfig& shard) const {
   std::string text = "[epoch " + shown(shard.epoch) + " version " + shown(shard.version) + ", primary " +
                      shown(shard.primary) + " since epoch " + shown(shard.reign) + ", in sync:";

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "algorithms/conformance/field_text.hpp"
 #include "algorithms/failover/reference/reference.hpp"
 #include "algorithms/failover/reference/rules.hpp"
 
@@ -68,7 +69,7 @@ struct Trail {
 class Audit {
  public:
   Audit(const Config& of, const Step& at, Trail& trail, Verdicts& verdicts)
-      : config(of), step(at), trail_(trail), verdicts_(verdicts) {}
+      : config(of), options(of.options_of(at.node)), step(at), trail_(trail), verdicts_(verdicts) {}
 
   /// Appends the step's records to the tracked log. `syncs`: the process is responsible for syncing them.
   void follow_journal(bool syncs);
@@ -106,6 +107,7 @@ class Audit {
   void reach(Rule rule, bool reached) { verdicts_.reach(rule, reached); }
 
   const Config& config;
+  const Options& options;  ///< of the process
   const Step& step;
 
  private:
@@ -115,20 +117,13 @@ class Audit {
   }
   void fall(Rule rule, bool timed, std::string_view evidence, const std::vector<std::string>& values);
 
-  template <class Tag>
-  [[nodiscard]] static std::string shown(Ordinal<Tag> value) {
-    return std::to_string(value.value);
+  template <class T>
+  [[nodiscard]] std::string shown(const T& value) const {
+    return conformance::field_text(value, step.world);
   }
-  template <Described T>
-  [[nodiscard]] static std::string shown(const T& value) {
-    return shown(Message::of(value));
-  }
-  [[nodiscard]] static std::string shown(std::uint64_t value) { return std::to_string(value); }
   [[nodiscard]] static std::string shown(const char* words) { return words; }
   [[nodiscard]] static std::string shown(std::string_view words) { return std::string(words); }
   [[nodiscard]] static std::string shown(Duration span);
-  [[nodiscard]] static std::string shown(const Message& message);
-  [[nodiscard]] std::string shown(NodeId node) const;
   [[nodiscard]] std::string shown(const ShardConfig& shard) const;
 
   Trail& trail_;

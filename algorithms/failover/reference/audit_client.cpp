@@ -95,7 +95,7 @@ void ClientAudit::begin(Audit& audit, const Send& send) {
                  last);
     last = request->serial;
     call.shard = audit.config.shard_of_key(called_key(request->command));
-    const bool anywhere = audit.config.options.reads == Reads::any && request->command.as<kv::Get>() != nullptr;
+    const bool anywhere = audit.options.reads == Reads::any && request->command.as<kv::Get>() != nullptr;
     if (!anywhere && send.to != routes_[call.shard].primary) call.passed_over = routes_[call.shard].primary;
   }
   calls_.push_back(std::move(call));

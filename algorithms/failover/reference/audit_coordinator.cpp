@@ -17,7 +17,7 @@ void MonitorAudit::look_for_quorum(const Audit& audit, Watch& watch) {
   std::uint32_t perhaps = 1;
   for (const Report& report : watch.reports) {
     if (report.epoch != watch.view.config.epoch) continue;
-    const Truth stale = audit.passed(audit.config.options.dead_after, report.heard);
+    const Truth stale = audit.passed(audit.options.dead_after, report.heard);
     surely += stale == Truth::no ? 1U : 0U;
     perhaps += stale != Truth::yes ? 1U : 0U;
   }
@@ -26,7 +26,7 @@ void MonitorAudit::look_for_quorum(const Audit& audit, Watch& watch) {
 }
 
 Truth MonitorAudit::is_blocked(const Audit& audit, const Watch& watch) {
-  const Duration period = audit.config.options.recovery_block;
+  const Duration period = audit.options.recovery_block;
   if (period == Duration(0) || !watch.failed_over) return Truth::no;
   return reference::opposite(passed(audit, period, *watch.failed_over));
 }
@@ -35,7 +35,7 @@ Truth MonitorAudit::is_blocked(const Audit& audit, const Watch& watch) {
 bool MonitorAudit::may_inherit(const Audit& audit, const Watch& watch, NodeId node) const {
   const ShardConfig& config = watch.view.config;
   const bool in_sync =
-      audit.config.options.replication == Replication::async || has(config.in_sync, node) || watch.logged != config;
+      audit.options.replication == Replication::async || has(config.in_sync, node) || watch.logged != config;
   return node != config.primary && in_sync && signs_[node.value].beat.epoch == config.epoch &&
          signs_[config.primary.value].beat.serving && lives(audit, node) != Truth::no &&
          lives(audit, config.primary) != Truth::no;
@@ -51,12 +51,12 @@ std::vector<NodeId> MonitorAudit::heirs(const Audit& audit, const Watch& watch) 
   if (order != nullptr && config.shard_of[order->to.value] == known.shard && may_inherit(audit, watch, order->to))
     nodes.push_back(order->to);
   const NodeId first = config.members[known.shard].front();
-  if (config.options.failback == Failback::automatic && config.node_options[first.value].priority > 0 &&
+  if (audit.options.failback == Failback::automatic && config.options_of(first).priority > 0 &&
       may_inherit(audit, watch, first) && is_blocked(audit, watch) != Truth::yes &&
-      audit.passed(config.options.failback_delay, watch.first_unfit) != Truth::no)
+      audit.passed(audit.options.failback_delay, watch.first_unfit) != Truth::no)
     nodes.push_back(first);
   const auto heard = std::ranges::count_if(watch.reports, [&](const Report& report) {
-    return report.heard != Duration::min() && audit.passed(config.options.dead_after, report.heard) != Truth::yes;
+    return report.heard != Duration::min() && audit.passed(audit.options.dead_after, report.heard) != Truth::yes;
   });
   const NodeBeat& primary = signs_[known.primary.value].beat;
   if (watch.view.promised > known.epoch && primary.leading && primary.epoch == known.epoch &&
@@ -65,10 +65,10 @@ std::vector<NodeId> MonitorAudit::heirs(const Audit& audit, const Watch& watch) 
   return nodes;
 }
 
-/// No phase of a failover lasts longer than the whole failover, and no monitor backs off for more than two timeouts.
+/// No phase of a failover lasts longer than the whole failover, and no monitor backs off for longer than a voter.
 void MonitorAudit::judge_idling(Audit& audit, Watch& watch, bool looks) const {
-  const Options& options = audit.config.options;
-  const Duration rest = 2 * options.failover_timeout + options.election_delay.max;
+  const Options& options = audit.options;
+  const Duration rest = options.voter_wait() + options.election_delay.max;
   const Duration phase = options.failover_timeout + options.fence_timeout + 2 * options.lease;
   // It gives up at its next clock check, and backs off from then.
   if (looks && watch.worked && audit.passed(phase, *watch.worked) == Truth::yes) {
@@ -93,7 +93,7 @@ void MonitorAudit::judge_idling(Audit& audit, Watch& watch, bool looks) const {
 
 void MonitorAudit::judge_standing(Audit& audit, Watch& watch, Epoch epoch, Lsn lsn) {
   const Config& config = audit.config;
-  const Options& options = config.options;
+  const Options& options = audit.options;
   const ShardConfig& known = watch.view.config;
   // It may act on a configuration that it has not announced: Raft has just decided it, or it is the only monitor.
   if (watch.logged.epoch != known.epoch) return audit.lose_track();
@@ -107,7 +107,7 @@ void MonitorAudit::judge_standing(Audit& audit, Watch& watch, Epoch epoch, Lsn l
                "starts an election in epoch {}, but has promised epoch {}{}", epoch, watch.view.promised,
                voteless_ ? "; it has lost its disk" : "");
   if (watch.voted)
-    audit.expect_in_time(Rule::waits_its_time, audit.passed(2 * options.failover_timeout, *watch.voted) != Truth::no,
+    audit.expect_in_time(Rule::waits_its_time, audit.passed(options.voter_wait(), *watch.voted) != Truth::no,
                          "starts an election only {} after it voted for another monitor or booted",
                          audit.step.now - *watch.voted);
   Standing standing;
@@ -153,7 +153,7 @@ void MonitorAudit::hear_as_coordinator(Audit& audit, Watch& watch) const {
   Standing& standing = *watch.standing;
   reference::Attempt& attempt = standing.attempt;
   const Shard shard = attempt.basis.shard;
-  const Duration timeout = config.options.failover_timeout;
+  const Duration timeout = audit.options.failover_timeout;
   if (!attempt.elected || attempt.chosen)
     standing.sure = standing.sure && audit.passed(attempt.elected ? timeout : timeout / 2, standing.since) == Truth::no;
   const bool on_disk = step.kind == EventKind::durable && standing.awaited <= audit.trail().durable;
@@ -203,7 +203,7 @@ MonitorAudit::Standing* MonitorAudit::working(Audit& audit, Watch& watch, Epoch 
 
 /// Its voters renew no lease, so the last lease that a majority granted started before the election.
 Truth MonitorAudit::is_lease_over(const Audit& audit, const Standing& standing) {
-  const Options& options = audit.config.options;
+  const Options& options = audit.options;
   const Duration drift = options.lease / 1000 * (options.clock_drift.parts_per_billion / 1000) / 1000;
   return audit.passed(options.lease + drift, standing.elected);
 }
@@ -236,7 +236,7 @@ void MonitorAudit::judge_choice(Audit& audit, Watch& watch, const ShardConfig& c
                  "chooses {} as primary, but {} has handed over to a different node", chosen.primary,
                  attempt.basis.primary);
   } else {
-    const bool in_sync = config.options.replication == Replication::async || has(attempt.basis.in_sync, chosen.primary);
+    const bool in_sync = audit.options.replication == Replication::async || has(attempt.basis.in_sync, chosen.primary);
     audit.expect(Rule::successor_by_rule, in_sync && signs_[chosen.primary.value].beat.whole,
                  "chooses {} as primary, which may be missing data according to the newest configuration that its "
                  "voters reported, {}",
@@ -254,7 +254,7 @@ void MonitorAudit::judge_choice(Audit& audit, Watch& watch, const ShardConfig& c
     if (alive == Truth::no) silent.push_back(node);
     if (alive == Truth::yes && signs_[node.value].beat.whole) fit.push_back(node);
   }
-  ShardConfig due = reference::successor(attempt, chosen.primary, fit, silent, config.options);
+  ShardConfig due = reference::successor(attempt, chosen.primary, fit, silent, audit.options);
   if (!clear) due.in_sync = chosen.in_sync;
   audit.expect_in_time(Rule::successor_by_rule, chosen == due,
                        "chooses the configuration {}, but its voters reported {}, so the next configuration must be {}",
@@ -320,7 +320,7 @@ void MonitorAudit::judge_order(Audit& audit, const Send& send) {
 
 /// An unanswered fence request is retried as often as allowed. A primary that does not hand over stays primary.
 void MonitorAudit::judge_waiting(Audit& audit, Standing& standing, bool looks) const {
-  const Options& options = audit.config.options;
+  const Options& options = audit.options;
   const reference::Attempt& attempt = standing.attempt;
   const bool fences = attempt.ordered && !attempt.shut;
   if (!fences && (!attempt.asked || attempt.handed)) return;
@@ -352,8 +352,8 @@ void MonitorAudit::judge_progress(Audit& audit, Watch& watch, bool looks) const 
   if (!attempt.planned && reference::next_move(attempt, config, over != Truth::no) == Move::choose) {
     // It gives up if it has nobody to choose.
     standing.sure = std::ranges::any_of(config.members[attempt.basis.shard], [&](NodeId node) {
-      const bool eligible = is_blocked(audit, watch) == Truth::no && config.node_options[node.value].priority > 0 &&
-                            (config.options.replication == Replication::async || has(attempt.basis.in_sync, node));
+      const bool eligible = is_blocked(audit, watch) == Truth::no && config.options_of(node).priority > 0 &&
+                            (audit.options.replication == Replication::async || has(attempt.basis.in_sync, node));
       return (eligible || node == attempt.basis.primary) && is_fit(audit, node) == Truth::yes;
     });
   }

@@ -25,7 +25,7 @@ void MonitorAudit::judge(Audit& audit, const std::vector<Cow<MonitorAudit>>& all
       sent.ticks = sent.ticks || (set != nullptr && set->timer == Monitor::hello_timer);
       sent.watches = sent.watches || (set != nullptr && set->timer == Monitor::watch_timer);
     }
-  if (sent.ticks) audit.tick(config.options.heartbeat);
+  if (sent.ticks) audit.tick(audit.options.heartbeat);
   if (!audit.follows()) {  // the other monitors' audits still read its log
     for (const Effect& effect : step.effects)
       if (const auto* append = std::get_if<Append>(&effect)) keep_ruling(config, append->record);
@@ -144,6 +144,13 @@ Message MonitorAudit::hear(Audit& audit, bool& looks) {
   if (const auto* beat = delivered<NodeBeat>(step)) {
     Sign& sign = signs_[step.from.value];
     looks = std::pair(beat->boot, beat->sent) >= std::pair(sign.beat.boot, sign.beat.sent);
+    if (beat->boot < sign.beat.boot) {  // its clock may have been set back
+      looks = !step.effects.empty();
+      const Truth is_stale = sign.beat == NodeBeat{} ? Truth::no : lives(audit, step.from);
+      audit.expect_in_time(Rule::lease_by_promise, reference::fits(is_stale, !looks),
+                           "{} a heartbeat from {} with an earlier boot time, {} after the last one that it accepted",
+                           looks ? "accepts" : "ignores", step.from, step.now - sign.heard);
+    }
     if (looks) sign = {*beat, step.now};
   } else if (const auto* hello = delivered<Hello>(step)) {
     looks = true;
@@ -352,7 +359,7 @@ void MonitorAudit::judge_duties(Audit& audit, const Message& reply, const Sent& 
     audit.expect(Rule::vacancy_told, sent.hellos + 1 >= config.cast.monitors.size(),
                  "sends its periodic status message (Hello) to the wrong number of monitors, {}", sent.hellos);
   else if (const Duration last = std::max(audit.trail().clock.ticked(), audit.trail().disturbed);
-           step.now - last > 10 * config.options.heartbeat)
+           step.now - last > 10 * audit.options.heartbeat)
     audit.expect(Rule::timers_set, audit.is_behind(),
                  "has set no timer for its next periodic status message (Hello) since {}", last);
   if (step.kind != EventKind::deliver) return;
@@ -394,7 +401,7 @@ void MonitorAudit::judge_look(Audit& audit, Watch& watch, const Sent& sent) {
                        "saw it serve {} ago",
                        known.epoch, watch.vacant ? "vacant" : "not vacant", known.primary,
                        audit.step.now - signs_[known.primary.value].heard, audit.step.now - watch.served.latest);
-  if (config.options.failback == Failback::automatic && !watch.vacant &&
+  if (audit.options.failback == Failback::automatic && !watch.vacant &&
       !may_inherit(audit, watch, config.members[known.shard].front()))
     watch.first_unfit = audit.step.now;
   if (config.cast.clients.empty() || (watch.announced >= known.epoch && sent.announcements == 0)) return;
@@ -412,7 +419,7 @@ Truth MonitorAudit::passed(const Audit& audit, Duration span, const Between& sin
 
 /// A monitor's view dates from its last clock check.
 Truth MonitorAudit::lives(const Audit& audit, NodeId node) const {
-  const Duration patience = audit.config.options.suspect_after;
+  const Duration patience = audit.options.suspect_after;
   const Duration heard = signs_[node.value].heard;
   if (audit.passed(patience, heard) == Truth::no) return Truth::yes;
   return audit.trail().clock.passed(patience, heard, looked_) == Truth::yes ? Truth::no : Truth::perhaps;
@@ -421,7 +428,7 @@ Truth MonitorAudit::lives(const Audit& audit, NodeId node) const {
 /// A shard is vacant if its primary is silent, or alive but not serving. A primary that is still taking over gets one
 /// more failover timeout.
 Truth MonitorAudit::is_vacant(const Audit& audit, const Watch& watch) const {
-  const Options& options = audit.config.options;
+  const Options& options = audit.options;
   const Sign& primary = signs_[watch.view.config.primary.value];
   const bool at_it = primary.beat.leading && primary.beat.epoch == watch.view.config.epoch;
   const Duration patience = options.dead_after + (at_it ? options.failover_timeout : Duration(0));

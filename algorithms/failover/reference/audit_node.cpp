@@ -88,7 +88,7 @@ void NodeAudit::judge(Audit& audit) {
                        "meets all conditions to serve as primary of epoch {}, but does not take over",
                        node_.seen.epoch);
   if (deeds.beat != nullptr || deeds.proposal != nullptr) judge_in_sync(audit, deeds);
-  if (duties.settles && node_.leads) node_.settled = reference::settled(node_, audit.config.options);
+  if (duties.settles && node_.leads) node_.settled = reference::settled(node_, audit.options);
   if (deeds.ships > 0 || deeds.beat != nullptr || duties.ships || duties.ships_to != no_node)
     judge_shipping(audit, duties);
   if (deeds.answers > 0 || at_once || !owed_.empty()) judge_answers(audit, deeds, at_once, before.epoch);
@@ -148,7 +148,7 @@ void NodeAudit::hear(Audit& audit, Duties& duties) {
     if (!node_.leads) return;
     Duration& confirmed = confirmed_[config.monitor_rank(step.from)];
     confirmed = std::max(confirmed, audit.trail().clock.ticked() - (beat_.sent - ack->sent));
-    if (config.options.fencing == Fencing::lease) lease_begin_ = reference::lease_begin(confirmed_);
+    if (audit.options.fencing == Fencing::lease) lease_begin_ = reference::lease_begin(confirmed_);
   } else if (const auto* promote = delivered<Promote>(step)) {
     audit.reach(Rule::promotion_repeated, promote->config.epoch == node_.seen.promoted);
     if (reference::is_promoted_by(node_, *promote)) lead(audit, promote->config, duties);
@@ -185,8 +185,8 @@ void NodeAudit::lead(const Audit& audit, const ShardConfig& config, Duties& duti
   lags_.assign(node_.replicas.size(), {audit.step.now, node_.last() + 1});
   confirmed_.assign(audit.config.cast.monitors.size(), Duration::min());
   lease_begin_ = Duration::min();
-  caught_up_ = reference::truth(audit.config.options.promotion == Spread::fixed(Duration(0)) ||
-                                audit.step.kind == EventKind::start);
+  caught_up_ =
+      reference::truth(audit.options.promotion == Spread::fixed(Duration(0)) || audit.step.kind == EventKind::start);
   duties.leads = duties.ships = true;
 }
 
@@ -217,9 +217,9 @@ void NodeAudit::judge_epoch(Audit& audit, const Deeds& deeds, const EpochSeen& b
 
 Truth NodeAudit::authority(const Audit& audit) const {
   if (!node_.leads || promotion_ > audit.trail().durable) return Truth::no;
-  if (audit.config.options.fencing != Fencing::lease) return caught_up_;
+  if (audit.options.fencing != Fencing::lease) return caught_up_;
   if (lease_begin_ == Duration::min()) return Truth::no;
-  return std::min(caught_up_, reference::opposite(audit.passed(audit.config.options.lease, lease_begin_)));
+  return std::min(caught_up_, reference::opposite(audit.passed(audit.options.lease, lease_begin_)));
 }
 
 std::string_view NodeAudit::why_no_authority(const Audit& audit) const {
@@ -251,7 +251,7 @@ void NodeAudit::judge_heartbeat(Audit& audit, const Deeds& deeds, Duties& duties
 
 void NodeAudit::judge_timers(Audit& audit, const Deeds& deeds, const Duties& duties) {
   const Step& step = audit.step;
-  const Options& options = audit.config.options;
+  const Options& options = audit.options;
   if (deeds.beat != nullptr)
     audit.expect(Rule::timers_set, deeds.sets(Node::beat_timer), "sets no timer for its next heartbeat");
   if (duties.leads && caught_up_ == Truth::no)

@@ -87,13 +87,13 @@ void NodeAudit::hear_reply(const Audit& audit, const ShipReply& reply, Duties& d
   if (reply.ok && replica->match >= lag.mark) lag.since.reset();
   duties.settles = reply.ok;
   const bool is_heir = yielding_ && yielding_->sure && yielding_->order.to == replica->node;
-  if (!replica->known || (reply.ok && (audit.config.options.ship_every == Duration(0) || is_heir)))
+  if (!replica->known || (reply.ok && (audit.options.ship_every == Duration(0) || is_heir)))
     duties.ships_to = replica->node;
 }
 
 /// A primary checks its replicas at each heartbeat.
 void NodeAudit::judge_in_sync(Audit& audit, const Deeds& deeds) {
-  const Options& options = audit.config.options;
+  const Options& options = audit.options;
   const bool looks = deeds.beat != nullptr && node_.leads && options.replication == Replication::sync;
   if (deeds.proposal != nullptr)
     audit.expect(Rule::in_sync_by_rule, looks && beat_.serving,
@@ -203,8 +203,7 @@ void NodeAudit::judge_hand_over(Audit& audit, const Deeds& deeds, const Duties& 
                  "sends {} {}, but should send {} {}", deeds.handed->to, deeds.handed->message, asked.coordinator, due);
     return follow({asked.order.epoch, asked.order.to});
   }
-  const Truth over =
-      deeds.beat != nullptr ? audit.passed(audit.config.options.failover_timeout, asked.since) : Truth::no;
+  const Truth over = deeds.beat != nullptr ? audit.passed(audit.options.failover_timeout, asked.since) : Truth::no;
   yielding_->sure = asked.sure && authority_ == Truth::yes && over == Truth::no;
   if (yielding_->sure && (duties.settles || delivered<HandOver>(audit.step) != nullptr))
     audit.expect_in_time(Rule::hands_over_all, !ready, "does not hand over to {}, which has caught up", asked.order.to);

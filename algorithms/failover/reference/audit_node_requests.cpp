@@ -19,8 +19,7 @@ bool NodeAudit::ends_service(const Audit& audit, const Deeds& deeds) const {
     return deeds.answers != owed_.size() || deeds.answer->status != AnswerStatus::not_primary ||
            deeds.answer->primary != no_node;
   }
-  return node_.leads && beat_.serving &&
-         (audit.config.options.fencing != Fencing::lease || deeds.sets(Node::lease_timer));
+  return node_.leads && beat_.serving && (audit.options.fencing != Fencing::lease || deeds.sets(Node::lease_timer));
 }
 
 /// Returns the response that is due in this step.
@@ -36,7 +35,7 @@ std::optional<NodeAudit::Owed> NodeAudit::take_request(Audit& audit, const Deeds
   const auto* request = delivered<kv::Request>(step);
   if (request == nullptr) return std::nullopt;
   const Asked asked{step.from, *step.message};
-  const Options& own = audit.config.node_options[step.node.value];
+  const Options& own = audit.options;
   if (!kv::is_command(request->command)) return Owed{asked, AnswerStatus::unknown_command};
   if (own.service_time == Spread::fixed(Duration(0))) return serve(audit, deeds, asked, duties);
   if (queue_.size() > own.queue) return Owed{asked, AnswerStatus::overloaded};
@@ -54,7 +53,7 @@ std::optional<NodeAudit::Owed> NodeAudit::serve(Audit& audit, const Deeds& deeds
       audit.config.members.size() == 1 || audit.config.shard_of_key(called_key(request.command)) == shard_;
   const bool answered = deeds.answer != nullptr && reference::answers(*deeds.answer, request);
   const bool refused = answered && deeds.answer->status == AnswerStatus::not_primary;
-  if (mine && get != nullptr && audit.config.options.reads == Reads::any && !node_.fenced) {
+  if (mine && get != nullptr && audit.options.reads == Reads::any && !node_.fenced) {
     const bool as_replica = authority_ == Truth::no || (authority_ == Truth::perhaps && answered && !refused);
     if (as_replica) return Owed{asked, AnswerStatus::done, store().read(get->key)};
   }
@@ -90,7 +89,7 @@ std::optional<NodeAudit::Owed> NodeAudit::serve(Audit& audit, const Deeds& deeds
   if (request.serial > last) {
     judge_entries(audit, std::array{Entry{node_.seen.epoch, asked.request}}, Rule::logged_once);
     duties.logs = true;
-    duties.ships = audit.config.options.ship_every == Duration(0);
+    duties.ships = audit.options.ship_every == Duration(0);
   }
   const auto& after = store().sessions;
   if (const auto done = after.find(request.session); done != after.end())
@@ -150,7 +149,7 @@ void NodeAudit::judge_answer(Audit& audit, const Send& send, const Owed& owed, b
                "tells {} that {} is the primary in epoch {}, but knows {} as the primary in epoch {}", to,
                answer.primary, answer.epoch, node_.primary, epoch);
   const bool done = answer.status == AnswerStatus::done;
-  if (audit.config.options.fencing == Fencing::controller)
+  if (audit.options.fencing == Fencing::controller)
     audit.expect(Rule::port_kept,
                  outgoing != nullptr && send.to == audit.config.controller_of[node_.self.value] &&
                      outgoing->epoch == epoch && outgoing->index == (done && owed.write ? owed.index : Index{}),
@@ -168,7 +167,7 @@ void NodeAudit::judge_answer(Audit& audit, const Send& send, const Owed& owed, b
                owed.write ? "write" : "read", to, owed.index, node_.settled);
   if (authority_ == Truth::no)
     audit.expect_in_time(Rule::serves_with_authority, false, "answers {}, although {}", to, why_no_authority(audit));
-  if (owed.write && audit.config.options.replication == Replication::sync)
+  if (owed.write && audit.options.replication == Replication::sync)
     audit.reach(Rule::primary_alone_in_sync, node_.config.in_sync.size() == 1);
 }
 

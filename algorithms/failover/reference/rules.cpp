@@ -101,7 +101,7 @@ void RuleJudge::judge(const Step& step, Verdicts& verdicts) {
   audit.follow_journal(seat.part != Part::monitor || config_->log == nullptr);
   if (seat.part == Part::node) return nodes_[seat.rank].write().judge(audit);
   if (seat.part == Part::controller) return controllers_[seat.rank].write().judge(audit);
-  if (step.kind == EventKind::timer) trail.clock.beware(step.now, faulted_, config_->options.heartbeat);
+  if (step.kind == EventKind::timer) trail.clock.beware(step.now, faulted_, audit.options.heartbeat);
   monitors_[seat.rank].write().judge(audit, monitors_);
   if (const auto* beat = delivered<NodeBeat>(step); beat != nullptr && beat->serving) note_service(audit, *beat);
 }

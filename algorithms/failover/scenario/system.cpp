@@ -38,11 +38,8 @@ Parts bind(const SystemSetup& setup) {
   Cast cast{setup.servers, setup.added_called("monitors"), setup.added_called("controllers"), setup.clients};
   const std::shared_ptr<const Config> config = make_config(options, std::move(cast), setup.mutants, setup);
   Parts parts;
-  parts.server = [config](NodeId node) { return std::make_unique<Node>(config, node); };
-  parts.added = [config](NodeId node) -> std::unique_ptr<Process> {
-    if (has(config->cast.monitors, node)) return make_monitor(config, node);
-    return std::make_unique<Controller>(config);
-  };
+  parts.server = parts.added = [config](NodeId node) { return make_process(config, node); };
+  if (config->is_linearizable()) parts.promised = {"failover", "linearizable"};
   parts.founding = [config](NodeId node) { return founding_records(*config, node); };
   parts.client = [config](NodeId) { return std::make_unique<Client>(config); };
   parts.judges = [config] {
@@ -105,6 +102,15 @@ System make_system() {
   system.history = kv::history();
   system.result_text = kv::result_text;
   system.default_nodes = 3;
+  system.space.groups = {{"nodes", 1, 6}, {"monitors", 1, 5}, {"controllers", 1, 3}};
+  system.space.loads = {{.kind = "kv"},
+                        {.kind = "kv-open",
+                         .is_optional = true,
+                         .clients_max = 1,
+                         .operations_max = 100,
+                         .interval_min = {multiple_of(40, "service_time")}},
+                        {.kind = "operators", .is_optional = true, .clients_max = 1, .operations_max = 30}};
+  add_fault_space(system.space, {}, "");
   system.bind = bind;
   return system;
 }

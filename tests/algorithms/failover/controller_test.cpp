@@ -27,15 +27,15 @@ TEST_CASE("a controller confirms that a port is shut, and confirms again for eac
   FirstPicker picker;
   Lsn appended{};
   Effects ordered;
-  Context at_order({7}, {}, picker, ordered, appended);
+  Context at_order(f1, {}, picker, ordered, appended);
   controller.on(at_order, m1, FenceOrder{n1, {2}});
   CHECK_FALSE(reports(ordered, m1, {n1, {2}}));
   Effects shut;
-  Context when_shut({7}, {}, picker, shut, appended);
+  Context when_shut(f1, {}, picker, shut, appended);
   controller.on_timer(when_shut, Controller::work_timer);
   CHECK(reports(shut, m1, {n1, {2}}));
   Effects again;
-  Context asked_again({7}, {}, picker, again, appended);
+  Context asked_again(f1, {}, picker, again, appended);
   controller.on(asked_again, m2, FenceOrder{n1, {2}});
   CHECK(reports(again, m2, {n1, {2}}));
 }

@@ -58,7 +58,7 @@ TEST_CASE("an epoch has one primary, and none once the next epoch is open") {
 
 TEST_CASE("a monitor renews no lease of a primary whose role an entry of its log takes away, committed or not") {
   const auto config = three_and_three(through_a_log());
-  Monitor monitor(config);
+  Monitor monitor(config, m1);
   FirstPicker picker;
   Effects effects;
   Lsn appended{};

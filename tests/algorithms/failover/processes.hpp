@@ -16,6 +16,7 @@ inline constexpr NodeId m1{3};
 inline constexpr NodeId m2{4};
 inline constexpr NodeId m3{5};
 inline constexpr NodeId client{6};
+inline constexpr NodeId f1{7};
 
 class FirstPicker final : public Picker {
  public:
@@ -26,13 +27,14 @@ class LastPicker final : public Picker {
   std::uint32_t pick(const Site&, std::uint32_t count) override { return count - 1; }
 };
 
-/// One shard of three nodes, of which n1 is the first primary, three monitors and a client.
+/// One shard of three nodes, of which n1 is the first primary, three monitors, a client and a controller.
 inline std::shared_ptr<const Config> three_and_three(const Options& options) {
   SystemSetup setup;
   setup.servers = {n1, n2, n3};
   setup.added["monitors"] = {m1, m2, m3};
+  setup.added["controllers"] = {f1};
   setup.clients = {client};
-  return make_config(options, {setup.servers, setup.added_called("monitors"), {}, setup.clients}, 0, setup);
+  return make_config(options, {setup.servers, setup.added_called("monitors"), {f1}, setup.clients}, 0, setup);
 }
 
 }  // namespace orrery::failover::test

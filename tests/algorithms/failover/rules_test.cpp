@@ -47,7 +47,7 @@ TEST_CASE("no rule is violated by a clock that jumps or runs fast, or by a disk 
 }
 
 TEST_CASE("the store of a cluster is checked by the same rules and has all of its mutants") {
-  const MutantSpec last = failover::mutant_specs().back();
+  const MutantSpec last = failover::mutant_specs().at(static_cast<std::size_t>(failover::Mutant::voter_impatient));
   CHECK(rules::falls(rules::of_swarm("scenarios/cluster/chaos.json"), last.name, last.breaks));
 }
 
