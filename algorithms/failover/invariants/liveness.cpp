@@ -72,15 +72,17 @@ DeadlineTerms recovery_terms(Claim claim, const Config& config, const ScenarioDe
   // Monitors take turns to close an unfinished epoch.
   const std::int64_t turns = claim == Claim::primary_heeded ? std::ssize(cast.monitors) : 0;
   DeadlineTerms terms{
-      {failovers, "dead_after", config.longest(cast.monitors, &Options::dead_after)},
       {3 * failovers + std::max(split_votes / 2, turns), "failover_timeout", of_all(&Options::failover_timeout)},
-      {failovers, "fencing", config.longest(cast.monitors, &Options::fencing_time)},
-      {failovers, "promotion", config.longest(cast.nodes, [](const Options& each) { return each.promotion.upper(); })},
-      {1, "recovery_block", config.longest(cast.monitors, &Options::recovery_block)},
+      {failovers + 1, "fencing", config.longest(cast.monitors, &Options::fencing_time)},
       {failovers + split_votes, "heartbeat", of_all(&Options::heartbeat)},
       {6 * failovers, "round trip", delays.round_trip}};
   std::ranges::copy(coordinator_terms(config, delays, failovers + split_votes), std::back_inserter(terms));
-  if (claim != Claim::writes_again) return terms;
+  if (claim == Claim::primary_heeded) return terms;
+  terms.push_back({failovers, "dead_after", config.longest(cast.monitors, &Options::dead_after)});
+  terms.push_back(
+      {failovers, "promotion", config.longest(cast.nodes, [](const Options& each) { return each.promotion.upper(); })});
+  terms.push_back({1, "recovery_block", config.longest(cast.monitors, &Options::recovery_block)});
+  if (claim == Claim::primary_again) return terms;
   if (config.options.replication == Replication::sync)
     terms.push_back({1, "drop_after", config.longest(cast.nodes, &Options::drop_after)});
   terms.push_back(timeout);

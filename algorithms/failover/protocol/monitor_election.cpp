@@ -1,5 +1,5 @@
 // Elects one coordinator per epoch. Each monitor has one vote, which is on disk before it is sent. After voting for
-// another monitor, it waits for twice the failover timeout (as in Redis Sentinel).
+// another monitor, it waits for twice the failover timeout (as in Redis Sentinel), or longer if fencing needs that.
 //
 // A monitor that has voted accepts nothing from an older epoch and does not renew its lease. Every epoch must therefore
 // end with a primary, even if its coordinator fails: a healthy old primary continues in a newer epoch. (Viewstamped

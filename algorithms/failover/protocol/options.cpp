@@ -12,7 +12,7 @@ Duration Options::fencing_time() const {
   return fencing == Fencing::lease ? lease + lease_drift() : fence_attempts * fence_timeout;
 }
 
-Duration Options::voter_wait() const { return 2 * failover_timeout; }
+Duration Options::voter_wait() const { return std::max(2 * failover_timeout, fencing_time() + failover_timeout / 2); }
 
 Shard Config::shard_of_key(std::string_view key) const { return static_cast<Shard>(name_hash(key) % members.size()); }
 

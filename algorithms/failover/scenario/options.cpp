@@ -136,7 +136,7 @@ std::vector<OptionSpec> make_option_specs(const CastWords& words) {
           .sensible_values({DurationRange{0ms, 40ms}, DurationRange{50ms, 200ms}, DurationRange{0s, 1s}}),
       option("failover_timeout", &Options::failover_timeout,
              "a coordinator abandons a failover after this time; a monitor that has voted for another waits twice as "
-             "long before it starts its own")
+             "long, or for as long as fencing can take, before it starts its own")
           .local_to(nodes + " " + monitors)
           .sensible(multiple_of(1, "heartbeat"), multiple_of(6, "dead_after"))
           .at_least(multiple_of(10, "round_trip")),

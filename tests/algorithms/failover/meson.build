@@ -2,6 +2,7 @@ runners += {'failover': [files(
   'caller_test.cpp',
   'chaos_test.cpp',
   'controller_test.cpp',
+  'generated_test.cpp',
   'log_test.cpp',
   'node_test.cpp',
   'open_epoch_test.cpp',

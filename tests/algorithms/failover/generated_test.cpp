@@ -1,0 +1,37 @@
+// Failover in generated configurations, and in fixed ones with unusual clocks or the timers of real products.
+#include "tests/support/generated.hpp"
+
+#include <cstdint>
+#include <string>
+
+#include <doctest/doctest.h>
+
+#include "algorithms/failover/system.hpp"
+#include "tests/algorithms/failover/stories.hpp"
+#include "tests/support/needs.hpp"
+#include "tests/support/swarm.hpp"
+
+using namespace orrery;
+
+TEST_CASE("generated configurations of failover pass") { CHECK(generated::failures(failover::system(), 30) == ""); }
+
+TEST_CASE("every option of failover has an effect, except where the loader warns" * tier::nightly()) {
+  CHECK(generated::options_without_effect(failover::system(), 400) == "");
+  CHECK(generated::wrong_warnings(failover::system(), 40) == "");
+}
+
+TEST_CASE("generated configurations find the monitor that trusts boot times") {
+  CHECK(pins::find_seed("generated:failover failover.boot_time_trusted", 100, [](std::uint64_t seed) {
+    return generated::violation(failover::system(), "failover.boot_time_trusted", seed) == "failover.primary_again";
+  }));
+}
+
+TEST_CASE("a shard gets a primary with unusual clocks and long timers") {
+  for (const std::string name : {"clock-behind", "clock-set-back", "down-after-30s", "long-lease", "patroni"}) {
+    CAPTURE(name);
+    const sim::Plan plan = swarm::load("tests/data/failover/" + name + ".json").plan;
+    const sim::RunResult result = sim::run(plan, 1);
+    CHECK(result.as_expected);
+    CHECK(failover::test::reached(result, "failover.primary_again"));
+  }
+}
