@@ -100,12 +100,9 @@ void PendingTransfers::check(const Step& step, const Config& config, Verdicts& v
   bool has_ended = false;
   for (const Effect& effect : step.effects)
     if (const auto* finish = std::get_if<Finish>(&effect)) has_ended |= pending_.erase(finish->operation) > 0;
-  if (overdue(step.world, step.now))
-    verdicts.hold(Claim::transfer_ends, false);
-  else if (has_ended || (has_begun_ && pending_.empty()))
-    verdicts.hold(Claim::transfer_ends, true);
-  else
-    verdicts.excuse(Claim::transfer_ends);
+  if (overdue(step.world, step.now)) return verdicts.hold(Claim::transfer_ends, false);
+  if (has_ended || (has_begun_ && pending_.empty())) verdicts.hold(Claim::transfer_ends, true);
+  verdicts.excuse(Claim::transfer_ends);  // so that each transfer gets its own deadline
 }
 
 std::optional<PendingTransfers::Transfer> PendingTransfers::overdue(const WorldView& world, Duration now) const {

@@ -110,8 +110,6 @@ System make_system() {
                          .operations_max = 100,
                          .interval_min = {multiple_of(40, "service_time")}},
                         {.kind = "operators", .is_optional = true, .clients_max = 1, .operations_max = 30}};
-  system.space.limitations = {
-      {"workload=kv-open", "", "linearizable", "the checker needs clients with one operation at a time"}};
   add_fault_space(system.space, {}, "");
   system.bind = bind;
   return system;

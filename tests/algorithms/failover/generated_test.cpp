@@ -8,8 +8,8 @@
 
 #include "algorithms/failover/system.hpp"
 #include "tests/algorithms/failover/stories.hpp"
-#include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 using namespace orrery;
 
@@ -27,10 +27,11 @@ TEST_CASE("generated configurations find the monitor that trusts boot times") {
 }
 
 TEST_CASE("a shard gets a primary with unusual clocks and long timers") {
-  for (const std::string name : {"clock-behind", "clock-set-back", "down-after-30s", "long-lease", "patroni"}) {
+  for (const std::string name :
+       {"clock-behind", "clock-set-back", "down-after-30s", "long-lease", "patroni", "split-votes"}) {
     CAPTURE(name);
     const sim::Plan plan = swarm::load("tests/data/failover/" + name + ".json").plan;
-    const sim::RunResult result = sim::run(plan, 1);
+    const sim::RunResult result = sim::run(plan, plan.seed);
     CHECK(result.as_expected);
     CHECK(failover::test::reached(result, "failover.primary_again"));
   }
