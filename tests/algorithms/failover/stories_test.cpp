@@ -108,7 +108,8 @@ TEST_CASE("options that contradict each other are refused, by name") {
       complains(R"("replication": "sync", "min_in_sync": 3)", "min_in_sync: expected at most the number of replicas"));
   CHECK(complains(R"("fencing": "lease", "lease": "100ms")", "lease: expected more than `heartbeat`"));
   CHECK(complains(R"("heartbeat": "300ms")", "suspect_after: expected more than `heartbeat`"));
-  CHECK(complains(R"("raft": {"heartbeat": "1s"})", "raft/heartbeat: expected at most the longest `election_timeout`"));
+  CHECK(complains(R"("decided_by": "raft", "raft": {"heartbeat": "1s"})",
+                  "raft/heartbeat: expected at most the longest `election_timeout`"));
 }
 
 TEST_CASE("a replica of priority 0 is never promoted, and whoever says 0 is told so (Redis Sentinel)") {
