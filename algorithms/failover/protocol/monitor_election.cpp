@@ -44,8 +44,7 @@ void Monitor::look_at_open_epoch(Context& context, ShardView& view) {
   if (!rules().has_open_epoch(view) || !goes_on || view.attempt) return view.open_since.reset();
   if (!view.open_since) view.open_since = context.now();
   // That epoch's coordinator may still be working. After that, and after any backoff, monitors take turns to avoid
-  // split
-  // votes. With Raft there is one coordinator, which knows that there is no other.
+  // split votes. With Raft there is one coordinator, which knows that there is no other.
   const Duration turn = by_log() ? Duration(0) : config_->longest(config_->cast.monitors, &Options::failover_timeout);
   const Monotonic due = std::max(*view.open_since + 2 * turn, view.quiet_until) + turn * config_->monitor_rank(self_);
   if (may_stand(context, view) && hears_majority(context) && context.now() >= due)

@@ -63,18 +63,21 @@ std::span<const ClaimInfo> swim_claim_infos() {
               "each member that has joined in the meantime (SWIM, 4.3).",
               {}}),
       titled("Completeness: every failed member is eventually detected",
-             ClaimInfo{"swim.completeness", eventually,
+             ClaimInfo{"swim.completeness",
+                       eventually,
                        "Completeness: if a member is down, every live member eventually considers it dead or departed.",
-                       std::chrono::milliseconds(1)}),
+                       {}}),
       titled("Accuracy: live members are eventually considered alive",
              ClaimInfo{
-                 "swim.accuracy", eventually,
+                 "swim.accuracy",
+                 eventually,
                  "Accuracy: eventually, every live member knows that each other running member of the group is alive.",
-                 std::chrono::milliseconds(1)}),
+                 {}}),
       titled("Every live member learns the latest incarnation numbers",
-             ClaimInfo{"swim.dissemination", eventually,
+             ClaimInfo{"swim.dissemination",
+                       eventually,
                        "Every live member eventually learns the latest incarnation number of every other.",
-                       std::chrono::milliseconds(1)}),
+                       {}}),
       sometimes_claim("swim.suspicion", "A running member is wrongly suspected of having failed.",
                       "a member answers neither direct nor indirect probes in time: use the fault `pause` or "
                       "`isolate`, or message `loss`"),
@@ -164,8 +167,11 @@ class SwimJudge final : public Judge {
  public:
   explicit SwimJudge(std::shared_ptr<const SwimConfig> config) : config_(std::move(config)) {
     observers_.resize(config_->node_count);
+    const Duration without_delays = sum_of(convergence_terms(*config_, {}));
+    for (ClaimInfo& info : infos_)
+      if (info.kind == ClaimKind::eventually) info.within = without_delays;
   }
-  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return swim_claim_infos(); }
+  [[nodiscard]] std::span<const ClaimInfo> claims() const override { return infos_; }
   [[nodiscard]] bool concerns(const Step& step) const override {
     if (step.kind == EventKind::start || step.kind == EventKind::fault) return true;
     if (const Updates* news = news_told(step); news != nullptr && !news->empty()) return true;
@@ -201,6 +207,7 @@ class SwimJudge final : public Judge {
   void count_all(NodeId node, std::int64_t by);
 
   std::shared_ptr<const SwimConfig> config_;
+  std::vector<ClaimInfo> infos_{swim_claim_infos().begin(), swim_claim_infos().end()};
   std::vector<Observer> observers_;  // by node
   Wrong wrong_;
   bool marked_ = false;

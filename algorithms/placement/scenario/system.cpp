@@ -136,6 +136,7 @@ System make_system() {
   system.bundles = {std::move(bundle)};
   system.mutants = mutant_specs();
   system.operations = hashing::operations();
+  std::ranges::find(system.added, "spares", &AddedNodes::name)->can_join = true;
   system.workloads = {hashing::membership_workload()};
   system.measures = measures();
   system.default_nodes = 4;

@@ -117,6 +117,7 @@ std::vector<AddedNodes> added_nodes() {
                     100,
                     {process_spec<Storage>()},
                     {"heartbeat", "pull"}};
+  spares.can_join = true;
   return {std::move(coordinator), std::move(routers), std::move(spares)};
 }
 
