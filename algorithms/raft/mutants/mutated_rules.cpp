@@ -1,4 +1,4 @@
-// The server's seeded bugs. Each overrides the rule that it breaks; mutants.cpp says where the bug was reported.
+// The seeded bugs that override a rule. mutated_server.cpp has the others; mutants.cpp says where each was reported.
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -32,23 +32,9 @@ struct MutatedElection final : Mutated<ElectionRules> {
   void persist_term_and_vote(State& state, Context& context) const override {
     if (!on(Mutant::vote_not_durable)) Correct::persist_term_and_vote(state, context);
   }
-  void step_down_if_newer_term(const Actions& server, Term term) const override {
-    if (!on(Mutant::reply_term_inverted)) Correct::step_down_if_newer_term(server, term);
-  }
-  void reset_election_timer(const Actions& candidate) const override {
-    if (!on(Mutant::candidate_waits_forever)) Correct::reset_election_timer(candidate);
-  }
-  void stop_election_timer(Context& context) const override {
-    if (!on(Mutant::leader_keeps_election_timer)) Correct::stop_election_timer(context);
-  }
-  void reset_timer_if_granted(const Actions& voter, bool granted) const override {
-    if (on(Mutant::refusal_restarts_timer) && !granted && voter.state.role != Role::leader)
-      voter.reset_election_timer();
-    if (!on(Mutant::no_timer_reset_on_grant)) Correct::reset_timer_if_granted(voter, granted);
-  }
-  void reset_timer_after_stepping_down(const Actions& follower, Role before, const Options& options) const override {
-    if (on(Mutant::no_timer_after_leading) && before == Role::leader) return;
-    Correct::reset_timer_after_stepping_down(follower, before, options);
+  bool resets_timer_after(Role before, const Options& options) const override {
+    if (on(Mutant::no_timer_after_leading) && before == Role::leader) return false;
+    return Correct::resets_timer_after(before, options);
   }
   RequestVote vote_request(const Actions& candidate, bool is_transfer) const override {
     if (on(Mutant::candidate_appends)) candidate.append({candidate.state.term, EntryKind::noop, {}});
@@ -92,16 +78,6 @@ struct MutatedElection final : Mutated<ElectionRules> {
     if (on(Mutant::leader_id_kept)) state.leader = leader;
     if (on(Mutant::prevote_clears_vote)) state.voted_for = no_node;
   }
-  void refuse_stale_pre_vote(const State& state, Context& context, NodeId candidate) const override {
-    if (!on(Mutant::prevote_low_term_ignored)) Correct::refuse_stale_pre_vote(state, context, candidate);
-  }
-  void check_pre_vote_reply_term(const Actions& server, const PreVoteReply& reply) const override {
-    if (!on(Mutant::prevote_term_not_learnt)) Correct::check_pre_vote_reply_term(server, reply);
-  }
-  void answer_pre_vote(const Actions& voter, NodeId candidate, const PreVoteReply& reply) const override {
-    if (on(Mutant::prevote_resets_contact) && reply.vote_granted) voter.reset_election_timer();
-    Correct::answer_pre_vote(voter, candidate, reply);
-  }
   bool defends_leader(const State& state, const Options& options, Monotonic now, NodeId candidate) const override {
     if (on(Mutant::prevote_despite_leader)) return state.role == Role::leader;
     if (on(Mutant::prevote_rejects_old_leader)) return is_leader_active(state, options, now);
@@ -135,13 +111,6 @@ struct MutatedElection final : Mutated<ElectionRules> {
 struct MutatedReplication final : Mutated<ReplicationRules> {
   using Mutated::Mutated;
 
-  void reject_old_leader(const Actions& follower, NodeId leader, const AppendEntries& request) const override {
-    if (on(Mutant::proposed_term_regress) && follower.state.role != Role::leader) {
-      follower.step_down(request.term);
-      return follower.server.on(follower.context, leader, request);  // its term is now the current one
-    }
-    if (!on(Mutant::checkquorum_livelock)) Correct::reject_old_leader(follower, leader, request);
-  }
   bool is_consistent(const Log& log, const AppendEntries& request) const override {
     return (on(Mutant::prev0_append) && request.prev_log_index == LogIndex{}) || Correct::is_consistent(log, request);
   }
@@ -179,10 +148,6 @@ struct MutatedReplication final : Mutated<ReplicationRules> {
   LogIndex index_to_acknowledge(const Log& log, const AppendEntries& request) const override {
     return on(Mutant::ack_too_much) ? log.last_index() : Correct::index_to_acknowledge(log, request);
   }
-  void acknowledge(Context& context, NodeId leader, const AppendEntriesReply& reply) const override {
-    if (on(Mutant::ack_before_durable)) return context.send_now(leader, reply);
-    Correct::acknowledge(context, leader, reply);
-  }
   ServerSet heartbeat_receivers(const Membership& membership) const override {
     return on(Mutant::learners_get_no_heartbeat) ? membership.voters.all() : Correct::heartbeat_receivers(membership);
   }
@@ -200,10 +165,6 @@ struct MutatedReplication final : Mutated<ReplicationRules> {
   }
   LogIndex next_index_after_rejection(LogIndex match, LogIndex hint) const override {
     return on(Mutant::next_index_unclamped) ? hint : Correct::next_index_after_rejection(match, hint);
-  }
-  void retry_append(const Actions& leader, std::uint32_t follower) const override {
-    if (on(Mutant::empty_retry)) return leader.replicate(follower, /*heartbeat=*/true);
-    Correct::retry_append(leader, follower);
   }
   LogIndex own_match_index(const State& state) const override {
     return on(Mutant::ack_before_durable) ? state.log.last_index() : Correct::own_match_index(state);
@@ -233,14 +194,6 @@ struct MutatedStorage final : Mutated<StorageRules> {
     if (on(Mutant::snapshot_without_sessions)) snapshot.machine.sessions = {};
     return snapshot;
   }
-  void send_snapshot(const Actions& leader, std::uint32_t follower, bool heartbeat) const override {
-    const State& state = leader.state;
-    if (!on(Mutant::snapshot_boundary_ae) || state.progress[follower].next_index != state.log.base_index)
-      return Correct::send_snapshot(leader, follower, heartbeat);
-    leader.context.send_now(
-        leader.server.config().servers[follower],
-        AppendEntries{state.term, leader.context.self(), state.log.base_index - 1, {}, {}, {}, state.round});
-  }
   bool is_obsolete(const State& state, const InstallSnapshot& request) const override {
     return !on(Mutant::stale_snapshot_installed) && Correct::is_obsolete(state, request);
   }
@@ -266,25 +219,13 @@ struct MutatedMembership final : Mutated<MembershipRules> {
     return on(Mutant::premature_retirement) ? votes_in_newest_configuration(state, self)
                                             : Correct::is_eligible(state, self);
   }
-  bool campaigns_on_timeout(const State& state, NodeId self) const override {
-    return on(Mutant::learner_campaigns) || Correct::campaigns_on_timeout(state, self);
-  }
   bool is_last_change_committed(const State& state) const override {
+    const ConfigurationAt& newest = state.membership->configurations.back();
+    if (on(Mutant::joint_never_left) && newest.configuration.joint() && newest.index < state.term_begins) return false;
     return on(Mutant::two_pending) || Correct::is_last_change_committed(state);
   }
   bool has_committed_in_term(const State& state) const override {
     return on(Mutant::change_before_noop) || Correct::has_committed_in_term(state);
-  }
-  void publish_configuration(const Actions& leader) const override {
-    const std::uint32_t rank = leader.server.config().rank_of(leader.context.self());
-    if (!on(Mutant::leader_removes_itself_early) || leader.state.membership->voters.all().has(rank))
-      return Correct::publish_configuration(leader);
-    leader.step_down(leader.state.term);
-    leader.context.halt("it is no longer a member");
-  }
-  void complete_joint_change(const Actions& leader) const override {
-    const bool is_inherited = leader.state.membership->configurations.back().index < leader.state.term_begins;
-    if (!on(Mutant::joint_never_left) || !is_inherited) Correct::complete_joint_change(leader);
   }
   bool has_caught_up(const Duties& duties, const Options& options, Monotonic now, NodeId learner) const override {
     return on(Mutant::promoted_at_once) || Correct::has_caught_up(duties, options, now, learner);
@@ -300,23 +241,9 @@ struct MutatedMembership final : Mutated<MembershipRules> {
   }
 };
 
-void delete_uncommitted_copy(const Actions& leader, const kv::Request& request) {
-  State& state = leader.state;
-  for (LogIndex index = state.commit_index + 1; index <= state.log.last_index(); ++index) {
-    const auto* const logged = state.log.at(index).entry.command.as<kv::Request>();
-    if (logged == nullptr || *logged != request) continue;
-    leader.truncate_from(index);
-    for (Progress& progress : state.progress) progress.next_index = std::min(progress.next_index, index);
-  }
-}
-
 struct MutatedClients final : Mutated<ClientRules> {
   using Mutated::Mutated;
 
-  void append_command(const Actions& leader, const kv::Request& request) const override {
-    if (on(Mutant::leader_replaces_retried)) delete_uncommitted_copy(leader, request);
-    Correct::append_command(leader, request);
-  }
   bool was_applied(const kv::Session& session, const kv::Request& request) const override {
     return !on(Mutant::duplicate_apply) && Correct::was_applied(session, request);
   }

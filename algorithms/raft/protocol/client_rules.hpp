@@ -11,10 +11,6 @@ class ClientRules {
  public:
   virtual ~ClientRules() = default;
 
-  /// Figure 2, leaders. A leader only appends (Figure 3), even if its log has an earlier copy of the request.
-  virtual void append_command(const Actions& leader, const kv::Request& request) const {
-    leader.append({leader.state.term, EntryKind::command, Message::of(request)});
-  }
   /// §8: a request that was applied is not logged again, and one that was logged twice is applied once.
   [[nodiscard]] virtual bool was_applied(const kv::Session& session, const kv::Request& request) const {
     return request.serial <= session.serial;

@@ -61,7 +61,7 @@ void Server::become_candidate(Context& context, bool transfer) {
   rules_->election->persist_term_and_vote(state, context);
   context.observe(BecameCandidate{state.term});
   draw_election_timeout(context);
-  rules_->election->reset_election_timer({*this, context});
+  reset_election_timer(context);  // §5.2: if the vote is split, this starts the next election
   const Message request = Message::of(rules_->election->vote_request({*this, context}, transfer));
   context.sync();  // the own vote counts once it is on disk
   for (std::uint32_t rank = 0; rank < servers(); ++rank)
@@ -85,7 +85,7 @@ void Server::become_leader(Context& context) {
   state.heard = context.now();
   state.term_begins = state.log.last_index() + 1;
   context.observe(BecameLeader{state.term});
-  rules_->election->stop_election_timer(context);
+  context.cancel_timer(election_timer);
   context.set_timer(heartbeat_timer, options().heartbeat);
   rules_->election->initialize_leader(state, *config_);
   append(context, Entry{state.term, EntryKind::noop, {}});
@@ -119,7 +119,9 @@ void Server::step_down(Context& context, Term term) {
   if (before == Role::follower) return;
   if (before == Role::leader) context.cancel_timer(heartbeat_timer);
   context.observe(SteppedDown{term});
-  rules_->election->reset_timer_after_stepping_down({*this, context}, before, options());
+  if (!rules_->election->resets_timer_after(before, options())) return;
+  draw_election_timeout(context);
+  reset_election_timer(context);
 }
 
 /// Figure 2, RequestVote receiver. The request is:
@@ -140,8 +142,9 @@ void Server::on(Context& context, NodeId from, const RequestVote& request) {
       rules.persist_term_and_vote(state, context);
     }
     context.observe(VoteGranted{state.term, request.candidate});
+    // §5.2: if refusals reset the timer too, a candidate that cannot win could hold back those that can.
+    reset_election_timer(context);
   }
-  rules.reset_timer_if_granted({*this, context}, granted);
   context.send(from, RequestVoteReply{state.term, granted, state.replica});  // leaves once the vote is on disk
 }
 
@@ -149,7 +152,7 @@ void Server::on(Context& context, NodeId from, const RequestVote& request) {
 /// wins. Any other reply is ignored: only a voter's promise for this term rules out a second leader.
 void Server::on(Context& context, NodeId from, const RequestVoteReply& reply) {
   const ElectionRules& rules = *rules_->election;
-  rules.step_down_if_newer_term({*this, context}, reply.term);
+  step_down_if_newer_term(context, reply.term);
   if (!rules.counts_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
   rules.record_vote(state, *config_, from);
   if (rules.has_won(state.membership->voters, state.votes)) win_campaign(context);
@@ -159,18 +162,19 @@ void Server::on(Context& context, NodeId from, const RequestVoteReply& reply) {
 /// refused otherwise. No state changes, so several can be granted: the real election still decides.
 void Server::on(Context& context, NodeId from, const PreVote& request) {
   const ElectionRules& rules = *rules_->election;
-  if (request.term <= state.term) return rules.refuse_stale_pre_vote(state, context, from);
+  // A pre-candidate never raises its term by itself, so one that is behind may need this refusal to catch up.
+  if (request.term <= state.term) return context.send_now(from, PreVoteReply{state.term, false, state.replica});
   const bool has_leader = rules.defends_leader(state, options(), context.now(), request.candidate);
   const bool granted = !has_leader && rules.is_pre_candidate_up_to_date(state.log, request);
   if (has_leader) context.observe(PreVoteRefused{request.candidate});
-  rules.answer_pre_vote({*this, context}, from,
-                        PreVoteReply{granted ? request.term : state.term, granted, state.replica});
+  // A pre-vote promises nothing, so the voter neither waits for its disk nor resets its timer.
+  context.send_now(from, PreVoteReply{granted ? request.term : state.term, granted, state.replica});
 }
 
 /// A refusal with a higher term ends the campaign. A quorum of grants starts the real election. Others are ignored.
 void Server::on(Context& context, NodeId from, const PreVoteReply& reply) {
   const ElectionRules& rules = *rules_->election;
-  rules.check_pre_vote_reply_term({*this, context}, reply);
+  if (!reply.vote_granted) step_down_if_newer_term(context, reply.term);  // a grant only repeats the proposed term
   if (!rules.counts_pre_vote(state, reply) || !configuration().votes(from, reply.replica)) return;
   state.votes.add(config_->rank_of(from));
   if (is_quorum(state.membership->voters, state.votes)) win_campaign(context);

@@ -19,24 +19,10 @@ class ElectionRules {
     state.ballot_lsn = context.append(Message::of(Ballot{state.term, state.voted_for}));
   }
 
-  /// Figure 2, all servers: a higher term in a reply ends this server's term, as one in a request does (§5.1).
-  virtual void step_down_if_newer_term(const Actions& server, Term term) const { server.step_down_if_newer_term(term); }
-
-  /// Figure 2, candidates (§5.2): if the vote is split, this timer starts the next election.
-  virtual void reset_election_timer(const Actions& candidate) const { candidate.reset_election_timer(); }
-  /// Figure 4: a leader does not time out into another election.
-  virtual void stop_election_timer(Context& context) const { context.cancel_timer(Server::election_timer); }
-  /// Figure 2, followers (§5.2). If refusals reset the timer too, a candidate that cannot win could hold back those
-  /// that can.
-  virtual void reset_timer_if_granted(const Actions& voter, bool granted) const {
-    if (granted) voter.reset_election_timer();
-  }
   /// A former leader has no election timer running, and needs one. A former candidate or pre-candidate resets its timer
   /// too, unless the option `keep_timer` is set.
-  virtual void reset_timer_after_stepping_down(const Actions& follower, Role before, const Options& options) const {
-    if (before != Role::leader && options.keep_timer) return;
-    follower.draw_election_timeout();
-    follower.reset_election_timer();
+  [[nodiscard]] virtual bool resets_timer_after(Role before, const Options& options) const {
+    return before == Role::leader || !options.keep_timer;
   }
 
   /// Figure 2, candidates: ask for votes in the new term, with the log as it is.
@@ -92,18 +78,6 @@ class ElectionRules {
   virtual void begin_pre_vote(State& state) const {
     state.role = Role::pre_candidate;
     state.leader = no_node;
-  }
-  /// A pre-candidate never raises its term by itself, so one that is behind may need this refusal to catch up.
-  virtual void refuse_stale_pre_vote(const State& state, Context& context, NodeId candidate) const {
-    context.send_now(candidate, Message::of(PreVoteReply{state.term, false, state.replica}));
-  }
-  /// Only a refusal carries the voter's term. A grant repeats the proposed term, which has not begun.
-  virtual void check_pre_vote_reply_term(const Actions& server, const PreVoteReply& reply) const {
-    if (!reply.vote_granted) server.step_down_if_newer_term(reply.term);
-  }
-  /// Thesis §9.6: a pre-vote promises nothing, so the voter neither waits for its disk nor resets its timer.
-  virtual void answer_pre_vote(const Actions& voter, NodeId candidate, const PreVoteReply& reply) const {
-    voter.context.send_now(candidate, reply);
   }
   /// Thesis §9.6: refuse while the leader is active. A leader that asks for a pre-vote has itself stepped down.
   [[nodiscard]] virtual bool defends_leader(const State& state, const Options& options, Monotonic now,

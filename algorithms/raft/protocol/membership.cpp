@@ -54,14 +54,14 @@ void Server::find_strangers() {
 void Server::propose(Context& context, Configuration configuration) {
   append(context, Entry{state.term, EntryKind::configuration, Message::of(std::move(configuration))});
   context.sync();
-  rules_->membership->publish_configuration({*this, context});
+  replicate_to_all(context);  // §4.2.2: even if it removes this leader, which leaves only when it is committed
 }
 
 void Server::advance_membership(Context& context) {
   if (!rules_->membership->may_change_members(state)) return;
   const ConfigurationAt newest = state.membership->configurations.back();
   const Configuration& configuration = newest.configuration;
-  if (configuration.joint()) return rules_->membership->complete_joint_change({*this, context});
+  if (configuration.joint()) return propose(context, settled(configuration));
   if (!state.membership->voters.incoming.has(rank_)) {
     context.observe(LeaderRemoved{state.term});
     return step_down(context, state.term);

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "algorithms/raft/facts.hpp"
-#include "algorithms/raft/protocol/actions.hpp"
+#include "algorithms/raft/server.hpp"
 
 namespace orrery::raft {
 
@@ -28,10 +28,6 @@ class MembershipRules {
     }
     return false;
   }
-  /// Thesis §4.2.1: a learner waits for a leader however long that takes.
-  [[nodiscard]] virtual bool campaigns_on_timeout(const State& state, NodeId self) const {
-    return is_eligible(state, self);
-  }
 
   [[nodiscard]] bool may_change_members(const State& state) const {
     return state.role == Role::leader && state.duties->transferee == no_node && is_last_change_committed(state) &&
@@ -47,12 +43,6 @@ class MembershipRules {
   /// Ongaro's correction of 2015: until then, an earlier leader's uncommitted change could still win an election.
   [[nodiscard]] virtual bool has_committed_in_term(const State& state) const {
     return state.commit_index >= state.term_begins;
-  }
-  /// Thesis §4.2.2: a leader replicates even the configuration that removes it, and leaves only when that is committed.
-  virtual void publish_configuration(const Actions& leader) const { leader.replicate_to_all(); }
-  /// §6: any leader completes a committed joint configuration, whoever began it. REQUIRES: the newest one is joint.
-  virtual void complete_joint_change(const Actions& leader) const {
-    leader.propose(settled(leader.server.configuration()));
   }
   /// Thesis §4.2.1: once a round of catching up takes less than an election timeout, the new voter delays no commit.
   [[nodiscard]] virtual bool has_caught_up(const Duties& duties, const Options& options, Monotonic now,

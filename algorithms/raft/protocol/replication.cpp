@@ -52,7 +52,7 @@ void Server::replicate_to_all(Context& context, bool heartbeat) {
 /// `batch` only saves building the same message for several followers.
 void Server::replicate(Context& context, std::uint32_t rank, Batch& batch, bool heartbeat) {
   Tracker follower(state, rank, options());
-  if (follower.needs_snapshot()) return rules_->storage->send_snapshot({*this, context}, rank, heartbeat);
+  if (follower.needs_snapshot()) return send_snapshot(context, rank, heartbeat);
   // A heartbeat that probes carries no entries, because the follower may be down (thesis §3.5).
   if (heartbeat && !follower.is_paused())
     send_append(context, rank, follower.is_probing() ? 0 : entries_to_send(context, follower), batch);
@@ -128,27 +128,26 @@ bool Server::follow(Context& context, Term term, NodeId leader) {
 }
 
 /// Figure 2, AppendEntries receiver. The request is:
-/// - rejected, if its term is old. The reply makes the deposed leader step down;
+/// - rejected, if its term is old. The reply makes the deposed leader step down; with check-quorum, nothing else may;
 /// - dropped, while an installed snapshot is still being written. The leader will send it again;
 /// - rejected with a hint, if this log lacks the entry that precedes the new ones;
 /// - accepted otherwise. The logs then agree up to the request's last entry, and it commits and acknowledges
 ///   nothing beyond. Deleting conflicting entries is safe, because the leader has every committed one (§5.4).
 void Server::on(Context& context, NodeId from, const AppendEntries& request) {
   const ReplicationRules& rules = *rules_->replication;
-  if (request.term < state.term) return rules.reject_old_leader({*this, context}, from, request);
+  if (request.term < state.term) return context.send(from, rejection_of(request));
   if (!follow(context, request.term, request.leader)) return;
   if (state.installed_lsn > state.durable) return;  // entries must not reach the disk before their snapshot
   if (!rules.is_consistent(state.log, request)) return context.send(from, rejection_of(request));
 
   rules.store_entries({*this, context}, request);
   rules.commit_and_apply({*this, context}, request);
-  rules.acknowledge(context, from,
-                    {.term = state.term,
-                     .success = true,
-                     .prev_log_index = request.prev_log_index,
-                     .match_index = rules.index_to_acknowledge(state.log, request),
-                     .round = request.round,
-                     .replica = state.replica});
+  context.send(from, AppendEntriesReply{.term = state.term,
+                                        .success = true,
+                                        .prev_log_index = request.prev_log_index,
+                                        .match_index = rules.index_to_acknowledge(state.log, request),
+                                        .round = request.round,
+                                        .replica = state.replica});
 }
 
 /// Its hint lets the leader skip a whole term of conflicting entries (§5.3).
@@ -175,7 +174,7 @@ AppendEntriesReply Server::rejection_of(const AppendEntries& request) const {
 /// starts over if the sender has lost its disk.
 Progress* Server::record_reply(Context& context, std::uint32_t rank, Term term, std::uint64_t round,
                                ReplicaId replica) {
-  rules_->election->step_down_if_newer_term({*this, context}, term);
+  step_down_if_newer_term(context, term);
   if (state.role != Role::leader || term != state.term || !state.membership->members.has(rank)) [[unlikely]]
     return nullptr;
   Progress& progress = state.progress[rank];
@@ -217,15 +216,15 @@ void Server::update_progress(Context& context, NodeId from, std::uint32_t rank, 
   const ReplicationRules& rules = *rules_->replication;
   const LogIndex match = state.match_index[rank];
   if (state.progress[rank].mode == Progress::Mode::snapshot) return;  // a reply from before the snapshot
+  Batch batch;
   if (!reply.success) {
     if (rules.is_stale_rejection(state.progress[rank], match, reply.prev_log_index)) return;
     back_up(context, from, rank, reply);
-    return rules.retry_append({*this, context}, rank);
+    return replicate(context, rank, batch);
   }
   Tracker follower(state, rank, options());
   const LogIndex acknowledged = std::min(reply.match_index, state.log.last_index());
   follower.on_accepted(reply.prev_log_index, acknowledged, rules.next_match_index(match, acknowledged));
-  Batch batch;
   if (advance_commit(context))
     replicate_to_all(context);
   else if (!follower.was_sent_everything(state.log.last_index(), state.commit_index))

@@ -38,12 +38,6 @@ class ReplicationRules {
  public:
   virtual ~ReplicationRules() = default;
 
-  /// Figure 2, AppendEntries receiver, rule 1 (§5.1): a deposed leader must not change any log.
-  /// It must get the rejection. With check-quorum, nothing else tells it of this server's higher term.
-  virtual void reject_old_leader(const Actions& follower, NodeId leader, const AppendEntries& request) const {
-    follower.reject(leader, request);
-  }
-
   /// Rule 2, the consistency check (§5.3). By induction, logs that agree at one index agree at all before it.
   [[nodiscard]] virtual bool is_consistent(const Log& log, const AppendEntries& request) const {
     return log.matches(request.prev_log_index, request.prev_log_term);
@@ -89,10 +83,6 @@ class ReplicationRules {
   [[nodiscard]] virtual LogIndex index_to_acknowledge(const Log& /*log*/, const AppendEntries& request) const {
     return last_new_index(request);
   }
-  /// Figure 2, persistent state: the reply leaves once the entries are on disk.
-  virtual void acknowledge(Context& context, NodeId leader, const AppendEntriesReply& reply) const {
-    context.send(leader, reply);
-  }
 
   /// Figure 2, leaders (§5.2). Learners get heartbeats too, because those also repair lost messages.
   [[nodiscard]] virtual ServerSet heartbeat_receivers(const Membership& membership) const { return membership.members; }
@@ -117,8 +107,6 @@ class ReplicationRules {
   [[nodiscard]] virtual LogIndex next_index_after_rejection(LogIndex match, LogIndex hint) const {
     return std::max(hint, match + 1);
   }
-  /// The retry carries entries, so that a follower that accepts it makes progress.
-  virtual void retry_append(const Actions& leader, std::uint32_t follower) const { leader.replicate(follower); }
 
   /// Thesis §10.2.1: the leader sends entries before they are on its disk, so its own copy counts only afterward.
   [[nodiscard]] virtual LogIndex own_match_index(const State& state) const { return state.durable_index; }

@@ -103,7 +103,7 @@ bool Server::replay(const Durable& durable, std::uint64_t count) {
 void Server::on_timer(Context& context, TimerId timer) {
   if (timer == heartbeat_timer)
     send_heartbeats(context);
-  else if (rules_->membership->campaigns_on_timeout(state, context.self()))
+  else if (rules_->membership->is_eligible(state, context.self()))
     campaign(context, false);
   else
     reset_election_timer(context);
@@ -144,7 +144,7 @@ void Server::on(Context& context, NodeId, const kv::Request& request) {
     return;
   }
   state.waiting.add(asker);
-  rules_->clients->append_command({*this, context}, request);
+  append(context, {state.term, EntryKind::command, Message::of(request)});  // even if the log has an earlier copy
   context.sync();
   replicate_to_all(context);
 }

@@ -38,10 +38,6 @@ class StorageRules {
     while (in_force != configurations.begin() && in_force->index > index) --in_force;
     return {index, state.log.term_at(index), state.log.hash_at(index), *in_force, state.machine};
   }
-  /// §7: once the next entry for a follower has been discarded, only a snapshot can bring it up to date.
-  virtual void send_snapshot(const Actions& leader, std::uint32_t follower, bool heartbeat) const {
-    leader.send_snapshot(follower, heartbeat);
-  }
 
   /// Installing a delayed snapshot would undo committed entries.
   [[nodiscard]] virtual bool is_obsolete(const State& state, const InstallSnapshot& request) const {

@@ -8,8 +8,10 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/conformance/field_text.hpp"
 #include "algorithms/kv/client.hpp"
 #include "algorithms/raft/claims.hpp"
+#include "algorithms/raft/mutants/mutated_server.hpp"
 #include "algorithms/raft/reference/referee_fields.hpp"
 #include "algorithms/raft/reference/referee_state.hpp"
 #include "algorithms/raft/reference/reference_leader.hpp"
@@ -21,18 +23,11 @@ namespace {
 
 std::size_t mark_of(Rule rule) { return claim_count + static_cast<std::size_t>(rule); }
 
-std::string in_short(const Message& message) {
-  constexpr std::size_t most = 180;
-  const std::string text = print(message);
-  return text.size() <= most ? text : text.substr(0, most) + "...";
-}
-
 std::string evidence_of(const Step& step, const char* objection, const Message* done, const Message* owed) {
   std::string text = fmt::format("{} {}", step.world.name(step.node), objection);
-  if (done != nullptr) text += ": " + in_short(*done);
-  if (owed != nullptr && !owed->empty()) text += "; expected " + in_short(*owed);
-  if (step.message == nullptr) return fmt::format("{}; on the event `{}`", text, name_of(step.kind));
-  return fmt::format("{}; on receiving {} from {}", text, in_short(*step.message), step.world.name(step.from));
+  if (done != nullptr) text += ": " + conformance::text_of(*done, step.world);
+  if (owed != nullptr && !owed->empty()) text += "; expected " + conformance::text_of(*owed, step.world);
+  return text + "; on " + conformance::cause_text(step);
 }
 
 /// For a message that the model determines completely: its rule, and the evidence text if it is not sent as expected.
@@ -535,7 +530,7 @@ void Referee::Review::report_departure(const StateDifference& difference) {
 void Referee::judge(const Step& step, const Server* server, Verdicts& verdicts) {
   if (server == nullptr) return judge_client(step, verdicts);
   if (step.kind == EventKind::start) [[unlikely]] {
-    follows_ = server == &step.process && server->config().machine.as<kv::Store>() != nullptr;
+    follows_ = runs_server(step.process) && server->config().machine.as<kv::Store>() != nullptr;
     server_count_ = server->config().servers.size();
     servers_.resize(step.world.node_count());
     if (!follows_) return;

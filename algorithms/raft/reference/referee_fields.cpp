@@ -5,6 +5,7 @@
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -164,6 +165,14 @@ class FieldComparison {
   template <class T>
   [[nodiscard]] std::string text(const T& value) const {
     return conformance::field_text(value, step_.world);
+  }
+  [[nodiscard]] std::string text(ServerSet set) const {
+    std::vector<NodeId> servers = model_.config->servers;
+    std::erase_if(servers, [&](NodeId each) { return !set.has(rank_of(each)); });
+    return text(servers);
+  }
+  [[nodiscard]] std::string text(const Voters& voters) const {
+    return text(voters.incoming) + (voters.outgoing.empty() ? "" : " jointly with " + text(voters.outgoing));
   }
 
   const State& state_;

@@ -15,6 +15,7 @@
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/invariants/judge.hpp"
 #include "algorithms/raft/mutants/careless_client.hpp"
+#include "algorithms/raft/mutants/mutated_server.hpp"
 #include "algorithms/raft/options.hpp"
 #include "algorithms/raft/records.hpp"
 #include "algorithms/raft/scenario/exploring.hpp"
@@ -69,7 +70,7 @@ Parts bind(const SystemSetup& setup) {
     judges.push_back(make_judge(config, referee));
     return judges;
   };
-  parts.server = [servers](NodeId node) { return std::make_unique<Server>(servers.at(node), node); };
+  parts.server = [servers](NodeId node) { return make_server(servers.at(node), node); };
   parts.founding = founding(setup.servers);
   parts.client = [clients, mutants](NodeId node) { return make_client(clients.at(node), mutants); };
   return parts;

@@ -243,7 +243,7 @@ void Cluster::elect(std::uint32_t node, std::initializer_list<std::uint32_t> vot
 }
 
 const State& Cluster::server(std::uint32_t node) const { return nodes_[node].process->as<Server>()->state; }
-State& Cluster::memory(std::uint32_t node) { return dynamic_cast<Server&>(*nodes_[node].process).state; }
+State& Cluster::memory(std::uint32_t node) { return const_cast<State&>(server(node)); }
 const kv::ClientState& Cluster::client(std::uint32_t node) const {
   return nodes_[node].process->as<kv::Client>()->state;
 }
