@@ -66,6 +66,7 @@ void Server::replicate(Context& context, std::uint32_t rank, Batch& batch, bool 
 /// How many entries the next AppendEntries carries: 0 if none are unsent, or if too much is in flight.
 std::uint64_t Server::entries_to_send(Context& context, Tracker& follower) const {
   const std::uint64_t unsent = state.log.last_index() - follower.prev_index();
+  if (unsent == 0) return 0;
   auto count = std::min<std::uint64_t>({unsent, follower.window_left(), options().max_entries_per_append});
   if (count > 1 && buggify(context, Rare::small_batch)) count = 1;
   return follower.fit_to_limits(count);

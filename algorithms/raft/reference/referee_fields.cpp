@@ -57,6 +57,7 @@ class FieldComparison {
     if (model_.arriving != LogIndex{})
       same(snapshots_travel_whole, "snapshots.arrived.size", snapshots.arrived.size(), model_.arrived);
     // The entries that this step wrote or recovered.
+    if (step_.effects.empty()) return;
     const Lsn before = step_.kind == EventKind::start ? Lsn{} : step_.inputs.appended;
     const LogIndex base = std::max(log.base_index, model_.base);
     for (LogIndex index = model_.last_index(); index > base && model_.at(index).lsn > before; index = index - 1) {
@@ -154,10 +155,10 @@ class FieldComparison {
   template <class T>
   void same(Rule rule, const char* field, const T& actual, const std::type_identity_t<T>& expected) {
     if (actual != expected) [[unlikely]]
-      report(rule, field, actual, expected);
+      report(rule, field, T(actual), T(expected));  // copies, so that the originals can stay in registers
   }
   template <class T>
-  void report(Rule rule, const char* field, const T& actual, const T& expected) {
+  [[gnu::cold, gnu::noinline]] void report(Rule rule, const char* field, const T& actual, const T& expected) {
     if (difference_ || marks_[static_cast<std::size_t>(rule)].ignored) return;
     difference_ = {rule, fmt::format("has `{}` = {}{}, but the model has {}", field, text(actual),
                                      follower_ == no_node ? "" : " for " + text(follower_), text(expected))};
@@ -187,8 +188,9 @@ class FieldComparison {
 
 }  // namespace
 
-std::optional<StateDifference> difference_in_fields(const State& state, const ExpectedFields& expected,
-                                                    const Step& step, std::span<const Verdicts::Mark> marks) {
+[[gnu::flatten]] std::optional<StateDifference> difference_in_fields(const State& state, const ExpectedFields& expected,
+                                                                     const Step& step,
+                                                                     std::span<const Verdicts::Mark> marks) {
   return FieldComparison(state, expected, step, marks).run();
 }
 
