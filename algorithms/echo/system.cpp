@@ -21,18 +21,21 @@ Message parse_say(std::span<const std::string_view> arguments) {
 
 Message generate_say(Picker& picker, const WorkloadShape& shape, NodeId, std::uint64_t) {
   static constexpr Site site("echo.word");
-  return Message::of(Say{"word" + std::to_string(picker.pick(site, shape.keys))});
+  return Message::of(Say{"word" + std::to_string(pick_key(picker, site, shape))});
 }
 
 Parts bind(const SystemSetup& setup, const std::vector<OptionSpec>& specs) {
   const Mutants<Mutant> mutants(setup.mutants);
-  const auto options = read_options<Options>(specs, setup.options);
-  if (options.retry <= Duration(0)) throw OptionError("retry", "expected a duration above 0");
+  std::vector<Options> options;  // by node: `per_node` may give a client its own
+  for (NodeId node{0}; node.value < setup.node_count(); ++node.value) {
+    options.push_back(read_options<Options>(specs, setup.options_of(node)));
+    if (options.back().retry <= Duration(0)) throw OptionError("retry", "expected a duration above 0");
+  }
   Parts parts;
   parts.server = [mutants](NodeId) { return std::make_unique<Server>(mutants); };
   parts.client = [servers = setup.servers, clients = setup.clients, options](NodeId node) {
     const auto rank = static_cast<std::size_t>(std::find(clients.begin(), clients.end(), node) - clients.begin());
-    return std::make_unique<Client>(servers[rank % servers.size()], options);
+    return std::make_unique<Client>(servers[rank % servers.size()], options[node.value]);
   };
   parts.judges = [] {
     std::vector<std::unique_ptr<Judge>> judges;
@@ -46,7 +49,9 @@ System make_system() {
   System system;
   system.name = "echo";
   system.about = "servers that log each request to disk: the smallest complete system, meant as a template";
-  system.options = {option("retry", &Options::retry, "how long a client waits before it retries")};
+  system.options = {option("retry", &Options::retry, "how long a client waits before it retries")
+                        .local_to("clients")
+                        .sensible(multiple_of(2, "round_trip"), std::chrono::seconds(10))};
   system.servers = {process_spec<Server>()};
   system.clients = {process_spec<Client>()};
   system.roles = {
@@ -66,7 +71,9 @@ System make_system() {
                        "clients that send the texts word0, word1, ...; `keys` sets how many different texts there are",
                        {"say"},
                        generate_say}};
+  system.workloads.front().ignores = "timeout";  // a client retries until it gets a reply
   system.default_nodes = 1;
+  system.space.groups = {{"nodes", 1, 3}};  // for `orrery fuzz generated:echo`
   system.bind = [specs = system.options](const SystemSetup& setup) { return bind(setup, specs); };
   return system;
 }

@@ -29,12 +29,13 @@ constexpr std::array<std::string_view, 9> own_options{"election_timeout", "heart
                                                       "snapshot_every",   "keep_entries",   "members",
                                                       "voters_min",       "client_timeout", "client_retry"};
 
-constexpr std::array<std::string_view, 5> left_out{
+constexpr std::array<std::string_view, 6> left_out{
     "raft.grant_restarts_timer",   // it has one timer, and checks the clock when that fires
     "raft.waits_for_leader",       // likewise
     "raft.append_within_limits",   // it sends what it has
     "raft.monotonic_match_index",  // it forgets a server that was removed and added back
     "raft.progress",               // its leaders append no no-op, and commit only after a client request
+    "raft.commands_end",           // its promotions and transfers are not visible in its log
 };
 
 /// Properties about state that versions after 0.15 do not expose.
@@ -44,7 +45,7 @@ bool is_among(const auto& all, std::string_view name) { return std::find(all.beg
 
 std::vector<OptionSpec> option_specs() {
   std::vector<OptionSpec> specs;
-  for (const OptionSpec& spec : raft::option_specs())
+  for (const OptionSpec& spec : raft::system().options)
     if (is_among(own_options, spec.name)) specs.push_back(spec);
   return specs;
 }
@@ -57,6 +58,7 @@ Parts bind(const SystemSetup& given) {
   std::map<NodeId, std::shared_ptr<const raft::Config>> configs;
   for (const NodeId node : setup.servers) {
     raft::Config config{read_options<raft::Options>(raft::option_specs(), setup.options_of(node)), setup.servers, {}};
+    config.options.members = read_options<raft::Options>(raft::option_specs(), setup.options).members;
     config.types = kv::types();
     for (const NodeId server : setup.servers) config.names.push_back(setup.name_of(server));
     configs[node] = std::make_shared<const raft::Config>(std::move(config));
@@ -79,6 +81,7 @@ System make_canonical_system() {
       bundle.claims.emplace_back(claim.name);
   system.bundles = {std::move(bundle)};
   system.timers = {"election timeout", "tick"};
+  system.space.limitations.clear();  // they concern `reads`
   system.mutants.clear();
   system.rare_paths.clear();
   // The library has no joint consensus, and no request that forces a new cluster.

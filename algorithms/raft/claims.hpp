@@ -96,8 +96,9 @@ enum class Claim : std::uint8_t {
   read_after_failover,
   lease_missed,
   session_expired,
+  commands_end,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::session_expired) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::commands_end) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 

@@ -1,4 +1,4 @@
-// Raft's mutants: real mistakes from bug reports, each behind one small switch in the code, and a few of our own where
+// Raft's mutants: real mistakes from bug reports, each implemented in mutants/, and a few of our own where
 // no known bug breaks a claim. A claim that none of them breaks would not be known to judge anything.
 #pragma once
 
@@ -92,6 +92,7 @@ enum class Mutant : std::uint8_t {
   next_round_forgotten,
   client_ignores_serial,
   client_renumbers_retry,
+  catch_up_never_ends,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -98,6 +100,11 @@ struct Config {
     return options.members.empty() ? servers : options.members;
   }
 };
+
+/// For checkers, where servers have different options: the longest timers, the smallest limits, and each feature that
+/// any server uses. REQUIRES: `servers` is not empty.
+[[nodiscard]] std::shared_ptr<const Config> combined_config(
+    const std::map<NodeId, std::shared_ptr<const Config>>& servers);
 
 /// A snapshot's bytes, as they travel, and back. Throws BadBytes when nobody wrote them.
 struct Snapshot;

@@ -55,12 +55,13 @@ Parts bind(SystemSetup setup) {
   parts.client = [make_inner = std::move(parts.client)](NodeId node) {
     return std::make_unique<Client>(*make_inner(node)->as<kv::Client>());
   };
-  parts.judges = [config = servers.begin()->second, initial] {
+  parts.judges = [config = raft::combined_config(servers), initial] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(raft::make_judge(config));
     judges.push_back(make_judge(initial));
     return judges;
   };
+  parts.promised = {"raft", "keyspace"};
   return parts;
 }
 
@@ -102,6 +103,9 @@ System make_system() {
   system.result_text = result_text;
   system.exploring = nullptr;
   system.default_nodes = 3;
+  system.space.loads.front().operations_max = 100;
+  system.space.loads.push_back(system.space.loads.front());
+  system.space.loads.back().kind = "redis";
   system.bind = bind;
   return system;
 }

@@ -382,6 +382,14 @@ std::span<const ClaimInfo> claim_infos() {
                       "use more clients than the option `sessions_max` allows, so that the session of an idle client "
                       "is evicted before its next request",
                       "sessions_max"),
+      titled("Every accepted operator command ends",
+             {"raft.commands_end",
+              step,
+              "A leader finishes or abandons each membership change and leadership transfer within a bounded number of "
+              "rounds in which a quorum and the joining servers acknowledge its log (Ongaro's thesis §3.10, §4.2).",
+              {},
+              "workload=membership",
+              true}),
   };
   static_assert(infos.size() == claim_count);
   return infos;

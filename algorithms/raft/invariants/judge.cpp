@@ -20,6 +20,7 @@
 #include "algorithms/raft/invariants/liveness.hpp"
 #include "algorithms/raft/invariants/logs.hpp"
 #include "algorithms/raft/invariants/membership.hpp"
+#include "algorithms/raft/invariants/operators.hpp"
 #include "algorithms/raft/invariants/reachability.hpp"
 #include "algorithms/raft/invariants/replication.hpp"
 #include "algorithms/raft/invariants/responses.hpp"
@@ -140,6 +141,7 @@ class Checkers {
     elections_.on_boot(event);
     votes_.on_boot(event);
     leadership_.on_boot(event);
+    operators_.on_boot(event);
     replication_.on_boot(event);
     logs_.on_boot(event);
     commits_.on_boot(event);
@@ -162,6 +164,7 @@ class Checkers {
     if (event.after.role != Role::leader || event.stayed_leader()) return;
     elections_.on_elected(event);
     leadership_.on_elected(event);
+    operators_.restart(event);
     commits_.check_new_leader(event);
     logs_.on_elected(event);
     ReachabilityChecker::on_elected(event);
@@ -174,7 +177,10 @@ class Checkers {
       return ElectionChecker::check_term_received(event, request->term);
     }
     if (const auto* order = message.as<TimeoutNow>()) return ElectionChecker::check_timeout_now(event, *order);
-    if (const auto* request = message.as<kv::Request>()) return leadership_.on_request(event, *request, applied_);
+    if (const auto* request = message.as<kv::Request>()) {
+      if (request->command.as<TransferLeadership>() != nullptr) operators_.restart(event);
+      return leadership_.on_request(event, *request, applied_);
+    }
     const Term term = term_of(message);
     if (term == Term{}) return;
     if (message.as<AppendEntries>() != nullptr || message.as<InstallSnapshot>() != nullptr) {
@@ -182,6 +188,7 @@ class Checkers {
       if (term == event.after.term) votes_.on_leader_contact(event);
     } else if (term == event.after.term && event.after.role == Role::leader) {
       leadership_.on_reply(event);
+      if (operators_.is_open(event.step.node)) operators_.on_reply(event);
     }
     if (const auto* vote = message.as<RequestVoteReply>()) {
       votes_.on_vote_received(event, *vote);
@@ -244,10 +251,14 @@ class Checkers {
     if (event.after.role != Role::leader || event.forced()) return;
     check_membership_change(event, record->index);
     leadership_.reset_quorum_timeout(event);
+    operators_.restart(event);
   }
 
-  void on_timer(const ServerEvent& event) {
-    if (event.stayed_leader()) return leadership_.on_heartbeat(event);
+  [[gnu::noinline]] void on_timer(const ServerEvent& event) {
+    if (event.stayed_leader()) {
+      leadership_.on_heartbeat(event);
+      return operators_.on_heartbeat(event);
+    }
     if (event.booted() || event.before->role != Role::follower || event.after.role != Role::follower) return;
     if (event.sets_election_timer()) check_retirement(event, "does not start an election");
   }
@@ -272,6 +283,7 @@ class Checkers {
   ElectionChecker elections_;
   VoteChecker votes_;
   LeadershipChecker leadership_;
+  OperatorChecker operators_;
   ReplicationChecker replication_;
   LogChecker logs_;
   CommitChecker commits_;
@@ -296,8 +308,8 @@ class RaftJudge final : public Judge {
     return step.after.get<Face>() != nullptr || referee_.follows() || changes_operation(step);
   }
 
-  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
-    return election_terms(config_->options, delays);
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t claim, const ScenarioDelays& delays) const override {
+    return liveness_terms(static_cast<Claim>(claim), config_->options, delays);
   }
 
   void judge(const Step& step, Verdicts& verdicts) override {

@@ -56,20 +56,55 @@ bool makes_progress(const NodeGhost& node, bool catching_up, Term term, bool has
   return node.term == term && (node.last_term < term ? catching_up : !has_quorum);
 }
 
+/// Whether the voter has a later log with another configuration. Then only a quorum of that configuration can help.
+bool supersedes(const ServerEvent& event, NodeId voter, const Server& candidate) {
+  if (!event.ghost.nodes[voter.value].started) return false;
+  const Log& own = event.step.world.process(voter).as<Server>()->state.log;
+  const Log& other = candidate.state.log;
+  return !is_up_to_date(other.last_term(), other.last_index(), own.last_term(), own.last_index()) &&
+         event.ghost.configuration_of(own) != event.ghost.configuration_of(other);
+}
+
 /// Whether the faults leave some server a quorum that could elect it.
 bool election_is_possible(const ServerEvent& event) {
   const WorldView& world = event.step.world;
   return std::any_of(event.config.servers.begin(), event.config.servers.end(), [&](NodeId candidate) {
     if (!event.ghost.nodes[candidate.value].started || world.parted(candidate, candidate)) return false;
     const auto& server = *world.process(candidate).as<Server>();
+    if (!may_be_voter(event.ghost, server, candidate)) return false;
     ServerSet reached;
     for (std::uint32_t rank = 0; rank < event.server_count(); ++rank)
-      if (!world.parted(candidate, event.config.servers[rank])) reached.add(rank);
+      if (const NodeId voter = event.config.servers[rank];
+          !world.parted(candidate, voter) && !supersedes(event, voter, server))
+        reached.add(rank);
     return is_quorum(server.state.membership->voters, reached & able_to_vote(event, server.configuration()));
   });
 }
 
 }  // namespace
+
+/// How far a server lags depends on the run, so these terms assume the sizes that a simulated workload reaches.
+DeadlineTerms liveness_terms(Claim claim, const Options& options, const ScenarioDelays& delays) {
+  constexpr std::uint32_t snapshot_bytes = 16'384;
+  constexpr std::uint32_t backlog_entries = 1'024;
+  constexpr std::uint32_t entry_bytes = 64;
+  DeadlineTerms terms = election_terms(options, delays);
+  if (claim == Claim::leader_elected) return terms;
+  const auto limited = [](std::uint64_t entries, std::uint32_t bytes) {
+    return bytes == 0 ? entries : std::clamp<std::uint64_t>(bytes / entry_bytes, 1, entries);
+  };
+  std::uint64_t window = limited(options.max_entries_in_flight, options.max_bytes_in_flight);
+  const std::uint64_t batch = limited(options.max_entries_per_append, options.max_bytes_per_append);
+  if (options.max_messages_in_flight > 0) window = std::min(window, batch * options.max_messages_in_flight);
+  // A lost message is sent again within two heartbeats.
+  const Duration exchange =
+      delays.round_trip + 4 * options.heartbeat / 1'000 * (delays.loss.parts_per_billion / 1'000'000);
+  if (window < backlog_entries)
+    terms.push_back({static_cast<std::int64_t>(backlog_entries / window), "window of entries", exchange});
+  if (options.snapshot_every > 0)
+    terms.push_back({1 + snapshot_bytes / options.snapshot_chunk, "snapshot chunk", exchange});
+  return terms;
+}
 
 void LivenessChecker::on_boot(const ServerEvent& event) {
   nodes_.on_boot(event);

@@ -7,13 +7,16 @@
 
 namespace orrery::raft {
 
+/// See Judge::deadline_terms().
+[[nodiscard]] DeadlineTerms liveness_terms(Claim claim, const Options& options, const ScenarioDelays& delays);
+
 class LivenessChecker {
  public:
   void on_boot(const ServerEvent& event);
   /// REQUIRES: `event.node` does not reflect the change yet. The same goes for on_log_change().
   void on_role_change(const ServerEvent& event);
   void on_log_change(const ServerEvent& event);
-  void check(const ServerEvent& event) const;
+  [[gnu::noinline]] void check(const ServerEvent& event) const;
   [[nodiscard]] std::string why_not(Claim claim, const Ghost& ghost, const Config& config,
                                     const WorldView& world) const;
   /// Whether its log has grown under its current leader.

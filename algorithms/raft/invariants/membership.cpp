@@ -10,9 +10,6 @@
 
 namespace orrery::raft {
 
-namespace {
-
-/// Whether the server votes in its latest configuration, or in one that it may still fall back to.
 bool may_be_voter(const Ghost& ghost, const Server& server, NodeId node) {
   for (LogIndex upto = server.state.log.last_index();;) {
     const ConfigurationAt& each = ghost.configuration_of(server.state.log, upto);
@@ -21,8 +18,6 @@ bool may_be_voter(const Ghost& ghost, const Server& server, NodeId node) {
     upto = each.index - 1;
   }
 }
-
-}  // namespace
 
 void check_membership_change(const ServerEvent& event, LogIndex index) {
   const Log& log = event.log();

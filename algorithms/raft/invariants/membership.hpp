@@ -16,4 +16,7 @@ void check_retirement(const ServerEvent& event, std::string_view how);
 /// The servers that have not booted yet, or have the replica identity under which `configuration` lets them vote.
 ServerSet able_to_vote(const ServerEvent& event, const Configuration& configuration);
 
+/// Whether the server votes in its latest configuration, or in one that it may still fall back to.
+[[nodiscard]] bool may_be_voter(const Ghost& ghost, const Server& server, NodeId node);
+
 }  // namespace orrery::raft

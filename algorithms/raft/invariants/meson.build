@@ -10,6 +10,7 @@ raft_sources += files(
   'liveness.cpp',
   'logs.cpp',
   'membership.cpp',
+  'operators.cpp',
   'reachability.cpp',
   'replication.cpp',
   'responses.cpp',

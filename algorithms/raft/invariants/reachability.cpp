@@ -59,7 +59,8 @@ bool feature_is_in_use(const ServerEvent& event, Claim claim) {
 void ReachabilityChecker::on_boot(const ServerEvent& event) {
   nodes_.on_boot(event);
   Node& node = nodes_[event.step.node];
-  for (auto claim = static_cast<std::size_t>(Claim::two_leaders); claim < claim_count; ++claim)
+  for (auto claim = static_cast<std::size_t>(Claim::two_leaders);
+       claim <= static_cast<std::size_t>(Claim::session_expired); ++claim)
     if (feature_is_in_use(event, static_cast<Claim>(claim))) event.reach(static_cast<Claim>(claim), false);
   if (node.promoted && event.step.now > Duration(0)) event.reach(Claim::promoted_then_crashed, true);
   const bool keeps_vote = event.after.term > node.granted_term ||

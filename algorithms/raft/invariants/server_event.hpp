@@ -24,7 +24,7 @@ namespace orrery::raft {
 struct ServerEvent {
   const Step& step;
   Verdicts& verdicts;
-  const Config& config;  ///< the cluster's; server.config() may have other options
+  const Config& config;  ///< see combined_config(); server.config() has this server's options
   const Server& server;
   const Face* before;  ///< null at a boot
   const Face& after;

@@ -98,7 +98,7 @@ void VoteChecker::check_pre_vote(const ServerEvent& event, const PreVote& reques
   // server's clock may differ from true time.
   const Duration patience = 2 * event.server.config().options.election_timeout.max;
   const bool led = before.leader != no_node && event.step.now - nodes_[event.step.node].heard_at <= patience;
-  const bool has_leader = before.role == Role::leader || event.config.options.reads == Reads::lease ||
+  const bool has_leader = before.role == Role::leader || event.server.config().options.reads == Reads::lease ||
                           (led && before.leader != request.candidate);
   const bool honest = reply != nullptr && (reply->vote_granted ? !behind && !over : behind || over || has_leader);
   event.check(Claim::prevote_is_honest, honest, [&] {
@@ -108,7 +108,7 @@ void VoteChecker::check_pre_vote(const ServerEvent& event, const PreVote& reques
 }
 
 bool VoteChecker::may_ignore(const ServerEvent& event, const RequestVote& request) {
-  const Options& options = event.config.options;
+  const Options& options = event.server.config().options;
   return (options.check_quorum || options.reads == Reads::lease) && !request.transfer;
 }
 
@@ -117,7 +117,7 @@ void VoteChecker::check_ignored(const ServerEvent& event, const RequestVote& req
   const Duration heard_at = nodes_[event.step.node].heard_at;
   // Its own clock may differ a little from the true time that is known here.
   const bool led = event.before->role == Role::follower && event.before->leader != no_node && heard_at > Duration(0) &&
-                   event.step.now - heard_at < event.config.options.election_timeout.min / 2;
+                   event.step.now - heard_at < event.server.config().options.election_timeout.min / 2;
   const bool hears = led || event.before->role == Role::leader;
   if (hears && request.term > event.before->term)
     event.check(Claim::keeps_to_leader, event.after.term < request.term,

@@ -340,6 +340,10 @@ std::vector<MutantSpec> mutant_specs() {
       replacing("kv::Client::on_timer",
                 {"raft.client_renumbers_retry", "a client retries a request with a new serial number",
                  "raft.client_asks_as_due", "invented for Orrery, not taken from a bug report"}),
+      replacing(
+          "Server::catch_up_learner",
+          {"raft.catch_up_never_ends", "every reply restarts the catch-up of a joining server, so it is never promoted",
+           "raft.commands_end", "invented for Orrery, not taken from a bug report"}),
   };
 }
 

@@ -12,14 +12,23 @@
 namespace orrery::raft {
 namespace {
 
-constexpr std::array filtering_mutants{Mutant::ack_before_durable,          Mutant::candidate_waits_forever,
-                                       Mutant::checkquorum_livelock,        Mutant::empty_retry,
-                                       Mutant::leader_keeps_election_timer, Mutant::leader_removes_itself_early,
-                                       Mutant::leader_replaces_retried,     Mutant::learner_campaigns,
-                                       Mutant::no_timer_reset_on_grant,     Mutant::prevote_low_term_ignored,
-                                       Mutant::prevote_resets_contact,      Mutant::prevote_term_not_learnt,
-                                       Mutant::proposed_term_regress,       Mutant::refusal_restarts_timer,
-                                       Mutant::reply_term_inverted,         Mutant::snapshot_boundary_ae};
+constexpr std::array filtering_mutants{Mutant::ack_before_durable,
+                                       Mutant::candidate_waits_forever,
+                                       Mutant::catch_up_never_ends,
+                                       Mutant::checkquorum_livelock,
+                                       Mutant::empty_retry,
+                                       Mutant::leader_keeps_election_timer,
+                                       Mutant::leader_removes_itself_early,
+                                       Mutant::leader_replaces_retried,
+                                       Mutant::learner_campaigns,
+                                       Mutant::no_timer_reset_on_grant,
+                                       Mutant::prevote_low_term_ignored,
+                                       Mutant::prevote_resets_contact,
+                                       Mutant::prevote_term_not_learnt,
+                                       Mutant::proposed_term_regress,
+                                       Mutant::refusal_restarts_timer,
+                                       Mutant::reply_term_inverted,
+                                       Mutant::snapshot_boundary_ae};
 
 /// Filters the effects of one event, and passes its random choices through.
 class EffectFilter final : public Picker {
@@ -134,6 +143,7 @@ class MutatedServer final : public Process {
       if (entries->term < server.state.term && server.state.role != Role::leader) server.step_down(entries->term);
     if (const auto* request = message.as<kv::Request>(); request != nullptr && on(Mutant::leader_replaces_retried))
       delete_uncommitted_copy(server, *request);
+    if (on(Mutant::catch_up_never_ends)) server.state.duties.write().joining = no_node;
     if (ignores(message)) return;
     EffectFilter(server_, context).run([&](Context& inner) { server_.on_message(inner, from, message); });
   }

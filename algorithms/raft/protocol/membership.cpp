@@ -3,6 +3,7 @@
 // correction of 2015), and sees changes to their end: whoever leads leaves a joint configuration, promotes who has
 // caught up, and steps down once a configuration without it is committed.
 #include <algorithm>
+#include <cstdint>
 
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/protocol/rule_set.hpp"
@@ -72,7 +73,8 @@ void Server::advance_membership(Context& context) {
     if (member.voter && state.strangers.has(rank))
       return propose(context, with(configuration, {member.server, state.progress[rank].replica, false, false, true}));
     // Who is silent for longer than an election timeout does not hold up others who join.
-    const bool silent = options().heartbeat * state.progress[rank].unanswered > options().election_timeout.max;
+    const std::uint8_t missed = state.progress[rank].unanswered;  // stops counting at its maximum
+    const bool silent = missed == UINT8_MAX || options().heartbeat * missed > options().election_timeout.max;
     if (member.joining && !silent) return catch_up_learner(context, member);
   }
 }

@@ -107,6 +107,7 @@ WorkloadSpec membership_workload() {
   spec.about = "simulated administrators who add, remove and replace servers and transfer leadership";
   spec.operations = {"add_server", "add_learner", "remove_server", "set_voters", "transfer"};
   spec.generate = generate;
+  spec.ignores = "keys skew";
   return spec;
 }
 

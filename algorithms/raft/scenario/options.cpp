@@ -10,7 +10,7 @@ std::span<const OptionSpec> option_specs() {
              "a follower starts an election after this long without hearing from a leader; chosen at random for each "
              "wait")
           .local_to("servers")
-          .sensible(multiple_of(5, "round_trip"), 60s)
+          .sensible(multiple_of(5, "round_trip"), 100s)
           .at_least(20ms),
       option("heartbeat", &Options::heartbeat, "a leader sends a message to each follower at least this often")
           .local_to("servers")
@@ -33,7 +33,7 @@ std::span<const OptionSpec> option_specs() {
              "a lease, or not at all (local)")
           .local_to("servers"),
       option("drift_bound", &Options::drift_bound,
-             "for reads under a lease: the assumed bound on how far the rate of each clock differs from real time")
+             "the assumed bound on how far the rate of each clock differs from real time")
           .local_to("servers")
           .needing("reads=lease")
           .sensible(Ratio{500'000}, per_mille(200)),
@@ -73,7 +73,7 @@ std::span<const OptionSpec> option_specs() {
           .sensible(1, 100'000)
           .or_zero(),
       option("snapshot_bytes", &Options::snapshot_bytes,
-             "with `snapshot_every`: a server takes a snapshot earlier, once the entries since the last one have this "
+             "a server takes a snapshot earlier, once the entries since the last one have this "
              "many bytes and are at least as large as that snapshot; 0: sizes do not matter")
           .local_to("servers")
           .needing("snapshot_every")
@@ -83,17 +83,17 @@ std::span<const OptionSpec> option_specs() {
              "number of entries kept in memory after a snapshot covers them, for followers that lag slightly")
           .local_to("servers")
           .needing("snapshot_every")
-          .sensible(1, 10'000)
+          .sensible(1, 20'000)
           .or_zero(),
       option("keep_bytes", &Options::keep_bytes,
              "the maximum total size in bytes of the entries that `keep_entries` keeps; 0: unlimited")
           .local_to("servers")
-          .needing("snapshot_every")
+          .needing("snapshot_every keep_entries")
           .sensible(16, 1 << 25)
           .or_zero(),
       option("snapshot_chunk", &Options::snapshot_chunk, "maximum bytes of a snapshot in one message", 1)
           .local_to("servers")
-          .needing("snapshot_every")
+          .needing("nodes>1 snapshot_every")
           .sensible(16, 1 << 20),
       option("members", &Options::members, "the initial voters; by default all servers")
           .cluster_wide()
@@ -103,6 +103,7 @@ std::span<const OptionSpec> option_specs() {
              "how many rounds of replication a joining server gets to catch up; if it is still behind, it stays a "
              "learner; 0: it becomes a voter immediately")
           .local_to("servers")
+          .needing("nodes>1")
           .sensible(0, 10),
       option("voters_min", &Options::voters_min,
              "the minimum number of voters; a membership change that would leave fewer is rejected", 1, 64)
@@ -117,9 +118,11 @@ std::span<const OptionSpec> option_specs() {
       option("client_timeout", &Options::client_timeout,
              "a client gives up on an operation after this long, with an unknown outcome")
           .local_to("clients")
+          .needing("clients")
           .sensible(multiple_of(1, "election_timeout"), multiple_of(10, "election_timeout")),
       option("client_retry", &Options::client_retry, "a client tries the next server after this long without a reply")
           .local_to("clients")
+          .needing("clients")
           .sensible(percent_of(10, "election_timeout"), multiple_of(1, "election_timeout"))
           .at_least(multiple_of(2, "round_trip")),
   };
@@ -146,6 +149,24 @@ DeadlineTerms election_terms(const Options& options, const ScenarioDelays& delay
   return {{elections, "election_timeout", options.election_timeout.max},
           {delays.attempts(), "heartbeat", options.heartbeat},
           {4, "round trip", delays.round_trip}};
+}
+
+std::shared_ptr<const Config> combined_config(const std::map<NodeId, std::shared_ptr<const Config>>& servers) {
+  auto combined = std::make_shared<Config>(*servers.begin()->second);
+  Options& all = combined->options;
+  for (const auto& [node, config] : servers) {
+    const Options& own = config->options;
+    all.election_timeout.max = std::max(all.election_timeout.max, own.election_timeout.max);
+    all.heartbeat = std::max(all.heartbeat, own.heartbeat);
+    all.pre_vote |= own.pre_vote;
+    all.check_quorum |= own.check_quorum;
+    all.reads = std::max(all.reads, own.reads);
+    for (const auto limit : {&Options::max_entries_per_append, &Options::max_bytes_per_append,
+                             &Options::max_entries_in_flight, &Options::max_bytes_in_flight,
+                             &Options::max_messages_in_flight, &Options::snapshot_every, &Options::snapshot_chunk})
+      if (own.*limit > 0 && (all.*limit == 0 || own.*limit < all.*limit)) all.*limit = own.*limit;
+  }
+  return combined;
 }
 
 Voters voters_of(const Configuration& configuration, const Config& config) {

@@ -36,6 +36,9 @@ bool has_role(const FaceBox& box) {
 /// The options of one node: what differs there goes before what holds for all.
 Options options_of(const SystemSetup& setup, NodeId node) {
   Options options = read_options<Options>(option_specs(), setup.options_of(node));
+  const auto common = read_options<Options>(option_specs(), setup.options);
+  options.members = common.members;
+  options.sessions_max = common.sessions_max;
   check_options(options);
   for (const NodeId member : options.members)
     if (std::find(setup.servers.begin(), setup.servers.end(), member) == setup.servers.end())
@@ -65,7 +68,7 @@ Parts bind(const SystemSetup& setup) {
         setup.servers, options.client_timeout, options.client_retry, client_paths, options.sessions_max > 0});
   }
   Parts parts;
-  parts.judges = [config = servers.begin()->second, referee = Referee(setup.rare_paths)] {
+  parts.judges = [config = combined_config(servers), referee = Referee(setup.rare_paths)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(config, referee));
     return judges;
@@ -91,6 +94,23 @@ std::vector<MeasureSpec> measures() {
   };
 }
 
+/// A permanent crash may leave `members` without a quorum. The liveness properties then require nothing.
+ConfigurationSpace configuration_space() {
+  ConfigurationSpace space;
+  space.groups = {{"nodes", 1, 7}};
+  space.loads = {
+      {.kind = "kv", .operations_max = 200, .interval_min = {multiple_of(1, "round_trip")}},
+      {.kind = "membership", .needs = "nodes>1", .is_optional = true, .clients_max = 2, .operations_max = 20}};
+  space.roles = {{"leader"}};
+  space.expendable = {{"leader", "nodes>2"}, {"servers", "nodes>2"}};
+  space.limitations = {
+      {"reads=local", "", "raft.answers_are_fresh", "a server answers from its own state, which may be stale"},
+      {"reads=lease !reads=lease", "", "raft.answers_are_fresh raft.lease_safety",
+       "a server that does not use leases may vote while the leader holds one"}};
+  space.latency_max = std::chrono::milliseconds(200);
+  return space;
+}
+
 System make_system() {
   System system;
   system.showing = &raft::showing;
@@ -99,6 +119,7 @@ System make_system() {
   system.about =
       "a key-value store replicated by Raft: leader election, log replication, membership changes, snapshots, reads";
   system.options.assign(option_specs().begin(), option_specs().end());
+  std::ranges::find(system.options, "voters_min", &OptionSpec::name)->needs = "workload=membership";
   system.servers = {process_spec<Server>()};
   system.clients = {process_spec<kv::Client>()};
   system.roles = {
@@ -134,10 +155,7 @@ System make_system() {
   system.initial = initial_spec();
   system.result_text = kv::result_text;
   system.default_nodes = 5;
-  system.space = {.groups = {{"nodes", 1, 7}},
-                  .roles = {{"leader"}},
-                  .expendable = {{"leader"}, {"servers"}},
-                  .latency_max = std::chrono::milliseconds(200)};
+  system.space = configuration_space();
   system.bind = bind;
   return system;
 }

@@ -138,6 +138,15 @@ class TransactionsJudge final : public Judge {
 
 std::span<const ClaimInfo> claim_infos() { return infos; }
 
+std::vector<std::string> promised_by(Isolation level) {
+  const Level strongest = level == Isolation::read_committed ? Level::read_committed : Level::snapshot_isolation;
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < infos.size(); ++i)
+    if (level == Isolation::serializable || i >= promised.size() || promised.at(i).level <= strongest)
+      names.emplace_back(infos.at(i).name);
+  return names;
+}
+
 std::unique_ptr<Judge> make_judge() { return std::make_unique<TransactionsJudge>(); }
 
 }  // namespace orrery::transactions

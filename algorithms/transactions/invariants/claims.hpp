@@ -4,12 +4,18 @@
 
 #include <memory>
 #include <span>
+#include <string>
+#include <vector>
 
 #include "algorithms/process/claim.hpp"
+#include "algorithms/transactions/protocol/options.hpp"
 
 namespace orrery::transactions {
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 [[nodiscard]] std::unique_ptr<Judge> make_judge();
+
+/// The properties of this isolation level and of the weaker ones, and the reachability properties.
+[[nodiscard]] std::vector<std::string> promised_by(Isolation level);
 
 }  // namespace orrery::transactions

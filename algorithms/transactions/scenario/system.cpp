@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -67,6 +68,7 @@ Message generate_transaction(Picker& picker, const WorkloadShape& shape, NodeId,
 
 Options options_at(const SystemSetup& setup, NodeId node) {
   Options options = read_options<Options>(option_specs(), setup.options_of(node));
+  options.raft.sessions_max = read_options<Options>(option_specs(), setup.options).raft.sessions_max;
   try {
     raft::check_options(options.raft);
   } catch (const OptionError& error) {
@@ -86,8 +88,10 @@ Parts bind(const SystemSetup& setup) {
     servers[node] = std::make_shared<const raft::Config>(
         raft::Config{options_at(setup, node).raft, setup.servers, {}, {}, database, system().records, {}});
   std::map<NodeId, std::shared_ptr<const ClientConfig>> clients;
+  std::set<Isolation> levels;
   for (const NodeId node : setup.clients) {
     const Options options = options_at(setup, node);
+    levels.insert(options.isolation);
     const raft::Options& own = options.raft;
     auto requests = std::make_shared<const kv::ClientConfig>(
         kv::ClientConfig{setup.servers, own.client_timeout, own.client_retry, {}, own.sessions_max > 0});
@@ -97,12 +101,15 @@ Parts bind(const SystemSetup& setup) {
   parts.server = [servers](NodeId node) { return std::make_unique<raft::Server>(servers.at(node), node); };
   parts.client = [clients](NodeId node) { return std::make_unique<Client>(clients.at(node)); };
   parts.founding = raft::founding(setup.servers);
-  parts.judges = [config = servers.begin()->second] {
+  parts.judges = [config = raft::combined_config(servers)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge());
     judges.push_back(raft::make_judge(config));
     return judges;
   };
+  // The two stronger levels validate different keys, so a mix of them has the guarantees of neither.
+  parts.promised = promised_by(levels.size() == 1 ? *levels.begin() : Isolation::read_committed);
+  parts.promised.emplace_back("raft");
   return parts;
 }
 
@@ -152,6 +159,9 @@ System make_system() {
   system.measures = raft.measures;
   system.result_text = result_text;
   system.showing = raft.showing;
+  system.space = raft.space;
+  system.space.loads = {{.kind = "transactions", .operations_max = 80, .interval_min = {multiple_of(2, "round_trip")}}};
+  system.space.limitations.clear();
   system.bind = bind;
   return system;
 }

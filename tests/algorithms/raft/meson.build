@@ -4,6 +4,7 @@ runners += {'raft': [files(
   'cluster.cpp',
   'codec_test.cpp',
   'fields_test.cpp',
+  'generated_test.cpp',
   'initial_test.cpp',
   'messages_test.cpp',
   'mutants_test.cpp',

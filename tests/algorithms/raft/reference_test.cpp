@@ -89,6 +89,17 @@ TEST_CASE("a wrong commit index is reported in the step that sets it, although n
   CHECK(result.violation->evidence.find("has commit index") != std::string::npos);
 }
 
+TEST_CASE("evidence refers to servers by name") {
+  for (const auto& [mutant, part] : std::map<std::string, std::string>{{"raft.no_uptodate_check", "candidate: n"},
+                                                                       {"raft.duplicate_vote_count", "`votes` = [n"}}) {
+    const scenario::Scenario swarm = small_swarm({mutant});
+    CHECK(pins::find_seed("raft evidence " + mutant, 200, [&, wanted = part](std::uint64_t seed) {
+      const sim::RunResult result = sim::run(scenario::plan_of(swarm, seed), seed);
+      return result.violation && result.violation->evidence.find(wanted) != std::string::npos;
+    }));
+  }
+}
+
 TEST_CASE("compaction by size conforms to the reference model") {
   const scenario::Scenario swarm = small_swarm(
       {}, "", {{"system.snapshot_bytes", "300"}, {"system.keep_entries", "64"}, {"system.keep_bytes", "400"}});

@@ -196,6 +196,15 @@ void voter_does_not_know_of_its_vote(Cluster& cluster) {
   cluster.stand(1);
   cluster.deliver(type<RequestVote>() && to(3));
 }
+void learner_keeps_up(Cluster& cluster) {
+  lead_everywhere(cluster);
+  cluster.ask(4, Message::of(AddServer{"3"}));
+  for (int i = 0; i < 50; ++i) {
+    cluster.settle();
+    cluster.advance(Options().heartbeat);
+    cluster.heartbeat(0);
+  }
+}
 void stranger_misses_a_leader(Cluster& cluster) { cluster.stand(2); }
 void asked_to_remove_itself(Cluster& cluster) {
   lead_everywhere(cluster);
@@ -401,6 +410,7 @@ std::vector<Story> feature_stories() {
       {"raft.no_timer_after_leading", "raft.waits_for_leader", {3, 0, {}, {}, {}}, deposed_leader_is_told},
       {"raft.transfer_never_ends", "raft.takes_requests", {3, 2, {}, {}, {}}, hands_over_to_nobody},
       {"raft.lost_disk_votes", "raft.lost_disk_has_no_vote", {3, 0, {}, {}, {}}, empty_disk_is_asked},
+      {"raft.catch_up_never_ends", "raft.commands_end", {4, 1, {}, {{"members", first_three}}, {}}, learner_keeps_up},
   };
 }
 
