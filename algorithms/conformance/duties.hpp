@@ -13,6 +13,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -30,6 +31,7 @@ struct Alarm {
   Monotonic fires = never;
   Monotonic earliest = Monotonic::min();
   Monotonic latest = never;
+  std::uint8_t rule = 0;  ///< the rule that expects it
 };
 
 /// What a checker stores about a node in addition to the reference model's state.
@@ -50,9 +52,11 @@ struct Terms {
   Rule (*blame)(Rule rule, NodeId to, const Message& owed, const Message& sent);
   /// Selects the violated rule for an unexpected fact. Null: the rule that governs the event.
   Rule (*rule_of)(Rule governs, const Event& event, const Message& fact) = nullptr;
+  bool sends_in_any_order = false;
 };
 
-/// The expected effects of one step. Messages, records, facts and outcomes must each occur in the order of the calls.
+/// The expected effects of one step. Messages, records, facts and outcomes must each occur in the order of the calls,
+/// except as Terms::sends_in_any_order allows.
 template <class Rule>
 class Duties {
  public:
@@ -86,9 +90,17 @@ class Duties {
   template <Described M>
   const Send* send_now(Rule rule, NodeId to, const M& message) {
     judged(rule);
-    const Send* sent = next<Send>(sends_);
-    if (sent != nullptr && sent->to == to && is(sent->message, message)) [[likely]]
+    std::uint32_t place = sends_;
+    const Send* sent = next_send(place);
+    if (sent != nullptr && sent->to == to && is(sent->message, message)) [[likely]] {
+      sends_ = place;
       return sent;
+    }
+    while (const Send* later = terms_.sends_in_any_order ? next_send(place) : nullptr) {
+      if (later->to != to || !is(later->message, message)) continue;
+      matched_early_.push_back(place);
+      return later;
+    }
     miss_send(rule, Send{to, Message::of(message), {}}, sent);
     return nullptr;
   }
@@ -100,6 +112,16 @@ class Duties {
     if (written == nullptr || !is(written->record, record)) [[unlikely]]
       miss(rule, "write", Message::of(record), written == nullptr ? Message() : written->record);
   }
+  /// Expects the node to sync all records that are expected so far.
+  void sync(Rule rule) {
+    judged(rule);
+    std::uint32_t place = 0;
+    while (const Sync* requested = next<Sync>(place))
+      if (requested->upto >= journal_) return;
+    fail(rule, "does not sync its write-ahead log");
+  }
+  /// The end of the write-ahead log, including the records expected so far.
+  [[nodiscard]] Lsn appended() const { return journal_; }
   /// Expects a fact that the node's users rely on.
   template <Described F>
   void report(Rule rule, const F& fact) {
@@ -115,6 +137,12 @@ class Duties {
     fail(rule, fmt::format("should complete its operation as {}, but {}", text_of(Finish{operation, outcome, result}),
                            done == nullptr ? "does not" : "completes it as " + text_of(*done)));
   }
+  /// The operation must not succeed in this step. Call this first, so that a success is reported as the cause.
+  void forbid_success(Rule rule) {
+    std::uint32_t place = outcomes_;
+    if (const Finish* done = next<Finish>(place); done != nullptr && done->outcome == Outcome::ok)
+      fail(rule, fmt::format("completes its operation as {}, which is not allowed", text_of(*done)));
+  }
   /// Expects the node to halt permanently, and to do nothing else.
   void halt(Rule rule) {
     std::uint32_t place = 0;
@@ -128,10 +156,11 @@ class Duties {
     alarm.earliest = earliest;
     alarm.latest = std::max(latest, event_.now);
     wanted_ |= 1U << timer.value;
-    wanted_by_.at(timer.value) = judged(rule);
+    alarm.rule = static_cast<std::uint8_t>(judged(rule));
   }
   /// The timer must fire at this time, or immediately if that has passed. `never`: it must not be set.
   void wake(Rule rule, TimerId timer, Monotonic at) { wake(rule, timer, at, at); }
+  void wake_after(Rule rule, TimerId timer, Duration delay) { wake(rule, timer, event_.now + delay); }
   /// This event must neither set nor cancel the timer.
   void leave_alone(TimerId timer) { untouchable_ |= 1U << timer.value; }
   /// Nothing depends on the timer any more: it may fire or not.
@@ -174,12 +203,13 @@ class Duties {
         return fail_timer(timer);
     }
   }
-  /// Called by the checker last, to report the results.
-  void pronounce(Verdicts& verdicts) const {
+  /// Called by the checker last, to report the results to Verdicts, or to anything with the same check().
+  template <class Results>
+  void pronounce(Results& verdicts) const {
     if (broken_) [[unlikely]]
       return verdicts.check(broken_->first, false, step_.node, [&] { return evidence(); });
     for (std::uint64_t rules = judged_; rules != 0; rules &= rules - 1)
-      verdicts.check(static_cast<std::size_t>(std::countr_zero(rules)), true, step_.node, [] { return std::string(); });
+      verdicts.check(static_cast<Rule>(std::countr_zero(rules)), true, step_.node, [] { return std::string(); });
   }
 
  private:
@@ -199,6 +229,14 @@ class Duties {
       if (const E* effect = std::get_if<E>(&step_.effects[place++])) return effect;
     return nullptr;
   }
+  [[nodiscard]] bool is_matched_early(std::uint32_t place) const {
+    return std::ranges::find(matched_early_, place) != matched_early_.end();
+  }
+  const Send* next_send(std::uint32_t& place) const {
+    const Send* sent = next<Send>(place);
+    while (sent != nullptr && is_matched_early(place)) sent = next<Send>(place);
+    return sent;
+  }
   [[nodiscard]] bool binds(const Observe& observe) const {
     return terms_.binding != nullptr && terms_.binding(observe.fact);
   }
@@ -211,7 +249,7 @@ class Duties {
   [[nodiscard]] bool was_owed(const Effect& effect, std::uint32_t place) const {
     switch (effect.index()) {
       case effect_index<Send>:
-        return place <= sends_;
+        return place <= sends_ || is_matched_early(place);
       case effect_index<Append>:
         return place <= records_;
       case effect_index<Observe>:
@@ -263,7 +301,7 @@ class Duties {
   void fail_timer(std::uint32_t timer) {
     const Alarm& alarm = conduct_.alarms.at(timer);
     const auto in = [&](Monotonic at) { return at == never ? "never" : "in " + print_duration(at - event_.now); };
-    fail((wanted_ >> timer & 1U) != 0 ? wanted_by_.at(timer) : governs_,
+    fail((wanted_ >> timer & 1U) != 0 ? static_cast<Rule>(alarm.rule) : governs_,
          fmt::format("has its timer `{}` set to fire {}, but it should fire {}{}", timer_name(timer), in(alarm.fires),
                      in(alarm.fires < alarm.earliest ? alarm.earliest : alarm.latest),
                      alarm.earliest == alarm.latest ? ""
@@ -297,15 +335,15 @@ class Duties {
   const Event& event_;
   const Terms<Rule>& terms_;
   Conduct& conduct_;
-  Lsn journal_;  // the end of the write-ahead log, including the records expected so far
+  Lsn journal_;
   // How many of the step's effects have been scanned, for each kind of expectation.
   std::uint32_t sends_ = 0;
   std::uint32_t records_ = 0;
   std::uint32_t facts_ = 0;
   std::uint32_t outcomes_ = 0;
+  std::vector<std::uint32_t> matched_early_;  // the positions of messages that were matched out of order
   std::uint32_t wanted_ = 0;       // a bit for each timer passed to wake()
   std::uint32_t untouchable_ = 0;  // the same for leave_alone()
-  std::array<Rule, 8> wanted_by_{};
   std::uint64_t judged_ = 0;  // a bit for each rule
   Rule governs_{};
   const char* why_ = nullptr;

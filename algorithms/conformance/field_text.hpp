@@ -3,31 +3,13 @@
 
 #include <string>
 #include <string_view>
-#include <type_traits>
 
 #include <fmt/format.h>
 
 #include "algorithms/conformance/evidence.hpp"
 #include "algorithms/process/claim.hpp"
-#include "algorithms/process/visit.hpp"
 
 namespace orrery::conformance {
-
-[[nodiscard]] inline std::string field_text(NodeId node, const WorldView& world) {
-  return std::string(node.value < world.node_count() ? world.name(node) : "nobody");
-}
-template <class T>
-[[nodiscard]] std::string field_text(const T& value, const WorldView& world) {
-  if constexpr (std::is_integral_v<T>) {  // visit() takes only fixed-width types, which size_t is not everywhere
-    return fmt::to_string(value);
-  } else {
-    std::vector<std::string> names;
-    for (NodeId node{0}; node.value < world.node_count(); ++node.value) names.emplace_back(world.name(node));
-    TextPrinter printer(names);
-    visit(printer, value);
-    return printer.str();
-  }
-}
 
 [[nodiscard]] inline std::string cause_text(const Step& step) {
   if (step.message == nullptr) return fmt::format("the event `{}`", name_of(step.kind));

@@ -1,6 +1,5 @@
 # The reference models, which say what each step may do.
 locking_sources += files(
-  'duties.cpp',
   'lease/reference.cpp',
   'lease/reference_client.cpp',
   'lease/reference_fields.cpp',

@@ -12,7 +12,7 @@ namespace orrery::locking::reference {
 
 void step(bool fencing, Store& store, const Event& event, Duties& must) {
   using enum Rule;
-  must.only(writes_kept);
+  must.under(writes_kept);
   if (event.kind == EventKind::start) {
     const Durable& journal = *event.journal;
     if (!inspect(journal).broken.empty()) return must.halt(writes_kept);
@@ -22,15 +22,15 @@ void step(bool fencing, Store& store, const Event& event, Duties& must) {
   } else if (const auto* write = event.brings<Write>()) {
     Store::Written& written = store.resources[write->resource];
     if (fencing && write->token < written.newest)
-      return must.send(fences_older_tokens, event.from, WriteReply{write->round, false});
+      return static_cast<void>(must.send_now(fences_older_tokens, event.from, WriteReply{write->round, false}));
     written = {std::max(written.newest, write->token), write->value, event.from};
-    must.append(writes_kept, ResourceKept{{write->resource, write->value, written.newest, event.from, {}}});
+    must.write(writes_kept, ResourceKept{{write->resource, write->value, written.newest, event.from, {}}});
     must.sync(writes_kept);
     store.unanswered.push_back({must.appended(), event.from, write->round});
   } else if (event.kind == EventKind::durable) {
     const auto is_kept = [&](const Store::Unanswered& each) { return each.record <= event.durable; };
     for (const Store::Unanswered& each : store.unanswered)
-      if (is_kept(each)) must.send(writes_kept, each.client, WriteReply{each.round, true});
+      if (is_kept(each)) must.send_now(writes_kept, each.client, WriteReply{each.round, true});
     std::erase_if(store.unanswered, is_kept);
   }
 }

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/followed.hpp"
 #include "algorithms/locking/types.hpp"
 
 namespace orrery::locking::reference {

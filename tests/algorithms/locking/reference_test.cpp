@@ -138,7 +138,7 @@ TEST_CASE("evidence gives the expected action, the actual action and the trigger
   REQUIRE(end_of(result) == "lock.frees_what_is_owned");
   const std::string& evidence = result.violation->evidence;
   for (const char* words :
-       {"must send LeaseReply{", "status: refused", "but instead proceeds to ", "(on receiving Free{"})
+       {"sends LeaseReply to c", "with status: done", "instead of status: refused", "(on receiving Free{", "client: c"})
     CHECK_MESSAGE(evidence.find(words) != std::string::npos, evidence);
 }
 

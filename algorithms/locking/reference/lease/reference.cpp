@@ -25,7 +25,7 @@ class LessorStep {
     if (event.fired(expiry_timer)) return expire();
     if (event.fired(open_timer)) return open(false);
     if (event.fired(replicate_timer)) return s.role == Role::primary ? heartbeat() : take_over();
-    must.only(answers_when_safe);
+    must.under(answers_when_safe);
     s.durable = event.durable;
     keep_promises();
   }
@@ -40,17 +40,17 @@ class LessorStep {
 
   template <class Request>
   void serve(const Request& request) {
-    must.only(s.role == Role::shut ? Rule::restarts_from_disk : Rule::follows_newest_epoch);
+    must.under(s.role == Role::shut ? Rule::restarts_from_disk : Rule::follows_newest_epoch);
     if (s.role == Role::replica)
-      must.send(Rule::follows_newest_epoch, event.from,
-                LeaseReply{request.round, LeaseStatus::elsewhere, {}, s.primary});
+      must.send_now(Rule::follows_newest_epoch, event.from,
+                    LeaseReply{request.round, LeaseStatus::elsewhere, {}, s.primary});
     if (s.role != Role::primary) return;
     expire();
     const auto held = s.leases.find(request.lock);
     decide(request, held == s.leases.end() ? nullptr : &held->second);
   }
   void decide(const SetNx& request, const Lease* held) {
-    must.only(grants_what_is_free);
+    must.under(grants_what_is_free);
     if (held == nullptr)
       return change(grants_what_is_free, request.round,
                     {request.lock, request.owner, ++s.last, clock() + request.lease, request.lease}, false);
@@ -58,7 +58,7 @@ class LessorStep {
     promise({event.from, request.round, grants_what_is_free, *held, false});  // a duplicate request
   }
   void decide(const Extend& request, const Lease* held) {
-    must.only(extends_what_is_held);
+    must.under(extends_what_is_held);
     if (held == nullptr || held->owner != request.owner) {
       must.reach(late_renewal, true);
       return refuse(extends_what_is_held, request.round);
@@ -67,44 +67,44 @@ class LessorStep {
            {request.lock, request.owner, held->token, clock() + request.lease, request.lease}, false);
   }
   void decide(const Free& request, const Lease* held) {
-    must.only(frees_what_is_owned);
+    must.under(frees_what_is_owned);
     if (held == nullptr || held->owner != request.owner) return refuse(frees_what_is_owned, request.round);
     change(frees_what_is_owned, request.round, Lease(*held), true);
   }
   void refuse(Rule rule, std::uint64_t round) {
-    must.send(rule, event.from, LeaseReply{round, LeaseStatus::refused, {}, no_node});
+    must.send_now(rule, event.from, LeaseReply{round, LeaseStatus::refused, {}, no_node});
   }
   /// Applies a change, sends it to the replicas, and queues the reply to its client.
   void change(Rule rule, std::uint64_t round, const Lease& lease, bool freed) {
     store(rule, lease, freed);
     ++s.offset;
     for (const Lessor::Replica& replica : s.replicas)
-      must.send(replicates_in_order, replica.node, Replicate{s.epoch, s.offset, shifted(lease, -clock()), freed});
+      must.send_now(replicates_in_order, replica.node, Replicate{s.epoch, s.offset, shifted(lease, -clock()), freed});
     promise({event.from, round, rule, lease, !freed});
   }
   void store(Rule rule, const Lease& lease, bool freed) {
     if (freed) {
       s.leases.erase(lease.lock);
-      if (persists()) must.append(rule, LeaseGone{lease.lock});
+      if (persists()) must.write(rule, LeaseGone{lease.lock});
     } else {
       put(lease);
-      if (persists()) must.append(rule, LeaseKept{lease});
+      if (persists()) must.write(rule, LeaseKept{lease});
     }
     await_next_end();
   }
   void expire() {
     std::erase_if(s.leases, [&](const std::pair<const std::string, Lease>& each) {
       const bool over = each.second.until <= clock();
-      if (over && persists()) must.append(expires_on_time, LeaseGone{each.first});
+      if (over && persists()) must.write(expires_on_time, LeaseGone{each.first});
       return over;
     });
     await_next_end();
   }
   void await_next_end() {
-    if (s.leases.empty()) return must.cancel_timer(expiry_timer);
+    if (s.leases.empty()) return must.release(expiry_timer);
     Duration first = Duration::max();
     for (const auto& each : s.leases) first = std::min(first, each.second.until);
-    must.set_timer(expires_on_time, expiry_timer, std::max(first - clock(), Duration(0)));
+    must.wake_after(expires_on_time, expiry_timer, std::max(first - clock(), Duration(0)));
   }
 
   // --- Pending replies. A success is sent when the disk and `acks` replicas have all earlier changes.
@@ -113,7 +113,7 @@ class LessorStep {
     promise.offset = s.offset;
     promise.record = must.appended();
     if (promise.record > s.durable) must.sync(answers_when_safe);
-    if (!is_safe(promise)) must.only(answers_when_safe);
+    if (!is_safe(promise)) must.under(answers_when_safe);
     s.promises.push_back(std::move(promise));
     keep_promises();
   }
@@ -130,9 +130,9 @@ class LessorStep {
       const auto now = s.leases.find(each.lease.lock);
       const Token token = config.independent ? Token{} : each.lease.token;
       if (each.must_last && (now == s.leases.end() || now->second.token != each.lease.token))
-        must.send(answers_when_safe, each.client, LeaseReply{each.round, LeaseStatus::refused, {}, no_node});
+        must.send_now(answers_when_safe, each.client, LeaseReply{each.round, LeaseStatus::refused, {}, no_node});
       else
-        must.send(each.rule, each.client, LeaseReply{each.round, LeaseStatus::done, token, no_node});
+        must.send_now(each.rule, each.client, LeaseReply{each.round, LeaseStatus::done, token, no_node});
     }
     std::erase_if(s.promises, [&](const Lessor::Promise& each) { return is_safe(each); });
   }
@@ -140,7 +140,7 @@ class LessorStep {
   // --- Epochs. Of n servers, the k-th owns the epochs k, k + n, k + 2n and so on.
 
   void start(const Durable& journal) {
-    must.only(restarts_from_disk);
+    must.under(restarts_from_disk);
     must.reach(late_renewal, false);
     const JournalCut cut = inspect(journal);
     if (!cut.broken.empty()) return must.halt(restarts_from_disk);
@@ -158,7 +158,7 @@ class LessorStep {
       for (auto& each : s.leases) each.second.until = clock() + each.second.length;
     s.boot = static_cast<std::uint64_t>(event.wall.time_since_epoch().count());
     if (persists() || !options.delayed_restart) return open(false);
-    must.set_timer(restarts_from_disk, open_timer, options.lease + allowance(options));
+    must.wake_after(restarts_from_disk, open_timer, options.lease + allowance(options));
   }
   void open(bool first_time) {
     if (alone() || (first_time && rank() == 0)) return take_over();
@@ -166,7 +166,7 @@ class LessorStep {
   }
   void enter(Role role, NodeId primary, std::uint64_t epoch) {
     if (epoch != s.epoch) {
-      must.append(follows_newest_epoch, EpochBegan{epoch});
+      must.write(follows_newest_epoch, EpochBegan{epoch});
       must.sync(follows_newest_epoch);
     }
     s.role = role;
@@ -179,7 +179,9 @@ class LessorStep {
     enter(Role::replica, primary, epoch);
     await_primary();
   }
-  void await_primary() { must.set_timer(follows_newest_epoch, replicate_timer, options.failover_after * (rank() + 1)); }
+  void await_primary() {
+    must.wake_after(follows_newest_epoch, replicate_timer, options.failover_after * (rank() + 1));
+  }
   void take_over() {
     std::uint64_t epoch = static_cast<std::uint64_t>(rank()) + 1;
     while (epoch <= s.epoch) epoch += config.servers.size();
@@ -201,39 +203,39 @@ class LessorStep {
     Snapshot all{s.epoch, s.offset, table(-clock()), 0};
     for (const Lessor::Replica& replica : s.replicas) {
       all.boot = replica.boot;
-      must.send(replicates_in_order, replica.node, all, must.appended());
+      must.send(replicates_in_order, replica.node, all);
     }
-    must.set_timer(replicates_in_order, replicate_timer, options.heartbeat);
+    must.wake_after(replicates_in_order, replicate_timer, options.heartbeat);
   }
   void hear(const Snapshot& all) {
-    must.only(follows_newest_epoch);
+    must.under(follows_newest_epoch);
     if (all.epoch < s.epoch || (all.epoch == s.epoch && s.role == Role::primary)) return;
-    must.only(replicates_in_order);
+    must.under(replicates_in_order);
     if (all.boot != s.boot) {  // it may be older than what this server acknowledged and then lost
       if (s.role != Role::shut) await_primary();
       return acknowledge(all.epoch, 0);
     }
     if (all.epoch == s.epoch && s.role == Role::replica && all.offset < s.offset) return await_primary();
-    must.cancel_timer(open_timer);
+    must.release(open_timer);
     follow(event.from, all.epoch);
     s.offset = all.offset;
     adopt(all.table, clock());
-    if (persists()) must.append(replicates_in_order, TableKept{table(Duration(0))});
+    if (persists()) must.write(replicates_in_order, TableKept{table(Duration(0))});
     await_next_end();
     acknowledge(s.epoch, s.offset);
   }
   void hear(const Replicate& change) {
-    must.only(change.epoch == s.epoch ? replicates_in_order : follows_newest_epoch);
+    must.under(change.epoch == s.epoch ? replicates_in_order : follows_newest_epoch);
     if (s.role != Role::replica || change.epoch != s.epoch || change.offset != s.offset + 1) return;
     store(replicates_in_order, shifted(change.lease, clock()), change.freed);
     await_primary();
     acknowledge(s.epoch, ++s.offset);
   }
   void acknowledge(std::uint64_t epoch, std::uint64_t offset) {
-    must.send(replicates_in_order, event.from, Replicated{epoch, offset, s.boot}, must.appended());
+    must.send(replicates_in_order, event.from, Replicated{epoch, offset, s.boot});
   }
   void hear(const Replicated& ack) {
-    must.only(answers_when_safe);
+    must.under(answers_when_safe);
     if (s.role != Role::primary || ack.epoch != s.epoch) return;
     for (Lessor::Replica& replica : s.replicas)
       if (replica.node == event.from && (ack.boot != replica.boot || ack.offset > replica.offset))

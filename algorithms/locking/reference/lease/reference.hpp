@@ -1,5 +1,5 @@
 // The reference model of a lease server: short, unoptimized, and sharing no code with the real one. Given a state and
-// an event, it lists what the server must do; everything else is forbidden (duties.hpp). The client's model is in
+// an event, it lists what the server must do; everything else is forbidden (followed.hpp). The client's model is in
 // reference_client.hpp.
 #pragma once
 
@@ -12,7 +12,7 @@
 
 #include "algorithms/locking/protocol/lease/options.hpp"
 #include "algorithms/locking/protocol/messages.hpp"
-#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/followed.hpp"
 
 namespace orrery::locking::reference {
 
@@ -50,8 +50,8 @@ struct Lessor {
 
 void step(const LeaseConfig& config, Lessor& server, const Event& event, Duties& must);
 void compare_fields(const Lessor& model, const Step& step, const FieldCheck& same);
-/// Reports where the server's role, epoch or leases differ from the model's.
-void compare(const Lessor& model, const Process& process, Duties& must);
+/// Reports where the server's role, epoch or leases differ from the model's, under the rule that governs the step.
+void compare(const Lessor& model, const Step& step, const Duties& must);
 
 /// The allowance for clock drift during a lease.
 [[nodiscard]] inline Duration allowance(const LeaseOptions& options) {

@@ -25,8 +25,8 @@ class LesseeStep {
     Monotonic first = Monotonic::max();
     for (const Tenure& tenure : c.tenures)
       if (!tenure.lost) first = std::min(first, tenure.until);
-    if (first == Monotonic::max()) return must.cancel_timer(lapse_timer);
-    must.set_timer(belief_ends_on_time, lapse_timer, first - now);
+    if (first == Monotonic::max()) return must.release(lapse_timer);
+    must.wake(belief_ends_on_time, lapse_timer, first);
   }
 
  private:
@@ -59,7 +59,8 @@ class LesseeStep {
     c.command = operation.command;
     c.attempts = 0;
     if (operation.to != no_node) c.primary = operation.to;
-    must.set_timer(asks_again, end_timer, operation.timeout > Duration(0) ? operation.timeout : options.client_timeout);
+    must.wake_after(asks_again, end_timer,
+                    operation.timeout > Duration(0) ? operation.timeout : options.client_timeout);
     if (const auto* hold = operation.command.as<Hold>()) return work(*hold);
     if (const auto* write = operation.command.as<WriteTo>()) return write_to(*write);
     if (const auto* given = operation.command.as<Release>()) return release(given->lock);
@@ -72,9 +73,9 @@ class LesseeStep {
     if (c.question || options.keep_partial) undo(c.question ? c.question->of : no_node);
     fail(asks_again, "timeout");
   }
-  void end(Rule rule, Outcome outcome, Message result = {}) {
-    must.finish(rule, c.operation, outcome, std::move(result));
-    for (const TimerId timer : {answer_timer, retry_timer, end_timer}) must.cancel_timer(timer);
+  void end(Rule rule, Outcome outcome, const Message& result = {}) {
+    must.finish(rule, c.operation, outcome, result);
+    for (const TimerId timer : {answer_timer, retry_timer, end_timer}) must.release(timer);
     c.command = {};
     c.question.reset();
     c.write.reset();
@@ -84,20 +85,20 @@ class LesseeStep {
   // --- Acquiring a lock.
 
   void attempt() {
-    must.only(taken_by_quorum);
+    must.under(taken_by_quorum);
     if (const Tenure* had = tenure_of(wanted()); had != nullptr && !had->lost) return fail(taken_by_quorum, "held");
     std::erase_if(c.tenures, [&](const Tenure& each) { return each.lock == wanted(); });
     if (++c.attempts == 1 || !options.keep_partial) ++c.owner.serial;
     c.question = ask(asks_again, Asks::take, wanted(), c.owner);
-    must.set_timer(asks_again, answer_timer, options.per_node_timeout);
+    must.wake_after(asks_again, answer_timer, options.per_node_timeout);
   }
   /// All servers have replied or timed out.
   void conclude_attempt() {
     const Question asked = *std::exchange(c.question, std::nullopt);
-    must.cancel_timer(answer_timer);
+    must.release(answer_timer);
     if (agreed(asked) && now < end_of(asked)) {
       c.tenures.push_back({asked.lock, asked.owner, asked.token, end_of(asked)});
-      if (options.renew > Duration(0)) must.set_timer(renews_what_it_holds, renew_timer, options.renew);
+      if (options.renew > Duration(0)) must.wake_after(renews_what_it_holds, renew_timer, options.renew);
       return end(taken_by_quorum, Outcome::ok, Message::of(Acquired{asked.token}));
     }
     must.forbid_success(taken_by_quorum);
@@ -105,8 +106,8 @@ class LesseeStep {
     if (last || !options.keep_partial) undo(asked.of);
     if (asked.answered.empty()) try_next_server();
     if (last) return fail(taken_by_quorum, "held");
-    must.only(asks_again);
-    must.set_timer(asks_again, retry_timer, {options.retry_delay, options.retry_delay + options.retry_jitter});
+    must.under(asks_again);
+    must.wake(asks_again, retry_timer, now + options.retry_delay, now + options.retry_delay + options.retry_jitter);
   }
   /// Releases at every server that it contacted, because a grant may have been lost.
   void undo(NodeId of) { tell(failed_attempt_undone, of, Free{0, wanted(), c.owner}); }
@@ -114,10 +115,10 @@ class LesseeStep {
   // --- Holding a lock.
 
   void work(const Hold& hold) {
-    must.only(belief_ends_on_time);
+    must.under(belief_ends_on_time);
     const Tenure* tenure = tenure_of(hold.lock);
     if (tenure == nullptr || tenure->lost) return fail(belief_ends_on_time, tenure == nullptr ? "not_held" : "lost");
-    must.set_timer(belief_ends_on_time, end_timer, hold.length);
+    must.wake_after(belief_ends_on_time, end_timer, hold.length);
   }
   void lose(Tenure& tenure) {
     tenure.lost = true;
@@ -129,10 +130,10 @@ class LesseeStep {
     c.renewals.clear();
     for (const Tenure& tenure : c.tenures)
       if (!tenure.lost) c.renewals.push_back(ask(renews_what_it_holds, Asks::extend, tenure.lock, tenure.owner));
-    if (!c.renewals.empty()) must.set_timer(renews_what_it_holds, renew_timer, options.renew);
+    if (!c.renewals.empty()) must.wake_after(renews_what_it_holds, renew_timer, options.renew);
   }
   void hear_of_renewal(Question& renewal, const LeaseReply& reply) {
-    must.only(renews_what_it_holds);
+    must.under(renews_what_it_holds);
     Tenure* tenure = find_where(c.tenures, [&](const Tenure& each) { return each.owner == renewal.owner; });
     if (tenure == nullptr || tenure->lost) return;
     if (reply.status == LeaseStatus::elsewhere) return static_cast<void>(redirected(renewal, reply));
@@ -146,16 +147,16 @@ class LesseeStep {
     std::erase_if(c.renewals, [&](const Question& each) { return each.round == reply.round; });
   }
   void write_to(const WriteTo& write) {
-    must.only(writes_under_own_lock);
+    must.under(writes_under_own_lock);
     if (c.tenures.empty()) return fail(writes_under_own_lock, "not_held");
     const Tenure& last = c.tenures.back();
     c.write = ++c.rounds;
     if (options.check_before_write && last.lost) return fail(writes_under_own_lock, "lost");
-    must.send(writes_under_own_lock, config.storage,
-              Write{c.rounds, write.resource, write.value, last.token, last.owner});
+    must.send_now(writes_under_own_lock, config.storage,
+                  Write{c.rounds, write.resource, write.value, last.token, last.owner});
   }
   void hear(const WriteReply& reply) {
-    must.only(answer_fits_question);
+    must.under(answer_fits_question);
     if (c.write != reply.round) return must.reach(stale_answer, true);
     if (reply.accepted) return end(writes_under_own_lock, Outcome::ok);
     lose(c.tenures.back());
@@ -165,11 +166,11 @@ class LesseeStep {
   // --- Releasing a lock. The client stops holding it as soon as it sends the request.
 
   void release(const std::string& lock) {
-    must.only(release_seen_through);
+    must.under(release_seen_through);
     const Tenure* tenure = tenure_of(lock);
     if (tenure == nullptr) return fail(release_seen_through, "not_held");
     c.question = ask(release_seen_through, Asks::free, lock, tenure->owner);
-    must.set_timer(release_seen_through, answer_timer, options.per_node_timeout);
+    must.wake_after(release_seen_through, answer_timer, options.per_node_timeout);
     std::erase_if(c.tenures, [&](const Tenure& each) { return each.lock == lock; });
     std::erase_if(c.renewals, [&](const Question& each) { return each.lock == lock; });
   }
@@ -179,7 +180,7 @@ class LesseeStep {
     if (agreed(question) || turned_down(question)) return conclude_release();
     try_next_server();
     question.round = ask(release_seen_through, Asks::free, question.lock, question.owner).round;
-    must.set_timer(release_seen_through, answer_timer, options.per_node_timeout);
+    must.wake_after(release_seen_through, answer_timer, options.per_node_timeout);
   }
   void conclude_release() {
     agreed(*c.question) ? end(release_seen_through, Outcome::ok) : fail(release_seen_through, "not_held");
@@ -197,11 +198,11 @@ class LesseeStep {
   }
   template <class M>
   void tell(Rule rule, NodeId whom, const M& message) {
-    if (whom != no_node) return must.send(rule, whom, message);
-    for (const NodeId server : config.servers) must.send(rule, server, message);
+    if (whom != no_node) return static_cast<void>(must.send_now(rule, whom, message));
+    for (const NodeId server : config.servers) must.send_now(rule, server, message);
   }
   void hear(const LeaseReply& reply) {
-    must.only(answer_fits_question);
+    must.under(answer_fits_question);
     if (Question* renewal = find_where(c.renewals, [&](const Question& each) { return each.round == reply.round; }))
       return hear_of_renewal(*renewal, reply);
     if (!c.question || c.question->round != reply.round) return must.reach(stale_answer, reply.round != 0);
@@ -209,7 +210,7 @@ class LesseeStep {
     const bool takes = question.asks == Asks::take;
     if (reply.status == LeaseStatus::elsewhere && (redirected(question, reply) || !takes)) return;
     if (!count(question, reply)) return;
-    must.only(takes ? taken_by_quorum : release_seen_through);
+    must.under(takes ? taken_by_quorum : release_seen_through);
     if (question.answered.size() == voters()) takes ? conclude_attempt() : conclude_release();
   }
   bool redirected(Question& question, const LeaseReply& reply) {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "algorithms/locking/protocol/lease/options.hpp"
-#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/followed.hpp"
 
 namespace orrery::locking::reference {
 

@@ -5,11 +5,10 @@
 #include <algorithm>
 #include <array>
 #include <utility>
-
-#include <fmt/format.h>
+#include <vector>
 
 #include "algorithms/locking/protocol/lease/lease_server.hpp"
-#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/followed.hpp"
 #include "algorithms/locking/reference/lease/reference.hpp"
 #include "algorithms/locking/reference/lease/reference_client.hpp"
 #include "algorithms/locking/reference/reference_storage.hpp"
@@ -28,26 +27,21 @@ std::span<const Rule> lease_rules(bool independent) {
   return std::span<const Rule>(all).first(all.size() - (independent ? 2 : 0));
 }
 
-void reference::compare(const Lessor& model, const Process& process, Duties& must) {
-  const auto* server = process.as<LeaseServer>();
+void reference::compare(const Lessor& model, const Step& step, const Duties& must) {
+  const auto* server = step.process.as<LeaseServer>();
   if (server == nullptr) return;
   const LeaseServerState& state = server->state;
   const ServerRole role = model.role == Lessor::Role::primary   ? ServerRole::primary
                           : model.role == Lessor::Role::replica ? ServerRole::replica
                                                                 : ServerRole::shut;
-  if (state.role != role || state.epoch != model.epoch)
-    return must.departs(fmt::format("must be {} in epoch {}, but is {} in epoch {}", name_of(role), model.epoch,
-                                    name_of(state.role), state.epoch));
-  for (const auto& each : model.leases) {
-    const Lease* held = state.table.find(each.first);
-    if (held == nullptr || *held != each.second)
-      return must.departs(fmt::format("must have {} in its table, but has {}", print(each.second),
-                                      held == nullptr ? "no lease on that lock" : print(*held)));
-  }
-  if (state.table.leases.size() == model.leases.size()) return;
-  for (const Lease& held : state.table.leases)
-    if (!model.leases.contains(held.lock))
-      return must.departs(fmt::format("must not have {} in its table, but does", print(held)));
+  const FieldCheck same(step, must.rules, must.verdicts);
+  same(must.governing(), "role", state.role, role);
+  same(must.governing(), "epoch", state.epoch, model.epoch);
+  const auto lease_of = [](const auto& entry) -> const Lease& { return entry.second; };
+  if (std::ranges::equal(state.table.leases, model.leases, {}, {}, lease_of)) return;
+  std::vector<Lease> expected(model.leases.size());
+  std::ranges::transform(model.leases, expected.begin(), lease_of);
+  same(must.governing(), "table.leases", state.table.leases, expected);
 }
 
 namespace {

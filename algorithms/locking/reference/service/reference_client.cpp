@@ -30,8 +30,8 @@ class ClientStep {
   void run() {
     doubt();
     react();
-    if (!c.open) return must.cancel_timer(lapse_timer);
-    must.set_timer(belief_ends_on_time, lapse_timer, c.until - now + (in_jeopardy() ? options.grace : Duration(0)));
+    if (!c.open) return must.release(lapse_timer);
+    must.wake_after(belief_ends_on_time, lapse_timer, c.until - now + (in_jeopardy() ? options.grace : Duration(0)));
   }
 
  private:
@@ -68,7 +68,7 @@ class ClientStep {
   void give_up_session() {
     c.open = false;
     c.beat.reset();
-    must.cancel_timer(beat_timer);
+    must.release(beat_timer);
     if (task.command.as<Hold>() != nullptr) fail(belief_ends_on_time, "lost");
   }
   void open_session() {
@@ -86,11 +86,11 @@ class ClientStep {
       try_next_server(*c.beat);
     else
       c.beat = {{{event.self, c.session.boot | apart}, ++c.beats, Message::of(KeepAlive{c.session})}, now};
-    must.send(renews_what_it_holds, c.server, c.beat->request);
-    must.set_timer(renews_what_it_holds, beat_timer, options.renew);
+    must.send_now(renews_what_it_holds, c.server, c.beat->request);
+    must.wake_after(renews_what_it_holds, beat_timer, options.renew);
   }
   void kept_alive(const Question& beat, const Message& result) {
-    must.only(renews_what_it_holds);
+    must.under(renews_what_it_holds);
     if (result.as<Denied>() != nullptr) return give_up_session();
     believe(beat);
     if (in_jeopardy()) keep_alive();  // the reply is too old to confirm the session
@@ -102,7 +102,7 @@ class ClientStep {
     const Message& command = operation.command;
     task = {operation.id, command};
     if (operation.to != no_node) c.server = operation.to;
-    must.set_timer(asks_again, end_timer, operation.timeout > Duration(0) ? operation.timeout : options.patience);
+    must.wake_after(asks_again, end_timer, operation.timeout > Duration(0) ? operation.timeout : options.patience);
     if (const auto* hold = command.as<Hold>()) return work(*hold);
     if (const auto* write = command.as<WriteTo>()) return write_to(*write);
     if (const auto* given = command.as<Release>()) return release(given->lock);
@@ -111,33 +111,33 @@ class ClientStep {
     if (const auto* it = command.as<Share>()) task.wanted = {it->lock, Mode::shared, 1, true};
     if (const auto* it = command.as<Permit>()) task.wanted = {it->lock, Mode::permit, it->permits, true};
     if (const auto* it = command.as<Meet>()) task.wanted = {it->barrier, Mode::together, it->count, true};
-    must.only(follows_recipe);
+    must.under(follows_recipe);
     if (!has_table && !by(RecipeKind::sequence) && task.wanted->mode != Mode::exclusive)
       return fail(follows_recipe, "unsupported");
     if (c.open && holding(lock()) != nullptr && !options.reentrant) return fail(follows_recipe, "twice");
     attempt();
   }
   void work(const Hold& hold) {
-    must.only(belief_ends_on_time);
+    must.under(belief_ends_on_time);
     if (holding(hold.lock) == nullptr) return fail(belief_ends_on_time, "not_held");
     if (!believes()) return fail(belief_ends_on_time, c.open ? "jeopardy" : "lost");
-    must.set_timer(belief_ends_on_time, end_timer, hold.length);
+    must.wake_after(belief_ends_on_time, end_timer, hold.length);
   }
   void write_to(const WriteTo& write) {
-    must.only(writes_under_own_lock);
+    must.under(writes_under_own_lock);
     if (c.held.empty()) return fail(writes_under_own_lock, "not_held");
     if (options.check_before_write && !believes()) return fail(writes_under_own_lock, c.open ? "jeopardy" : "lost");
     const Token token = c.held.back().token;
     task.write = ++c.writes;
-    must.send(writes_under_own_lock, config.storage,
-              Write{c.writes, write.resource, write.value, token, {event.self, c.session.boot, token.value}});
+    must.send_now(writes_under_own_lock, config.storage,
+                  Write{c.writes, write.resource, write.value, token, {event.self, c.session.boot, token.value}});
   }
   void hear(const WriteReply& reply) {
     if (task.write != reply.round) return must.reach(stale_answer, true);
     reply.accepted ? end(writes_under_own_lock, Outcome::ok) : fail(writes_under_own_lock, "fenced");
   }
   void release(const std::string& name) {
-    must.only(release_seen_through);
+    must.under(release_seen_through);
     Holding* held = holding(name);
     if (held == nullptr) return fail(release_seen_through, "not_held");
     const Token token = held->token;
@@ -152,15 +152,15 @@ class ClientStep {
     if (task.wanted && !task.leaving && c.open && holding(lock()) == nullptr) {
       task.leaving = true;
       give_back(failed_attempt_undone, lock(), task.key, task.operation.value);
-      return must.set_timer(failed_attempt_undone, end_timer, options.patience);
+      return must.wake_after(failed_attempt_undone, end_timer, options.patience);
     }
     give_up_session();
     task.wanted ? fail(failed_attempt_undone, "timeout") : end(release_seen_through, Outcome::unknown);
   }
-  void end(Rule rule, Outcome outcome, Message result = {}) {
-    must.finish(rule, task.operation, outcome, std::move(result));
-    must.cancel_timer(retry_timer);
-    must.cancel_timer(end_timer);
+  void end(Rule rule, Outcome outcome, const Message& result = {}) {
+    must.finish(rule, task.operation, outcome, result);
+    must.release(retry_timer);
+    must.release(end_timer);
     task = {};
   }
   void fail(Rule rule, std::string_view why) { end(rule, Outcome::fail, Message::of(Refused{std::string(why)})); }
@@ -170,8 +170,8 @@ class ClientStep {
   template <class Command>
   void ask(Rule rule, Command command) {
     task.call = {{c.session, ++c.calls, Message::of(std::move(command))}, now};
-    must.send(rule, c.server, task.call->request);
-    must.set_timer(Rule::asks_again, retry_timer, options.raft.client_retry);
+    must.send_now(rule, c.server, task.call->request);
+    must.wake_after(Rule::asks_again, retry_timer, options.raft.client_retry);
   }
   void retry() {
     const bool takes = task.wanted && !task.leaving;
@@ -179,8 +179,8 @@ class ClientStep {
     try_next_server(*task.call);
     // A key that may have been created is looked up, not created again.
     if (by(RecipeKind::sequence) && task.call->request.command.as<Create>() != nullptr) return list();
-    must.send(asks_again, c.server, task.call->request);
-    must.set_timer(asks_again, retry_timer, options.raft.client_retry);
+    must.send_now(asks_again, c.server, task.call->request);
+    must.wake_after(asks_again, retry_timer, options.raft.client_retry);
   }
   void try_next_server(Question& question) {
     const auto next = std::ranges::find(config.servers, c.server) - config.servers.begin() + 1;
@@ -196,25 +196,25 @@ class ClientStep {
     std::optional<Question>& question = of_beat ? c.beat : task.call;
     if (reply.status != kv::Status::ok) return redirect(*question, reply);
     if (of_beat) return kept_alive(*std::exchange(question, std::nullopt), reply.result);
-    must.only(belief_ends_on_time);
+    must.under(belief_ends_on_time);
     if (task.wanted && in_jeopardy()) return;  // no lock is accepted in jeopardy; it will retry
-    must.cancel_timer(retry_timer);
+    must.release(retry_timer);
     answered(*std::exchange(question, std::nullopt), reply.result);
   }
   void redirect(Question& question, const kv::Reply& reply) {
-    must.only(asks_again);
+    must.under(asks_again);
     if (reply.status != kv::Status::not_leader || reply.leader == no_node || reply.leader == c.server) return;
     if (question.redirections == config.servers.size()) return;
     ++question.redirections;
     c.server = reply.leader;
-    must.send(asks_again, c.server, question.request);
+    must.send_now(asks_again, c.server, question.request);
   }
   void answered(const Question& call, const Message& result) {
-    must.only(task.wanted ? follows_recipe : release_seen_through);
+    must.under(task.wanted ? follows_recipe : release_seen_through);
     if (call.request.command.as<Open>() != nullptr) {
       c.open = true;
       believe(call);
-      must.set_timer(renews_what_it_holds, beat_timer, options.renew);
+      must.wake_after(renews_what_it_holds, beat_timer, options.renew);
       doubt();
       return attempt();
     }
@@ -249,7 +249,7 @@ class ClientStep {
                                                          : fail(follows_recipe, name_of(denied->why));
     if (const auto* busy = result.as<Busy>()) {
       if (!wanted.waits) return fail(follows_recipe, "held");
-      if (busy->delayed) return must.set_timer(asks_again, retry_timer, options.raft.client_retry);
+      if (busy->delayed) return must.wake_after(asks_again, retry_timer, options.raft.client_retry);
       return ask(follows_recipe, AwaitChange{lock(), busy->index});
     }
     if (const auto* given = result.as<Taken>()) take(wanted.mode == Mode::together ? task.key : given->token);

@@ -10,7 +10,7 @@
 
 #include "algorithms/kv/wire.hpp"
 #include "algorithms/locking/protocol/service/lock_options.hpp"
-#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/followed.hpp"
 
 namespace orrery::locking::reference {
 

@@ -14,7 +14,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/locking/invariants/service/requests.hpp"
-#include "algorithms/locking/reference/duties.hpp"
+#include "algorithms/locking/reference/followed.hpp"
 #include "algorithms/locking/reference/reference_storage.hpp"
 #include "algorithms/locking/reference/service/reference.hpp"
 #include "algorithms/locking/reference/service/reference_client.hpp"
@@ -125,6 +125,10 @@ class ServerStep {
                  [&] { return fmt::format("{} {}", name(step_.node), evidence()); });
   }
   [[nodiscard]] std::string_view name(NodeId node) const { return step_.world.name(node); }
+  template <class T>
+  [[nodiscard]] std::string text(const T& value) const {
+    return conformance::field_text(value, step_.world);
+  }
 
   /// If the scenario does not check that rule, the model goes on, so that the other rules are still checked.
   void report(const std::optional<reference::Departure>& departure) {
@@ -232,7 +236,7 @@ class ServerStep {
     if (again && last->is_answered(server_.applied)) {
       const bool answers = does<Send>([](const Send& send) { return send.message.as<kv::Reply>() != nullptr; });
       return check(last->answered > last->at ? last->rule : Rule::request_served, answers, [&] {
-        return fmt::format("receives a retry of {}, but does not reply {}", print(request), print(last->result));
+        return fmt::format("receives a retry of {}, but does not reply {}", text(request), text(last->result));
       });
     }
     if (kv::Asker* earlier = asked_by(request.session))
@@ -243,21 +247,21 @@ class ServerStep {
     const bool logs =
         does<Append>([&](const Append& each) { return request_in(each) && *request_in(each) == request; });
     check(Rule::request_served, logs,
-          [&] { return fmt::format("is the leader, but does not append {} to its log", print(request)); });
+          [&] { return fmt::format("is the leader, but does not append {} to its log", text(request)); });
   }
   void judge_reply(NodeId to, const kv::Reply& reply) {
     if (reply.status == kv::Status::not_leader) return;
     const Carried* carried = truth_.find(reply.session, reply.serial);
     const auto tells = [&] {
-      return fmt::format("answers request {} from {} with {}", reply.serial.value, name(to), print(reply.result));
+      return fmt::format("answers request {} from {} with {}", reply.serial.value, name(to), text(reply.result));
     };
     check(Rule::answer_fits_question, carried != nullptr && to == reply.session.client,
           [&] { return tells() + ", but the log has no such request"; });
     if (carried == nullptr) return;
     const bool answered = carried->is_answered(server_.applied);
     check(carried->rule, answered && carried->result == reply.result, [&] {
-      return fmt::format("{}; according to the log, {} {}", tells(), print(carried->cause),
-                         answered ? "returns " + print(carried->result) : "must wait");
+      return fmt::format("{}; according to the log, {} {}", tells(), text(carried->cause),
+                         answered ? "returns " + text(carried->result) : "must wait");
     });
     forget(reply.session, reply.serial);
   }
@@ -266,8 +270,8 @@ class ServerStep {
       const Carried* carried = truth_.find(asker.session, asker.serial);
       if (carried == nullptr) continue;
       check(carried->rule, !carried->is_answered(server_.applied) || carried->is_answered(before), [&] {
-        return fmt::format("applies {}, but does not answer request {} from {} with {}", print(carried->cause),
-                           asker.serial.value, name(asker.session.client), print(carried->result));
+        return fmt::format("applies {}, but does not answer request {} from {} with {}", text(carried->cause),
+                           asker.serial.value, name(asker.session.client), text(carried->result));
       });
     }
   }
@@ -276,8 +280,9 @@ class ServerStep {
     for (const Effect& effect : step_.effects)
       if (const auto* append = std::get_if<Append>(&effect); append != nullptr && request_in(*append) != nullptr)
         said.push_back(request_in(*append)->command);
-    const auto breach = reference::look(options_, truth_.service, server_.clock,
-                                        {step_.inputs.now, server_.applied, server_.applied < truth_.applied, said});
+    const auto breach =
+        reference::look(options_, truth_.service, server_.clock,
+                        {step_.inputs.now, server_.applied, server_.applied < truth_.applied, said, step_.world});
     for (const Rule rule : {Rule::expires_on_time, Rule::time_left_noted, Rule::delay_ends_on_time})
       check(rule, !breach || breach->rule != rule, [&] {
         const NodeId whose = breach->session.client;

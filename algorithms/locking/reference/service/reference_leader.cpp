@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/conformance/evidence.hpp"
+
 namespace orrery::locking::reference {
 
 namespace {
@@ -42,7 +44,9 @@ std::optional<Breach> judge_said(const LockOptions& options, const Service& serv
   if (session == service.sessions.end() ||
       session->second.renewals != (expire != nullptr ? expire->renewals : noted->renewals)) {
     if (at.behind) return {};
-    return Breach{rule, id, fmt::format("proposes {}, which is inconsistent with the log", print(command))};
+    return Breach{
+        rule, id,
+        fmt::format("proposes {}, which is inconsistent with the log", conformance::text_of(command, at.world))};
   }
   const Leader::Since& since = leader.silences.at(id).since;
   const Duration left = session->second.ttl - (at.now - since.earliest);
@@ -50,7 +54,8 @@ std::optional<Breach> judge_said(const LockOptions& options, const Service& serv
   const bool too_much = noted != nullptr && since.latest && told > session->second.ttl - (at.now - *since.latest);
   if (told >= left && !too_much) return {};
   return Breach{rule, id,
-                fmt::format("proposes {} while the session has {} left", print(command), print_duration(left))};
+                fmt::format("proposes {} while the session has {} left", conformance::text_of(command, at.world),
+                            print_duration(left))};
 }
 
 }  // namespace

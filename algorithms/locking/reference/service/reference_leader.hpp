@@ -35,6 +35,7 @@ struct Look {
   raft::LogIndex applied{};       ///< its table has the log up to here
   bool behind = false;            ///< the log has later entries
   std::span<const Message> said;  ///< the commands that it has put into the log
+  const WorldView& world;         ///< for node names
 };
 
 struct Breach {
