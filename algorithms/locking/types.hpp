@@ -1,8 +1,12 @@
 // The numbers of locking, each with its own type.
 #pragma once
 
+#include <algorithm>
 #include <compare>
 #include <cstdint>
+#include <functional>
+#include <memory>
+#include <vector>
 
 #include "algorithms/process/fields.hpp"
 #include "algorithms/process/types.hpp"
@@ -21,6 +25,18 @@ struct Owner {
   auto operator<=>(const Owner&) const = default;
   ORRERY_DESCRIBE(Owner, client, boot, serial);
 };
+
+/// The configuration of each node, by NodeId. Nodes with the same options share one.
+template <class Config>
+using NodeConfigs = std::vector<std::shared_ptr<const Config>>;
+
+/// The highest value on any node. `option` is a member of the options, or a function of them.
+template <class Config, class Option>
+[[nodiscard]] auto highest(const NodeConfigs<Config>& configs, Option option) {
+  auto value = std::invoke(option, configs.front()->options);
+  for (const auto& config : configs) value = std::max(value, std::invoke(option, config->options));
+  return value;
+}
 
 /// How a lock is held.
 enum class Mode : std::uint8_t {

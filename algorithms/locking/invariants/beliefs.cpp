@@ -19,7 +19,7 @@ void BeliefChecker::on_request(const LockStep& step, std::uint64_t round, const 
                                bool extends) {
   if (find_where(questions_, [&](const Question& each) { return each.owner == owner && each.round == round; })) return;
   // The client's clock may drift from the servers' by its allowance, and from true time by somewhat more.
-  Duration owed = step.now + lease - 2 * config_->drift - lease / 8;
+  Duration owed = step.now + lease - 2 * config_->clients.at(step.node.value).drift - lease / 8;
   // An attempt that is redirected to another server counts from its first request.
   const Question* first = find_where(questions_, [&](const Question& each) { return each.owner == owner; });
   if (first != nullptr && !extends && !config_->independent) owed = first->owed;

@@ -67,6 +67,18 @@ std::span<const ClaimInfo> claim_infos() {
                       "fencing"),
       sometimes_claim("lock.lease_expired", "A lease expires because it was not extended.",
                       "a holder that is down, paused or partitioned for longer than `lease`"),
+      titled("A holder that no fault reaches keeps its lock",
+             {"lock.holder_keeps_lock",
+              step,
+              "A client that renews its locks does not let one expire while it runs on time and the servers answer it "
+              "promptly.",
+              {},
+              "renew"}),
+      titled(
+          "Some client gets a free lock",
+          {"lock.free_lock_acquired", eventually,
+           "If clients keep requesting a lock that nobody holds, one of them acquires it. Giving up is not progress.",
+           std::chrono::seconds(10)}),
   };
   static_assert(infos.size() == claim_count);
   return infos;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <span>
 #include <vector>
@@ -29,23 +30,36 @@ enum class Claim : std::uint8_t {
   hold_lost,
   write_fenced,
   lease_expired,
+  holder_keeps_lock,
+  free_lock_acquired,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::lease_expired) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::free_lock_acquired) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 
 using LockStep = CheckedStep<Claim>;
+
+/// The timers of one client.
+struct ClientTimes {
+  Duration renew{};  ///< 0: it never renews
+  Duration valid{};  ///< how long it relies on a lease or a session
+  Duration drift{};  ///< what it subtracts from a lease
+};
 
 /// How the judge is to read what it sees.
 struct JudgeConfig {
   std::vector<Claim> claims;            ///< that the recipe makes, in ascending order
   bool independent = false;             ///< each server is a service of its own
   std::uint32_t quorum = 1;             ///< so many must extend a lease
-  Duration drift{};                     ///< what a client takes off its lease
+  Duration drift{};                     ///< the highest of ClientTimes::drift
   std::vector<NodeId> indispensable{};  ///< no progress is promised while one of these is down
   /// How long a wait that has timed out still counts. Only for servers with heartbeats: without another event, the
   /// checker could not notice that the client has stopped trying.
   Duration retry_time{};
+  std::vector<NodeId> servers{};
+  std::vector<ClientTimes> clients{};  ///< by NodeId
+  /// What a client may have to wait for before it gets a lock that nobody uses.
+  std::function<DeadlineTerms(const ScenarioDelays&)> recovery_terms{};
 };
 [[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const JudgeConfig> config);
 

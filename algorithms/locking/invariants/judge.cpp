@@ -2,16 +2,20 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
 #include "algorithms/locking/invariants/attempts.hpp"
 #include "algorithms/locking/invariants/beliefs.hpp"
 #include "algorithms/locking/invariants/claims.hpp"
+#include "algorithms/locking/invariants/free_locks.hpp"
 #include "algorithms/locking/invariants/grants.hpp"
 #include "algorithms/locking/invariants/lasting.hpp"
 #include "algorithms/locking/invariants/progress.hpp"
+#include "algorithms/locking/invariants/renewals.hpp"
 #include "algorithms/locking/invariants/writes.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
 #include "algorithms/process/exploring.hpp"
 #include "algorithms/process/shared.hpp"
 
@@ -21,7 +25,11 @@ namespace {
 
 struct LockCheckers {
   explicit LockCheckers(const JudgeConfig& config)
-      : grants(config.independent), beliefs(config), leases(config.drift) {}
+      : grants(config.independent),
+        beliefs(config),
+        leases(config.drift),
+        free_locks(config),
+        renewals(config.clients.size()) {}
 
   GrantChecker grants;
   BeliefChecker beliefs;
@@ -29,6 +37,8 @@ struct LockCheckers {
   AttemptChecker attempts;
   ProgressChecker progress;
   LastingLeases leases;
+  FreeLockChecker free_locks;
+  std::vector<RenewalChecker> renewals;  ///< by NodeId
   bool marked = false;  ///< every reachability property has been reported once
 };
 
@@ -39,7 +49,7 @@ class LockJudge final : public Judge {
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claims_.infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override {
     return step.kind == EventKind::start || step.kind == EventKind::fault || !step.effects.empty() ||
-           checkers_->beliefs.believes(step.node);
+           config_->clients[step.node.value].renew > Duration(0) || checkers_->beliefs.believes(step.node);
   }
   void judge(const Step& seen, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LockJudge>(*this); }
@@ -51,12 +61,16 @@ class LockJudge final : public Judge {
     return true;
   }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration) const override {
-    return claims_.is(claim, Claim::progress) ? checkers_->progress.why_not(world) : std::string();
+    return claims_.is(claim, Claim::progress) ? checkers_->progress.why_not(world) : checkers_->free_locks.why_not();
+  }
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return config_->recovery_terms(delays);
   }
 
  private:
   void on_send(const LockStep& step, const Send& send);
   void on_fact(const LockStep& step, const Message& fact);
+  void track_free_locks(const LockStep& step, const Message& fact);
 
   std::shared_ptr<const JudgeConfig> config_;
   ClaimChoice<Claim> claims_;
@@ -75,6 +89,7 @@ void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
     checkers.attempts.forget(step.node);
     checkers.writes.on_start(step.node);
     checkers.leases.begin(step);
+    checkers.renewals[step.node.value] = {};
   }
   if (step.message != nullptr) checkers.leases.arrive(step);
   if (step.received<Write>() != nullptr) checkers.writes.on_write(step);
@@ -88,11 +103,14 @@ void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
     const auto* observe = std::get_if<Observe>(&effect);
     if (observe == nullptr) continue;
     on_fact(step, observe->fact);
+    track_free_locks(step, observe->fact);
     const auto* began = observe->fact.as<HoldBegan>();
     taken |= began != nullptr && began->lock == awaited;
   }
   checkers.beliefs.after_step(step);
-  checkers.progress.after_step(step, taken || checkers.beliefs.is_in_use(awaited, step.world), config_->indispensable);
+  checkers.renewals[step.node.value].on_step(step, config_->clients[step.node.value]);
+  const bool is_held = taken || checkers.beliefs.is_in_use(awaited, step.world);
+  checkers.free_locks.after_step(step, checkers.progress.after_step(step, is_held, config_->indispensable));
 }
 
 void LockJudge::on_send(const LockStep& step, const Send& send) {
@@ -113,6 +131,20 @@ void LockJudge::on_send(const LockStep& step, const Send& send) {
   } else if (const auto* free = send.message.as<Free>()) {
     checkers.attempts.on_free(send.to, *free);
   }
+}
+
+void LockJudge::track_free_locks(const LockStep& step, const Message& fact) {
+  FreeLockChecker& free_locks = checkers_.write().free_locks;
+  const auto on_failed = [&](const std::string& lock) {
+    if (!checkers_->beliefs.is_in_use(lock, step.world)) free_locks.on_failed(step, lock);
+  };
+  if (const auto* began = fact.as<HoldBegan>()) free_locks.on_acquired(began->lock);
+  if (const auto* extended = fact.as<Extended>()) free_locks.on_occupied(extended->lock);
+  if (const auto* expired = fact.as<Expired>()) free_locks.on_occupied(expired->lock);
+  if (const auto* freed = fact.as<LockFreed>(); freed != nullptr && freed->expired) free_locks.on_occupied(freed->lock);
+  if (const auto* failed = fact.as<AttemptFailed>()) on_failed(failed->lock);
+  const auto* forgone = fact.as<Forgone>();
+  if (forgone != nullptr && (forgone->why == "timeout" || forgone->why == "held")) on_failed(forgone->lock);
 }
 
 void LockJudge::on_fact(const LockStep& step, const Message& fact) {

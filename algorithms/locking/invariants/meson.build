@@ -5,6 +5,7 @@ locking_sources += files(
   'grants.cpp',
   'judge.cpp',
   'lasting.cpp',
+  'renewals.cpp',
   'service/holders.cpp',
   'service/lines.cpp',
   'service/lock_claims.cpp',

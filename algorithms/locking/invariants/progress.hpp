@@ -44,13 +44,16 @@ class ProgressChecker {
     return first == nullptr ? std::string() : first->lock;
   }
   /// `is_held`: whether some client has or just got the lock that was awaited before the step's effects.
-  /// No progress is promised while one of the `indispensable` nodes is down.
-  void after_step(const LockStep& step, bool is_held, std::span<const NodeId> indispensable) const {
+  /// No progress is promised while one of the `indispensable` nodes is down. Returns whether the property holds.
+  [[nodiscard]] bool after_step(const LockStep& step, bool is_held, std::span<const NodeId> indispensable) const {
     const auto is_up = [&](NodeId node) { return step.world.up(node); };
-    if (wanted_ && std::all_of(indispensable.begin(), indispensable.end(), is_up))
-      step.claims.hold(step.verdicts, Claim::progress, is_held || longest_waiting(step.world) == nullptr);
-    else
+    if (!wanted_ || !std::all_of(indispensable.begin(), indispensable.end(), is_up)) {
       step.claims.excuse(step.verdicts, Claim::progress);
+      return false;
+    }
+    const bool holds = is_held || longest_waiting(step.world) == nullptr;
+    step.claims.hold(step.verdicts, Claim::progress, holds);
+    return holds;
   }
   [[nodiscard]] std::string why_not(const WorldView& world) const {
     const Waiter* first = longest_waiting(world);

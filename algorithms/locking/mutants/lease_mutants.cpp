@@ -98,6 +98,15 @@ const std::vector<Row>& lease_rows() {
         "a client keeps retrying an unresponsive server and never tries another; has an effect only if there are "
         "replicas",
         "lock.asks_again", "invented for Orrery, not taken from a bug report"}},
+      {Mutant::renewal_postponed,
+       "LeaseClientRules::starts_renewal_timer",
+       {"lock.renewal_postponed", "each acquisition restarts the timer that renews all of a client's locks",
+        "lock.holder_keeps_lock", "a bug that Orrery's own client had"}},
+      {Mutant::grants_look_expired,
+       "LeaseClientRules::lease_start",
+       {"lock.grants_look_expired",
+        "a client times its lease with the wrong clock, and discards every grant as expired", "lock.free_lock_acquired",
+        "invented for Orrery, not taken from a bug report"}},
   };
   return rows;
 }

@@ -32,6 +32,8 @@ enum class Mutant : std::uint8_t {
   renews_what_is_lost,
   asks_one_server,
   writes_unchecked,
+  renewal_postponed,
+  grants_look_expired,
 };
 
 /// Of the kind `lease-lock` and of the kind `redlock`: in the order of the bits of SystemSetup::mutants.

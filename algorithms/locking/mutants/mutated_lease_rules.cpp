@@ -1,5 +1,6 @@
 // The seeded bugs of leases and of Redlock. Each overrides the rule that it breaks.
 #include <algorithm>
+#include <chrono>
 
 #include "algorithms/locking/mutants/lease_mutants.hpp"
 #include "algorithms/locking/protocol/lease/rules.hpp"
@@ -62,10 +63,14 @@ class MutatedLeaseRules final : public LeaseRules {
   Monotonic lease_start(Monotonic requested, Monotonic replied) const override {
     // A client that does not look at the time that has passed takes the whole lease to be left.
     if (on(Mutant::lease_from_the_reply) || on(Mutant::no_clock_check)) return replied;
+    if (on(Mutant::grants_look_expired)) return requested - std::chrono::days(1);
     return LeaseRules::lease_start(requested, replied);
   }
   std::optional<Monotonic> deadline(const Held& held) const override {
     return on(Mutant::never_doubts) ? std::nullopt : LeaseRules::deadline(held);
+  }
+  bool starts_renewal_timer(std::uint64_t locks_held) const override {
+    return on(Mutant::renewal_postponed) || LeaseRules::starts_renewal_timer(locks_held);
   }
   bool must_renew(const Held& held) const override {
     return on(Mutant::renews_what_is_lost) || LeaseRules::must_renew(held);

@@ -42,6 +42,13 @@ class MutatedServiceRules final : public ServiceRules {
   void suspend_locks(LockClient& client, Context& context) const override {
     if (!on(LockMutant::acts_in_jeopardy)) ServiceRules::suspend_locks(client, context);
   }
+  NodeId keepalive_server(const LockClientState& state) const override {
+    return on(LockMutant::keepalive_follows_retries) ? state.server : ServiceRules::keepalive_server(state);
+  }
+  bool follows_redirect(const Call& call, bool is_to_current_server) const override {
+    if (on(LockMutant::keepalive_follows_retries)) return !is_to_current_server;
+    return ServiceRules::follows_redirect(call, is_to_current_server);
+  }
   bool may_wait_in_session(const LockClientState& state) const override {
     // A client that never checks its session does not check it while it waits either.
     return on(LockMutant::waits_in_vain) || on(LockMutant::no_session_check) ||

@@ -233,6 +233,12 @@ const std::vector<LockRow>& lock_rows(LockService service) {
     for (LockRow& row : common_rows()) rows.push_back(std::move(row));
     for (LockRow& row : session_rows(which)) rows.push_back(std::move(row));
     for (LockRow& row : step_rows(which)) rows.push_back(std::move(row));
+    rows.push_back(
+        {on(LockMutant::keepalive_follows_retries),
+         "LockClientRules::keepalive_server",
+         {"lock.keepalive_follows_retries",
+          "a client sends keepalives to whichever server its waiting request is trying, and may drop their redirects",
+          "lock.holder_keeps_lock", "a bug that Orrery's own client had"}});
     return rows;
   };
   static const std::vector<LockRow> of_table = with_common(LockService::table, table_rows());

@@ -24,6 +24,7 @@ enum class LockMutant : std::uint8_t {
   ignores_repeats,
   delay_cut_short,
   notes_whole_time,
+  keepalive_follows_retries,
 };
 enum class TableMutant : std::uint8_t {
   wakes_everybody,

@@ -54,9 +54,16 @@ Message parse_meet(Arguments arguments) {
 
 constexpr Site hold_site{"lock.hold"};
 
+/// Like pick_key(), but from a hash, because all operations of a round must get the same lock.
+std::uint64_t lock_number(const WorkloadShape& shape, std::uint64_t hash) {
+  if (shape.key_weights == nullptr) return hash % std::max(shape.keys, 1U);
+  const std::vector<std::uint32_t>& sums = *shape.key_weights;
+  return static_cast<std::uint64_t>(std::ranges::upper_bound(sums, mix(1, hash) % sums.back()) - sums.begin());
+}
+
 Message generate(Picker& picker, const WorkloadShape& shape, NodeId client, std::uint64_t slot) {
   const std::uint64_t round = slot / 4;
-  const auto number = static_cast<std::uint32_t>(mix(client.value + 1, round) % std::max(shape.keys, 1U));
+  const auto number = lock_number(shape, mix(client.value + 1, round));
   const std::string lock = fmt::format("L{}", number);
   switch (slot % 4) {
     case 0:
@@ -71,8 +78,16 @@ Message generate(Picker& picker, const WorkloadShape& shape, NodeId client, std:
 }
 
 Message generate_pairs(Picker&, const WorkloadShape& shape, NodeId client, std::uint64_t slot) {
-  const std::string lock = fmt::format("L{}", (client.value + slot / 2) % std::max(shape.keys, 1U));
+  const std::string lock = fmt::format("L{}", lock_number(shape, client.value + slot / 2));
   return slot % 2 == 0 ? Message::of(Acquire{lock}) : Message::of(Release{lock});
+}
+
+Message generate_nested(Picker& picker, const WorkloadShape& shape, NodeId client, std::uint64_t slot) {
+  constexpr std::uint64_t round_length = 50;
+  const std::string own = fmt::format("Own{}", client.value);
+  if (slot % round_length == 0) return Message::of(Acquire{own});
+  if (slot % round_length == round_length - 1) return Message::of(Release{own});
+  return generate_pairs(picker, shape, client, slot - 1);
 }
 
 /// As `locks`, but every other round shares its lock, some try to take it and don't wait, and some meet another client
@@ -99,10 +114,10 @@ Message generate_shared(Picker& picker, const WorkloadShape& shape, NodeId clien
 Message generate_mixed(Picker& picker, const WorkloadShape& shape, NodeId client, std::uint64_t slot) {
   const std::uint64_t round = slot / 6;
   const std::uint64_t luck = orrery::mix(client.value + 1, round);
-  const auto number = static_cast<std::uint32_t>(luck % std::max(shape.keys, 1U));
+  const auto number = lock_number(shape, luck);
   const std::uint32_t way = static_cast<std::uint32_t>(luck >> 32U) % 4;
   const std::string lock = fmt::format("{}{}", way == 2 ? "S" : way == 1 || way == 3 ? "M" : "L", number);
-  const std::string second = fmt::format("L{}", (luck >> 40U) % std::max(shape.keys, 1U));
+  const std::string second = fmt::format("L{}", lock_number(shape, luck >> 40U));
   switch (slot % 6) {
     case 0:
       if (way == 1) return Message::of(Share{lock});
@@ -198,6 +213,10 @@ std::string result_text(const Message& result) {
 std::vector<WorkloadSpec> workloads() {
   return {{"locks", "clients that acquire a lock, hold it, write to its resource and release it", {}, generate},
           {"lock-pairs", "clients that acquire a lock and release it immediately", {}, generate_pairs}};
+}
+
+WorkloadSpec nested_workload() {
+  return {"nested-locks", "clients that each keep one lock while they acquire and release others", {}, generate_nested};
 }
 
 WorkloadSpec shared_workload() {

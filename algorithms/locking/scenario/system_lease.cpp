@@ -1,4 +1,5 @@
 // Servers, storage and clients, bound together. The two kinds differ in whom a client asks and in what they promise.
+#include <chrono>
 #include <memory>
 #include <string>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "algorithms/locking/protocol/storage.hpp"
 #include "algorithms/locking/reference/lease/reference_judge.hpp"
 #include "algorithms/locking/scenario/labels.hpp"
+#include "algorithms/locking/scenario/node_configs.hpp"
 #include "algorithms/locking/system.hpp"
 
 namespace orrery::locking {
@@ -48,53 +50,106 @@ bool is_holder(const WorldView& world, NodeId node, const RoleOf& of) {
 constexpr std::array lease_claims{Claim::server_exclusion,   Claim::belief_exclusion,  Claim::resource_never_goes_back,
                                   Claim::tokens_grow,        Claim::release_frees_own, Claim::never_resurrected,
                                   Claim::not_given_up_early, Claim::progress,          Claim::waited,
-                                  Claim::hold_lost,          Claim::write_fenced,      Claim::lease_expired};
+                                  Claim::hold_lost,          Claim::write_fenced,      Claim::lease_expired,
+                                  Claim::holder_keeps_lock,  Claim::free_lock_acquired};
 constexpr std::array redlock_claims{Claim::belief_exclusion,   Claim::resource_never_goes_back,
                                     Claim::release_frees_own,  Claim::never_resurrected,
                                     Claim::not_given_up_early, Claim::unlocks_all,
                                     Claim::progress,           Claim::waited,
-                                    Claim::hold_lost,          Claim::lease_expired};
+                                    Claim::hold_lost,          Claim::lease_expired,
+                                    Claim::holder_keeps_lock,  Claim::free_lock_acquired};
+
+NodeConfigs<LeaseConfig> lease_configs(const SystemSetup& setup, bool independent) {
+  const auto specs = independent ? redlock_option_specs() : lease_option_specs();
+  const auto mutants = independent ? redlock_mutants(setup.mutants) : lease_mutants(setup.mutants);
+  const LeaseConfig common{read_options<LeaseOptions>(specs, setup.options),
+                           setup.mutants == 0 ? std::make_shared<const LeaseRules>() : lease_rules_with(mutants),
+                           independent, setup.servers, setup.added_called("storage").at(0)};
+  NodeConfigs<LeaseConfig> configs = node_configs(common, specs, setup, [&](const LeaseOptions& options) {
+    check_options(options, static_cast<std::uint32_t>(setup.servers.size()));
+  });
+  // A delayed restart must outlast the lease of every client.
+  const auto use_highest = [&](auto option) { set_on_servers(configs, setup, option, highest(configs, option)); };
+  use_highest(&LeaseOptions::lease);
+  use_highest(&LeaseOptions::drift_factor);
+  use_highest(&LeaseOptions::drift_margin);
+  return configs;
+}
+
+/// A dead holder or a delayed restart blocks a lock for one lease. So can each lost release, and a failover.
+DeadlineTerms lease_recovery_terms(const NodeConfigs<LeaseConfig>& configs, const ScenarioDelays& delays) {
+  using O = LeaseOptions;
+  const std::int64_t servers = std::ssize(configs.front()->servers);
+  const bool has_replicas = !configs.front()->independent && servers > 1;
+  const std::int64_t retries = 10 * delays.attempts();  // clients of Redlock may split the servers among them
+  return {{delays.attempts() + (has_replicas ? 1 : 0), "lease", highest(configs, &O::lease)},
+          {1, "drift allowance", highest(configs, drift_of)},
+          {has_replicas ? servers + delays.attempts() : 0, "failover_after", highest(configs, &O::failover_after)},
+          {retries, "per_node_timeout", highest(configs, &O::per_node_timeout)},
+          {retries, "retry_delay", highest(configs, &O::retry_delay)},
+          {retries, "retry_jitter", highest(configs, &O::retry_jitter)}};
+}
 
 template <bool independent>
 Parts bind(const SystemSetup& setup) {
-  auto config = std::make_shared<LeaseConfig>();
-  const auto specs = independent ? redlock_option_specs() : lease_option_specs();
-  config->options = read_options<LeaseOptions>(specs, setup.options);
-  check_options(config->options, static_cast<std::uint32_t>(setup.servers.size()));
-  config->rules = setup.mutants == 0
-                      ? std::make_shared<const LeaseRules>()
-                      : lease_rules_with(independent ? redlock_mutants(setup.mutants) : lease_mutants(setup.mutants));
-  config->independent = independent;
-  config->servers = setup.servers;
-  config->storage = setup.added_called("storage").at(0);
-
-  auto judged = std::make_shared<JudgeConfig>();
-  judged->independent = independent;
-  judged->quorum = config->rules->quorum(*config);
-  judged->drift = config->drift();
-  // A client of Redlock waits for every server: for one that is down, that time must be small against the lease.
-  if (independent && 2 * config->options.per_node_timeout > config->options.lease)
-    judged->indispensable = setup.servers;
-  if (independent) {
-    judged->claims.assign(redlock_claims.begin(), redlock_claims.end());
-  } else {
-    judged->claims.assign(lease_claims.begin(), lease_claims.end());
+  const auto configs = std::make_shared<const NodeConfigs<LeaseConfig>>(lease_configs(setup, independent));
+  auto checked = std::make_shared<JudgeConfig>();
+  const auto claims = independent ? std::span<const Claim>(redlock_claims) : std::span<const Claim>(lease_claims);
+  checked->claims.assign(claims.begin(), claims.end());
+  checked->independent = independent;
+  checked->quorum = configs->front()->rules->quorum(*configs->front());
+  checked->drift = highest(*configs, drift_of);
+  checked->servers = setup.servers;
+  checked->recovery_terms = [configs](const ScenarioDelays& delays) { return lease_recovery_terms(*configs, delays); };
+  checked->clients.resize(configs->size());
+  for (const NodeId client : setup.clients) {
+    const LeaseOptions& own = configs->at(client.value)->options;
+    checked->clients[client.value] = {own.renew, own.lease - drift_of(own), drift_of(own)};
+    // A client of Redlock waits for every server: for one that is down, that time must be small against the lease.
+    if (independent && 2 * own.per_node_timeout > own.lease) checked->indispensable = setup.servers;
   }
 
   Parts parts;
-  const std::shared_ptr<const LeaseConfig> shared = config;
-  parts.server = [shared](NodeId) { return std::make_unique<LeaseServer>(shared); };
-  parts.client = [shared](NodeId) { return std::make_unique<LeaseClient>(shared); };
-  parts.added = [shared](NodeId) {
-    return std::make_unique<Storage>(!shared->independent && shared->options.fencing, shared->rules);
+  parts.server = [configs](NodeId node) { return std::make_unique<LeaseServer>(configs->at(node.value)); };
+  parts.client = [configs](NodeId node) { return std::make_unique<LeaseClient>(configs->at(node.value)); };
+  parts.added = [configs](NodeId node) {
+    const LeaseConfig& own = *configs->at(node.value);
+    return std::make_unique<Storage>(!independent && own.options.fencing, own.rules);
   };
-  parts.judges = [shared, judge = std::shared_ptr<const JudgeConfig>(judged)] {
+  parts.judges = [configs, checked] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(make_judge(judge));
-    judges.push_back(make_lease_reference_judge(shared));
+    judges.push_back(make_judge(checked));
+    judges.push_back(make_lease_reference_judge(configs));
     return judges;
   };
   return parts;
+}
+
+ConfigurationSpace lease_space(bool independent) {
+  ConfigurationSpace space{
+      .groups = {{"nodes", independent ? 3U : 1U, independent ? 7U : 3U}},
+      .loads = {{"locks"}, {.kind = "nested-locks", .is_optional = true, .clients_max = 2}},
+      .roles = {{"holder"}},
+      .expendable = {{"holder", "clients>1"}},
+      .limitations = {{"!drift_factor", "clock_drift", "", "clients make no allowance for clock drift"},
+                      {"expiry_clock=wall", "clock_jump:servers clock_jump:primary", "",
+                       "a lease expires early if the server's clock jumps"},
+                      {"persistence=none !delayed_restart", "crash:servers crash:primary", "",
+                       "a restarted server grants locks that are still held"}},
+      .latency_max = std::chrono::milliseconds(100)};
+  if (independent) {
+    space.expendable.push_back({"servers", "!quorum"});
+    space.limitations.push_back({"keep_partial", "", "lock.progress lock.free_lock_acquired",
+                                 "clients that keep partial grants block each other"});
+    return space;
+  }
+  space.roles.push_back({"primary"});
+  space.expendable.push_back({"primary", "nodes>1 !acks"});
+  space.limitations.push_back({"!fencing", "", "lock.resource_never_goes_back", "the storage accepts late writes"});
+  for (const char* too_few_acks : {"nodes>1 !acks", "nodes>2 !acks>1"})
+    space.limitations.push_back({too_few_acks, "", "lock.server_exclusion lock.belief_exclusion lock.tokens_grow",
+                                 "a replica that has missed a grant can become the primary"});
+  return space;
 }
 
 std::vector<MeasureSpec> measures() {
@@ -139,6 +194,7 @@ System make_common() {
     system.records.push_back(type);
   system.operations = operations();
   system.workloads = workloads();
+  system.workloads.push_back(nested_workload());
   system.measures = measures();
   system.result_text = result_text;
   return system;
@@ -164,6 +220,7 @@ System make_lease_system() {
   add_rules(system, lease_rules(false));
   system.mutants = lease_mutant_specs();
   system.default_nodes = 1;
+  system.space = lease_space(false);
   system.bind = bind<false>;
   return system;
 }
@@ -189,6 +246,7 @@ System make_redlock_system() {
   add_rules(system, lease_rules(true));
   system.mutants = redlock_mutant_specs();
   system.default_nodes = 5;
+  system.space = lease_space(true);
   system.bind = bind<true>;
   return system;
 }

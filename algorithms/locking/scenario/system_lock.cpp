@@ -25,6 +25,7 @@
 #include "algorithms/locking/reference/service/reference_judge.hpp"
 #include "algorithms/locking/scenario/history.hpp"
 #include "algorithms/locking/scenario/labels.hpp"
+#include "algorithms/locking/scenario/node_configs.hpp"
 #include "algorithms/locking/system.hpp"
 #include "algorithms/raft/claims.hpp"
 #include "algorithms/raft/scenario/initial.hpp"
@@ -65,8 +66,9 @@ bool is_lock_holder(const WorldView& world, NodeId node, const RoleOf& of) {
   return locks != nullptr ? table_gives(*locks, of, node) : keys_give(*leader->key_table(), of, node);
 }
 
-constexpr std::array client_claims{Claim::belief_exclusion, Claim::resource_never_goes_back, Claim::progress,
-                                   Claim::hold_lost, Claim::write_fenced};
+constexpr std::array client_claims{
+    Claim::belief_exclusion, Claim::resource_never_goes_back, Claim::progress,          Claim::hold_lost,
+    Claim::write_fenced,     Claim::holder_keeps_lock,        Claim::free_lock_acquired};
 constexpr std::array table_claims{
     TableClaim::server_exclusion, TableClaim::permits,    TableClaim::tokens_grow,    TableClaim::release_frees_own,
     TableClaim::only_the_living,  TableClaim::fifo,       TableClaim::no_herd,        TableClaim::no_lost_wakeup,
@@ -110,25 +112,41 @@ kv::AnyStateMachine machine_of(LockService service, const LockOptions& options, 
   return kv::AnyStateMachine::of(std::move(table));
 }
 
+NodeConfigs<LockConfig> service_configs(LockService service, const SystemSetup& setup, const ServiceMutants& mutants) {
+  const auto specs = lock_option_specs(service);
+  LockConfig common{read_options<LockOptions>(specs, setup.options), service_rules_with(mutants), nullptr,
+                    setup.servers, setup.added_called("storage").at(0)};
+  common.recipe =
+      service == LockService::table ? make_table_recipe() : make_key_recipe(common.options.recipe, common.rules);
+  if (service == LockService::keys && common.options.recipe != RecipeKind::ownership) common.options.lock_delay = {};
+  NodeConfigs<LockConfig> configs =
+      node_configs(common, specs, setup, [](const LockOptions& options) { check_options(options); });
+  // A leader checks its sessions often enough for the shortest of them.
+  Duration shortest = common.options.ttl;
+  for (const auto& config : configs) shortest = std::min(shortest, config->options.ttl);
+  set_on_servers(configs, setup, &LockOptions::ttl, shortest);
+  return configs;
+}
+
+DeadlineTerms service_recovery_terms(const NodeConfigs<LockConfig>& configs, const ScenarioDelays& delays) {
+  const std::int64_t retries = std::ssize(configs.front()->servers) + 4 * delays.attempts();  // a recipe has 4 requests
+  DeadlineTerms terms = session_expiry_terms(configs, delays);
+  terms.push_back({2, "lock_delay", configs.front()->options.lock_delay});  // the next holder may be dead too
+  terms.push_back(
+      {retries, "client_retry", highest(configs, [](const LockOptions& each) { return each.raft.client_retry; })});
+  return terms;
+}
+
 Parts bind_service(LockService service, const SystemSetup& setup) {
   if (setup.servers.empty() || setup.servers.size() > raft::ServerSet::size_max)
     throw OptionError("nodes", "expected 1 to 64 servers");
-  auto config = std::make_shared<LockConfig>();
-  const LockOptions options = read_options<LockOptions>(lock_option_specs(service), setup.options);
-  check_options(options);
   const ServiceMutants mutants = service_mutants(service, setup.mutants);
-  config->options = options;
-  config->rules = service_rules_with(mutants);
-  config->recipe = service == LockService::table ? make_table_recipe() : make_key_recipe(options.recipe, config->rules);
-  config->servers = setup.servers;
-  config->storage = setup.added_called("storage").at(0);
-
-  const kv::AnyStateMachine machine = machine_of(service, options, mutants);
+  const auto configs = std::make_shared<const NodeConfigs<LockConfig>>(service_configs(service, setup, mutants));
+  const kv::AnyStateMachine machine = machine_of(service, configs->front()->options, mutants);
   const std::vector<const Type*>& types = (service == LockService::table ? lock_system() : session_system()).records;
   std::map<NodeId, std::shared_ptr<const raft::Config>> servers;
   for (const NodeId node : setup.servers) {
-    const auto own = read_options<LockOptions>(lock_option_specs(service), setup.options_of(node));
-    check_options(own);
+    const LockOptions& own = configs->at(node.value)->options;
     servers[node] =
         std::make_shared<const raft::Config>(raft::Config{own.raft, setup.servers, {}, {}, machine, types, {}});
   }
@@ -136,22 +154,30 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
   auto judged = std::make_shared<JudgeConfig>();
   judged->claims.assign(client_claims.begin(), client_claims.end());
   judged->retry_time = std::chrono::seconds(1);
+  judged->servers = setup.servers;
+  judged->recovery_terms = [configs](const ScenarioDelays& delays) { return service_recovery_terms(*configs, delays); };
+  judged->clients.resize(configs->size());
+  for (const NodeId client : setup.clients)
+    judged->clients[client.value] = {configs->at(client.value)->options.renew, configs->at(client.value)->believed()};
 
   Parts parts;
-  const std::shared_ptr<const LockConfig> shared = config;
-  parts.server = [shared, servers](NodeId node) {
-    return std::make_unique<LockServer>(shared, servers.at(node), node);
+  parts.server = [configs, servers](NodeId node) {
+    return std::make_unique<LockServer>(configs->at(node.value), servers.at(node), node);
   };
   parts.founding = raft::founding(setup.servers);
-  parts.client = [shared](NodeId) { return std::make_unique<LockClient>(shared); };
-  parts.added = [shared](NodeId) { return std::make_unique<Storage>(shared->options.fencing, shared->rules); };
-  parts.judges = [shared, service, raft = servers.begin()->second, judge = std::shared_ptr<const JudgeConfig>(judged)] {
+  parts.client = [configs](NodeId node) { return std::make_unique<LockClient>(configs->at(node.value)); };
+  parts.added = [configs](NodeId node) {
+    return std::make_unique<Storage>(configs->at(node.value)->options.fencing, configs->front()->rules);
+  };
+  parts.judges = [configs, service, raft = servers.begin()->second,
+                  judge = std::shared_ptr<const JudgeConfig>(judged)] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(make_table_judge(shared, claims_of(service), unjudged_of(service, shared->options)));
+    judges.push_back(
+        make_table_judge(configs->front(), claims_of(service), unjudged_of(service, configs->front()->options)));
     judges.push_back(make_judge(judge));
-    judges.push_back(make_session_judge(shared));
+    judges.push_back(make_session_judge(configs));
     judges.push_back(raft::make_judge(raft));
-    judges.push_back(make_service_reference_judge(shared, service));
+    judges.push_back(make_service_reference_judge(configs, service));
     return judges;
   };
   return parts;
@@ -307,10 +333,22 @@ System make_service_system(LockService service) {
   system.operations = operations();
   for (OperationSpec& spec : election_operations()) system.operations.push_back(std::move(spec));
   system.workloads = workloads();
+  system.workloads.push_back(nested_workload());
   system.measures = lock_measures();
   system.history = fenced_history();
   system.result_text = result_text;
   system.default_nodes = 3;
+  const auto optional = [](const char* kind) {
+    return ConfigurationSpace::Load{.kind = kind, .is_optional = true, .clients_max = 2, .operations_max = 150};
+  };
+  system.space = {.groups = {{"nodes", 1, 5}},
+                  .loads = {{"locks"},
+                            optional("nested-locks"),
+                            optional(service == LockService::table ? "mixed-locks" : "shared-locks")},
+                  .roles = {{"leader"}, {"holder"}},
+                  .expendable = {{"leader", "nodes>2 !members"}, {"holder", "clients>1"}},
+                  .limitations = {{"!fencing", "", "lock.resource_never_goes_back", "the storage accepts late writes"}},
+                  .latency_max = std::chrono::milliseconds(100)};
   system.bind = [service](const SystemSetup& setup) { return bind_service(service, setup); };
   return system;
 }

@@ -3,6 +3,7 @@ runners += {'locking': [files(
   'deceived_test.cpp',
   'failover_test.cpp',
   'fields_test.cpp',
+  'generated_test.cpp',
   'history_test.cpp',
   'lease_table_test.cpp',
   'lease_test.cpp',

@@ -94,15 +94,23 @@ struct SessionGhost {
 
 class SessionJudge final : public Judge {
  public:
-  explicit SessionJudge(std::shared_ptr<const LockConfig> config) : config_(std::move(config)) {}
+  explicit SessionJudge(std::shared_ptr<const NodeConfigs<LockConfig>> configs) : configs_(std::move(configs)) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return session_claim_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override;
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<SessionJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return session_expiry_terms(*configs_, delays);
+  }
 
  private:
-  [[nodiscard]] Duration ttl() const { return config_->options.ttl; }
+  [[nodiscard]] const LockOptions& options_of(NodeId client) const { return configs_->at(client.value)->options; }
+  /// Null if there is none. A new leader gives every session a full ttl again.
+  [[nodiscard]] const OpenSession* overdue_session(Duration now) const {
+    return find_where(ghost_->open,
+                      [&](const OpenSession& each) { return now - each.said > 2 * options_of(each.id.client).ttl; });
+  }
   /// The keepalive that this reply confirms, or null.
   [[nodiscard]] const LivenessSignal* answered(const kv::Reply& reply) const;
   void judge_request(const Step& step, const kv::Request& request, Verdicts& verdicts) const;
@@ -111,7 +119,7 @@ class SessionJudge final : public Judge {
   void note_word(const Step& step, const kv::Request& request);
   void note_answer(const kv::Reply& reply);
 
-  std::shared_ptr<const LockConfig> config_;
+  std::shared_ptr<const NodeConfigs<LockConfig>> configs_;
   Cow<SessionGhost> ghost_;
 };
 
@@ -155,16 +163,12 @@ void SessionJudge::judge(const Step& step, Verdicts& verdicts) {
     note_word(step, *request);
     judge_asking(step, *request, verdicts);
   }
-  // A new leader gives every session a full ttl again.
-  const bool overdue =
-      find_where(ghost.open, [&](const OpenSession& each) { return step.now - each.said > 2 * ttl(); }) != nullptr;
-  verdicts.hold(SessionClaim::session_ends, !overdue);
+  verdicts.hold(SessionClaim::session_ends, overdue_session(step.now) == nullptr);
 }
 
 std::string SessionJudge::why_not(std::size_t claim, const WorldView& world, Duration now) const {
   if (claim != static_cast<std::size_t>(SessionClaim::session_ends)) return {};
-  const OpenSession* open =
-      find_where(ghost_->open, [&](const OpenSession& each) { return now - each.said > 2 * ttl(); });
+  const OpenSession* open = overdue_session(now);
   if (open == nullptr) return {};
   return fmt::format("the session of {} is still open, but has had no keepalive since {}", world.name(open->id.client),
                      print_duration(open->said));
@@ -243,14 +247,15 @@ void SessionJudge::judge_asking(const Step& step, const kv::Request& request, Ve
   client->serial = std::max(client->serial, request.serial);
   // Locks of an old session are released under that session.
   if (lock_of(request.command) == nullptr || gives_back(request.command)) return;
+  const LockOptions& options = options_of(step.node);
   // A client that is running late has not checked its session yet.
-  const bool in_vain =
-      step.now > client->heard + ttl() + config_->options.grace && !step.world.timer_is_late(step.node);
+  const bool in_vain = step.now > client->heard + options.ttl + options.grace && !step.world.timer_is_late(step.node);
   if (!in_vain) client->vain.reset();
   if (in_vain && !client->vain) client->vain = step.now;
-  verdicts.check(SessionClaim::waits_alive, !in_vain || step.now - *client->vain <= ttl(), step.node, [&] {
+  verdicts.check(SessionClaim::waits_alive, !in_vain || step.now - *client->vain <= options.ttl, step.node, [&] {
     return fmt::format("{} requests {} in a session that expired {} ms ago", step.world.name(step.node),
-                       *lock_of(request.command), (step.now - client->heard - ttl()) / std::chrono::milliseconds(1));
+                       *lock_of(request.command),
+                       (step.now - client->heard - options.ttl) / std::chrono::milliseconds(1));
   });
 }
 
@@ -269,8 +274,9 @@ void SessionJudge::judge_fact(const Step& step, const Message& fact, Verdicts& v
     const OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == over->session; });
     ghost.over.push_back(over->session);
     if (open == nullptr) return;
+    const LockOptions& options = options_of(over->client);
     // A leader's clock may be as fast as the assumption allows.
-    const Duration end = open->answered + ttl() - share_of(ttl(), config_->options.drift_factor);
+    const Duration end = open->answered + options.ttl - share_of(options.ttl, options.drift_factor);
     verdicts.check(SessionClaim::session_kept, step.now >= end, step.node, [&] {
       return fmt::format("{} expires the session of {} {} ms too early", step.world.name(step.node),
                          step.world.name(over->client), (end - step.now) / std::chrono::milliseconds(1));
@@ -281,8 +287,17 @@ void SessionJudge::judge_fact(const Step& step, const Message& fact, Verdicts& v
 
 }  // namespace
 
-std::unique_ptr<Judge> make_session_judge(std::shared_ptr<const LockConfig> config) {
-  return std::make_unique<SessionJudge>(std::move(config));
+DeadlineTerms session_expiry_terms(const NodeConfigs<LockConfig>& configs, const ScenarioDelays& delays) {
+  DeadlineTerms terms;
+  for (const NodeId server : configs.front()->servers)
+    terms = std::ranges::max(terms, raft::election_terms(configs[server.value]->options.raft, delays), {}, sum_of);
+  // A leader may be replaced just before a session expires, or its command may be lost.
+  terms.push_back({1 + delays.attempts(), "ttl", highest(configs, &LockOptions::ttl)});
+  return terms;
+}
+
+std::unique_ptr<Judge> make_session_judge(std::shared_ptr<const NodeConfigs<LockConfig>> configs) {
+  return std::make_unique<SessionJudge>(std::move(configs));
 }
 
 }  // namespace orrery::locking

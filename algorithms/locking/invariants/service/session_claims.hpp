@@ -18,6 +18,8 @@ enum class SessionClaim : std::uint8_t { session_kept, session_ends, told_again,
 inline constexpr std::size_t session_claim_count = static_cast<std::size_t>(SessionClaim::waits_alive) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> session_claim_infos();
-[[nodiscard]] std::unique_ptr<Judge> make_session_judge(std::shared_ptr<const LockConfig> config);
+/// How long the session of a dead client can last after the faults.
+[[nodiscard]] DeadlineTerms session_expiry_terms(const NodeConfigs<LockConfig>& configs, const ScenarioDelays& delays);
+[[nodiscard]] std::unique_ptr<Judge> make_session_judge(std::shared_ptr<const NodeConfigs<LockConfig>> configs);
 
 }  // namespace orrery::locking

@@ -98,7 +98,8 @@ void LeaseClient::end_attempt(Context& context) {
     context.observe(
         HoldBegan{round.lock, round.owner, Mode::exclusive, round.token, context.now() - state.doing->began});
     watch_next_lapse(context);
-    if (config_->options.renew > Duration(0)) context.set_timer(renew_timer, config_->options.renew);
+    if (config_->options.renew > Duration(0) && rules().starts_renewal_timer(face().held))
+      context.set_timer(renew_timer, config_->options.renew);
     return finish(context, Outcome::ok, Message::of(Acquired{round.token}));
   }
   const bool once = state.doing->command.as<TryAcquire>() != nullptr;
@@ -290,7 +291,7 @@ void LeaseClient::take_in_renewal(Context& context, NodeId from, const LeaseRepl
   Held* held = find(renewal->lock);
   if (held == nullptr || !held->believes || held->owner != renewal->owner) return;
   if (reply.status == LeaseStatus::elsewhere) {
-    if (reply.primary == no_node || reply.primary == state.primary) return;
+    if (reply.primary == no_node || reply.primary == from) return;
     state.primary = reply.primary;
     *renewal = ask(context, Round::Kind::extend, std::string(renewal->lock), Owner(renewal->owner));
     return;

@@ -65,7 +65,7 @@ void check_options(const LeaseOptions& options, std::uint32_t servers);
 
 struct LeaseRules;
 
-/// Shared by all nodes of a world; never changes.
+/// What one node knows before it starts; never changes.
 struct LeaseConfig {
   LeaseOptions options;
   std::shared_ptr<const LeaseRules> rules;

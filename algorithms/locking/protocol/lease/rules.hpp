@@ -101,6 +101,9 @@ class LeaseClientRules {
     const auto end = deadline(held);
     return end && now >= *end;
   }
+  /// One timer renews all locks, so only the first starts it. Restarting it would postpone the renewal of the others.
+  [[nodiscard]] virtual bool starts_renewal_timer(std::uint64_t locks_held) const { return locks_held == 1; }
+
   /// A lock that is lost is left to expire, or it would block other clients while nobody uses it.
   [[nodiscard]] virtual bool must_renew(const Held& held) const { return held.believes; }
   /// A renewal that a quorum has confirmed moves the end of the lease, and never moves it back.

@@ -52,7 +52,7 @@ void LockClient::on_operation(Context& context, const Operation& operation) {
   doubt(context);
   const Duration patience = operation.timeout > Duration(0) ? operation.timeout : config_->options.patience;
   state.doing = LockDoing{operation.id, operation.command, context.now(), {}, false, 0};
-  if (operation.to != no_node) state.server = operation.to;
+  if (operation.to != no_node) state.leader = state.server = operation.to;
   context.set_timer(end_timer, patience);
   const Message& command = operation.command;
   if (const auto* release = command.as<Release>()) return begin_release(context, release->lock);
@@ -166,7 +166,9 @@ void LockClient::beat(Context& context) {
     next_server();
     state.beat->redirections = 0;
   }
-  send(context, *state.beat);
+  const Call& call = *state.beat;
+  context.send_now(rules().keepalive_server(state), Message::of(kv::Request{call.session, call.serial, call.command}));
+  state.leader = no_node;
   context.set_timer(beat_timer, config_->options.renew);
 }
 
@@ -254,7 +256,8 @@ void LockClient::send(Context& context, const Call& call) {
 
 void LockClient::redirect(Context& context, Call& call, NodeId leader) {
   const bool known = std::find(config_->servers.begin(), config_->servers.end(), leader) != config_->servers.end();
-  if (!known || leader == state.server || call.redirections >= config_->servers.size()) return;
+  if (!known || !rules().follows_redirect(call, leader == state.server) || call.redirections >= config_->servers.size())
+    return;
   ++call.redirections;
   state.server = leader;
   send(context, call);
@@ -266,13 +269,15 @@ void LockClient::next_server() {
   state.server = at == servers.end() || at + 1 == servers.end() ? servers.front() : *(at + 1);
 }
 
-void LockClient::on(Context& context, NodeId, const kv::Reply& reply) {
+void LockClient::on(Context& context, NodeId from, const kv::Reply& reply) {
   doubt(context);
   const auto is_of = [&](const std::optional<Call>& call) {
     return call && call->session == reply.session && call->serial == reply.serial;
   };
   std::optional<Call>* const asked = is_of(state.call) ? &state.call : is_of(state.beat) ? &state.beat : nullptr;
   if (asked == nullptr) return;
+  if (const NodeId leader = reply.status == kv::Status::not_leader ? reply.leader : from; leader != no_node)
+    state.leader = leader;
   if (reply.status == kv::Status::not_leader) return redirect(context, **asked, reply.leader);
   if (reply.status == kv::Status::rejected) return;  // it will be asked again
   // In jeopardy nothing is taken: what was given is asked for again, once the session is safe.

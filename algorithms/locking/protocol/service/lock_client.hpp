@@ -66,12 +66,13 @@ struct LockClientState {
   kv::Serial beats{};     ///< likewise of those that only keep it alive, which are numbered apart
   std::uint64_t rounds = 0;
   NodeId server = no_node;  ///< whom it asks
+  NodeId leader = no_node;  ///< according to the replies since the last keepalive was sent
   std::vector<LockHeld> held;
   std::optional<Call> call;  ///< for the operation
   std::optional<Call> beat;  ///< to keep the session alive
   std::optional<LockDoing> doing;
-  ORRERY_DESCRIBE(LockClientState, boot, sessions, open, jeopardy, until, serial, beats, rounds, server, held, call,
-                  beat, doing);
+  ORRERY_DESCRIBE(LockClientState, boot, sessions, open, jeopardy, until, serial, beats, rounds, server, leader, held,
+                  call, beat, doing);
 };
 
 using LockClientWire = std::variant<kv::Reply, WriteReply>;

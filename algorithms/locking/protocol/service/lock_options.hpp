@@ -50,7 +50,7 @@ void check_options(const LockOptions& options);
 
 struct ServiceRules;
 
-/// Shared by all nodes of a world; never changes.
+/// What one node knows before it starts; never changes.
 struct LockConfig {
   LockOptions options;
   std::shared_ptr<const ServiceRules> rules;

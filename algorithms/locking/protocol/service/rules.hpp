@@ -60,6 +60,18 @@ class LockClientRules {
   }
   /// Chubby §2.8: in jeopardy, the service may already have granted the client's locks to others.
   virtual void suspend_locks(LockClient& client, Context& context) const { client.lose_beliefs(context, "jeopardy"); }
+  /// A request that waits for a lock gets no reply, so it tries every server in turn, dead ones too. Keepalives must
+  /// not follow it there.
+  [[nodiscard]] virtual NodeId keepalive_server(const LockClientState& state) const {
+    return state.leader == no_node ? state.server : state.leader;
+  }
+
+  /// A redirect to the server that the client already uses is usually a duplicate. But another request may have
+  /// changed the server since a keepalive was sent, and a keepalive is not retried until the next one is due.
+  [[nodiscard]] virtual bool follows_redirect(const Call& call, bool is_to_current_server) const {
+    return !is_to_current_server || (call.command.as<KeepAlive>() != nullptr && call.redirections == 0);
+  }
+
   /// Nobody renews a session that the client has given up, so waiting in it could last forever (etcd#19597).
   [[nodiscard]] virtual bool may_wait_in_session(const LockClientState& state) const { return state.open; }
   /// A session can end while its client waits, and the grant ends with it (etcd#11456).

@@ -97,8 +97,9 @@ class LesseeStep {
     const Question asked = *std::exchange(c.question, std::nullopt);
     must.release(answer_timer);
     if (agreed(asked) && now < end_of(asked)) {
+      if (options.renew > Duration(0) && std::ranges::all_of(c.tenures, &Tenure::lost))
+        must.wake_after(renews_what_it_holds, renew_timer, options.renew);
       c.tenures.push_back({asked.lock, asked.owner, asked.token, end_of(asked)});
-      if (options.renew > Duration(0)) must.wake_after(renews_what_it_holds, renew_timer, options.renew);
       return end(taken_by_quorum, Outcome::ok, Message::of(Acquired{asked.token}));
     }
     must.forbid_success(taken_by_quorum);
@@ -214,7 +215,9 @@ class LesseeStep {
     if (question.answered.size() == voters()) takes ? conclude_attempt() : conclude_release();
   }
   bool redirected(Question& question, const LeaseReply& reply) {
-    if (reply.primary == no_node || reply.primary == c.primary) return false;
+    // Each renewal follows its own redirect, even if another request has already found the primary.
+    const NodeId tried = question.asks == Asks::extend ? question.of : c.primary;
+    if (reply.primary == no_node || reply.primary == tried) return false;
     c.primary = reply.primary;
     const Monotonic first = question.asked;
     question = ask(asks_again, question.asks, question.lock, question.owner);

@@ -48,9 +48,9 @@ namespace {
 
 class LeaseReferenceJudge final : public Judge {
  public:
-  explicit LeaseReferenceJudge(std::shared_ptr<const LeaseConfig> config)
-      : config_(std::move(config)),
-        rules_(std::make_shared<const Rules>(rule_infos(), lease_rules(config_->independent))) {}
+  explicit LeaseReferenceJudge(std::shared_ptr<const NodeConfigs<LeaseConfig>> configs)
+      : configs_(std::move(configs)),
+        rules_(std::make_shared<const Rules>(rule_infos(), lease_rules(configs_->front()->independent))) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return rules_->infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override { return step.kind != EventKind::fault; }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LeaseReferenceJudge>(*this); }
@@ -60,7 +60,7 @@ class LeaseReferenceJudge final : public Judge {
   }
 
   void judge(const Step& step, Verdicts& verdicts) override {
-    const LeaseConfig& config = *config_;
+    const LeaseConfig& config = *configs_->at(step.node.value);
     if (step.node == config.storage)
       storage_.judge(step, *rules_, verdicts, !config.independent && config.options.fencing);
     else if (std::ranges::find(config.servers, step.node) != config.servers.end())
@@ -70,7 +70,7 @@ class LeaseReferenceJudge final : public Judge {
   }
 
  private:
-  std::shared_ptr<const LeaseConfig> config_;
+  std::shared_ptr<const NodeConfigs<LeaseConfig>> configs_;
   std::shared_ptr<const Rules> rules_;
   Followed<reference::Lessor> servers_;
   Followed<reference::Lessee> clients_;
@@ -79,8 +79,8 @@ class LeaseReferenceJudge final : public Judge {
 
 }  // namespace
 
-std::unique_ptr<Judge> make_lease_reference_judge(std::shared_ptr<const LeaseConfig> config) {
-  return std::make_unique<LeaseReferenceJudge>(std::move(config));
+std::unique_ptr<Judge> make_lease_reference_judge(std::shared_ptr<const NodeConfigs<LeaseConfig>> configs) {
+  return std::make_unique<LeaseReferenceJudge>(std::move(configs));
 }
 
 }  // namespace orrery::locking

@@ -11,6 +11,7 @@ namespace orrery::locking {
 
 /// The rules for Redlock, or for a primary with replicas.
 [[nodiscard]] std::span<const Rule> lease_rules(bool independent);
-[[nodiscard]] std::unique_ptr<Judge> make_lease_reference_judge(std::shared_ptr<const LeaseConfig> config);
+[[nodiscard]] std::unique_ptr<Judge> make_lease_reference_judge(
+    std::shared_ptr<const NodeConfigs<LeaseConfig>> configs);
 
 }  // namespace orrery::locking

@@ -86,7 +86,8 @@ class ClientStep {
       try_next_server(*c.beat);
     else
       c.beat = {{{event.self, c.session.boot | apart}, ++c.beats, Message::of(KeepAlive{c.session})}, now};
-    must.send_now(renews_what_it_holds, c.server, c.beat->request);
+    must.send_now(renews_what_it_holds, c.leader != no_node ? std::exchange(c.leader, no_node) : c.server,
+                  c.beat->request);
     must.wake_after(renews_what_it_holds, beat_timer, options.renew);
   }
   void kept_alive(const Question& beat, const Message& result) {
@@ -101,7 +102,7 @@ class ClientStep {
   void begin(const Operation& operation) {
     const Message& command = operation.command;
     task = {operation.id, command};
-    if (operation.to != no_node) c.server = operation.to;
+    if (operation.to != no_node) c.leader = c.server = operation.to;
     must.wake_after(asks_again, end_timer, operation.timeout > Duration(0) ? operation.timeout : options.patience);
     if (const auto* hold = command.as<Hold>()) return work(*hold);
     if (const auto* write = command.as<WriteTo>()) return write_to(*write);
@@ -194,6 +195,10 @@ class ClientStep {
     const bool of_beat = is_answered(c.beat);
     if (!of_beat && !is_answered(task.call)) return must.reach(stale_answer, true);
     std::optional<Question>& question = of_beat ? c.beat : task.call;
+    if (reply.status != kv::Status::not_leader)
+      c.leader = event.from;
+    else if (reply.leader != no_node)
+      c.leader = reply.leader;
     if (reply.status != kv::Status::ok) return redirect(*question, reply);
     if (of_beat) return kept_alive(*std::exchange(question, std::nullopt), reply.result);
     must.under(belief_ends_on_time);
@@ -203,7 +208,9 @@ class ClientStep {
   }
   void redirect(Question& question, const kv::Reply& reply) {
     must.under(asks_again);
-    if (reply.status != kv::Status::not_leader || reply.leader == no_node || reply.leader == c.server) return;
+    if (reply.status != kv::Status::not_leader || reply.leader == no_node) return;
+    const bool is_keepalive = question.request.session != c.session;
+    if (reply.leader == c.server && (!is_keepalive || question.redirections > 0)) return;
     if (question.redirections == config.servers.size()) return;
     ++question.redirections;
     c.server = reply.leader;

@@ -48,6 +48,7 @@ struct Client {
   kv::Serial beats{};
   std::uint64_t writes = 0;
   NodeId server = no_node;
+  NodeId leader = no_node;    ///< as learned since the last keepalive
   std::vector<Holding> held;  ///< in the order in which they were taken
   std::optional<Question> beat;
   Task task;

@@ -133,6 +133,7 @@ void compare_fields(const Client& model, const Step& step, const FieldCheck& sam
   same(answer_fits_question, "beats", state.beats, model.beats);
   same(answer_fits_question, "rounds", state.rounds, model.writes);
   same(asks_again, "server", state.server, model.server);
+  same(renews_what_it_holds, "leader", state.leader, model.leader);
   same(belief_ends_on_time, "open", state.open, model.open);
   if (model.open) same(belief_ends_on_time, "until", state.until, model.until);
   same(belief_ends_on_time, "jeopardy", state.jeopardy, model.open && !believes);

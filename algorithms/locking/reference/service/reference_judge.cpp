@@ -312,8 +312,8 @@ class ServerStep {
 
 class ServiceReferenceJudge final : public Judge {
  public:
-  ServiceReferenceJudge(std::shared_ptr<const LockConfig> config, LockService service)
-      : config_(std::move(config)),
+  ServiceReferenceJudge(std::shared_ptr<const NodeConfigs<LockConfig>> configs, LockService service)
+      : configs_(std::move(configs)),
         rules_(std::make_shared<const Rules>(rule_infos(), service_rules(service))),
         service_(service) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return rules_->infos(); }
@@ -321,20 +321,21 @@ class ServiceReferenceJudge final : public Judge {
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ServiceReferenceJudge>(*this); }
 
   void judge(const Step& step, Verdicts& verdicts) override {
+    const LockConfig& config = *configs_->at(step.node.value);
     if (const auto* raft = step.after.get<raft::Face>()) {
       if (truth_->astray) return;
       if (servers_.size() <= step.node.value) servers_.resize(step.node.value + 1);
       SeenServer& server = servers_[step.node.value].write();
-      ServerStep(config_->options, *rules_, step, verdicts, truth_.write(), server).run(*raft);
-    } else if (step.node == config_->storage) {
-      storage_.judge(step, *rules_, verdicts, config_->options.fencing);
+      ServerStep(config.options, *rules_, step, verdicts, truth_.write(), server).run(*raft);
+    } else if (step.node == config.storage) {
+      storage_.judge(step, *rules_, verdicts, config.options.fencing);
     } else {
-      clients_.judge(step, *rules_, verdicts, reference::Setting{*config_, service_});
+      clients_.judge(step, *rules_, verdicts, reference::Setting{config, service_});
     }
   }
 
  private:
-  std::shared_ptr<const LockConfig> config_;
+  std::shared_ptr<const NodeConfigs<LockConfig>> configs_;
   std::shared_ptr<const Rules> rules_;
   LockService service_;
   Cow<Truth> truth_;
@@ -345,8 +346,9 @@ class ServiceReferenceJudge final : public Judge {
 
 }  // namespace
 
-std::unique_ptr<Judge> make_service_reference_judge(std::shared_ptr<const LockConfig> config, LockService service) {
-  return std::make_unique<ServiceReferenceJudge>(std::move(config), service);
+std::unique_ptr<Judge> make_service_reference_judge(std::shared_ptr<const NodeConfigs<LockConfig>> configs,
+                                                    LockService service) {
+  return std::make_unique<ServiceReferenceJudge>(std::move(configs), service);
 }
 
 }  // namespace orrery::locking

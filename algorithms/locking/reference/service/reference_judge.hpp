@@ -11,7 +11,7 @@
 namespace orrery::locking {
 
 [[nodiscard]] std::span<const Rule> service_rules(LockService service);
-[[nodiscard]] std::unique_ptr<Judge> make_service_reference_judge(std::shared_ptr<const LockConfig> config,
-                                                                  LockService service);
+[[nodiscard]] std::unique_ptr<Judge> make_service_reference_judge(
+    std::shared_ptr<const NodeConfigs<LockConfig>> configs, LockService service);
 
 }  // namespace orrery::locking
