@@ -11,6 +11,7 @@
 
 #include "algorithms/cluster/balancing/invariants/claims.hpp"
 #include "algorithms/cluster/balancing/invariants/metrics_claims.hpp"
+#include "algorithms/cluster/balancing/invariants/outages.hpp"
 #include "algorithms/cluster/balancing/mutants/mutants.hpp"
 #include "algorithms/cluster/balancing/protocol/backend.hpp"
 #include "algorithms/cluster/balancing/protocol/balancer.hpp"
@@ -30,6 +31,7 @@
 #include "algorithms/failover/system.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
+#include "algorithms/process/needs.hpp"
 
 namespace orrery::cluster {
 namespace {
@@ -39,15 +41,12 @@ using balancing::BackendFace;
 using balancing::BackendRole;
 using balancing::Balancer;
 using balancing::BalancerFace;
-using balancing::BalancerOptions;
 using balancing::BalancerRole;
 using balancing::Client;
 using balancing::Config;
 using balancing::Fetch;
 using balancing::Fetched;
-using balancing::Mutant;
 using balancing::Options;
-using balancing::PolicyConfig;
 using balancing::PolicyKind;
 using balancing::Slot;
 
@@ -88,36 +87,41 @@ Message generate_fetch(Picker& picker, const WorkloadShape& shape, NodeId, std::
   return Message::of(Fetch{pick_key(picker, site, shape)});
 }
 
+Message generate_pool_command(Picker& picker, const WorkloadShape&, NodeId, std::uint64_t) {
+  static constexpr Site site("cluster.pool");
+  return picker.pick(site, 2) == 0 ? Message::of(balancing::JoinPool{"b1"}) : Message::of(balancing::LeavePool{"b1"});
+}
+
 std::string fetched_text(const Message& result) {
   const auto* fetched = result.as<Fetched>();
   return fetched == nullptr ? kv::result_text(result) : fmt::format("{}", fetched->backend);
 }
 
-PolicyConfig policy_of(const BalancerOptions& options, const Mutants<Mutant>& mutants) {
-  PolicyConfig policy;
-  policy.kind = options.policy;
-  policy.choices = options.choices;
-  policy.bias = options.bias;
-  policy.decay = options.decay;
-  policy.factor = options.load_factor;
-  policy.failures = {options.max_fails, options.fail_timeout};
-  policy.keeps_total = mutants.on(Mutant::wrr_total_kept);
-  policy.unbounded = mutants.on(Mutant::bound_ignored);
-  return policy;
+/// The options of a node of this kind, with those of its own settings that such a node reads.
+Options options_at(const SystemSetup& setup, Options options, NodeId node, std::string_view kind) {
+  const auto own = setup.per_node.find(node);
+  if (own == setup.per_node.end()) return options;
+  for (const OptionSpec& spec : balancing::option_specs())
+    if (own->second.contains(spec.name) && spec.nodes.find(kind) != std::string::npos)
+      spec.store(&options, own->second.at(spec.name));
+  check_options(options);
+  return options;
 }
 
 /// What monitors are given; also where there are none.
 std::shared_ptr<const monitoring::Config> monitoring_of(const SystemSetup& setup, const Config& config) {
   auto watched = std::make_shared<monitoring::Config>();
   watched->options = config.options.monitoring;
-  watched->mutants = Mutants<monitoring::Mutant>(setup.mutants >> balancing::mutant_specs().size());
+  watched->rules = monitoring::rules_with(setup.mutants >> balancing::mutant_specs().size());
   watched->nodes = config.backends;
   watched->slot_of = config.slot_of;
   watched->listeners = config.balancers;
   watched->monitors = setup.added_called("monitors");
   watched->monitor_of.assign(setup.node_count(), monitoring::Config::no_slot);
   for (std::uint32_t i = 0; i < watched->monitors.size(); ++i) watched->monitor_of[watched->monitors[i].value] = i;
-  if (config.options.trust.monitor() && watched->monitors.empty())
+  if (!watched->monitors.empty())
+    watched->options = options_at(setup, config.options, watched->monitors.front(), "monitors").monitoring;
+  else if (std::ranges::any_of(config.balancers, [&](NodeId node) { return config.options_of(node).trust.monitor(); }))
     throw OptionError("health.source",
                       "this setting makes balancers rely on a monitor, but the scenario has none: add \"monitors\": 1");
   return watched;
@@ -140,33 +144,38 @@ Parts bind(const SystemSetup& setup) {
   auto config = std::make_shared<Config>();
   config->options = read_options<Options>(balancing::option_specs(), setup.options);
   check_options(config->options);
-  config->mutants = Mutants<Mutant>(setup.mutants);
+  config->rules = balancing::rules_with(setup.mutants);
   config->balancers = setup.servers;
   config->backends = setup.added_called("backends");
   if (config->backends.empty()) throw OptionError("backends", "expected at least one backend");
   config->slot_of.assign(setup.node_count(), Config::no_slot);
   config->balancer_of.assign(setup.node_count(), Config::no_slot);
   for (std::uint32_t i = 0; i < config->balancers.size(); ++i) config->balancer_of[config->balancers[i].value] = i;
-  config->policy = policy_of(config->options.balancer, config->mutants);
-  std::vector<std::string> names;
+  config->clients = setup.clients;
+  config->own_options.resize(setup.node_count());
+  for (const std::string_view kind : {"servers", "clients"})
+    for (const NodeId node : nodes_of_kind(setup, kind))
+      if (setup.per_node.contains(node))
+        config->own_options[node.value] = std::make_shared<Options>(options_at(setup, config->options, node, kind));
   std::vector<std::uint32_t> weights;
   for (Slot slot = 0; slot < config->backends.size(); ++slot) {
     const NodeId node = config->backends[slot];
     config->slot_of[node.value] = slot;
-    config->backend_options.push_back(read_options<Options>(balancing::option_specs(), setup.options_of(node)));
-    check_options(config->backend_options.back());
-    names.push_back(setup.name_of(node));
-    config->names.push_back(names.back());
+    config->backend_options.push_back(options_at(setup, config->options, node, "backends"));
+    config->names.push_back(setup.name_of(node));
     weights.push_back(config->backend_options.back().weight);
   }
   config->monitoring = monitoring_of(setup, *config);
   config->store = store_of(setup, config->backends, store_mutants(setup));
   config->metered = !config->monitoring->monitors.empty() || may_run_out(*config);
-  if (config->policy.kind == PolicyKind::bounded_hash) config->policy.ring = balancing::ring_of(names, weights);
+  const auto uses_ring = [&](NodeId node) {
+    return config->options_of(node).balancer.policy == PolicyKind::bounded_hash;
+  };
+  if (std::ranges::any_of(config->balancers, uses_ring)) config->ring = balancing::ring_of(config->names, weights);
 
   Parts parts;
   const std::shared_ptr<const Config> shared = config;
-  parts.server = [shared](NodeId) { return std::make_unique<Balancer>(shared); };
+  parts.server = [shared](NodeId node) { return std::make_unique<Balancer>(shared, node); };
   parts.added = [shared](NodeId node) -> std::unique_ptr<Process> {
     if (const Slot slot = shared->slot_of[node.value]; slot != Config::no_slot)
       return std::make_unique<Backend>(shared, slot);
@@ -178,11 +187,14 @@ Parts bind(const SystemSetup& setup) {
     const auto rank = static_cast<std::size_t>(std::find(clients.begin(), clients.end(), node) - clients.begin());
     return std::make_unique<Client>(shared, shared->balancers[rank % shared->balancers.size()]);
   };
-  parts.judges = [shared] {
+  parts.promised = {"cluster"};
+  if (shared->metered) parts.promised.emplace_back("monitoring");
+  parts.judges = [shared, delays = setup.delays] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(balancing::make_judge(shared));
+    judges.push_back(balancing::make_judge(shared, delays));
     judges.push_back(monitoring::make_judge(shared->monitoring));
     judges.push_back(balancing::make_metrics_judge(shared));
+    judges.push_back(balancing::make_outage_checker(shared));
     if (shared->store == nullptr) return judges;
     judges.push_back(failover::make_judge(shared->store));
     judges.push_back(failover::make_rule_judge(shared->store));
@@ -266,10 +278,28 @@ std::vector<BundleSpec> bundles() {
   BundleSpec monitors{"monitoring", {}};
   for (const ClaimInfo& info : monitoring::claim_infos()) monitors.claims.emplace_back(info.name);
   for (const ClaimInfo& info : balancing::metrics_claim_infos()) monitors.claims.emplace_back(info.name);
+  for (BundleSpec* bundle : {&cluster, &monitors}) bundle->claims.emplace_back(balancing::outage_claim.name);
   BundleSpec store{"failover", {}};
   for (const ClaimInfo& info : failover::claim_infos()) store.claims.emplace_back(info.name);
   for (const ClaimInfo& info : failover::rule_infos()) store.claims.emplace_back(info.name);
   return {std::move(cluster), std::move(monitors), std::move(store), reference_bundle(failover::rule_infos())};
+}
+
+ConfigurationSpace configuration_space() {
+  const std::vector<RangeEnd> below_capacity{multiple_of(3, "service_time"), multiple_of(2, "round_trip")};
+  ConfigurationSpace space;
+  space.groups = {{"nodes", 1, 2}, {"backends", 1, 6}, {"monitors", 1, 1, "", true}};
+  space.loads = {{.kind = "requests", .needs = "!stores", .operations_max = 600, .interval_min = below_capacity},
+                 {.kind = "kv", .needs = "stores", .interval_min = below_capacity},
+                 {.kind = "pool", .needs = "backends>1", .is_optional = true, .clients_max = 1, .operations_max = 40}};
+  space.expendable = {{"servers", "nodes>1"},
+                      {"monitors", "monitors"},
+                      {"backends", "backends>3 !nodes>1 health.checks/health.source=monitor|both"}};
+  space.limitations = {{"standby", "", "cluster.recovers", "no backend may be in service"},
+                       {"memory.leak", "", "cluster.recovers", "backends that leak keep restarting, or stay excluded"},
+                       {"storage.per_request health.source=monitor|both", "", "cluster.recovers",
+                        "the monitor may exclude every backend as the disks fill"}};
+  return space;
 }
 
 System make_system() {
@@ -338,6 +368,13 @@ System make_system() {
     workload.about += "; needs \"stores\"";
     system.workloads.push_back(std::move(workload));
   }
+  system.workloads.push_back({.kind = "pool",
+                              .about = "an operator who takes the backend b1 out of service and back in, at random",
+                              .operations = {"join", "leave"},
+                              .generate = generate_pool_command,
+                              .retries = true,
+                              .ignores = "keys skew mix"});
+  system.space = configuration_space();
   system.history = kv::history();
   system.measures = measures();
   system.result_text = fetched_text;

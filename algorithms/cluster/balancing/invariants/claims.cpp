@@ -133,18 +133,21 @@ std::span<const ClaimInfo> claim_infos() {
       titled("A draining backend completes a pending request",
              sometimes_claim("cluster.leaver_drained",
                              "A backend that is being drained completes a request that it had already received.",
-                             "run the operation `leave` for a backend that is serving requests", "operation=leave")),
+                             "run the operation `leave` for a backend that is serving requests", "workload=pool")),
+      titled("Operator commands end", {"cluster.commands_end",
+                                       step,
+                                       "A balancer answers every join and leave that it receives, and a backend that "
+                                       "leaves is drained within twice `balancer.timeout`.",
+                                       {},
+                                       "workload=pool"}),
   };
   static_assert(infos.size() == claim_count);
   return infos;
 }
 
-BalancingJudge::BalancingJudge(std::shared_ptr<const Config> config) : config_(std::move(config)) {
-  constexpr std::uint64_t billion = 1'000'000'000;
-  const std::uint64_t count = config_->backends.size();
-  const auto share = static_cast<std::uint64_t>(config_->options.outlier.share.parts_per_billion);
-  while ((ejected_most_ + 1) * billion <= count * share) ++ejected_most_;
-  if (config_->options.outlier.always_one && ejected_most_ == 0) ejected_most_ = 1;
+BalancingJudge::BalancingJudge(std::shared_ptr<const Config> config, const ScenarioDelays& delays)
+    : config_(std::move(config)) {
+  ghost_.write().recovery = Recovery(delays);
 }
 
 bool BalancingJudge::concerns(const Step& step) const {
@@ -160,8 +163,9 @@ void BalancingJudge::open_books(const Step& step, Books& books) const {
   const Lsn durable = step.world.truly_durable(step.node);
   std::erase_if(orders, [&](const auto& each) { return each.first > durable; });
   books = {};
+  books.options = &config_->options_of(step.node);
   SeenBackend fresh;
-  fresh.by_checks = config_->options.trust.checks();
+  fresh.by_checks = books.options->trust.checks();
   books.backends.assign(config_->backends.size(), fresh);
   for (Slot slot = 0; slot < books.backends.size(); ++slot)
     books.backends[slot].pooled = !config_->backend_options[slot].standby;
@@ -177,7 +181,8 @@ void BalancingJudge::judge(const Step& step, Verdicts& verdicts) {
   if (!ghost.begun) {
     ghost.begun = true;
     ghost.books.resize(config_->balancers.size());
-    for (auto claim = static_cast<std::size_t>(Claim::ejection); claim < claim_count; ++claim)
+    for (auto claim = static_cast<std::size_t>(Claim::ejection);
+         claim <= static_cast<std::size_t>(Claim::leaver_drained); ++claim)
       verdicts.reach(claim, false);
   }
   const std::uint32_t balancer = config_->balancer_of[step.node.value];
@@ -186,23 +191,12 @@ void BalancingJudge::judge(const Step& step, Verdicts& verdicts) {
     if (step.kind == EventKind::start) open_books(step, books);
     judge_balancer(step, books, verdicts);
   }
-  // What an operator tells a balancer is no request.
-  const auto asks = [](const Message& message) {
-    const auto* request = message.as<Request>();
-    return request != nullptr && request->command.as<JoinPool>() == nullptr &&
-           request->command.as<LeavePool>() == nullptr;
-  };
-  const bool first = ghost.demand.follow(step, asks, [&](Outcome outcome) {
-    ghost.ends.add(outcome == Outcome::ok);
-    verdicts.hold(Claim::recovers, ghost.ends.well());
-  });
-  if (first) verdicts.hold(Claim::recovers, false);
-  if (!ghost.demand.is_there(step.now)) verdicts.excuse(Claim::recovers);
+  ghost.recovery.follow(step, verdicts);
 }
 
 std::string BalancingJudge::why_not(std::size_t claim, const WorldView&, Duration) const {
   if (claim != static_cast<std::size_t>(Claim::recovers)) return {};
-  return fmt::format("of the last {} operations, {} succeeded", ghost_->ends.count, ghost_->ends.good);
+  return ghost_->recovery.summary();
 }
 
 void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& verdicts) const {
@@ -210,7 +204,7 @@ void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& ve
   const NodeId client = served != nullptr ? awaiting(books, *served, step.from) : no_node;
   if (step.kind == EventKind::deliver) {
     if (step.message->as<Request>() != nullptr) ++books.received;
-    const Duration in_time = config_->options.health.timeout * 49 / 50 - std::chrono::milliseconds(10);
+    const Duration in_time = books.options->health.timeout * 49 / 50 - std::chrono::milliseconds(10);
     if (const auto* healthy = step.message->as<Healthy>(); healthy != nullptr && healthy->round == books.round)
       if (step.now - books.round_sent <= in_time) books.backends[slot_of(step.from)].answered_round = books.round;
   }
@@ -233,7 +227,29 @@ void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& ve
                        step.world.name(books.said.front().backend));
   });
   judge_overdue(step, books, verdicts);
+  check_commands(step, books, verdicts);
   if (served != nullptr && client != no_node) judge_passing(step, books, *served, client, verdicts);
+}
+
+void BalancingJudge::check_commands(const Step& step, const Books& books, Verdicts& verdicts) const {
+  const auto* request = step.kind == EventKind::deliver ? step.message->as<Request>() : nullptr;
+  if (request != nullptr && is_pool_command(request->command)) {
+    const bool is_answered = std::ranges::any_of(step.effects, [&](const Effect& effect) {
+      const auto* send = std::get_if<Send>(&effect);
+      const auto* response = send != nullptr && send->to == step.from ? send->message.as<Response>() : nullptr;
+      return response != nullptr && response->serial == request->serial;
+    });
+    check(verdicts, step, Claim::commands_end, is_answered,
+          [&] { return fmt::format("the balancer does not answer a command from {}", step.world.name(step.from)); });
+  }
+  if (step.kind != EventKind::timer || books.pooled == books.backends.size() || step.world.timer_is_late(step.node))
+    return;
+  for (const SeenAttempt& attempt : books.attempts)
+    if (!books.backends[slot_of(attempt.backend)].pooled)
+      check(verdicts, step, Claim::commands_end, step.now - attempt.sent <= 2 * books.options->balancer.timeout, [&] {
+        return fmt::format("{} has left, but a request to it is still active after {}",
+                           step.world.name(attempt.backend), print_duration(step.now - attempt.sent));
+      });
 }
 
 /// The client that a good answer is owed to; no_node: it is no good one, or its attempt is over.
@@ -294,7 +310,7 @@ void BalancingJudge::judge_end(const Step& step, Books& books, const Concluded& 
                                     [&](const SeenAttempt& each) { return each.id == fact.attempt; });
   bool right = attempt != books.attempts.end() && attempt->backend == fact.backend;
   if (right && fact.status == Status::timeout) {
-    const Duration most = config_->options.balancer.timeout;
+    const Duration most = books.options->balancer.timeout;
     right = step.now - attempt->sent >= most - most / 50 - std::chrono::milliseconds(10);
   } else if (right) {
     const auto* served = step.kind == EventKind::deliver ? step.message->as<Served>() : nullptr;
@@ -337,7 +353,7 @@ void BalancingJudge::judge_fact(const Step& step, Books& books, const Message& f
 
 void BalancingJudge::judge_counts(const Step& step, const Books& books, const Dispatched& fact,
                                   Verdicts& verdicts) const {
-  const Options& options = config_->options;
+  const Options& options = *books.options;
   const SeenBackend& backend = books.backends[slot_of(fact.backend)];
   const std::uint64_t in_flight = books.received - books.answered;
   check(verdicts, step, Claim::active_counts, fact.active == backend.active, [&] {
@@ -387,7 +403,7 @@ void BalancingJudge::judge_conclusion(const Step& step, Books& books, const Conc
   backend.errors = good ? 0 : backend.errors + 1;
   backend.good += good ? 1U : 0U;
   ++backend.all;
-  if (!good && config_->options.balancer.max_fails > 0) {
+  if (!good && books.options->balancer.max_fails > 0) {
     books.lowered = true;
     books.exact = false;
     books.exact_from = Duration::max();
@@ -397,7 +413,7 @@ void BalancingJudge::judge_conclusion(const Step& step, Books& books, const Conc
 
 /// Whether every candidate has failed, and was asked or failed so short a time ago that it may be passed over.
 bool BalancingJudge::may_shun_all(const Books& books, Duration now) const {
-  const BalancerOptions& rules = config_->options.balancer;
+  const BalancerOptions& rules = books.options->balancer;
   if (rules.policy != PolicyKind::weighted_round_robin || rules.max_fails == 0 || books.backends.size() == 1)
     return false;
   const Duration most = rules.fail_timeout + rules.fail_timeout / 50 + std::chrono::milliseconds(10);
@@ -412,7 +428,7 @@ void BalancingJudge::judge_refusal(const Step& step, const Books& books, const R
                                    Verdicts& verdicts) const {
   if (fact.cause == RefusalCause::circuit) {
     check(verdicts, step, Claim::circuit_holds,
-          fact.active >= config_->options.circuit.requests && fact.waiting >= config_->options.circuit.pending, [&] {
+          fact.active >= books.options->circuit.requests && fact.waiting >= books.options->circuit.pending, [&] {
             return fmt::format("the balancer refuses a request with {} attempts active and {} pending", fact.active,
                                fact.waiting);
           });
@@ -426,8 +442,8 @@ void BalancingJudge::judge_refusal(const Step& step, const Books& books, const R
   });
 }
 
-std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config) {
-  return std::make_unique<BalancingJudge>(std::move(config));
+std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config, const ScenarioDelays& delays) {
+  return std::make_unique<BalancingJudge>(std::move(config), delays);
 }
 
 }  // namespace orrery::balancing

@@ -36,12 +36,13 @@ enum class Claim : std::uint8_t {
   came_back,
   queue_full,
   leaver_drained,
+  commands_end,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::leaver_drained) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::commands_end) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 
 /// Judges all of them.
-[[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config);
+[[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config, const ScenarioDelays& delays);
 
 }  // namespace orrery::balancing

@@ -9,7 +9,7 @@
 namespace orrery::balancing {
 
 void BalancingJudge::book_check(const Step& step, Books& books, const Checked& fact, Verdicts& verdicts) const {
-  const HealthOptions& rules = config_->options.health;
+  const HealthOptions& rules = books.options->health;
   SeenBackend& backend = books.backends[slot_of(fact.backend)];
   // What it says of the check is held against the answer that came, or did not.
   const auto* healthy = step.kind == EventKind::deliver ? step.message->as<Healthy>() : nullptr;
@@ -39,7 +39,7 @@ void BalancingJudge::judge_ejection(const Step& step, Books& books, const Ejecte
   SeenBackend& backend = books.backends[slot_of(fact.backend)];
   const bool was_available = backend.available();
   judge_cause(step, books, fact, verdicts);
-  const OutlierOptions& rules = config_->options.outlier;
+  const OutlierOptions& rules = books.options->outlier;
   // So many that they add up to the longest, and one more while they do not yet.
   if (rules.base * std::int64_t{backend.ejections} < std::max(rules.longest, rules.base) + rules.base)
     ++backend.ejections;
@@ -52,14 +52,17 @@ void BalancingJudge::judge_ejection(const Step& step, Books& books, const Ejecte
   book_change(step, books, slot_of(fact.backend), was_available);
   const auto count = static_cast<std::uint64_t>(std::count_if(books.backends.begin(), books.backends.end(),
                                                               [](const SeenBackend& each) { return each.ejected; }));
-  check(verdicts, step, Claim::ejected_share_capped, count <= ejected_most_, [&] {
-    return fmt::format("{} of {} backends are ejected; the limit is {}", count, books.backends.size(), ejected_most_);
+  const std::uint64_t limit = std::max<std::uint64_t>(
+      books.backends.size() * static_cast<std::uint64_t>(rules.share.parts_per_billion) / 1'000'000'000,
+      rules.always_one ? 1 : 0);
+  check(verdicts, step, Claim::ejected_share_capped, count <= limit, [&] {
+    return fmt::format("{} of {} backends are ejected; the limit is {}", count, books.backends.size(), limit);
   });
   reach(verdicts, Claim::ejection);
 }
 
 void BalancingJudge::judge_cause(const Step& step, const Books& books, const Ejected& fact, Verdicts& verdicts) const {
-  const OutlierOptions& rules = config_->options.outlier;
+  const OutlierOptions& rules = books.options->outlier;
   const SeenBackend& backend = books.backends[slot_of(fact.backend)];
   if (fact.cause == EjectionCause::errors) {
     check(verdicts, step, Claim::ejection_caused,
@@ -92,15 +95,15 @@ void BalancingJudge::judge_cause(const Step& step, const Books& books, const Eje
 void BalancingJudge::book_sweep(const Step& step, Books& books) const {
   books.swept = step.event;
   for (SeenBackend& backend : books.backends) {
-    backend.compared = !backend.ejected && backend.all > 0 && backend.all >= config_->options.outlier.volume;
+    backend.compared = !backend.ejected && backend.all > 0 && backend.all >= books.options->outlier.volume;
     if (backend.compared) backend.rate = static_cast<double>(std::uint64_t{backend.good} * 1'000'000 / backend.all);
     backend.good = backend.all = 0;
     if (!backend.ejected && backend.ejections > 0) --backend.ejections;
   }
 }
 
-Duration BalancingJudge::ejection_time(const SeenBackend& backend) const {
-  const OutlierOptions& rules = config_->options.outlier;
+Duration BalancingJudge::ejection_time(const Books& books, const SeenBackend& backend) const {
+  const OutlierOptions& rules = books.options->outlier;
   return std::min(std::max(rules.longest, rules.base), rules.base * std::int64_t{backend.ejections});
 }
 
@@ -111,12 +114,12 @@ void BalancingJudge::judge_readmission(const Step& step, Books& books, const Rea
   // Its clock may be a little ahead of true time.
   const Duration since = step.now - backend.ejected_at;
   const bool over =
-      books.swept == step.event && since + since / 50 + std::chrono::milliseconds(10) >= ejection_time(backend);
-  const bool checked = config_->options.outlier.check_ends && backend.checked_well == step.event;
+      books.swept == step.event && since + since / 50 + std::chrono::milliseconds(10) >= ejection_time(books, backend);
+  const bool checked = books.options->outlier.check_ends && backend.checked_well == step.event;
   check(verdicts, step, Claim::ejection_timed, backend.ejected && (over || checked), [&] {
     return fmt::format("the balancer ends the ejection of {} after {} ms instead of {} ms",
                        step.world.name(fact.backend), since / std::chrono::milliseconds(1),
-                       ejection_time(backend) / std::chrono::milliseconds(1));
+                       ejection_time(books, backend) / std::chrono::milliseconds(1));
   });
   backend.ejected = false;
   backend.errors = 0;
@@ -127,7 +130,7 @@ void BalancingJudge::judge_readmission(const Step& step, Books& books, const Rea
 void BalancingJudge::judge_overdue(const Step& step, const Books& books, Verdicts& verdicts) const {
   if (step.kind != EventKind::timer && step.kind != EventKind::deliver) return;
   const bool sweeps = books.swept == step.event && books.swept != 0;
-  const bool checks = config_->options.outlier.check_ends && step.kind == EventKind::deliver &&
+  const bool checks = books.options->outlier.check_ends && step.kind == EventKind::deliver &&
                       config_->slot_of[step.from.value] != Config::no_slot;
   const auto judge_one = [&](Slot slot, bool due) {
     check(verdicts, step, Claim::ejection_timed, !due, [&] {
@@ -145,7 +148,7 @@ void BalancingJudge::judge_overdue(const Step& step, const Books& books, Verdict
     const SeenBackend& backend = books.backends[slot];
     if (!backend.ejected) continue;
     // Its clock may be a little behind.
-    const Duration time = ejection_time(backend);
+    const Duration time = ejection_time(books, backend);
     judge_one(slot, step.now - backend.ejected_at > time + time / 20 + std::chrono::milliseconds(50));
   }
 }

@@ -37,12 +37,12 @@ void BalancingJudge::judge_dispatch(const Step& step, Books& books, const Dispat
   // Whatever the point at which the balancer's counters began anew, each run of picks as long as a period is exact.
   if (!books.exact && step.now >= books.exact_from) weigh(books, step.now);
   judge_weight(step, books, fact, verdicts);
-  if (config_->options.balancer.policy == PolicyKind::weighted_round_robin) judge_period(step, books, slot, verdicts);
+  if (books.options->balancer.policy == PolicyKind::weighted_round_robin) judge_period(step, books, slot, verdicts);
 }
 
 void BalancingJudge::judge_weight(const Step& step, const Books& books, const Dispatched& fact,
                                   Verdicts& verdicts) const {
-  const Options& options = config_->options;
+  const Options& options = *books.options;
   const Slot slot = slot_of(fact.backend);
   const SeenBackend& backend = books.backends[slot];
   if (backend.grows) {
@@ -95,7 +95,7 @@ void BalancingJudge::book_change(const Step& step, Books& books, Slot slot, bool
   const bool all_were = all_are_candidates();
   books.available = is_available ? books.available + 1 : books.available - 1;
   if (!all_were || !all_are_candidates()) books.lowered = false;
-  if (is_available && config_->options.slow_start.window > Duration::zero()) {
+  if (is_available && books.options->slow_start.window > Duration::zero()) {
     backend.grows = true;
     backend.back = step.now;
   }
@@ -105,7 +105,7 @@ void BalancingJudge::book_change(const Step& step, Books& books, Slot slot, bool
 /// Candidates or weights have changed, and with them what a period is.
 void BalancingJudge::weigh(Books& books, Duration now) const {
   // The balancer's clock may be a little behind.
-  const Duration window = config_->options.slow_start.window;
+  const Duration window = books.options->slow_start.window;
   const Duration grown = window + window / 20 + std::chrono::milliseconds(50);
   const bool panic = panics_now(books);
   books.exact = !books.lowered;

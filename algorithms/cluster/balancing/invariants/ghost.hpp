@@ -2,14 +2,13 @@
 // the messages that it sent and got; what the books conclude is their own arithmetic: none of it is the balancer's.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "algorithms/cluster/balancing/invariants/recovery.hpp"
 #include "algorithms/cluster/balancing/protocol/messages.hpp"
-#include "algorithms/process/demand.hpp"
 #include "algorithms/process/types.hpp"
 
 namespace orrery::balancing {
@@ -50,6 +49,7 @@ struct SeenAttempt {
 };
 
 struct Books {
+  const Options* options = nullptr;   ///< of this balancer
   std::vector<SeenAttempt> attempts;  ///< in the order in which they were sent
   std::vector<SeenAttempt> said;      ///< what the balancer says that it sends, until it is seen to
   std::uint64_t round = 0;            ///< of checks, the last that was sent
@@ -74,29 +74,9 @@ struct Books {
   std::uint64_t weights = 0;  ///< the sum of the candidates', in units of `common`
 };
 
-/// How the last operations of clients ended.
-struct LastEnds {
-  static constexpr std::size_t kept = 100;
-  std::array<bool, kept> ok{};
-  std::uint32_t next = 0;
-  std::uint32_t count = 0;
-  std::uint32_t good = 0;
-  void add(bool is_ok) {
-    if (count == kept)
-      good -= ok[next] ? 1U : 0U;
-    else
-      ++count;
-    ok[next] = is_ok;
-    good += is_ok ? 1U : 0U;
-    next = static_cast<std::uint32_t>((next + 1) % kept);
-  }
-  [[nodiscard]] bool well() const { return good * 10 >= count * 9; }
-};
-
 struct Ghost {
   std::vector<Books> books;  ///< by balancer
-  LastEnds ends;
-  Demand demand;
+  Recovery recovery;
   bool begun = false;
 };
 

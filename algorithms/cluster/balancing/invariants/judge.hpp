@@ -16,13 +16,16 @@ namespace orrery::balancing {
 class BalancingJudge final : public Judge {
  public:
   /// REQUIRES: config is not null.
-  explicit BalancingJudge(std::shared_ptr<const Config> config);
+  BalancingJudge(std::shared_ptr<const Config> config, const ScenarioDelays& delays);
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claim_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override;
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<BalancingJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
+    return recovery_terms(*config_, delays);
+  }
 
  private:
   template <class Evidence>
@@ -38,6 +41,7 @@ class BalancingJudge final : public Judge {
   [[nodiscard]] static NodeId awaiting(const Books& books, const Served& served, NodeId backend);
   void judge_passing(const Step& step, const Books& books, const Served& served, NodeId client,
                      Verdicts& verdicts) const;
+  void check_commands(const Step& step, const Books& books, Verdicts& verdicts) const;
   void follow_message(const Step& step, Books& books, const Send& send, Verdicts& verdicts) const;
   void judge_end(const Step& step, Books& books, const Concluded& fact, Verdicts& verdicts) const;
   void judge_fact(const Step& step, Books& books, const Message& fact, Verdicts& verdicts) const;
@@ -60,7 +64,7 @@ class BalancingJudge final : public Judge {
   void judge_cause(const Step& step, const Books& books, const Ejected& fact, Verdicts& verdicts) const;
   void judge_readmission(const Step& step, Books& books, const Readmitted& fact, Verdicts& verdicts) const;
   void judge_overdue(const Step& step, const Books& books, Verdicts& verdicts) const;
-  [[nodiscard]] Duration ejection_time(const SeenBackend& backend) const;
+  [[nodiscard]] Duration ejection_time(const Books& books, const SeenBackend& backend) const;
 
   [[nodiscard]] Slot slot_of(NodeId backend) const { return config_->slot_of[backend.value]; }
   [[nodiscard]] std::uint32_t weight_of(Slot slot) const {
@@ -68,11 +72,10 @@ class BalancingJudge final : public Judge {
   }
   [[nodiscard]] bool panics_now(const Books& books) const {
     return books.available * 1'000'000'000 <
-           books.pooled * static_cast<std::uint64_t>(config_->options.balancer.panic.parts_per_billion);
+           books.pooled * static_cast<std::uint64_t>(books.options->balancer.panic.parts_per_billion);
   }
 
   std::shared_ptr<const Config> config_;
-  std::uint64_t ejected_most_ = 0;
   Cow<Ghost> ghost_;
 };
 

@@ -4,4 +4,6 @@ balancing_sources += files(
   'claims_health.cpp',
   'claims_picks.cpp',
   'metrics_claims.cpp',
+  'outages.cpp',
+  'recovery.cpp',
 )

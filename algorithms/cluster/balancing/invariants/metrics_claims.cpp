@@ -12,6 +12,7 @@
 
 #include "algorithms/cluster/balancing/protocol/backend.hpp"
 #include "algorithms/cluster/balancing/protocol/facts.hpp"
+#include "algorithms/cluster/monitoring/invariants/ghost.hpp"
 #include "algorithms/cluster/monitoring/protocol/facts.hpp"
 #include "algorithms/process/shared.hpp"
 
@@ -57,9 +58,7 @@ struct SeenWork {
 };
 /// A monitor's word about a backend, as it reached a balancer.
 struct SeenWord {
-  std::uint64_t boot = 0;
-  std::uint64_t number = 0;          ///< 0: none came
-  std::vector<std::uint64_t> boots;  ///< of the monitor, all
+  monitoring::SeenSequence statuses;
   Duration at{};
   bool out = false;
   bool left_out = false;  ///< by the balancer
@@ -78,7 +77,7 @@ class MetricsJudge final : public Judge {
   [[nodiscard]] bool concerns(const Step& step) const override {
     if (!config_->metered || step.kind == EventKind::durable || step.kind == EventKind::fault) return false;
     return config_->slot_of[step.node.value] != Config::no_slot ||
-           (config_->balancer_of[step.node.value] != Config::no_slot && config_->options.trust.monitor());
+           (config_->balancer_of[step.node.value] != Config::no_slot && config_->options_of(step.node).trust.monitor());
   }
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<MetricsJudge>(*this); }
@@ -93,7 +92,7 @@ class MetricsJudge final : public Judge {
   void judge_backend(const Step& step, SeenWork& work, Verdicts& verdicts) const;
   void judge_sample(const Step& step, SeenWork& work, const monitoring::Sampled& fact, Verdicts& verdicts) const;
   void judge_balancer(const Step& step, std::vector<SeenWord>& words, Verdicts& verdicts) const;
-  static void book_standing(const Step& step, SeenWord& word, const monitoring::Standing& standing);
+  void book_standing(const Step& step, SeenWord& word, const monitoring::Standing& standing) const;
   void judge_word(const Step& step, const SeenWord& word, NodeId backend, Verdicts& verdicts) const;
 
   std::shared_ptr<const Config> config_;
@@ -167,24 +166,21 @@ void MetricsJudge::judge_balancer(const Step& step, std::vector<SeenWord>& words
     judge_word(step, words[slot], config_->backends[slot], verdicts);
 }
 
-void MetricsJudge::book_standing(const Step& step, SeenWord& word, const monitoring::Standing& standing) {
-  const bool known = std::find(word.boots.begin(), word.boots.end(), standing.boot) != word.boots.end();
-  if (known && (standing.boot != word.boot || standing.number <= word.number)) return;
-  if (!known) word.boots.push_back(standing.boot);
-  word.boot = standing.boot;
-  word.number = standing.number;
+void MetricsJudge::book_standing(const Step& step, SeenWord& word, const monitoring::Standing& standing) const {
+  const Duration silence = config_->options_of(step.node).monitoring.monitor.longest_silence();
+  if (!word.statuses.accept(standing.boot, standing.number, step.inputs.now, silence)) return;
   word.at = step.now;
   word.out = standing.out;
 }
 
 void MetricsJudge::judge_word(const Step& step, const SeenWord& word, NodeId backend, Verdicts& verdicts) const {
-  const monitoring::MonitorOptions& rules = config_->options.monitoring.monitor;
+  const monitoring::MonitorOptions& rules = config_->options_of(step.node).monitoring.monitor;
   const Duration age = step.now - word.at;
-  const Duration fresh = rules.interval * std::int64_t{rules.stale};
+  const Duration fresh = rules.longest_silence();
   const Duration slack = fresh / 50 + std::chrono::milliseconds(10);
-  const bool counts = word.number > 0 && age <= fresh - slack;
+  const bool counts = word.statuses.number > 0 && age <= fresh - slack;
   // It is looked at once an interval.
-  const bool is_over = word.number == 0 || age > fresh + rules.interval + 2 * slack;
+  const bool is_over = word.statuses.number == 0 || age > fresh + rules.interval + 2 * slack;
   if (!counts && (!is_over || step.world.timer_is_late(step.node))) return;
   check(verdicts, step, MetricsClaim::word_heeded, word.left_out == (counts && word.out), [&] {
     return fmt::format("the balancer {} {}, but its monitor told it {} {} ms ago", word.left_out ? "excludes" : "uses",

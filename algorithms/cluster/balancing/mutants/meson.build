@@ -1,4 +1,5 @@
 # The seeded bugs.
 balancing_sources += files(
   'mutants.cpp',
+  'mutated_rules.cpp',
 )

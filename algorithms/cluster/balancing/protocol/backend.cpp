@@ -46,8 +46,7 @@ void Backend::on(Context& context, NodeId from, const Serve& serve) {
   if (config_->metered && state.metrics.disk_full(metering().disk))
     return context.send_now(from, Message::of(Served{serve.attempt, Status::error, {}}));
   if (take(context, {from, serve.attempt, 0, serve.client, serve.operation, serve.command, 0})) return;
-  if (config_->mutants.on(Mutant::refusal_leaks_server)) ++state.busy;
-  context.send_now(from, Message::of(Served{serve.attempt, Status::overloaded, {}}));
+  config_->rules->reject(context, state, from, serve.attempt);
 }
 
 bool Backend::take(Context& context, Job job) {
@@ -66,7 +65,7 @@ bool Backend::take(Context& context, Job job) {
 
 void Backend::on(Context& context, NodeId from, const Check& check) {
   if (state.away) return;
-  if (!config_->options.health.through_queue) return report(context, from, check.round);
+  if (!options().health.through_queue) return report(context, from, check.round);
   (void)take(context, {from, {}, check.round, no_node, {}, {}, 0});  // one that finds the queue full is not answered
 }
 

@@ -29,18 +29,17 @@ Status Backend::finish_work() {
 
 void Backend::measure(Context& context) {
   const monitoring::Options& options_here = metering();
-  monitoring::Sample sample;
-  sample.cpu = state.metrics.busy.take(options().concurrency, context.now());
-  if (config_->monitoring->mutants.on(monitoring::Mutant::instant_cpu))
-    sample.cpu = monitoring::share_of(state.busy, options().concurrency);
+  const monitoring::Rules& rules = *config_->monitoring->rules;
   const std::uint64_t memory = state.away ? 0 : state.metrics.memory(held(), options_here.memory);
-  sample.memory = monitoring::share_of(memory, options_here.memory.limit);
-  sample.disk = monitoring::share_of(state.metrics.written, options_here.disk.size);
   const std::uint64_t queue = state.queue.size();
-  sample.queue = {static_cast<std::int64_t>(queue) * 1'000'000'000};
+  const monitoring::Sample sample =
+      rules.sample(state.metrics, options().concurrency, monitoring::share_of(memory, options_here.memory.limit),
+                   options_here.disk, queue, context.now());
   context.observe(monitoring::Sampled{context.self(), sample.cpu, sample.memory, sample.disk, queue});
-  const Message report = Message::of(monitoring::Report{state.metrics.boot, ++state.metrics.sequence, sample});
-  for (const NodeId monitor : config_->monitoring->monitors) context.send_now(monitor, report);
+  if (rules.sends_report(state.away)) {
+    const Message report = Message::of(monitoring::Report{state.metrics.boot, ++state.metrics.sequence, sample});
+    for (const NodeId monitor : config_->monitoring->monitors) context.send_now(monitor, report);
+  }
   if (options_here.disk.per_request > 0) {
     context.append(Message::of(monitoring::DiskUsed{state.metrics.written}));
     context.sync();
@@ -54,8 +53,8 @@ bool Backend::runs_out(Context& context) {
   return true;
 }
 
-void Backend::on(Context& context, NodeId, const monitoring::Recycle&) {
-  if (!state.away) restart(context, true);
+void Backend::on(Context& context, NodeId, const monitoring::Recycle& recycle) {
+  if (!state.away && recycle.boot == state.metrics.boot) restart(context, true);
 }
 
 void Backend::restart(Context& context, bool ordered) {

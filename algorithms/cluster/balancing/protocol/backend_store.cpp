@@ -5,14 +5,6 @@
 #include "algorithms/cluster/balancing/protocol/backend.hpp"
 
 namespace orrery::balancing {
-namespace {
-
-/// The client's boot and the number of the operation in it (process/boot_id.hpp).
-failover::Identity identity_of(NodeId client, Serial operation) {
-  return {{client, operation.value >> 32U}, {operation.value & 0xffff'ffffU}};
-}
-
-}  // namespace
 
 void Backend::call_store(Context& context, std::uint32_t server) {
   Job& job = state.serving[server];
@@ -21,8 +13,8 @@ void Backend::call_store(Context& context, std::uint32_t server) {
   failover::CallRequest request;
   request.call = job.call;
   request.command = job.command;
-  request.timeout = config_->options.balancer.timeout;  // longer than that nobody waits
-  if (!config_->mutants.on(Mutant::identity_lost)) request.identity = identity_of(job.client, job.operation);
+  request.timeout = config_->options_of(job.balancer).balancer.timeout;  // longer than that nobody waits
+  config_->rules->identify(request, job.client, job.operation);
   state.caller.begin(context, *config_->store, request);
   arm_caller(context);
 }

@@ -23,11 +23,18 @@ class ContextDice final : public Dice {
 
 }  // namespace
 
+Balancer::Balancer(std::shared_ptr<const Config> config, NodeId self)
+    : config_(std::move(config)), options_(&config_->options_of(self)) {
+  const BalancerOptions& own = options_->balancer;
+  policy_ = {own.policy,   own.choices, own.bias, own.decay, own.load_factor, {own.max_fails, own.fail_timeout},
+             config_->ring};
+}
+
 void Balancer::on_start(Context& context, const Durable& durable) {
   const JournalCut cut = inspect(durable);
   if (!cut.broken.empty()) return context.halt(cut.broken);
   const std::size_t count = config_->backends.size();
-  state.policy = make_policy(config_->policy);
+  state.policy = make_policy(policy_);
   state.hosts.all.resize(count);
   for (Slot slot = 0; slot < count; ++slot)
     state.hosts.all[slot].weight = config_->backend_options[slot].weight * whole_weight;
@@ -56,7 +63,7 @@ void Balancer::on_timer(Context& context, TimerId timer) {
 void Balancer::on(Context& context, NodeId from, const Request& request) {
   if (take_order(context, from, request)) return;
   Taken taken{from, request.serial, request.operation, request.key, request.command, 0, context.now()};
-  if (state.hosts.active < options().circuit.requests || on(Mutant::circuit_ignored))
+  if (rules().circuit_admits(state.hosts.active, options().circuit.requests))
     return dispatch(context, std::move(taken));
   if (state.waiting.size() < options().circuit.pending) return state.waiting.push_back(std::move(taken));
   refuse(context, taken, RefusalCause::circuit);
@@ -67,7 +74,7 @@ void Balancer::dispatch(Context& context, Taken request) {
   if (state.hosts.candidates.empty()) return refuse(context, request, RefusalCause::no_backend);
   ContextDice dice(context);
   const std::optional<Slot> picked =
-      pick(state.policy, config_->policy, state.hosts, {request.key, context.now()}, dice);
+      pick(state.policy, policy_, state.hosts, {request.key, context.now()}, dice, rules());
   if (!picked) return refuse(context, request, RefusalCause::no_backend);
   const Slot slot = *picked;
   Host& host = state.hosts.all[slot];
@@ -89,16 +96,8 @@ void Balancer::dispatch(Context& context, Taken request) {
 }
 
 void Balancer::on(Context& context, NodeId from, const Served& served) {
-  if (served.attempt < state.first || served.attempt - state.first >= state.attempts.size()) return;
-  const Attempt& attempt = state.attempts[served.attempt - state.first];
-  if (config_->backends[attempt.slot] != from) return;  // an answer to another boot
-  if (on(Mutant::leaver_cut_off) && !state.watched[attempt.slot].pooled) return;
-  AttemptId ended = served.attempt;
-  for (ended = on(Mutant::answers_in_order) ? state.first : ended; ended < served.attempt; ++ended) {
-    const Attempt& older = state.attempts[ended - state.first];
-    if (older.live && older.slot == attempt.slot) break;
-  }
-  if (attempt.live) conclude(context, ended, served.status, served.result);
+  if (const std::optional<AttemptId> attempt = rules().attempt_answered(state, config_->slot_of[from.value], served))
+    conclude(context, *attempt, served.status, served.result);
 }
 
 void Balancer::conclude(Context& context, AttemptId id, Status status, const Message& result) {
@@ -110,10 +109,7 @@ void Balancer::conclude(Context& context, AttemptId id, Status status, const Mes
   const bool good = status == Status::ok;
   const bool retry = request.attempts > 1;
   Host& host = state.hosts.all[slot];
-  if (good || !on(Mutant::active_kept_on_error)) {
-    --host.active;
-    --state.hosts.active;
-  }
+  rules().release(state.hosts, slot, status);
   if (retry) --state.retries;
   if (options().balancer.load == LoadSource::own) host.load = host.active;
   ended(state.policy, state.hosts, slot, good, took, context.now());
@@ -122,25 +118,20 @@ void Balancer::conclude(Context& context, AttemptId id, Status status, const Mes
     state.attempts.drop_front(1);
     ++state.first;
   }
-  if (state.outliers.note(slot, good, context.now(), options().outlier, outlier_flaws()))
+  if (state.outliers.note(slot, good, context.now(), options().outlier, rules()))
     tell_ejected(context, slot, EjectionCause::errors);
-  if (!good && may_retry(context, request)) {
-    if (on(Mutant::answers_twice)) answer(context, request, status, slot + 1);
-    dispatch(context, std::move(request));
-  } else {
-    answer(context, request, status, slot + 1, result);
-  }
+  const bool will_retry = !good && may_retry(context, request);
+  if (rules().answers_client(will_retry)) answer(context, request, status, slot + 1, result);
+  if (will_retry) dispatch(context, std::move(request));
   let_in(context);  // a repeat that nobody could be asked for has left its place, too
 }
 
 bool Balancer::may_retry(Context& context, const Taken& request) const {
   const RetryOptions& retry = options().retry;
   if (request.attempts > retry.attempts) return false;
-  const std::uint64_t requests = in_flight() + 1;
-  const std::uint64_t share = requests * static_cast<std::uint64_t>(retry.budget.parts_per_billion) / 1'000'000'000;
-  const bool in_budget = state.retries < std::max<std::uint64_t>(share, retry.min) || on(Mutant::retries_unbounded);
-  const bool in_circuit = state.retries < options().circuit.retries || on(Mutant::circuit_ignored);
-  if (in_budget && in_circuit) return true;
+  if (rules().budget_admits(state.retries, in_flight() + 1, retry) &&
+      rules().circuit_admits(state.retries, options().circuit.retries))
+    return true;
   context.observe(RetryRefused{state.retries});
   return false;
 }

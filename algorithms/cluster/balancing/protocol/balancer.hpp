@@ -92,7 +92,7 @@ class Balancer final : public ProcessOf<Balancer, BalancerWire> {
   static constexpr TimerId word_timer{4};
 
   /// REQUIRES: config is not null and has backends.
-  explicit Balancer(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
+  Balancer(std::shared_ptr<const Config> config, NodeId self);
 
   void on_start(Context& context, const Durable& durable) override;
   void on_timer(Context& context, TimerId timer) override;
@@ -107,11 +107,8 @@ class Balancer final : public ProcessOf<Balancer, BalancerWire> {
   BalancerState state;
 
  private:
-  [[nodiscard]] bool on(Mutant mutant) const { return config_->mutants.on(mutant); }
-  [[nodiscard]] const Options& options() const { return config_->options; }
-  [[nodiscard]] OutlierFlaws outlier_flaws() const {
-    return {on(Mutant::ejects_everybody), on(Mutant::errors_outlive_ejection), on(Mutant::ejection_cut_short)};
-  }
+  [[nodiscard]] const Rules& rules() const { return *config_->rules; }
+  [[nodiscard]] const Options& options() const { return *options_; }
 
   // balancer.cpp: requests and attempts
   void dispatch(Context& context, Taken request);
@@ -145,6 +142,8 @@ class Balancer final : public ProcessOf<Balancer, BalancerWire> {
   [[nodiscard]] bool available(Slot slot) const;
 
   std::shared_ptr<const Config> config_;
+  const Options* options_;  // in config_
+  PolicyConfig policy_;
 };
 
 }  // namespace orrery::balancing

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "algorithms/cluster/balancing/protocol/balancer.hpp"
-#include "algorithms/kv/commands.hpp"
 
 namespace orrery::balancing {
 
@@ -15,31 +14,24 @@ bool Balancer::up(Slot slot) const {
 }
 
 bool Balancer::available(Slot slot) const {
-  const bool ejected = state.outliers.hosts[slot].ejected;
-  return state.watched[slot].pooled && up(slot) && (!ejected || on(Mutant::ejected_still_picked));
+  return state.watched[slot].pooled && rules().is_usable(up(slot), state.outliers.hosts[slot].ejected);
 }
 
 void Balancer::choose_candidates(Context& context) {
   Hosts& hosts = state.hosts;
   std::vector<Slot> chosen;
   state.down = state.ejected = 0;
-  std::size_t pooled = 0;
-  for (Slot slot = 0; slot < hosts.all.size(); ++slot) {
-    if (!state.watched[slot].pooled && !on(Mutant::leaver_in_panic)) continue;
-    ++pooled;
+  std::vector<Slot> pool = rules().pool(state);
+  for (const Slot slot : pool) {
     if (available(slot)) chosen.push_back(slot);
     state.down += up(slot) ? 0U : 1U;
     state.ejected += state.outliers.hosts[slot].ejected ? 1U : 0U;
   }
   state.available = static_cast<std::uint32_t>(chosen.size());
-  const bool panic = panics(chosen.size(), pooled, options().balancer.panic) && !on(Mutant::panic_ignored);
+  const bool panic = rules().panics(chosen.size(), pool.size(), options().balancer.panic);
   if (panic != state.panic) context.observe(PanicChanged{panic, chosen.size()});
   state.panic = panic;
-  if (panic) {
-    chosen.clear();
-    for (Slot slot = 0; slot < hosts.all.size(); ++slot)
-      if (state.watched[slot].pooled || on(Mutant::leaver_in_panic)) chosen.push_back(slot);
-  }
+  if (panic) chosen = std::move(pool);
   if (chosen == hosts.candidates) return;
   hosts.candidates = std::move(chosen);
   hosts.settle();
@@ -57,18 +49,20 @@ bool Balancer::take_order(Context& context, NodeId from, const Request& request)
     return true;
   }
   const auto slot = static_cast<Slot>(found - config_->names.begin());
-  if (state.watched[slot].pooled != (join != nullptr)) {
+  const bool changes = state.watched[slot].pooled != (join != nullptr);
+  if (changes) {
     const bool was_available = available(slot);
     state.watched[slot].pooled = join != nullptr;
     context.append(Message::of(Pooled{config_->backends[slot], join != nullptr}));
     if (!was_available && available(slot)) came_back(context, slot);
     choose_candidates(context);
   }
-  context.send(from, Message::of(Response{request.serial, Status::ok, 0, Message::of(kv::Done{})}));
+  rules().confirm_command(context, from, request.serial, changes);
   return true;
 }
 
 void Balancer::begin_checks(Context& context) {
+  if (state.checking) end_checks(context);  // both timers are due if the timeout equals the interval
   ++state.round;
   state.round_began = context.now();
   state.checking = true;
@@ -82,10 +76,9 @@ void Balancer::begin_checks(Context& context) {
 
 void Balancer::on(Context& context, NodeId from, const Healthy& healthy) {
   const std::uint32_t slot = config_->slot_of[from.value];
-  if (healthy.round != state.round && !on(Mutant::check_of_any_round)) return;
+  if (!rules().answers_check(healthy, state.round)) return;
   if (state.watched[slot].answered) return;
-  const bool in_time = state.checking && context.now() - state.round_began <= options().health.timeout;
-  if (!in_time && !on(Mutant::late_check_counts)) return;
+  if (!rules().is_in_time(state.checking, context.now() - state.round_began, options().health.timeout)) return;
   state.watched[slot].answered = true;
   if (options().balancer.load == LoadSource::reported) state.hosts.all[slot].load = healthy.load;
   context.observe(Checked{from, true, context.now() - state.round_began});
@@ -97,18 +90,16 @@ void Balancer::end_checks(Context& context) {
   for (Slot slot = 0; slot < state.watched.size(); ++slot) {
     if (state.watched[slot].answered) continue;
     context.observe(Checked{config_->backends[slot], false, context.now() - state.round_began});
-    if (!on(Mutant::silence_is_health)) note_check(context, slot, false);
+    note_check(context, slot, false);
   }
 }
 
 void Balancer::note_check(Context& context, Slot slot, bool good) {
-  HealthOptions rules = options().health;
-  if (on(Mutant::one_good_check)) rules.healthy = 1;
   Health& health = state.watched[slot].health;
   const bool was_available = available(slot);
-  const bool changed = health.note(good, rules);
+  const bool changed = health.note(good, options().health, rules());
   if (changed) context.observe(HealthChanged{config_->backends[slot], health.up});
-  const bool readmitted = good && state.outliers.note_check(slot, options().outlier, outlier_flaws());
+  const bool readmitted = good && state.outliers.note_check(slot, options().outlier, rules());
   if (readmitted) context.observe(Readmitted{config_->backends[slot]});
   if (!changed && !readmitted) return;
   if (!was_available && available(slot)) came_back(context, slot);
@@ -119,18 +110,19 @@ void Balancer::on(Context& context, NodeId, const monitoring::Standing& standing
   if (!options().trust.monitor()) return;
   const Slot slot = config_->slot_of[standing.node.value];
   const bool was_available = available(slot);
-  if (state.watched[slot].word.note(standing, context.now())) change_word(context, slot, was_available, false);
+  if (state.watched[slot].word.note(standing, context.now(), options().monitoring.monitor.longest_silence()))
+    change_word(context, slot, was_available, false);
 }
 
 void Balancer::expire_words(Context& context) {
-  const monitoring::MonitorOptions& rules = options().monitoring.monitor;
+  const monitoring::MonitorOptions& monitor = options().monitoring.monitor;
   for (Slot slot = 0; slot < state.watched.size(); ++slot) {
-    if (config_->monitoring->mutants.on(monitoring::Mutant::old_word_stands)) break;
-    const bool was_available = available(slot);
-    if (state.watched[slot].word.expire(context.now(), rules.interval * std::int64_t{rules.stale}))
-      change_word(context, slot, was_available, true);
+    monitoring::Heard& status = state.watched[slot].word;
+    if (!config_->monitoring->rules->exclusion_expires(status, context.now(), monitor.longest_silence())) continue;
+    status.out = false;
+    change_word(context, slot, false, true);
   }
-  context.set_timer(word_timer, rules.interval);
+  context.set_timer(word_timer, monitor.interval);
 }
 
 void Balancer::change_word(Context& context, Slot slot, bool was_available, bool expired) {
@@ -146,7 +138,7 @@ void Balancer::tell_ejected(Context& context, Slot slot, EjectionCause cause) {
 
 void Balancer::sweep(Context& context) {
   context.observe(Swept{state.ejected});
-  for (const Ejection& change : state.outliers.sweep(context.now(), options().outlier, outlier_flaws()))
+  for (const Ejection& change : state.outliers.sweep(context.now(), options().outlier, rules()))
     if (change.ejected)
       tell_ejected(context, change.slot, change.cause);
     else
@@ -161,8 +153,7 @@ void Balancer::readmit(Context& context, Slot slot) {
 }
 
 void Balancer::came_back(Context& context, Slot slot) {
-  const SlowStartOptions& slow = options().slow_start;
-  if (slow.window == Duration::zero() || on(Mutant::slow_start_ignored)) return;
+  if (!rules().starts_slowly(options().slow_start.window)) return;
   state.slow_starts += state.watched[slot].back ? 0U : 1U;
   state.watched[slot].back = context.now();
 }

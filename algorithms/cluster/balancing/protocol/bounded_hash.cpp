@@ -17,15 +17,15 @@ std::shared_ptr<const hashing::Ring> ring_of(const std::vector<std::string>& nam
   return std::make_shared<const hashing::Ring>(members);
 }
 
-Slot BoundedHash::pick(const Hosts& hosts, const Occasion& occasion, const hashing::Ring& ring, bool bounded) const {
+Slot BoundedHash::pick(const Hosts& hosts, const Occasion& occasion, const hashing::Ring& ring,
+                       const Rules& rules) const {
   std::uint64_t sum = 0;
   for (const Slot slot : hosts.candidates) sum += hosts[slot].weight;
   const auto may_be_picked = [&](Slot slot) {
     return std::binary_search(hosts.candidates.begin(), hosts.candidates.end(), slot);
   };
   const auto has_room = [&](Slot slot) {
-    if (!bounded) return true;
-    return hosts[slot].active < hashing::load_cap(factor, hosts[slot].weight, sum, hosts.active + 1);
+    return rules.is_below_cap(hosts[slot].active, hashing::load_cap(factor, hosts[slot].weight, sum, hosts.active + 1));
   };
   const std::string key = fmt::format("k{}", occasion.key);
   const Slot own = ring.lookup(key);

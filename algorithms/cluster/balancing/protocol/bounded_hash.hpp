@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "algorithms/cluster/balancing/protocol/rules.hpp"
 #include "algorithms/cluster/balancing/protocol/types.hpp"
 #include "algorithms/hashing/ring.hpp"
 
@@ -22,10 +23,9 @@ namespace orrery::balancing {
 struct BoundedHash {
   Ratio factor{1'250'000'000};
   ORRERY_DESCRIBE_AS("BoundedHashPolicy", BoundedHash, factor);
-  /// REQUIRES: the ring has as many members as there are hosts. `bounded` false is a known mistake: the cap is not
-  /// looked at.
+  /// REQUIRES: the ring has as many members as there are hosts.
   [[nodiscard]] Slot pick(const Hosts& hosts, const Occasion& occasion, const hashing::Ring& ring,
-                          bool bounded = true) const;
+                          const Rules& rules) const;
 };
 
 }  // namespace orrery::balancing

@@ -22,7 +22,8 @@ void Client::on_operation(Context& context, const Operation& operation) {
     pending.key = operation.command.hash();
     pending.command = operation.command;
   }
-  pending.timeout = operation.timeout > Duration::zero() ? operation.timeout : config_->options.client_timeout;
+  pending.timeout =
+      operation.timeout > Duration::zero() ? operation.timeout : config_->options_of(context.self()).client_timeout;
   pending.attempts_max = std::max<std::uint32_t>(operation.retry.attempts, 1);
   pending.backoff = operation.retry.backoff;
   pending.budget = operation.retry.budget;
@@ -57,15 +58,8 @@ bool Client::ask_again(Context& context, Pending& pending) {
   return true;
 }
 
-Outcome Client::outcome_of(const Pending& ended, Status status) const {
-  if (ended.command.empty()) return Outcome::fail;  // a fetch that failed has changed nothing
-  const bool turned_away = status == Status::refused || status == Status::overloaded;
-  if (turned_away && config_->mutants.on(Mutant::refusal_is_final)) return Outcome::fail;
-  // Who turned it away speaks of one copy; the network may bring another.
-  return Outcome::unknown;
-}
-
-void Client::on(Context& context, NodeId, const Response& response) {
+void Client::on(Context& context, NodeId from, const Response& response) {
+  if (from == state.balancer) state.trusted = state.serial;
   const auto found = std::find_if(state.pending.begin(), state.pending.end(),
                                   [&](const Pending& each) { return each.serial == response.serial; });
   if (found == state.pending.end()) return;  // given up meanwhile
@@ -76,7 +70,7 @@ void Client::on(Context& context, NodeId, const Response& response) {
       context.finish(ended.operation, Outcome::ok,
                      ended.command.empty() ? Message::of(Fetched{response.backend}) : response.result);
     else
-      context.finish(ended.operation, outcome_of(ended, response.status));
+      context.finish(ended.operation, config_->rules->outcome_of_failure(ended.command.empty(), response.status));
   }
   arm(context);
 }
@@ -84,8 +78,11 @@ void Client::on(Context& context, NodeId, const Response& response) {
 void Client::on_timer(Context& context, TimerId) {
   state.armed.reset();
   const Monotonic now = context.now();
-  const auto gives_up = [&](const Pending& each) { return each.due <= now && !each.backing_off; };
-  if (std::any_of(state.pending.begin(), state.pending.end(), gives_up)) next_balancer();
+  // If every timeout counted, those of a dead balancer would drive the client from a working one back to it.
+  const auto shows_silence = [&](const Pending& each) {
+    return each.due <= now && !each.backing_off && each.serial > state.trusted;
+  };
+  if (std::ranges::any_of(state.pending, shows_silence)) next_balancer();
   std::vector<Pending> kept;
   for (Pending& pending : state.pending) {
     const bool goes_on = pending.due > now || pending.backing_off || ask_again(context, pending);
@@ -113,6 +110,7 @@ void Client::next_balancer() {
   const auto& balancers = config_->balancers;
   const auto at = std::find(balancers.begin(), balancers.end(), state.balancer);
   state.balancer = at == balancers.end() || at + 1 == balancers.end() ? balancers.front() : *(at + 1);
+  state.trusted = state.serial;
 }
 
 }  // namespace orrery::balancing

@@ -43,10 +43,11 @@ struct Pending {
 struct ClientState {
   Serial serial{};
   NodeId balancer = no_node;
+  Serial trusted{};                ///< the last attempt before `balancer` was chosen or last responded
   RetryWindow asked;               ///< of requests that have a budget
   std::vector<Pending> pending;    ///< in the order in which they began
   std::optional<Monotonic> armed;  ///< when the timer is due, if it is set
-  ORRERY_DESCRIBE_AS("BalancedClientState", ClientState, serial, balancer, asked, pending, armed);
+  ORRERY_DESCRIBE_AS("BalancedClientState", ClientState, serial, balancer, trusted, asked, pending, armed);
 };
 
 class Client final : public ProcessOf<Client, ClientWire> {
@@ -67,8 +68,6 @@ class Client final : public ProcessOf<Client, ClientWire> {
   ClientState state;
 
  private:
-  /// Of one that was not answered ok.
-  [[nodiscard]] Outcome outcome_of(const Pending& ended, Status status) const;
   void ask(Context& context, Pending& pending);
   /// The attempt has failed: asks again, now or later. False: that is not allowed, and the request has failed.
   bool ask_again(Context& context, Pending& pending);

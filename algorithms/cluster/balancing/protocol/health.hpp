@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 
+#include "algorithms/cluster/balancing/protocol/rules.hpp"
 #include "algorithms/process/fields.hpp"
 #include "algorithms/process/types.hpp"
 
@@ -25,12 +26,12 @@ struct Health {
   ORRERY_DESCRIBE_AS("BackendHealth", Health, up, streak);
 
   /// The outcome of one check. Returns whether `up` has changed.
-  bool note(bool good, const HealthOptions& options) {
+  bool note(bool good, const HealthOptions& options, const Rules& rules = {}) {
     if (good == up) {
       streak = 0;
       return false;
     }
-    if (++streak < (up ? options.unhealthy : options.healthy)) return false;
+    if (++streak < rules.checks_to_change(up, options)) return false;
     up = good;
     streak = 0;
     return true;
@@ -48,12 +49,6 @@ struct Health {
                      std::uint64_t{1'000'000'000};
   const std::uint64_t greater = part > floor ? part : floor;
   return greater == 0 ? 1 : static_cast<std::uint32_t>(greater);
-}
-
-/// Whether so few backends are available that the balancer no longer believes its checks, and picks among all: more
-/// likely the checks are wrong, or those few would be overrun (Envoy's panic threshold).
-[[nodiscard]] constexpr bool panics(std::uint64_t available, std::uint64_t all, Ratio threshold) {
-  return available * 1'000'000'000 < all * static_cast<std::uint64_t>(threshold.parts_per_billion);
 }
 
 }  // namespace orrery::balancing

@@ -12,4 +12,5 @@ balancing_sources += files(
   'peak_ewma.cpp',
   'policy.cpp',
   'rotation.cpp',
+  'rules.cpp',
 )

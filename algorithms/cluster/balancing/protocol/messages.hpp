@@ -41,6 +41,9 @@ struct LeavePool {
   std::string backend;
   ORRERY_DESCRIBE(LeavePool, backend);
 };
+[[nodiscard]] inline bool is_pool_command(const Message& command) {
+  return command.as<JoinPool>() != nullptr || command.as<LeavePool>() != nullptr;
+}
 /// On a balancer's disk: what an operator has told it of a backend.
 struct Pooled {
   NodeId backend = no_node;

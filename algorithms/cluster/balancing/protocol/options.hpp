@@ -12,7 +12,7 @@
 #include "algorithms/cluster/balancing/protocol/health.hpp"
 #include "algorithms/cluster/balancing/protocol/outlier.hpp"
 #include "algorithms/cluster/balancing/protocol/policy.hpp"
-#include "algorithms/cluster/balancing/protocol/switches.hpp"
+#include "algorithms/cluster/balancing/protocol/rules.hpp"
 #include "algorithms/cluster/monitoring/protocol/options.hpp"
 #include "algorithms/failover/protocol/options.hpp"
 #include "algorithms/process/options.hpp"
@@ -75,7 +75,7 @@ struct Options {
   CircuitOptions circuit;
   RetryOptions retry;
   SlowStartOptions slow_start;
-  // of backends, and so also in per_node
+  // of backends
   Spread service_time = Spread::exponential(std::chrono::milliseconds(10));
   std::uint32_t concurrency = 8;
   std::uint32_t queue = 500;
@@ -96,18 +96,24 @@ void check_options(const Options& options);
 /// All that a node knows before it starts. Shared by all nodes of a world; never changes.
 struct Config {
   Options options;
-  Mutants<Mutant> mutants;
+  std::shared_ptr<const Rules> rules = std::make_shared<const Rules>();
   std::vector<NodeId> balancers;
+  std::vector<NodeId> clients;
   std::vector<NodeId> backends;            ///< by slot
   std::vector<std::string> names;          ///< likewise
   std::vector<Options> backend_options;    ///< likewise
   std::vector<std::uint32_t> slot_of;      ///< by node; no_slot: no backend
   std::vector<std::uint32_t> balancer_of;  ///< place among the balancers, by node; no_slot: no balancer
-  PolicyConfig policy;
+  std::vector<std::shared_ptr<const Options>> own_options;  ///< of balancers and clients, by node; null: `options`
+  std::shared_ptr<const hashing::Ring> ring;                ///< null: no balancer uses bounded_hash
   std::shared_ptr<const monitoring::Config> monitoring;
   std::shared_ptr<const failover::Config> store;  ///< behind the backends; null: none
   bool metered = false;  ///< backends measure themselves: somebody watches, or a metric may reach its limit
   static constexpr std::uint32_t no_slot = 0xffff'ffff;
+
+  [[nodiscard]] const Options& options_of(NodeId node) const {
+    return node.value < own_options.size() && own_options[node.value] ? *own_options[node.value] : options;
+  }
 };
 
 }  // namespace orrery::balancing

@@ -48,9 +48,9 @@ std::uint64_t Outliers::ejected() const {
       std::count_if(hosts.begin(), hosts.end(), [](const OutlierHost& host) { return host.ejected; }));
 }
 
-bool Outliers::eject(std::uint32_t slot, Monotonic now, const OutlierOptions& options, const OutlierFlaws& flaws) {
+bool Outliers::eject(std::uint32_t slot, Monotonic now, const OutlierOptions& options, const Rules& rules) {
   OutlierHost& host = hosts[slot];
-  if (host.ejected || (!flaws.uncapped && ejected() >= most_ejected(hosts.size(), options.share, options.always_one)))
+  if (host.ejected || !rules.may_eject(ejected(), most_ejected(hosts.size(), options.share, options.always_one)))
     return false;
   host.ejected = true;
   host.since = now;
@@ -58,20 +58,19 @@ bool Outliers::eject(std::uint32_t slot, Monotonic now, const OutlierOptions& op
   return true;
 }
 
-bool Outliers::note(std::uint32_t slot, bool good, Monotonic now, const OutlierOptions& options,
-                    const OutlierFlaws& flaws) {
+bool Outliers::note(std::uint32_t slot, bool good, Monotonic now, const OutlierOptions& options, const Rules& rules) {
   OutlierHost& host = hosts[slot];
   ++host.all;
   host.good += good ? 1U : 0U;
   host.in_a_row = good ? 0 : host.in_a_row + 1;
   if (options.interval == Duration(0) || options.consecutive == 0 || host.in_a_row < options.consecutive) return false;
-  if (eject(slot, now, options, flaws)) return true;
+  if (eject(slot, now, options, rules)) return true;
   // Whom the share protects begins anew (Envoy, outlier_detection_impl.cc, onConsecutiveErrorWorker).
   if (!host.ejected) host.in_a_row = 0;
   return false;
 }
 
-std::vector<Ejection> Outliers::sweep(Monotonic now, const OutlierOptions& options, const OutlierFlaws& flaws) {
+std::vector<Ejection> Outliers::sweep(Monotonic now, const OutlierOptions& options, const Rules& rules) {
   std::vector<std::int64_t> rates;
   std::vector<std::uint32_t> of;
   for (std::uint32_t slot = 0; slot < hosts.size(); ++slot) {
@@ -87,26 +86,21 @@ std::vector<Ejection> Outliers::sweep(Monotonic now, const OutlierOptions& optio
     OutlierHost& host = hosts[slot];
     if (!host.ejected) {
       host.times -= host.times > 0 ? 1U : 0U;
-    } else if (flaws.cut_short || now - host.since >= ejection_lasts(options, host.times)) {
-      readmit(slot, flaws);
+    } else if (rules.is_ejection_over(now - host.since, ejection_lasts(options, host.times))) {
+      rules.readmit(hosts[slot]);
       changes.push_back({slot, false, EjectionCause::errors});
     }
   }
   if (options.deviations == 0 || rates.size() < options.hosts) return changes;
   for (const std::size_t i : outliers_of(rates, options.deviations))
-    if (eject(of[i], now, options, flaws)) changes.push_back({of[i], true, EjectionCause::success_rate});
+    if (eject(of[i], now, options, rules)) changes.push_back({of[i], true, EjectionCause::success_rate});
   return changes;
 }
 
-bool Outliers::note_check(std::uint32_t slot, const OutlierOptions& options, const OutlierFlaws& flaws) {
+bool Outliers::note_check(std::uint32_t slot, const OutlierOptions& options, const Rules& rules) {
   if (!options.check_ends || !hosts[slot].ejected) return false;
-  readmit(slot, flaws);
+  rules.readmit(hosts[slot]);
   return true;
-}
-
-void Outliers::readmit(std::uint32_t slot, const OutlierFlaws& flaws) {
-  hosts[slot].ejected = false;
-  if (!flaws.keeps_row) hosts[slot].in_a_row = 0;
 }
 
 }  // namespace orrery::balancing

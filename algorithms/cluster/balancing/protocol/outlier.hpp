@@ -9,6 +9,7 @@
 #include <span>
 #include <vector>
 
+#include "algorithms/cluster/balancing/protocol/rules.hpp"
 #include "algorithms/process/fields.hpp"
 #include "algorithms/process/types.hpp"
 
@@ -67,13 +68,6 @@ struct Ejection {
   EjectionCause cause{};
 };
 
-/// Known mistakes, for the testbed to find.
-struct OutlierFlaws {
-  bool uncapped = false;   ///< the share is not looked at
-  bool keeps_row = false;  ///< errors from before an ejection, and from while it lasted, count after it
-  bool cut_short = false;  ///< each interval ends all ejections
-};
-
 /// The detector of one balancer.
 struct Outliers {
   std::vector<OutlierHost> hosts;
@@ -81,17 +75,14 @@ struct Outliers {
 
   [[nodiscard]] std::uint64_t ejected() const;
   /// An attempt has ended. Returns whether that ejects the backend.
-  bool note(std::uint32_t slot, bool good, Monotonic now, const OutlierOptions& options,
-            const OutlierFlaws& flaws = {});
+  bool note(std::uint32_t slot, bool good, Monotonic now, const OutlierOptions& options, const Rules& rules = {});
   /// An interval is over: ejections end, and success rates are compared of those that were not ejected.
-  [[nodiscard]] std::vector<Ejection> sweep(Monotonic now, const OutlierOptions& options,
-                                            const OutlierFlaws& flaws = {});
+  [[nodiscard]] std::vector<Ejection> sweep(Monotonic now, const OutlierOptions& options, const Rules& rules = {});
   /// A good health check. Returns whether it ends an ejection.
-  bool note_check(std::uint32_t slot, const OutlierOptions& options, const OutlierFlaws& flaws = {});
+  bool note_check(std::uint32_t slot, const OutlierOptions& options, const Rules& rules = {});
 
  private:
-  bool eject(std::uint32_t slot, Monotonic now, const OutlierOptions& options, const OutlierFlaws& flaws);
-  void readmit(std::uint32_t slot, const OutlierFlaws& flaws);
+  bool eject(std::uint32_t slot, Monotonic now, const OutlierOptions& options, const Rules& rules);
 };
 
 }  // namespace orrery::balancing

@@ -17,7 +17,7 @@ AnyPolicy make_policy(const PolicyConfig& config) {
 }
 
 std::optional<Slot> pick(AnyPolicy& policy, const PolicyConfig& config, const Hosts& hosts, const Occasion& occasion,
-                         Dice& dice) {
+                         Dice& dice, const Rules& rules) {
   ENSURE(!hosts.candidates.empty());
   switch (policy.kind) {
     case PolicyKind::random:
@@ -25,7 +25,7 @@ std::optional<Slot> pick(AnyPolicy& policy, const PolicyConfig& config, const Ho
     case PolicyKind::round_robin:
       return policy.round_robin.pick(hosts, occasion, dice);
     case PolicyKind::weighted_round_robin:
-      return policy.weighted_round_robin.pick_among(hosts, hosts.candidates, occasion.now, config.keeps_total);
+      return policy.weighted_round_robin.pick_among(hosts, hosts.candidates, occasion.now, rules);
     case PolicyKind::least_connections:
       return policy.least_connections.pick(hosts, occasion, dice);
     case PolicyKind::least_request:
@@ -33,7 +33,7 @@ std::optional<Slot> pick(AnyPolicy& policy, const PolicyConfig& config, const Ho
     case PolicyKind::peak_ewma:
       return policy.peak_ewma.pick(hosts, occasion, dice);
     case PolicyKind::bounded_hash:
-      return policy.bounded_hash.pick(hosts, occasion, *config.ring, !config.unbounded);
+      return policy.bounded_hash.pick(hosts, occasion, *config.ring, rules);
   }
   return hosts.candidates.front();
 }

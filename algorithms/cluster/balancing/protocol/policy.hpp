@@ -44,8 +44,6 @@ struct PolicyConfig {
   Ratio factor{1'250'000'000};
   FailureRules failures;                      ///< weighted_round_robin
   std::shared_ptr<const hashing::Ring> ring;  ///< bounded_hash: over all backends
-  bool keeps_total = false;                   ///< a known mistake: smooth weighted round robin subtracts nothing
-  bool unbounded = false;                     ///< a known mistake: bounded_hash looks at no cap
 };
 
 /// Any policy. Each part is there and only the one in use changes: the whole is a described value.
@@ -64,7 +62,7 @@ struct AnyPolicy {
 [[nodiscard]] AnyPolicy make_policy(const PolicyConfig& config);
 /// Nothing: nobody is to be asked now. REQUIRES: there are candidates; `config` is the one that the policy was made of.
 [[nodiscard]] std::optional<Slot> pick(AnyPolicy& policy, const PolicyConfig& config, const Hosts& hosts,
-                                       const Occasion& occasion, Dice& dice);
+                                       const Occasion& occasion, Dice& dice, const Rules& rules = {});
 /// An attempt at a backend has ended, after `took`.
 void ended(AnyPolicy& policy, const Hosts& hosts, Slot slot, bool good, Duration took, Monotonic now);
 

@@ -53,7 +53,7 @@ std::uint32_t SmoothWeightedRoundRobin::effective(const Hosts& hosts, Slot slot)
 }
 
 std::optional<Slot> SmoothWeightedRoundRobin::pick_among(const Hosts& hosts, const std::vector<Slot>& among,
-                                                         Monotonic now, bool keep_total) {
+                                                         Monotonic now, const Rules& protocol) {
   ENSURE(!among.empty());
   begin_anew(hosts);
   std::int64_t total = 0;
@@ -67,7 +67,7 @@ std::optional<Slot> SmoothWeightedRoundRobin::pick_among(const Hosts& hosts, con
     if (!best || current[slot] > current[*best]) best = slot;
   }
   if (!best) return best;
-  if (!keep_total) current[*best] -= total;
+  current[*best] = protocol.counter_after_choice(current[*best], total);
   if (!failures.empty() && now - failures[*best].checked > rules.fail_timeout) failures[*best].checked = now;
   return best;
 }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "algorithms/cluster/balancing/protocol/rules.hpp"
 #include "algorithms/cluster/balancing/protocol/types.hpp"
 
 namespace orrery::balancing {
@@ -57,10 +58,9 @@ struct SmoothWeightedRoundRobin {
   std::vector<Failures> failures;  ///< by slot; empty: none since the last change
   ORRERY_DESCRIBE_AS("SmoothWeightedRoundRobinPolicy", SmoothWeightedRoundRobin, current, changes, rules, failures);
   [[nodiscard]] std::optional<Slot> pick(const Hosts& hosts, const Occasion& occasion, Dice& dice);
-  /// One pick among `among` instead of all candidates. A known mistake, for the testbed to find: `keep_total` subtracts
-  /// nothing. REQUIRES: `among` is not empty.
+  /// One pick among `among` instead of all candidates. REQUIRES: `among` is not empty.
   [[nodiscard]] std::optional<Slot> pick_among(const Hosts& hosts, const std::vector<Slot>& among, Monotonic now,
-                                               bool keep_total = false);
+                                               const Rules& protocol = {});
   /// An attempt has ended.
   void ended(const Hosts& hosts, Slot slot, bool good, Monotonic now);
 

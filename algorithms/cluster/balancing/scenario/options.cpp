@@ -7,123 +7,241 @@ namespace orrery::balancing {
 namespace {
 
 std::vector<OptionSpec> make_specs() {
+  using namespace std::chrono_literals;
   using B = BalancerOptions;
   using H = HealthOptions;
   using O = OutlierOptions;
+  std::vector<OptionValue> rarely_true(30, false);  // with every backend on standby, little happens
+  rarely_true.emplace_back(true);
   std::vector<OptionSpec> specs{
-      option("service_time", &Options::service_time,
-             "how long a backend takes to serve one request; can be set in per_node"),
-      option("concurrency", &Options::concurrency,
-             "number of requests that a backend serves concurrently; can be set in per_node", 1, 256),
-      option("queue", &Options::queue,
-             "number of requests that a backend queues before it refuses more; can be set in per_node", 0, 100'000),
-      option("weight", &Options::weight,
-             "a backend's weight relative to the others; set it for individual backends in per_node", 1, 1000),
-      option("standby", &Options::standby,
-             "a backend gets no requests until an operator adds it with `join`; set it for individual backends in "
-             "per_node"),
+      option("service_time", &Options::service_time, "how long a backend takes to serve one request")
+          .local_to("backends")
+          .sensible(100us, percent_of(10, "balancer.timeout")),
+      option("concurrency", &Options::concurrency, "number of requests that a backend serves concurrently", 1, 256)
+          .local_to("backends")
+          .sensible(1, 256),
+      option("queue", &Options::queue, "number of requests that a backend queues before it refuses more", 0, 100'000)
+          .local_to("backends")
+          .sensible(8, 1024),
+      option("weight", &Options::weight, "a backend's weight relative to the others", 1, 1000)
+          .local_to("backends")
+          .sensible(1, 100),
+      option("standby", &Options::standby, "a backend gets no requests until an operator adds it with `join`")
+          .local_to("backends")
+          .sensible_values(std::move(rarely_true)),
       option("client_timeout", &Options::client_timeout,
-             "how long a client waits for the response to one attempt, unless the workload sets a timeout"),
+             "how long a client waits for the response to one attempt, unless the workload sets a timeout")
+          .local_to("clients")
+          .sensible(multiple_of(1, "balancer.timeout"), multiple_of(4, "balancer.timeout")),
   };
   const auto add = [&](std::vector<OptionSpec> more) {
     for (OptionSpec& spec : more) specs.push_back(std::move(spec));
   };
   add(options_within(
       "balancer", &Options::balancer,
-      {option("policy", &B::policy, "the load balancing policy that chooses a backend"),
-       option("choices", &B::choices,
-              "for the policy least_request: the number of random backends to compare; 0: compare all", 0, 16),
+      {option("policy", &B::policy, "the load balancing policy that chooses a backend").local_to("servers"),
+       option("choices", &B::choices, "the number of random backends to compare; 0: compare all", 0, 16)
+           .local_to("servers")
+           .needing("policy=least_request")
+           .sensible(0, 16),
        option("bias", &B::bias,
-              "for the policy least_request with unequal weights: a backend's score is weight / (active requests + "
-              "1)^bias; from 0 to 4"),
-       option("decay", &B::decay,
-              "for the policy peak_ewma: the time constant of the moving average of response times"),
-       option("load_factor", &B::load_factor,
-              "for the policy bounded_hash: the maximum load of a backend, as a multiple of its fair share"),
+              "with unequal weights: a backend's score is weight / (active requests + 1)^bias; from 0 to 4")
+           .local_to("servers")
+           .needing("policy=least_request")
+           .sensible(per_mille(0), per_mille(4000)),
+       option("decay", &B::decay, "the time constant of the moving average of response times")
+           .local_to("servers")
+           .needing("policy=peak_ewma")
+           .sensible(100ms, 4min),
+       option("load_factor", &B::load_factor, "the maximum load of a backend, as a multiple of its fair share")
+           .local_to("servers")
+           .needing("policy=bounded_hash")
+           .sensible(per_mille(1000), per_mille(4000)),
        option("max_fails", &B::max_fails,
-              "for the policy weighted_round_robin, as in nginx: after this many failures, a backend is skipped for "
-              "`fail_timeout`. Each failure also lowers its weight by weight / max_fails, and each selection restores "
-              "1; 0: ignore failures",
-              0, 1000),
+              "as in nginx: after this many failures, a backend is skipped for `fail_timeout`. Each failure also "
+              "lowers its weight by weight / max_fails, and each selection restores 1; 0: ignore failures",
+              0, 1000)
+           .local_to("servers")
+           .needing("policy=weighted_round_robin")
+           .sensible(1, 10)
+           .or_zero(),
        option("fail_timeout", &B::fail_timeout,
-              "for the policy weighted_round_robin: how long a backend is skipped after `max_fails` failures; if no "
-              "backend is left, requests are refused"),
+              "how long a backend is skipped after `max_fails` failures; if no backend is left, requests are refused")
+           .local_to("servers")
+           .needing("policy=weighted_round_robin max_fails")
+           .sensible(percent_of(10, "balancer.timeout"), multiple_of(10, "balancer.timeout")),
        option("load", &B::load,
               "how a balancer measures a backend's load: by counting its own active requests, or from the reply to the "
-              "last health check"),
+              "last health check")
+           .local_to("servers")
+           .needing("policy=least_connections|least_request|peak_ewma"),
        option("panic", &B::panic,
               "if less than this fraction of the backends is healthy, a balancer uses all of them (Envoy's panic "
-              "threshold); 0: never"),
+              "threshold); 0: never")
+           .local_to("servers")
+           .sensible(per_mille(100), per_mille(600))
+           .or_zero(),
        option("timeout", &B::timeout,
               "how long a balancer waits for a backend's response, and how long a request may wait at the balancer "
-              "before it is forwarded")}));
+              "before it is forwarded")
+           .local_to("servers")
+           .sensible(multiple_of(10, "round_trip"), 60s)
+           .at_least(50ms)}));
   add(options_within(
       "health", &Options::health,
-      {option("checks", &H::checks, "run active health checks; false: assume that all backends are up"),
-       option("interval", &H::interval, "time between health checks"),
-       option("timeout", &H::timeout, "an unanswered health check fails after this time"),
-       option("unhealthy", &H::unhealthy, "number of consecutive failed checks that mark a backend down", 1, 1000),
-       option("healthy", &H::healthy, "number of consecutive successful checks that mark a backend up", 1, 1000),
+      {option("checks", &H::checks, "run active health checks; false: assume that all backends are up")
+           .local_to("servers"),
+       option("interval", &H::interval, "time between health checks")
+           .local_to("servers")
+           .needing("checks")
+           .sensible(percent_of(10, "balancer.timeout"), multiple_of(10, "balancer.timeout"))
+           .at_least(multiple_of(5, "service_time"))
+           .at_least(multiple_of(5, "round_trip")),
+       option("timeout", &H::timeout, "an unanswered health check fails after this time")
+           .local_to("servers")
+           .needing("checks")
+           .sensible(multiple_of(4, "round_trip"), multiple_of(1, "interval"))
+           .at_least(multiple_of(4, "service_time")),
+       option("unhealthy", &H::unhealthy, "number of consecutive failed checks that mark a backend down", 1, 1000)
+           .local_to("servers")
+           .needing("checks")
+           .sensible(1, 10),
+       option("healthy", &H::healthy, "number of consecutive successful checks that mark a backend up", 1, 1000)
+           .local_to("servers")
+           .needing("checks")
+           .sensible(1, 10),
        option("through_queue", &H::through_queue,
-              "a health check is queued and served like a request; false: it is answered immediately")}));
+              "a health check is queued and served like a request; false: it is answered immediately")
+           .local_to("backends")
+           .needing("checks")}));
   add(options_within(
       "outlier", &Options::outlier,
       {option("consecutive", &O::consecutive, "number of consecutive errors that eject a backend; 0: disabled", 0,
-              1'000'000),
+              1'000'000)
+           .local_to("servers")
+           .needing("interval")
+           .sensible(1, 20)
+           .or_zero(),
        option("interval", &O::interval,
               "how often a balancer compares the backends' success rates and lets ejected backends return; 0s: never "
-              "eject a backend"),
+              "eject a backend")
+           .local_to("servers")
+           .sensible(percent_of(50, "balancer.timeout"), multiple_of(10, "balancer.timeout"))
+           .or_zero(),
        option("base", &O::base,
-              "base ejection time, which is multiplied by the number of times the backend has been ejected"),
+              "base ejection time, which is multiplied by the number of times the backend has been ejected")
+           .local_to("servers")
+           .needing("interval")
+           .sensible(percent_of(50, "interval"), multiple_of(3, "interval")),
        option("longest", &O::longest,
-              "the maximum time for which a backend is ejected; if `base` is longer, `base` is the maximum"),
-       option("share", &O::share, "maximum fraction of the backends that can be ejected at once"),
+              "the maximum time for which a backend is ejected; if `base` is longer, `base` is the maximum")
+           .local_to("servers")
+           .needing("interval")
+           .sensible(multiple_of(1, "base"), multiple_of(10, "base")),
+       option("share", &O::share, "maximum fraction of the backends that can be ejected at once")
+           .local_to("servers")
+           .needing("interval")
+           .sensible(per_mille(100), per_mille(1000)),
        option("always_one", &O::always_one,
               "allow one backend to be ejected even if that exceeds the fraction `share`; false: never exceed it, as "
-              "in Envoy 1.28 and later, where a limit of 10% of nine backends allows no ejection"),
-       option("hosts", &O::hosts, "minimum number of backends for comparing success rates", 1, 1000),
+              "in Envoy 1.28 and later, where a limit of 10% of nine backends allows no ejection")
+           .local_to("servers")
+           .needing("interval"),
+       option("hosts", &O::hosts, "minimum number of backends for comparing success rates", 1, 1000)
+           .local_to("servers")
+           .needing("interval deviations")
+           .sensible(2, 5),
        option("volume", &O::volume, "minimum number of attempts per interval for a backend's success rate to count", 1,
-              1'000'000),
+              1'000'000)
+           .local_to("servers")
+           .needing("interval deviations")
+           .sensible(1, 100),
        option("deviations", &O::deviations,
               "eject a backend whose success rate is this many thousandths of a standard deviation below the mean; 0: "
               "disabled",
-              0, 100'000),
-       option("check_ends", &O::check_ends, "a successful health check ends an ejection")}));
+              0, 100'000)
+           .local_to("servers")
+           .needing("interval")
+           .sensible(500, 3000)
+           .or_zero(),
+       option("check_ends", &O::check_ends, "a successful health check ends an ejection")
+           .local_to("servers")
+           .needing("interval health.checks")}));
   add(options_within(
       "circuit", &Options::circuit,
       {option("requests", &CircuitOptions::requests,
-              "the maximum number of requests that a balancer has outstanding at all backends together", 1, 1'000'000),
+              "the maximum number of requests that a balancer has outstanding at all backends together", 1, 1'000'000)
+           .local_to("servers")
+           .sensible(4, 1024),
        option("pending", &CircuitOptions::pending,
               "the maximum number of requests that wait at a balancer until it may forward them; further requests are "
               "refused",
-              0, 1'000'000),
+              0, 1'000'000)
+           .local_to("servers")
+           .sensible(1, 1024)
+           .or_zero(),
        option("retries", &CircuitOptions::retries,
               "maximum number of active retries, regardless of the retry budget (3 in Envoy, without a budget)", 0,
-              1'000'000)}));
+              1'000'000)
+           .local_to("servers")
+           .needing("retry.attempts")
+           .sensible(1, 1'000'000)
+           .or_zero()}));
   add(options_within(
       "retry", &Options::retry,
-      {option("attempts", &RetryOptions::attempts, "how many times a balancer retries a failed attempt", 0, 100),
-       option("budget", &RetryOptions::budget,
-              "maximum number of active retries, as a fraction of all active requests"),
+      {option("attempts", &RetryOptions::attempts, "how many times a balancer retries a failed attempt", 0, 100)
+           .local_to("servers")
+           .sensible(0, 5),
+       option("budget", &RetryOptions::budget, "maximum number of active retries, as a fraction of all active requests")
+           .local_to("servers")
+           .needing("attempts")
+           .sensible(per_mille(50), per_mille(1000)),
        option("min", &RetryOptions::min, "number of active retries that are allowed regardless of the budget", 0,
-              1'000'000)}));
+              1'000'000)
+           .local_to("servers")
+           .needing("attempts")
+           .sensible(0, 10)}));
   add(options_within(
       "slow_start", &Options::slow_start,
-      {option("window", &SlowStartOptions::window, "time that a recovered backend takes to ramp up to its full weight"),
-       option("least", &SlowStartOptions::least, "fraction of its weight that a recovered backend starts with")}));
+      {option("window", &SlowStartOptions::window, "time that a recovered backend takes to ramp up to its full weight")
+           .local_to("servers")
+           .sensible(percent_of(50, "balancer.timeout"), multiple_of(10, "balancer.timeout"))
+           .at_most(15min)
+           .or_zero(),
+       option("least", &SlowStartOptions::least, "fraction of its weight that a recovered backend starts with")
+           .local_to("servers")
+           .needing("window")
+           .sensible(per_mille(0), per_mille(1000))}));
   add(options_within(
       "warm_up", &Options::warm_up,
-      {option("time", &WarmUpOptions::time, "time that a backend takes to reach full speed after it boots"),
-       option("factor", &WarmUpOptions::factor, "factor by which a backend is slower just after it boots", 1, 1000)}));
-  add(options_within(
-      "errors", &Options::errors,
-      {option("share", &ErrorOptions::share, "fraction of requests that a backend fails immediately"),
-       option("from", &ErrorOptions::from, "time after boot at which a backend starts to fail requests"),
-       option("until", &ErrorOptions::until, "time after boot at which a backend stops failing requests")}));
+      {option("time", &WarmUpOptions::time, "time that a backend takes to reach full speed after it boots")
+           .local_to("backends")
+           .sensible(percent_of(10, "balancer.timeout"), multiple_of(10, "balancer.timeout"))
+           .at_most(15min)
+           .or_zero(),
+       option("factor", &WarmUpOptions::factor, "factor by which a backend is slower just after it boots", 1, 1000)
+           .local_to("backends")
+           .needing("time")
+           .sensible(1, 20)}));
+  add(options_within("errors", &Options::errors,
+                     {option("share", &ErrorOptions::share, "fraction of requests that a backend fails immediately")
+                          .local_to("backends")
+                          .sensible(per_mille(5), per_mille(20))
+                          .or_zero(),
+                      option("from", &ErrorOptions::from, "time after boot at which a backend starts to fail requests")
+                          .local_to("backends")
+                          .needing("share")
+                          .sensible(0s, multiple_of(10, "balancer.timeout")),
+                      option("until", &ErrorOptions::until, "time after boot at which a backend stops failing requests")
+                          .local_to("backends")
+                          .needing("share")
+                          .sensible(multiple_of(1, "from"), 1h)}));
   add(options_within("health", &Options::trust,
                      {option("source", &TrustOptions::source,
                              "what can mark a backend down: the balancer's health checks, the monitor, or either. A "
-                             "monitor's verdict expires after `monitor.stale` reporting intervals")}));
+                             "monitor's verdict expires after `monitor.stale` reporting intervals")
+                          .local_to("servers")
+                          .needing("monitors")}));
   for (OptionSpec spec : monitoring::option_specs()) {
     spec.store = [store = std::move(spec.store)](void* options, const OptionValue& value) {
       store(&static_cast<Options*>(options)->monitoring, value);

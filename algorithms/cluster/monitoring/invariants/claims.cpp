@@ -132,7 +132,6 @@ class MonitorJudge final : public Judge {
   void judge_sight(const Step& step, const SeenNode& node, NodeId whom, Verdicts& verdicts) const;
 
   [[nodiscard]] const MonitorOptions& monitor() const { return config_->options.monitor; }
-  [[nodiscard]] Duration longest_silence() const { return monitor().interval * std::int64_t{monitor().stale}; }
   [[nodiscard]] double penalty_now(const SeenNode& node, Duration now) const {
     return node.penalty * left_after(now - node.penalty_at, config_->options.damping.half_life);
   }
@@ -208,8 +207,7 @@ void MonitorJudge::judge(const Step& step, Verdicts& verdicts) {
 }
 
 bool MonitorJudge::judge_report(const Step& step, SeenNode& node, const Report& report, Verdicts& verdicts) const {
-  const bool known = std::find(node.boots.begin(), node.boots.end(), report.boot) != node.boots.end();
-  const bool newer = !known || (report.boot == node.boot && report.sequence > node.sequence);
+  const bool newer = node.reports.accept(report.boot, report.sequence, step.inputs.now, monitor().longest_silence());
   const bool counted = std::any_of(step.effects.begin(), step.effects.end(), [](const Effect& effect) {
     const auto* observe = std::get_if<Observe>(&effect);
     return observe != nullptr && observe->fact.as<Smoothed>() != nullptr;
@@ -229,7 +227,6 @@ bool MonitorJudge::judge_report(const Step& step, SeenNode& node, const Report& 
 
 void MonitorJudge::book_sample(SeenNode& node, const Report& report) const {
   const bool booted = node.sequence == 0 || report.boot != node.boot;
-  if (booted) node.boots.push_back(report.boot);
   node.boot = report.boot;
   node.sequence = report.sequence;
   for (const Metric metric : measured) {
@@ -283,7 +280,7 @@ void MonitorJudge::judge_change(const Step& step, SeenNode& node, const StateCha
   const bool high = any([](const SeenMetric& each) { return each.high; });
   const Duration age = step.now - node.heard;
   if (fact.state == NodeState::unreachable) {
-    check(verdicts, step, Claim::stale_never_healthy, age >= at_earliest(longest_silence()), [&] {
+    check(verdicts, step, Claim::stale_never_healthy, age >= at_earliest(monitor().longest_silence()), [&] {
       return fmt::format("the monitor marks {} as unreachable {} ms after that node's last report",
                          step.world.name(fact.node), age / std::chrono::milliseconds(1));
     });
@@ -345,7 +342,7 @@ void MonitorJudge::judge_standing(const Step& step, const SeenNode& node, const 
   const DampingOptions& damping = config_->options.damping;
   const Duration age = step.now - node.heard;
   check(verdicts, step, Claim::stale_never_healthy,
-        standing.state == NodeState::unreachable || age <= at_latest(longest_silence()), [&] {
+        standing.state == NodeState::unreachable || age <= at_latest(monitor().longest_silence()), [&] {
           return fmt::format("the monitor reports {} as {}, {} ms after that node's last report",
                              step.world.name(standing.node), name_of(standing.state),
                              age / std::chrono::milliseconds(1));

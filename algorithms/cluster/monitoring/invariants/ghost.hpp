@@ -2,12 +2,14 @@
 // are true time; a monitor's own clock may be a fiftieth off.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
+#include "algorithms/cluster/monitoring/protocol/newest.hpp"
 #include "algorithms/cluster/monitoring/protocol/types.hpp"
 
 namespace orrery::monitoring {
@@ -27,10 +29,30 @@ struct SeenMetric {
   std::uint32_t streak = 0;            ///< samples in a row that are well above enter
 };
 
+/// The numbered messages that a node has accepted from one sender.
+struct SeenSequence {
+  std::vector<std::uint64_t> boots;  ///< of the sender, the current one last
+  std::uint64_t number = 0;          ///< 0: none
+  Monotonic at{};                    ///< by the receiver's clock
+
+  /// Returns whether the message is newer. Boots have no order, so after a silence any other boot counts as newer.
+  bool accept(std::uint64_t boot, std::uint64_t its_number, Monotonic now, Duration longest_silence) {
+    const std::size_t kept = now - at > longest_silence ? 1 : Newest::remembered + 1;
+    while (boots.size() > kept) boots.erase(boots.begin());
+    if (std::ranges::count(boots, boot) == 0)
+      boots.push_back(boot);
+    else if (boot != boots.back() || its_number <= number)
+      return false;
+    number = its_number;
+    at = now;
+    return true;
+  }
+};
+
 struct SeenNode {
+  SeenSequence reports;
   std::uint64_t boot = 0;
-  std::uint64_t sequence = 0;          ///< 0: it has not reported
-  std::vector<std::uint64_t> boots{};  ///< all that there were
+  std::uint64_t sequence = 0;  ///< 0: it has not reported
   Duration heard{};
   std::array<SeenMetric, measured.size()> metrics{};
   bool known = false;

@@ -1,4 +1,5 @@
 # The seeded bugs.
 monitoring_sources += files(
   'mutants.cpp',
+  'mutated_rules.cpp',
 )

@@ -1,6 +1,8 @@
-// The mutants of monitoring: mistakes that monitors make, each behind one small switch.
+// The mutants of monitoring, and the rules that implement them.
 #pragma once
 
+#include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "algorithms/process/system.hpp"
@@ -8,5 +10,9 @@
 namespace orrery::monitoring {
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();
+
+class Rules;
+/// The rules, except for those that these mutants replace. Bit i stands for mutant i.
+[[nodiscard]] std::shared_ptr<const Rules> rules_with(std::uint64_t mutants);
 
 }  // namespace orrery::monitoring

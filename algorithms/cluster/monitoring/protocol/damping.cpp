@@ -11,7 +11,8 @@ namespace {
 
 /// span / half_life in Q24, at most 63.
 std::int64_t half_lives_q24(Duration span, Duration half_life) {
-  ENSURE(span >= Duration(0) && half_life > Duration(0) && half_life.count() < std::int64_t{1} << 38U);
+  ENSURE(span >= Duration(0) && half_life > Duration(0));
+  for (; half_life.count() >= std::int64_t{1} << 38U; half_life /= 2) span /= 2;  // or the shift overflows
   const std::int64_t whole = std::min<std::int64_t>(span / half_life, 62);
   return (whole << 24U) + ((span % half_life).count() << 24U) / half_life.count();
 }
@@ -32,18 +33,12 @@ void Damping::decay(Monotonic now, const DampingOptions& options) {
 }
 
 bool Damping::flap(Monotonic now, const DampingOptions& options) {
+  if (options.suppress == 0) return false;
   decay(now, options);
   penalty = std::min(penalty + options.penalty * whole_penalty, ceiling_of(options));
-  if (suppressed || options.suppress == 0 || penalty <= options.suppress * whole_penalty) return false;
+  if (suppressed || penalty <= options.suppress * whole_penalty) return false;
   suppressed = true;
   since = now;
-  return true;
-}
-
-bool Damping::release(Monotonic now, const DampingOptions& options) {
-  if (!suppressed || decayed(penalty, now - at, options.half_life) >= options.reuse * whole_penalty) return false;
-  decay(now, options);
-  suppressed = false;
   return true;
 }
 

@@ -25,8 +25,7 @@ struct DampingOptions {
 using Penalty = std::uint64_t;
 inline constexpr Penalty whole_penalty = 1000;
 
-/// What is left of it. Whole numbers; within 1e-4 of the true value. REQUIRES: elapsed >= 0, half_life > 0 and below
-/// 2^38 ns (4.5 minutes).
+/// What is left of it. Whole numbers; within 1e-4 of the true value. REQUIRES: elapsed >= 0, half_life > 0.
 [[nodiscard]] Penalty decayed(Penalty penalty, Duration elapsed, Duration half_life);
 /// No penalty grows above this: from here it takes `longest` to decay to `reuse` (RFC 2439, 4.2).
 [[nodiscard]] Penalty ceiling_of(const DampingOptions& options);
@@ -41,8 +40,6 @@ struct Damping {
   void decay(Monotonic now, const DampingOptions& options);
   /// The node has flapped. Returns whether that suppresses it.
   bool flap(Monotonic now, const DampingOptions& options);
-  /// Returns whether the suppression ends.
-  bool release(Monotonic now, const DampingOptions& options);
 };
 
 }  // namespace orrery::monitoring

@@ -16,18 +16,13 @@ struct Heard {
   ORRERY_DESCRIBE_AS("HeardStanding", Heard, newest, at, out);
 
   /// Returns whether `out` changes.
-  bool note(const Standing& standing, Monotonic now) {
+  bool note(const Standing& standing, Monotonic now, Duration longest_silence) {
+    if (now - at > longest_silence) newest.forget_other_boots();
     if (!newest.note(standing.boot, standing.number)) return false;
     at = now;
     const bool changes = out != standing.out;
     out = standing.out;
     return changes;
-  }
-  /// A word that is older than `most` goes. Returns whether `out` changes.
-  bool expire(Monotonic now, Duration most) {
-    if (!out || now - at <= most) return false;
-    out = false;
-    return true;
   }
 };
 

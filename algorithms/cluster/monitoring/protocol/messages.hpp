@@ -28,7 +28,8 @@ struct Standing {
 };
 /// A monitor to a node that it has called under memory pressure for long enough: start again.
 struct Recycle {
-  ORRERY_DESCRIBE(Recycle);
+  std::uint64_t boot = 0;  ///< of the node, so that a repeated or delayed request restarts it only once
+  ORRERY_DESCRIBE(Recycle, boot);
 };
 
 using MonitorWire = std::variant<Report>;

@@ -39,7 +39,7 @@ void Monitor::on_start(Context& context, const Durable&) {
 void Monitor::on(Context& context, NodeId from, const Report& report) {
   View& view = state.views[config_->slot_of[from.value]];
   const std::uint64_t boot = view.newest.number > 0 ? view.newest.boot : report.boot + 1;
-  if (!view.newest.note(report.boot, report.sequence) && !on(Mutant::old_report_counts)) return;
+  if (!rules().accepts(view.newest, report, context.now() - view.heard > options().monitor.longest_silence())) return;
   take(context, view, from, report, report.boot != boot);
   if (settle(context, view, from)) tell(context, view, from);
 }
@@ -51,14 +51,9 @@ void Monitor::take(Context& context, View& view, NodeId node, const Report& repo
     Watch& watch = view.watches[place_of(metric)];
     // A node that has booted is another one: its leaks are gone, and so is its work.
     if (booted) watch.average = {};
-    const Ratio before = watch.average.begun ? watch.average.value : report.sample[metric];
-    const std::int64_t weight = options().monitor.weight.parts_per_billion;
-    watch.average.note(report.sample[metric], {on(Mutant::half_the_weight) ? weight / 2 : weight});
-    if (on(Mutant::average_overshoots)) watch.average.value.parts_per_billion += watch.step.parts_per_billion;
-    watch.step = {watch.average.value.parts_per_billion - before.parts_per_billion};
-    Thresholds at = options().of(metric);
-    if (on(Mutant::one_threshold)) at.leave = at.soft = at.enter;
-    watch.gauge.note(watch.average.value, context.now(), at, options().monitor.grace);
+    rules().smooth(watch.average, report.sample[metric], options().monitor.weight);
+    rules().update_level(watch.gauge, watch.average.value, context.now(), options().of(metric),
+                         options().monitor.grace);
   }
   const auto average = [&](Metric metric) { return view.watches[place_of(metric)].average.value; };
   context.observe(
@@ -70,30 +65,25 @@ void Monitor::take(Context& context, View& view, NodeId node, const Report& repo
 
 bool Monitor::settle(Context& context, View& view, NodeId node) {
   const auto [spoken, metric] = spoken_for(view);
-  NodeState target = view.stale ? NodeState::unreachable : spoken;
-  if (on(Mutant::degraded_is_enough) && target == NodeState::pressure && view.condition.state == NodeState::degraded)
-    target = NodeState::degraded;
-  const bool was_out = view.condition.known && is_out(view.condition.state);
-  const bool first = !view.condition.known;
-  const Duration hold = on(Mutant::hold_forgotten) ? Duration(0) : options().monitor.hold;
+  const NodeState target = view.stale ? NodeState::unreachable : spoken;
+  const Condition before = view.condition;
   // Of a node that has neither reported nor been silent for long enough nothing is known.
-  const bool changed = (view.newest.number > 0 || view.stale) && view.condition.propose(target, context.now(), hold);
+  const bool changed = (view.newest.number > 0 || view.stale) &&
+                       rules().change_state(view.condition, target, context.now(), options().monitor.hold);
   if (changed) {
     if (view.stale)
       view.cause = Metric::reports;
     else if (metric)
       view.cause = *metric;
-    context.observe(StateChanged{node, target, first, view.cause});
+    context.observe(StateChanged{node, target, !before.known, view.cause});
   }
   for (const Metric each : measured) settle_alarm(context, view, node, each);
   settle_alarm(context, view, node, Metric::reports);
   bool told = changed;
-  if (changed && !first && !was_out && is_out(target) && !on(Mutant::penalty_forgotten) &&
-      view.damping.flap(context.now(), options().damping))
+  if (changed && rules().is_flap(before, target) && view.damping.flap(context.now(), options().damping))
     context.observe(Suppressed{node, view.damping.penalty / whole_penalty});
-  if (on(Mutant::penalty_kept)) view.damping.at = context.now();
   const Monotonic since = view.damping.since;
-  if (view.damping.release(context.now(), options().damping)) {
+  if (rules().end_suppression(view.damping, context.now(), options().damping)) {
     context.observe(Reused{node, view.damping.penalty / whole_penalty, context.now() - since});
     told = true;
   }
@@ -103,7 +93,7 @@ bool Monitor::settle(Context& context, View& view, NodeId node) {
 void Monitor::settle_alarm(Context& context, View& view, NodeId node, Metric metric) {
   std::optional<Monotonic>& open = view.alarms[place_of(metric)];
   const bool due = metric == Metric::reports ? view.stale : view.watches[place_of(metric)].gauge.level == Level::hard;
-  if (due && (!open || on(Mutant::alarm_each_sample))) {
+  if (rules().opens_alarm(due, open.has_value())) {
     open = context.now();
     context.observe(AlarmOpened{node, metric});
   } else if (!due && open) {
@@ -113,12 +103,11 @@ void Monitor::settle_alarm(Context& context, View& view, NodeId node, Metric met
 }
 
 void Monitor::on_timer(Context& context, TimerId) {
-  const Duration most = options().monitor.interval * std::int64_t{options().monitor.stale};
   for (std::size_t slot = 0; slot < state.views.size(); ++slot) {
     View& view = state.views[slot];
     const NodeId node = config_->nodes[slot];
     const Duration age = context.now() - view.heard;
-    if (!view.stale && age > most && !on(Mutant::silence_stays_healthy)) {
+    if (!view.stale && rules().is_stale(age, options().monitor.longest_silence())) {
       view.stale = true;
       context.observe(Stale{node, age});
     }
@@ -137,7 +126,7 @@ void Monitor::recycle(Context& context, View& view, NodeId node) {
   if (!view.pressed) view.pressed = context.now();
   if (context.now() - *view.pressed < options().monitor.recycle) return;
   view.pressed.reset();
-  context.send_now(node, Message::of(Recycle{}));
+  context.send_now(node, Message::of(Recycle{view.newest.boot}));
 }
 
 void Monitor::tell(Context& context, const View& view, NodeId node) {

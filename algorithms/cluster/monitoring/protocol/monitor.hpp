@@ -33,9 +33,8 @@ struct MonitorFace {
 /// What is known of one metric of one node.
 struct Watch {
   Average average;
-  Ratio step{};  ///< of the last change of the average; used by a known mistake
   Gauge gauge;
-  ORRERY_DESCRIBE_AS("MetricWatch", Watch, average, step, gauge);
+  ORRERY_DESCRIBE_AS("MetricWatch", Watch, average, gauge);
 };
 
 /// A node, as its monitor sees it.
@@ -76,7 +75,7 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   MonitorState state;
 
  private:
-  [[nodiscard]] bool on(Mutant mutant) const { return config_->mutants.on(mutant); }
+  [[nodiscard]] const Rules& rules() const { return *config_->rules; }
   [[nodiscard]] const Options& options() const { return config_->options; }
 
   void take(Context& context, View& view, NodeId node, const Report& report, bool booted);

@@ -18,6 +18,10 @@ struct Newest {
   /// So many boots that are over are remembered.
   static constexpr std::size_t remembered = 8;
 
+  /// For when the current boot has gone silent. It may have been a delayed message of an earlier boot that had not been
+  /// seen, and then the boot that it displaced is the live one.
+  void forget_other_boots() { over.clear(); }
+
   /// Returns whether it is newer, and remembers it then. REQUIRES: numbers of a boot begin at 1.
   bool note(std::uint64_t its_boot, std::uint64_t its_number) {
     if (number > 0 && its_boot == boot) {

@@ -11,7 +11,7 @@
 #include "algorithms/cluster/monitoring/protocol/damping.hpp"
 #include "algorithms/cluster/monitoring/protocol/hysteresis.hpp"
 #include "algorithms/cluster/monitoring/protocol/metrics.hpp"
-#include "algorithms/cluster/monitoring/protocol/switches.hpp"
+#include "algorithms/cluster/monitoring/protocol/rules.hpp"
 #include "algorithms/process/options.hpp"
 #include "algorithms/process/system.hpp"
 
@@ -24,6 +24,8 @@ struct MonitorOptions {
   Duration hold = std::chrono::seconds(30);   ///< kubelet: eviction-pressure-transition-period 5 m
   Duration grace = std::chrono::seconds(10);  ///< kubelet: eviction-soft-grace-period, without a default there
   Duration recycle{};
+
+  [[nodiscard]] Duration longest_silence() const { return interval * std::int64_t{stale}; }
 };
 
 struct Options {
@@ -33,7 +35,7 @@ struct Options {
   Thresholds memory_at{{800'000'000}, {900'000'000}, {700'000'000}};  ///< kubelet: memory.available < 100Mi
   Thresholds disk_at{{850'000'000}, {900'000'000}, {800'000'000}};    ///< kubelet: nodefs 10 %, imagefs 15 % available
   Thresholds waiting{{50'000'000'000}, {200'000'000'000}, {20'000'000'000}};
-  // of the nodes that are watched, and so also in per_node
+  // of the nodes that are watched
   MemoryOptions memory;
   DiskOptions disk;
 
@@ -52,8 +54,8 @@ void check_options(const Options& options);
 
 /// All that a monitor knows before it starts. Shared by all of a world; never changes.
 struct Config {
-  Options options;
-  Mutants<Mutant> mutants;
+  Options options;  ///< of the only monitor
+  std::shared_ptr<const Rules> rules = std::make_shared<const Rules>();
   std::vector<NodeId> nodes;           ///< that are watched, by slot
   std::vector<std::uint32_t> slot_of;  ///< by node; no_slot: not watched
   std::vector<NodeId> listeners;       ///< who is told how they stand

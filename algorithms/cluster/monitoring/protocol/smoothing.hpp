@@ -20,13 +20,8 @@ namespace orrery::monitoring {
 struct Average {
   bool begun = false;
   Ratio value{};
-  ORRERY_DESCRIBE_AS("MetricAverage", Average, begun, value);
-
-  /// The first sample is the average.
-  constexpr void note(Ratio sample, Ratio weight) {
-    value = begun ? smoothed(value, sample, weight) : sample;
-    begun = true;
-  }
+  Ratio step{};  ///< its last change, for a rule that follows trends
+  ORRERY_DESCRIBE_AS("MetricAverage", Average, begun, value, step);
 };
 
 }  // namespace orrery::monitoring

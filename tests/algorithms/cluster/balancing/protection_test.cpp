@@ -177,8 +177,8 @@ TEST_CASE("slow start: from its least share up in proportion to time") {
 
 TEST_CASE("panic: below half, not at half") {
   const Ratio half{500'000'000};
-  CHECK_FALSE(panics(5, 10, half));
-  CHECK(panics(4, 10, half));
-  CHECK(panics(0, 1, half));
-  CHECK_FALSE(panics(0, 10, Ratio{0}));
+  CHECK_FALSE(balancing::Rules().panics(5, 10, half));
+  CHECK(balancing::Rules().panics(4, 10, half));
+  CHECK(balancing::Rules().panics(0, 1, half));
+  CHECK_FALSE(balancing::Rules().panics(0, 10, Ratio{0}));
 }

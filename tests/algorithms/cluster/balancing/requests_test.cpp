@@ -43,7 +43,7 @@ std::shared_ptr<Config> config_of(std::uint32_t backends) {
     config->slot_of[slot + 1] = slot;
     config->backend_options.push_back(config->options);
   }
-  config->policy.kind = config->options.balancer.policy = PolicyKind::round_robin;
+  config->options.balancer.policy = PolicyKind::round_robin;
   return config;
 }
 
@@ -145,7 +145,7 @@ TEST_CASE("who waits behind a repeat that nobody can be asked for is let in, and
   config->options.retry.attempts = 1;
   config->options.health.unhealthy = 1;
   config->options.balancer.panic = {0};
-  LoneBalancer balancer(the_balancer, Balancer(config));
+  LoneBalancer balancer(the_balancer, Balancer(config, the_balancer));
   balancer.hear(the_client, fetch_of(1));
   const std::vector<Serve> serves = balancer.sent<Serve>();
   REQUIRE(serves.size() == 1);
@@ -166,7 +166,7 @@ TEST_CASE("nobody waits for longer than an attempt may take, though repeats keep
   const auto config = config_of(1);
   config->options.circuit.requests = 1;
   config->options.retry.attempts = 5;
-  LoneBalancer balancer(the_balancer, Balancer(config));
+  LoneBalancer balancer(the_balancer, Balancer(config, the_balancer));
   balancer.hear(the_client, fetch_of(1));
   balancer.pass(milliseconds(300));
   balancer.hear(the_client, fetch_of(2));
@@ -184,10 +184,10 @@ TEST_CASE("nobody waits for longer than an attempt may take, though repeats keep
 
 TEST_CASE("while one backend starts slowly the others go on taking turns") {
   const auto config = config_of(3);
-  config->policy.kind = config->options.balancer.policy = PolicyKind::weighted_round_robin;
+  config->options.balancer.policy = PolicyKind::weighted_round_robin;
   config->options.health.healthy = config->options.health.unhealthy = 1;
   config->options.slow_start.window = std::chrono::minutes(1);
-  LoneBalancer balancer(the_balancer, Balancer(config));
+  LoneBalancer balancer(the_balancer, Balancer(config, the_balancer));
   const auto check = [&](std::vector<NodeId> well) {
     const Check round = balancer.sent<Check>().at(0);
     for (const NodeId backend : well) balancer.hear(backend, Healthy{round.round, 0});
@@ -208,11 +208,11 @@ TEST_CASE("while one backend starts slowly the others go on taking turns") {
 
 TEST_CASE("two boots share no numbers, though the wall clock shows the same at both") {
   const auto config = config_of(1);
-  LoneBalancer balancer(the_balancer, Balancer(config));
+  LoneBalancer balancer(the_balancer, Balancer(config, the_balancer));
   balancer.hear(the_client, fetch_of(1));
   const AttemptId before = balancer.sent<Serve>().at(0).attempt;
   balancer.pass(milliseconds(400));
-  balancer.boot(Balancer(config));
+  balancer.boot(Balancer(config, the_balancer));
   balancer.hear(the_client, fetch_of(1));
   const AttemptId after = balancer.sent<Serve>().at(0).attempt;
   CHECK((before.value >> 32U) != (after.value >> 32U));
@@ -247,7 +247,7 @@ TEST_CASE("a command travels with the identity of its operation, the same in eac
   CHECK(second.command == command);
   CHECK(second.key == first.key);
 
-  LoneBalancer balancer(the_balancer, Balancer(config));
+  LoneBalancer balancer(the_balancer, Balancer(config, the_balancer));
   balancer.hear(the_client, second);
   const Serve serve = balancer.sent<Serve>().at(0);
   CHECK(serve.client == the_client);
@@ -308,7 +308,7 @@ TEST_CASE("no more repeats are under way than the circuit breaker allows, whatev
     const auto config = config_of(1);
     config->options.retry = {1, {1'000'000'000}, 100};
     config->options.circuit.retries = most;
-    LoneBalancer balancer(the_balancer, Balancer(config));
+    LoneBalancer balancer(the_balancer, Balancer(config, the_balancer));
     std::vector<AttemptId> attempts;
     for (std::uint64_t serial = 1; serial <= 8; ++serial) {
       balancer.hear(the_client, fetch_of(serial));
@@ -329,7 +329,7 @@ TEST_CASE("no more repeats are under way than the circuit breaker allows, whatev
 TEST_CASE("a check that goes through the queue is answered when its turn has come, and not at all by a full queue") {
   const auto answers = [](bool through_queue, std::uint32_t queue) {
     const auto config = config_of(1);
-    config->options.health.through_queue = through_queue;
+    config->backend_options[0].health.through_queue = through_queue;
     config->backend_options[0].concurrency = 1;
     config->backend_options[0].queue = queue;
     Alone<Backend> backend({1}, Backend(config, 0));

@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+#include "algorithms/cluster/monitoring/protocol/rules.hpp"
+
 using namespace orrery;
 using namespace orrery::monitoring;
 using std::chrono::seconds;
@@ -35,10 +37,10 @@ TEST_CASE("it is used again when the penalty has decayed below reuse") {
   Damping damping;
   for (int i = 0; i < 3; ++i) (void)damping.flap(Monotonic{}, options);
   // 3000 * 2^(-t/15) = 750 at t = 30 s, and below it after.
-  CHECK_FALSE(damping.release(Monotonic{seconds(30)}, options));
-  CHECK(damping.release(Monotonic{seconds(31)}, options));
+  CHECK_FALSE(monitoring::Rules().end_suppression(damping, Monotonic{seconds(30)}, options));
+  CHECK(monitoring::Rules().end_suppression(damping, Monotonic{seconds(31)}, options));
   CHECK_FALSE(damping.suppressed);
-  CHECK_FALSE(damping.release(Monotonic{seconds(32)}, options));
+  CHECK_FALSE(monitoring::Rules().end_suppression(damping, Monotonic{seconds(32)}, options));
 }
 
 TEST_CASE("however often it flaps, after the longest time it is used again") {
@@ -46,8 +48,8 @@ TEST_CASE("however often it flaps, after the longest time it is used again") {
   Damping damping;
   for (int i = 0; i < 100; ++i) (void)damping.flap(Monotonic{}, options);
   CHECK(damping.penalty == 750 * 16 * whole_penalty);  // reuse * 2^(60 s / 15 s)
-  CHECK_FALSE(damping.release(Monotonic{seconds(59)}, options));
-  CHECK(damping.release(Monotonic{seconds(61)}, options));
+  CHECK_FALSE(monitoring::Rules().end_suppression(damping, Monotonic{seconds(59)}, options));
+  CHECK(monitoring::Rules().end_suppression(damping, Monotonic{seconds(61)}, options));
 }
 
 TEST_CASE("without a threshold nobody is suppressed") {

@@ -4,8 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "algorithms/cluster/monitoring/protocol/hysteresis.hpp"
-#include "algorithms/cluster/monitoring/protocol/smoothing.hpp"
+#include "algorithms/cluster/monitoring/protocol/rules.hpp"
 
 using namespace orrery;
 using namespace orrery::monitoring;
@@ -20,13 +19,13 @@ constexpr Thresholds some_thresholds{percent(80), percent(90), percent(70)};
 
 TEST_CASE("the first sample is the average, and each further one pulls by its weight") {
   Average average;
-  average.note(percent(40), percent(25));
+  monitoring::Rules().smooth(average, percent(40), percent(25));
   CHECK(average.value == percent(40));
-  average.note(percent(80), percent(25));
+  monitoring::Rules().smooth(average, percent(80), percent(25));
   CHECK(average.value == percent(50));
-  average.note(percent(10), percent(25));
+  monitoring::Rules().smooth(average, percent(10), percent(25));
   CHECK(average.value == percent(40));
-  average.note(percent(99), percent(100));
+  monitoring::Rules().smooth(average, percent(99), percent(100));
   CHECK(average.value == percent(99));
 }
 
@@ -41,7 +40,7 @@ TEST_CASE("an average stays within its samples, for ratios from nothing to a mil
       const auto sample = static_cast<std::int64_t>((luck >> 33U) % 1'000'003) * (i % 3 == 0 ? 1'000'000'000 : 997);
       least = i == 0 ? sample : std::min(least, sample);
       most = i == 0 ? sample : std::max(most, sample);
-      average.note({sample}, {weight});
+      monitoring::Rules().smooth(average, {sample}, {weight});
       REQUIRE(average.value.parts_per_billion >= least);
       REQUIRE(average.value.parts_per_billion <= most);
     }
@@ -51,7 +50,7 @@ TEST_CASE("an average stays within its samples, for ratios from nothing to a mil
 TEST_CASE("hard at the enter threshold, and until below the leave threshold") {
   Gauge gauge;
   const auto note = [&](std::int64_t value, int at) {
-    gauge.note(percent(value), Monotonic{seconds(at)}, some_thresholds, seconds(10));
+    monitoring::Rules().update_level(gauge, percent(value), Monotonic{seconds(at)}, some_thresholds, seconds(10));
     return gauge.level;
   };
   CHECK(note(89, 1) == Level::normal);
@@ -64,7 +63,7 @@ TEST_CASE("hard at the enter threshold, and until below the leave threshold") {
 TEST_CASE("the soft threshold must be exceeded for the grace period without a break") {
   Gauge gauge;
   const auto note = [&](std::int64_t value, int at) {
-    gauge.note(percent(value), Monotonic{seconds(at)}, some_thresholds, seconds(10));
+    monitoring::Rules().update_level(gauge, percent(value), Monotonic{seconds(at)}, some_thresholds, seconds(10));
     return gauge.level;
   };
   CHECK(note(85, 0) == Level::normal);
@@ -81,11 +80,12 @@ TEST_CASE("the soft threshold must be exceeded for the grace period without a br
 
 TEST_CASE("a state lasts for its hold time, and silence does not wait for it") {
   Condition condition;
-  CHECK(condition.propose(NodeState::healthy, Monotonic{seconds(1)}, seconds(5)));  // the first needs no hold
-  CHECK_FALSE(condition.propose(NodeState::healthy, Monotonic{seconds(2)}, seconds(5)));
-  CHECK_FALSE(condition.propose(NodeState::pressure, Monotonic{seconds(5)}, seconds(5)));
-  CHECK(condition.propose(NodeState::pressure, Monotonic{seconds(6)}, seconds(5)));
-  CHECK(condition.propose(NodeState::unreachable, Monotonic{seconds(7)}, seconds(5)));
-  CHECK_FALSE(condition.propose(NodeState::healthy, Monotonic{seconds(11)}, seconds(5)));
-  CHECK(condition.propose(NodeState::healthy, Monotonic{seconds(12)}, seconds(5)));
+  CHECK(monitoring::Rules().change_state(condition, NodeState::healthy, Monotonic{seconds(1)},
+                                         seconds(5)));  // the first needs no hold
+  CHECK_FALSE(monitoring::Rules().change_state(condition, NodeState::healthy, Monotonic{seconds(2)}, seconds(5)));
+  CHECK_FALSE(monitoring::Rules().change_state(condition, NodeState::pressure, Monotonic{seconds(5)}, seconds(5)));
+  CHECK(monitoring::Rules().change_state(condition, NodeState::pressure, Monotonic{seconds(6)}, seconds(5)));
+  CHECK(monitoring::Rules().change_state(condition, NodeState::unreachable, Monotonic{seconds(7)}, seconds(5)));
+  CHECK_FALSE(monitoring::Rules().change_state(condition, NodeState::healthy, Monotonic{seconds(11)}, seconds(5)));
+  CHECK(monitoring::Rules().change_state(condition, NodeState::healthy, Monotonic{seconds(12)}, seconds(5)));
 }
