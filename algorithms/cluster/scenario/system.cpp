@@ -189,6 +189,8 @@ Parts bind(const SystemSetup& setup) {
   };
   parts.promised = {"cluster"};
   if (shared->metered) parts.promised.emplace_back("monitoring");
+  if (shared->store) parts.promised.emplace_back("failover");
+  if (shared->store && shared->store->is_linearizable()) parts.promised.emplace_back("linearizable");
   parts.judges = [shared, delays = setup.delays] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(balancing::make_judge(shared, delays));
@@ -299,6 +301,7 @@ ConfigurationSpace configuration_space() {
                        {"memory.leak", "", "cluster.recovers", "backends that leak keep restarting, or stay excluded"},
                        {"storage.per_request health.source=monitor|both", "", "cluster.recovers",
                         "the monitor may exclude every backend as the disks fill"}};
+  add_store_space(space);
   return space;
 }
 

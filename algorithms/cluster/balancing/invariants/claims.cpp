@@ -191,7 +191,7 @@ void BalancingJudge::judge(const Step& step, Verdicts& verdicts) {
     if (step.kind == EventKind::start) open_books(step, books);
     judge_balancer(step, books, verdicts);
   }
-  ghost.recovery.follow(step, verdicts);
+  ghost.recovery.follow(step, *config_, verdicts);
 }
 
 std::string BalancingJudge::why_not(std::size_t claim, const WorldView&, Duration) const {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/cluster/balancing/invariants/claims.hpp"
+#include "algorithms/failover/invariants/liveness.hpp"
 
 namespace orrery::balancing {
 namespace {
@@ -46,7 +47,7 @@ Recovery::Recovery(const ScenarioDelays& delays) : request_interval_(delays.requ
   percent_ = std::clamp<std::uint64_t>(static_cast<std::uint64_t>(percent), 1, percent_);
 }
 
-void Recovery::follow(const Step& step, Verdicts& verdicts) {
+void Recovery::follow(const Step& step, const Config& config, Verdicts& verdicts) {
   count_since_faults(step);
   const auto is_request = [](const Message& message) {
     const auto* request = message.as<Request>();
@@ -60,7 +61,8 @@ void Recovery::follow(const Step& step, Verdicts& verdicts) {
     verdicts.hold(Claim::recovers, all_.reach(percent_) || (has_sample && since_faults_.reach(percent_)));
   });
   if (is_first) verdicts.hold(Claim::recovers, false);
-  if (!demand_.is_there(step.now - 2 * request_interval_)) verdicts.excuse(Claim::recovers);
+  const bool lacks_store = config.store && !all_.reach(percent_) && !failover::may_serve(*config.store, step.world);
+  if (lacks_store || !demand_.is_there(step.now - 2 * request_interval_)) verdicts.excuse(Claim::recovers);
 }
 
 /// Operations count in the order in which they began, because successes end sooner than timeouts.
@@ -103,6 +105,8 @@ DeadlineTerms recovery_terms(const Config& config, const ScenarioDelays& delays)
     service = std::max(service, (backend.service_time.first() + backend.service_time.upper()) / 2);
     if (config.metered) restart = std::max(restart, backend.monitoring.memory.restart);
   }
+  if (config.store)
+    service += 2 * delays.round_trip + config.store->options.service_time.upper() + config.store->options.ship_every;
   // Successes must displace the failures from the recent operations, which takes so many from each client.
   const std::int64_t requests = (RecentOutcomes::kept - 1) / std::max<std::int64_t>(std::ssize(config.clients), 1) + 1;
   const std::int64_t lost = (10 * requests * delays.loss.parts_per_billion + 999'999'999) / 1'000'000'000;
@@ -110,6 +114,9 @@ DeadlineTerms recovery_terms(const Config& config, const ScenarioDelays& delays)
                              {1, "memory.restart", restart},
                              {std::ssize(config.balancers) + lost, "client timeout", timeout},
                              {requests, "request", delays.request_interval + 2 * delays.round_trip + service}});
+  if (config.store == nullptr) return terms;
+  for (const DeadlineTerm& term : failover::recovery_terms(failover::Claim::writes_again, *config.store, delays))
+    terms.push_back({term.count, "store " + term.what, term.each});
   return terms;
 }
 

@@ -32,7 +32,7 @@ class Recovery {
   Recovery() = default;
   explicit Recovery(const ScenarioDelays& delays);
 
-  void follow(const Step& step, Verdicts& verdicts);
+  void follow(const Step& step, const Config& config, Verdicts& verdicts);
   [[nodiscard]] std::string summary() const;
 
  private:

@@ -13,7 +13,8 @@ void Backend::call_store(Context& context, std::uint32_t server) {
   failover::CallRequest request;
   request.call = job.call;
   request.command = job.command;
-  request.timeout = config_->options_of(job.balancer).balancer.timeout;  // longer than that nobody waits
+  request.timeout = std::min(config_->options_of(job.balancer).balancer.timeout,
+                             config_->store->options_of(context.self()).client_timeout);
   config_->rules->identify(request, job.client, job.operation);
   state.caller.begin(context, *config_->store, request);
   arm_caller(context);

@@ -86,7 +86,9 @@ std::vector<OptionSpec> make_specs() {
               "before it is forwarded")
            .local_to("servers")
            .sensible(multiple_of(10, "round_trip"), 60s)
-           .at_least(50ms)}));
+           .at_least(50ms)
+           .sensible(multiple_of(1, "store.client_timeout"), multiple_of(4, "store.client_timeout"))
+           .at_least(percent_of(50, "store.heartbeat"))}));
   add(options_within(
       "health", &Options::health,
       {option("checks", &H::checks, "run active health checks; false: assume that all backends are up")

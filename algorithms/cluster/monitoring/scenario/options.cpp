@@ -59,7 +59,8 @@ std::vector<OptionSpec> make_specs() {
            "the minimum time between two changes of a node's health state; only the change to unreachable is immediate")
            .local_to("monitors")
            .needing("monitors")
-           .sensible(0s, multiple_of(30, "interval")),
+           .sensible(0s, multiple_of(30, "interval"))
+           .at_most(multiple_of(300, "store.heartbeat")),
        option("grace", &M::grace,
               "how long a metric must stay above its warning threshold (`soft`) before the node is marked as degraded")
            .local_to("monitors")
@@ -97,7 +98,8 @@ std::vector<OptionSpec> make_specs() {
            .local_to("monitors")
            .needing("monitors suppress")
            .sensible(multiple_of(2, "monitor.interval"), multiple_of(30, "monitor.interval"))
-           .at_most(15min),
+           .at_most(15min)
+           .at_most(multiple_of(300, "store.heartbeat")),
        option("longest", &D::longest, "maximum time that a node stays suppressed after its last flap")
            .local_to("monitors")
            .needing("monitors suppress")
