@@ -140,6 +140,17 @@ std::uint64_t store_mutants(const SystemSetup& setup) {
   return setup.mutant_bits(0) >> first | setup.mutant_bits(1) << (64 - first);
 }
 
+std::vector<std::string> promised_by(const Config& config) {
+  std::vector<std::string> names{"cluster"};
+  if (config.metered) names.emplace_back("monitoring");
+  if (config.store == nullptr) return names;
+  for (const auto& infos : {failover::claim_infos(), failover::rule_infos()})
+    for (const ClaimInfo& info : infos) names.emplace_back(info.name);
+  std::erase(names, "failover.writes_again");  // cluster.recovers demands more, and also waits for the balancers
+  if (config.store->is_linearizable()) names.emplace_back("linearizable");
+  return names;
+}
+
 Parts bind(const SystemSetup& setup) {
   auto config = std::make_shared<Config>();
   config->options = read_options<Options>(balancing::option_specs(), setup.options);
@@ -187,10 +198,7 @@ Parts bind(const SystemSetup& setup) {
     const auto rank = static_cast<std::size_t>(std::find(clients.begin(), clients.end(), node) - clients.begin());
     return std::make_unique<Client>(shared, shared->balancers[rank % shared->balancers.size()]);
   };
-  parts.promised = {"cluster"};
-  if (shared->metered) parts.promised.emplace_back("monitoring");
-  if (shared->store) parts.promised.emplace_back("failover");
-  if (shared->store && shared->store->is_linearizable()) parts.promised.emplace_back("linearizable");
+  parts.promised = promised_by(*shared);
   parts.judges = [shared, delays = setup.delays] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(balancing::make_judge(shared, delays));

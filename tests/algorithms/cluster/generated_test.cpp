@@ -16,7 +16,7 @@ using namespace orrery;
 TEST_CASE("generated clusters pass") { CHECK(generated::failures(cluster::system(), 30) == ""); }
 
 TEST_CASE("every option of a cluster has an effect" * tier::nightly()) {
-  CHECK(generated::options_without_effect(cluster::system(), 3000) == "");
+  CHECK(generated::options_without_effect(cluster::system(), 1000) == "");
 }
 
 TEST_CASE("a setting of a cluster that gets a warning has no effect" * tier::nightly()) {

@@ -5,6 +5,7 @@
 
 #include <doctest/doctest.h>
 
+#include "algorithms/cluster/balancing/mutants/mutants.hpp"
 #include "algorithms/cluster/balancing/protocol/health.hpp"
 #include "algorithms/cluster/balancing/protocol/outlier.hpp"
 
@@ -48,10 +49,11 @@ TEST_CASE("at most a tenth is ejected, one always may be if asked for, and witho
   }
   const OutlierOptions options;
   for (const bool capped : {true, false}) {
+    const auto rules = balancing::rules_with(capped ? 0 : 0b100);  // cluster.ejects_everybody
     Outliers outliers;
     outliers.hosts.resize(20);
     for (std::uint32_t slot = 0; slot < 20; ++slot)
-      for (int i = 0; i < 5; ++i) (void)outliers.note(slot, false, Monotonic{}, options, {!capped, false, false});
+      for (int i = 0; i < 5; ++i) (void)outliers.note(slot, false, Monotonic{}, options, *rules);
     CHECK(outliers.ejected() == (capped ? 2 : 20));
   }
 }
