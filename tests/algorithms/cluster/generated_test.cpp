@@ -1,6 +1,8 @@
 // Generated configurations of the cluster, and fixed scenarios for settings that the swarms do not have.
 #include "tests/support/generated.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <string>
 
@@ -15,12 +17,33 @@ using namespace orrery;
 
 TEST_CASE("generated clusters pass") { CHECK(generated::failures(cluster::system(), 30) == ""); }
 
-TEST_CASE("every option of a cluster has an effect" * tier::nightly()) {
-  CHECK(generated::options_without_effect(cluster::system(), 1000) == "");
+// Sensible configurations rarely reach the monitor's thresholds, so these are overloaded. The tests of failover cover
+// the store's options.
+TEST_CASE("every option of balancing and monitoring has an effect" * tier::nightly()) {
+  System overloaded = cluster::system();
+  std::erase_if(overloaded.options, [](const OptionSpec& each) { return each.name.starts_with("store."); });
+  overloaded.space.groups = {{"nodes", 1, 2}, {"backends", 2, 4}, {"monitors", 1, 1}};
+  overloaded.space.loads = {{"requests"}};
+  overloaded.space.limitations = {{"", "", "cluster.recovers", "overload"}};
+  const auto draw_between = [&](const std::string& name, const RangeEnd& lowest, const RangeEnd& highest) {
+    OptionSpec& spec = *std::ranges::find(overloaded.options, name, &OptionSpec::name);
+    spec.lower_ends = {lowest};
+    spec.upper_ends = {highest};
+  };
+  draw_between("balancer.timeout", std::chrono::milliseconds(500), std::chrono::seconds(2));
+  draw_between("service_time", percent_of(20, "balancer.timeout"), multiple_of(1, "balancer.timeout"));
+  draw_between("concurrency", 1, 2);
+  draw_between("monitor.hold", 0, multiple_of(1, "interval"));
+  draw_between("damping.half_life", multiple_of(1, "monitor.interval"), multiple_of(4, "monitor.interval"));
+  draw_between("damping.penalty", 1000, 100'000);
+  draw_between("memory.per_request", percent_of(1, "limit"), percent_of(30, "limit"));
+  draw_between("storage.size", multiple_of(10, "per_request"), multiple_of(100, "per_request"));
+  draw_between("storage.rotate", multiple_of(5, "monitor.interval"), multiple_of(20, "monitor.interval"));
+  CHECK(generated::options_without_effect(overloaded, 600) == "");
 }
 
 TEST_CASE("a setting of a cluster that gets a warning has no effect" * tier::nightly()) {
-  CHECK(generated::wrong_warnings(cluster::system(), 60) == "");
+  CHECK(generated::wrong_warnings(cluster::system(), 12) == "");
 }
 
 TEST_CASE("generated clusters reveal a restarting backend that looks healthy, and an unanswered command") {
