@@ -74,6 +74,7 @@ System make_system() {
   system.workloads.front().ignores = "timeout";  // a client retries until it gets a reply
   system.default_nodes = 1;
   system.space.groups = {{"nodes", 1, 3}};  // for `orrery fuzz generated:echo`
+  system.space.required_fault = "crash:servers";
   system.bind = [specs = system.options](const SystemSetup& setup) { return bind(setup, specs); };
   return system;
 }

@@ -69,6 +69,8 @@ struct ConfigurationSpace {
   std::vector<Limitation> limitations{};
   Duration latency_max = std::chrono::milliseconds(5);  ///< of a message, and of a sync
   Ratio loss_max = per_mille(20);
+  /// A fault that every run has, such as `crash:servers`, because the properties check nothing without it.
+  std::string required_fault{};
 };
 
 }  // namespace orrery

@@ -89,7 +89,11 @@ void generate_faults(JsonValue& root, const sim::Plan& plan, const Sampler& rand
   };
   std::vector<std::string> targets = present_node_kinds(plan);
   std::vector<AimedFault> certain = tolerated_faults(plan, targets);
-  std::erase_if(certain, [](const AimedFault& each) { return !each.pattern->always_fires; });
+  const std::string& required = plan.system->space.required_fault;
+  std::erase_if(certain, [&](const AimedFault& each) {
+    if (required.empty()) return !each.pattern->always_fires;
+    return required != each.pattern->verb && required != fmt::format("{}:{}", each.pattern->verb, each.target);
+  });
   add(certain, false);
   std::ranges::copy(applicable(plan, plan.system->space.roles), std::back_inserter(targets));
   const std::vector<AimedFault> all = tolerated_faults(plan, targets);
