@@ -33,6 +33,8 @@ TEST_CASE("every option of balancing and monitoring has an effect" * tier::night
   draw_between("balancer.timeout", std::chrono::milliseconds(500), std::chrono::seconds(2));
   draw_between("service_time", percent_of(20, "balancer.timeout"), multiple_of(1, "balancer.timeout"));
   draw_between("concurrency", 1, 2);
+  draw_between("waiting.leave", per_mille(100), per_mille(900));
+  draw_between("waiting.enter", per_mille(1000), per_mille(3000));
   draw_between("monitor.hold", 0, multiple_of(1, "interval"));
   draw_between("damping.half_life", multiple_of(1, "monitor.interval"), multiple_of(4, "monitor.interval"));
   draw_between("damping.penalty", 1000, 100'000);
