@@ -32,6 +32,9 @@ OptionSpec adapt_raft_option(OptionSpec spec) {
                                                    "sessions_max"};
   const bool is_used = std::ranges::count(unused, spec.name) == 0;
   if (!is_used) spec.needs = "never";
+  // Each client adds keepalives, checkpoints and retries to the log at a fixed rate. A smaller window is overload.
+  if (spec.name.ends_with("_in_flight"))
+    spec.lower_ends.push_back(multiple_of(spec.name == "max_bytes_in_flight" ? 512 : 8, "clients"));
   spec.store = [is_used, store = spec.store](void* options, const OptionValue& value) {
     if (is_used) store(&static_cast<LockOptions*>(options)->raft, value);
   };

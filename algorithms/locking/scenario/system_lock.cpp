@@ -169,7 +169,7 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
   parts.added = [configs](NodeId node) {
     return std::make_unique<Storage>(configs->at(node.value)->options.fencing, configs->front()->rules);
   };
-  parts.judges = [configs, service, raft = servers.begin()->second,
+  parts.judges = [configs, service, raft = raft::combined_config(servers),
                   judge = std::shared_ptr<const JudgeConfig>(judged)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(
