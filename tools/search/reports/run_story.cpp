@@ -57,7 +57,16 @@ std::vector<RunStory::Line> split_vote_lines(const trace::Turns& turns) {
 RunStory::RunStory(const sim::Plan& plan)
     : Recorder(plan, {}, [this](const trace::TraceRecord& record) { take(record); }, {.detail = trace::Detail::turns}),
       system_(*plan.system),
-      turns_(trace::header_of(plan, {}), {.facts = sim::backend_of(system_).runs_binaries}) {}
+      turns_(trace::header_of(plan, {}), {.facts = sim::backend_of(system_).runs_binaries}),
+      roles_(plan.nodes.size()) {}
+
+/// Most events change a node's state but not its role, and formatting that state would be a large part of a run.
+void RunStory::on_face(const sim::World& world, NodeId node) {
+  const sim::Node& changed = world.node(node);
+  RoleAndTerm now{changed.boot, trace::role_of(system_, changed.face)};
+  if (now.role != nullptr && now.role->style != RoleStyle::idle) now.term = trace::rank_of(system_, changed.face);
+  if (std::exchange(roles_[node.value], now) != now) Recorder::on_face(world, node);
+}
 
 void RunStory::take(const trace::TraceRecord& record) {
   constexpr std::size_t most_turns = 100'000;  // role changes are omitted long before this

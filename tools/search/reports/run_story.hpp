@@ -23,9 +23,17 @@ class RunStory final : public trace::Recorder {
   /// In time order. Omits roles that change constantly, such as which node is busy.
   [[nodiscard]] std::vector<Line> lines() const;
 
+  void on_face(const sim::World& world, NodeId node) override;
   void on_fact(const sim::World& world, NodeId node, const Message& fact) override;
 
  private:
+  /// The part of a node's state that a summary can mention.
+  struct RoleAndTerm {
+    std::uint64_t boot = 0;
+    const RoleSpec* role = nullptr;
+    std::string term{};
+    bool operator==(const RoleAndTerm&) const = default;
+  };
   /// A membership change of a system that places keys on nodes.
   struct PlacementChange {
     std::uint64_t event = 0;
@@ -42,6 +50,7 @@ class RunStory final : public trace::Recorder {
   const System& system_;
   trace::Turns turns_;
   std::vector<PlacementChange> changes_;
+  std::vector<RoleAndTerm> roles_;  // by node
 };
 
 }  // namespace orrery::tools
