@@ -23,8 +23,7 @@ class FreeLockChecker {
 
   /// A client has failed to get a lock that no client uses.
   void on_failed(const LockStep& step, const std::string& lock) {
-    if (std::ranges::any_of(config_->servers, [&](NodeId server) { return step.world.parted(step.node, server); }))
-      return;
+    if (!has_enough_servers(step)) return;
     Failures* failures = find_where(failures_, [&](const Failures& each) { return each.lock == lock; });
     if (failures == nullptr) failures = &failures_.emplace_back(Failures{lock, step.now});
     failures->is_stuck = ++failures->count >= failures_min && step.now - failures->since > blocked_max_;
@@ -65,6 +64,15 @@ class FreeLockChecker {
     std::uint64_t count = 0;
     bool is_stuck = false;
   };
+  /// A running server that the client cannot reach may be the primary.
+  [[nodiscard]] bool has_enough_servers(const LockStep& step) const {
+    const auto is_down = [&](NodeId server) { return !step.world.up(server); };
+    const auto is_partitioned = [&](NodeId server) { return !is_down(server) && step.world.parted(step.node, server); };
+    return std::ranges::count_if(config_->servers, is_down) <= config_->servers_down_max &&
+           std::ranges::none_of(config_->servers, is_partitioned) &&
+           std::ranges::none_of(config_->indispensable, is_down);
+  }
+
   [[nodiscard]] const Failures* stuck() const {
     return find_where(failures_, [](const Failures& each) { return each.is_stuck; });
   }

@@ -100,6 +100,8 @@ Parts bind(const SystemSetup& setup) {
   checked->quorum = configs->front()->rules->quorum(*configs->front());
   checked->drift = highest(*configs, drift_of);
   checked->servers = setup.servers;
+  const std::int64_t needed = independent ? checked->quorum : 1 + highest(*configs, &LeaseOptions::acks);
+  checked->servers_down_max = std::ssize(setup.servers) - needed;
   checked->recovery_terms = [configs](const ScenarioDelays& delays) { return lease_recovery_terms(*configs, delays); };
   checked->clients.resize(configs->size());
   for (const NodeId client : setup.clients) {

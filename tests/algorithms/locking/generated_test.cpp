@@ -71,6 +71,11 @@ TEST_CASE("clients that always give up on a free lock violate liveness") {
   CHECK(run_input("nobody-gets-the-lock", with("system.per_node_timeout", "100ms")).as_expected);
 }
 
+TEST_CASE("a free lock must be acquired while a tolerated number of servers is down") {
+  CHECK(run_input("dead-primary-slow-timeout").as_expected);
+  CHECK(run_input("dead-minority-slow-timeout").as_expected);
+}
+
 TEST_CASE("the deadlines of locks allow for long leases and late messages") {
   for (const std::string name : {"consul-preset", "lease-30s", "session-60s", "late-copies"})
     CHECK_MESSAGE(run_input(name).as_expected, name);

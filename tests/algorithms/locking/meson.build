@@ -17,5 +17,5 @@ runners += {'locking': [files(
   'rules_test.cpp',
   'session_claims_test.cpp',
   'session_lock_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}
 test('false alarms of locks', python, args: [files('false_alarms_test.py'), orrery], suite: 'unit', timeout: 120)

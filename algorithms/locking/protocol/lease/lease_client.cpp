@@ -64,6 +64,8 @@ void LeaseClient::on_timer(Context& context, TimerId timer) {
     const bool may_be_done =
         state.doing->command.as<Release>() != nullptr || state.doing->command.as<WriteTo>() != nullptr;
     if (may_be_done) return finish(context, Outcome::unknown);
+    // Otherwise a timeout that is shorter than one attempt would keep the client with a dead primary.
+    if (state.asking && state.doing->attempts == 1 && !config_->independent) suspect_primary();
     if (state.asking)
       give_back(context, *state.asking);
     else if (config_->options.keep_partial)  // what earlier attempts got

@@ -71,6 +71,7 @@ class LesseeStep {
     if (c.command.as<WriteTo>() != nullptr) return end(writes_under_own_lock, Outcome::unknown);
     if (c.command.as<Release>() != nullptr) return end(release_seen_through, Outcome::unknown);
     if (c.question || options.keep_partial) undo(c.question ? c.question->of : no_node);
+    if (c.question && c.attempts == 1 && !config.independent) try_next_server();
     fail(asks_again, "timeout");
   }
   void end(Rule rule, Outcome outcome, const Message& result = {}) {
