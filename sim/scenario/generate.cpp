@@ -60,7 +60,8 @@ class ConfigurationDraw {
     for (std::size_t i = 0; i < loads_.size(); ++i) draw_pace(i, times.period);
     if (draws_faults_) generate_faults(root_, plan_, random_["faults"], times);
     exclude_unpromised_properties();
-    bind(root_, errors);
+    plan_ = bind(root_, errors);
+    if (draws_length_) set_length(times);  // deadlines also depend on the load
     return errors.errors().empty() ? std::optional(std::move(root_)) : std::nullopt;
   }
 
@@ -132,7 +133,6 @@ class ConfigurationDraw {
     supply(root_, "workload", fmt::format("[{}]", fmt::join(workloads, ", ")));
   }
 
-  /// The run ends soon after it has recovered, so a long recovery period costs only in a run that needs it.
   FaultTimes draw_length() {
     const Duration scale = time_scale_of(plan_);
     if (!draws_length_) {
@@ -141,18 +141,26 @@ class ConfigurationDraw {
       if (adds_recovery) supply(root_, "calm", json_string(sim::text_of(length / 2)));
       return {scale, std::max(length - (adds_recovery ? length / 2 : plan_.calm), length / 100)};
     }
-    const Duration period = random_["length"].between(4 * scale, 12 * scale);
+    const FaultTimes times{scale, random_["length"].between(4 * scale, 12 * scale)};
+    own_recovery_ = plan_.calm;
+    set_length(times);
+    return times;
+  }
+
+  /// The run ends soon after it has recovered, so a long recovery period costs only in a run that needs it.
+  void set_length(FaultTimes times) {
+    const auto [scale, period] = times;
     Duration longest = scale;
     for (const sim::DefaultDeadline& each : plan_.deadlines) longest = std::max(longest, each.length());
     for (const sim::ClaimSetup& each : plan_.claims) longest = std::max(longest, each.within.value_or(longest));
     for (const sim::WrittenClaim& each : plan_.written_claims) longest = std::max(longest, each.within);
     const Duration recovery =
-        plan_.calm > Duration(0) ? plan_.calm : std::chrono::ceil<std::chrono::seconds>(2 * longest + period);
+        own_recovery_ > Duration(0) ? own_recovery_ : std::chrono::ceil<std::chrono::seconds>(2 * longest + period);
     root_.members.erase("duration");
+    root_.members.erase("calm");
     supply(root_, "duration.max", json_string(sim::text_of(period + recovery)));
     supply(root_, "duration.after_recovery", json_string(sim::text_of(scale)));
     supply(root_, "calm", json_string(sim::text_of(recovery)));
-    return {scale, period};
   }
 
   void draw_clocks() {
@@ -209,6 +217,7 @@ class ConfigurationDraw {
   Sampler random_;
   bool draws_faults_ = draws("faults") && root_.find("faults") == nullptr;
   bool draws_length_ = root_.find("duration") == nullptr && !has_own_faults();
+  Duration own_recovery_{};                      // that the document has
   std::vector<ConfigurationSpace::Load> loads_;  // of the generated workloads
   sim::Plan plan_;                               // of the document as far as it is drawn
 };

@@ -62,11 +62,14 @@ void SettingsReview::review_option(const Binding& binding, const Binding::Option
     require(name, *setting.value, is_local,
             option.scope == OptionScope::cluster
                 ? fmt::format(R"(`{}` has no effect here: all nodes share it, so set it in "system")", option.name)
-                : fmt::format("`{}` has no effect here: only {} use it", option.name,
-                              fmt::join(sim::words_in(option.nodes), " and ")));
+                : fmt::format("`{}` has no effect here: only the nodes in \"{}\" use it", option.name,
+                              fmt::join(sim::words_in(option.nodes), R"(" and ")")));
     if (!is_local) return;
   }
   if (is_inherited(binding, *setting.value)) return;
+  if (sim::has_word(option.needs, "never"))
+    return require(name, *setting.value, false,
+                   fmt::format("`{}` has no effect: {} does not use that feature", option.name, binding.system.name));
   for (const AnyNeed& any : parse_needs(option.needs))
     require(name, *setting.value, sim::is_met(binding.plan, any, option.name, setting.node),
             fmt::format("`{}` has no effect unless {}", option.name, needs_text(binding.system, any, option.name)));

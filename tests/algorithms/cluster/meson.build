@@ -1,4 +1,4 @@
 runners += {'cluster': [files(
   'generated_test.cpp',
   'whole_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}

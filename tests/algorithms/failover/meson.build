@@ -9,4 +9,4 @@ runners += {'failover': [files(
   'reference_test.cpp',
   'rules_test.cpp',
   'stories_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}

@@ -9,4 +9,4 @@ runners += {'membership': [files(
   'reference_test.cpp',
   'swim_test.cpp',
   'timers_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}

@@ -1,4 +1,4 @@
 runners += {'placement': [files(
   'generated_test.cpp',
   'placement_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}

@@ -15,4 +15,4 @@ runners += {'raft': [files(
   'stories_features.cpp',
   'spoilt_memory_test.cpp',
   'tables_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}

@@ -6,4 +6,4 @@ runners += {'store': [files(
   'protocol_test.cpp',
   'reference_test.cpp',
   'rules_test.cpp',
-), [tools_dep]]}
+), [test_support_dep]]}

@@ -42,7 +42,7 @@ class WithoutEffect(Commands):
     def test_a_setting_without_effect_is_noted_and_refused_if_strict(self):
         for patch, reason in (
                 ({"system.drift_bound": 0.1}, "`drift_bound` has no effect unless `reads` is lease"),
-                ({"per_node": {"c1": {"pre_vote": True}}}, "only servers use it"),
+                ({"per_node": {"c1": {"pre_vote": True}}}, 'only the nodes in "servers" use it'),
                 ({"system.kind": "failover", "per_node": {"n1": {"shards": 1}}}, "all nodes share it"),
                 ({"network": {"queue": "10B"}}, 'without "bandwidth"'),
                 ({"network": {"ordered": True, "duplicate": 0.1}}, 'on "ordered" links'),
