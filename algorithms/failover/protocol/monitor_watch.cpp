@@ -113,9 +113,11 @@ void Monitor::look_for_failback(Context& context, ShardView& view) {
   if (!may_take_over(context, view, first)) return view.well_since.reset();
   if (!view.well_since) view.well_since = context.now();
   if (!may_hand_over(context, view) || context.now() < view.blocked_until) return;
-  // The first monitor takes it upon itself; the others wait longer, each in its turn. A log has one leader.
+  // Monitors take turns, also after a backoff that ends for all of them at once. With Raft there is one coordinator.
   const Duration turn = by_log() ? Duration(0) : options().failover_timeout * config_->monitor_rank(context.self());
-  if (context.now() - *view.well_since >= options().failback_delay + turn) stand(context, view, first);
+  const Monotonic first_turn =
+      std::max({*view.well_since + options().failback_delay, view.spared_until, view.quiet_until});
+  if (context.now() >= first_turn + turn) stand(context, view, first);
 }
 
 /// An order is answered once it is so; until then the operator asks again, perhaps another monitor.

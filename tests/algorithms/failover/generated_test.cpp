@@ -27,8 +27,8 @@ TEST_CASE("generated configurations find the monitor that trusts boot times") {
 }
 
 TEST_CASE("a shard gets a primary with unusual clocks and long timers") {
-  for (const std::string name :
-       {"clock-behind", "clock-set-back", "down-after-30s", "long-lease", "patroni", "split-votes"}) {
+  for (const std::string name : {"clock-behind", "clock-set-back", "down-after-30s", "failback-split-votes",
+                                 "long-lease", "patroni", "split-votes"}) {
     CAPTURE(name);
     const sim::Plan plan = swarm::load("tests/data/failover/" + name + ".json").plan;
     const sim::RunResult result = sim::run(plan, plan.seed);
