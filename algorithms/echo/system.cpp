@@ -26,11 +26,13 @@ Message generate_say(Picker& picker, const WorkloadShape& shape, NodeId, std::ui
 
 Parts bind(const SystemSetup& setup, const std::vector<OptionSpec>& specs) {
   const Mutants<Mutant> mutants(setup.mutants);
-  std::vector<Options> options;  // by node: `per_node` may give a client its own
-  for (NodeId node{0}; node.value < setup.node_count(); ++node.value) {
-    options.push_back(read_options<Options>(specs, setup.options_of(node)));
-    if (options.back().retry <= Duration(0)) throw OptionError("retry", "expected a duration above 0");
-  }
+  const auto options_of = [&](NodeId node) {
+    const auto own = read_options<Options>(specs, setup.options_of(node));
+    if (own.retry <= Duration(0)) throw OptionError("retry", "expected a duration above 0");
+    return own;
+  };
+  std::vector<Options> options(setup.node_count(), options_of(no_node));
+  for (const NodeId client : setup.clients) options[client.value] = options_of(client);  // with its `per_node`
   Parts parts;
   parts.server = [mutants](NodeId) { return std::make_unique<Server>(mutants); };
   parts.client = [servers = setup.servers, clients = setup.clients, options](NodeId node) {

@@ -317,7 +317,7 @@ void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring)
     });
   };
   for (std::uint32_t i = 0; i < options.keys; ++i) {
-    const std::string key = config_->key(i);
+    std::string key = config_->key(i);
     const std::uint64_t hash = hashing::circle_hash(options.hash, moment.directory.state.seed, key);
     past = past || hash > points.back().first;
     look(hash, [&] { return key; });
@@ -427,6 +427,7 @@ void PlacementJudge::judge_replicas(const Moment& moment) const {
     std::sort(distinct.begin(), distinct.end());
     distinct.erase(std::unique(distinct.begin(), distinct.end()), distinct.end());
     std::vector<std::string> used;
+    used.reserve(distinct.size());
     for (const hashing::Slot slot : distinct) used.push_back(zone_of(slot));
     std::sort(used.begin(), used.end());
     used.erase(std::unique(used.begin(), used.end()), used.end());

@@ -17,7 +17,7 @@ from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 RAFT = {"name": "x", "duration": "2s", "system": {"kind": "raft", "nodes": 3},
         "workload": [{"kind": "kv", "rate": "20/s"}]}
-SLOW_RAFT = {"system.election_timeout": "10s..20s", "system.heartbeat": "2s", "system.client_timeout": "60s"}
+SLOW_RAFT = {"system.election_timeout": "10s..20s", "system.heartbeat": "2s"}
 
 
 class Commands(unittest.TestCase):

@@ -19,6 +19,7 @@
 #include "sim/scenario/json_document.hpp"
 #include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
+#include "tests/support/swarm.hpp"
 
 namespace orrery::scenario::swarm_words_test {
 namespace {
@@ -63,9 +64,7 @@ const std::map<std::string, std::string_view> option_exceptions{
     {"sessions_max", "sessions of locks end by their time"},
     {"weight", "the operators' `weight` and `per_node` change it"},
     {"preset", "it gives other options their values"},
-    {"num_tokens", "of cassandra alone, whose promises do not depend on it"},
     {"shown_keys", a_picture},
-    {"shown_copies", a_picture},
 };
 
 class Drawn {
@@ -76,6 +75,7 @@ class Drawn {
     const JsonValue root = document(path);
     kind_ = kind_of(path);
     for (const JsonMember& member : root.members) {
+      if (member.key == "generate") read_generated_options(path);
       if (member.key == "system") each_member(member.value, kind_);
       for (const char* part : {"network", "disk", "clock"})
         if (member.key == part) each_member(member.value, part);
@@ -113,6 +113,13 @@ class Drawn {
       if (each.is(JsonValue::Kind::string)) words.insert(word + " " + each.text);
       if (each.is(JsonValue::Kind::array)) words.insert(word + " groups");
     });
+  }
+  void read_generated_options(const fs::path& path) {
+    const Scenario generated = swarm::load(path.string());
+    for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+      const sim::Plan plan = plan_of(generated, seed);
+      for (const auto& [option, value] : plan.system_setup.options) words.insert(kind_ + "." + option);
+    }
   }
   void each_member(const JsonValue& object, const std::string& where) {
     for (const JsonMember& member : object.members) add(where + "." + member.key, member.value);

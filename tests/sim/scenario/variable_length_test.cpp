@@ -94,10 +94,12 @@ TEST_CASE("a grace period passes a late recovery with a warning, and still fails
   CHECK(never.simulated > 31s);
 }
 
-TEST_CASE("nine seconds of split votes are bad luck, not a violation") {
+TEST_CASE("split votes that outlast a deadline are no violation within the grace period") {
   constexpr std::uint64_t seed = 704'103'137'037;
   const auto outcome = [](const std::string& change) {
-    const std::string text = R"({"extends": "scenarios/raft/chaos-full.json", )" + change + "}";
+    const std::string text = R"({"extends": "scenarios/raft/chaos-full.json",
+      "check+": [{"property": "raft", "within": "3s"}], )" +
+                             change + "}";
     return sim::run(plan_of(load_scenarios("a.json", text, catalog(), swarm::text_of, {}).at(0), seed), seed).outcome;
   };
   CHECK(outcome(R"("duration": "60s")") == sim::RunOutcome::violation);

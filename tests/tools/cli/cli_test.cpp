@@ -198,7 +198,8 @@ TEST_CASE("run and fuzz print the verdict first, and list what was not exercised
   CHECK(fuzz.starts_with("passed: 2 seeds, "));
   CHECK(has(fuzz, " not exercised (see -v)"));
   CHECK_FALSE(has(fuzz, "raft.config_safety"));
-  CHECK(has(orrery({"fuzz", file, "--seeds", "2", "--jobs", "1", "-v"}).out, "NOT CHECKED raft.config_safety"));
+  CHECK(has(orrery({"fuzz", file, "--seeds", "2", "--jobs", "1", "-v"}).out,
+            "NOT CHECKED raft.commands_end, raft.config_safety"));
 }
 
 TEST_CASE("list and describe speak of what the systems declare") {

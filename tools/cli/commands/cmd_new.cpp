@@ -61,8 +61,7 @@ void adapt_to_system(const System& system, Json& json) {
     json.update(Json{{"duration", "40s"}, {"recovery", "35s"}});
     json["workload"][0]["rate"] = "2/s";
   }
-  if (system.name == "placement")
-    json["workload"] = Json::parse(R"([{"clients": "admin", "ops": [{"at": "2s", "op": "leave n1"}]}])");
+  if (system.name == "placement") json["workload"][0]["rate"] = "4/s";
 }
 
 Json scenario_json(const std::string& name, const System& system, bool has_schema) {

@@ -225,7 +225,8 @@ class CheckedSheet {
     for (const OptionSpec& option : scenario_.system->options) {
       const JsonValue* value = value_at_path(scenario_.document.root, "system." + option.name);
       if (value == nullptr) continue;
-      const std::string text = scenario::canonical_text(*value);
+      // Without the spaces, the numbers of a list would read as one number with thousands separators.
+      const std::string text = sim::replaced(scenario::canonical_text(*value), ",", ", ");
       const bool is_number = option.kind != OptionKind::choice && option.kind != OptionKind::nodes &&
                              std::any_of(text.begin(), text.end(), sim::is_digit) && text != "0" && text != "0s";
       check_without(option.name, *value, fmt::format("{} = {}", option.name, text), [&](const Wording& sheet) {

@@ -435,6 +435,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
   const Json& doubts = part.at("results").at(0).at("doubts");
   CHECK(doubts.back().at("name") == "unchecked.seeds");
   same["results"][0]["doubts"].push_back(doubts.back());
+  if (part.at("failures").empty()) same["results"][0]["verdict"] = "undecided";  // interrupted before the first failure
   CHECK(part.at("results") == same.at("results"));
   // A line that was being written when the machine went down is not there.
   std::ofstream(out + "/journal.jsonl", std::ios::app) << "[21,\"AAsB";

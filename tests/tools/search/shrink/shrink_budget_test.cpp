@@ -60,13 +60,13 @@ constexpr const char* snapshot_pieces = R"({"name": "Pieces of a snapshot", "see
   "faults": [{"at": "1s", "crash": "1 of follower", "for": "2s"}],
   "mutants": ["raft.piece_taken_twice"], "check": ["raft", "reference"]})";
 
-TEST_CASE("a failure whose evidence quotes binary data is reported and minimized" * tier::slow()) {
+TEST_CASE("a failure whose evidence is about binary data is reported and minimized" * tier::slow()) {
   NEEDS(need::no_sanitizer());  // the time limit would end it first
   const Folder folder;
   const std::string file = folder.write("pieces.json", snapshot_pieces);
   const Ran ran = orrery({"run", file});
   REQUIRE(ran.status == 1);
-  CHECK(ran.out.find("\\x") != std::string::npos);
+  CHECK(ran.out.find("data: <256 bytes") != std::string::npos);
   CHECK_FALSE(scenario::first_invalid_utf8(ran.out));
   const std::string small = folder.at("small.json");
   const Ran shrunk = orrery({"shrink", file, "-o", small, "--jobs", "1", "--time", "10s"});
