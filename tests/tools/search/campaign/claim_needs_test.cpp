@@ -2,7 +2,6 @@
 // was never reached comes with a hint.
 
 #include <algorithm>
-#include <sstream>
 #include <string>
 
 #include <doctest/doctest.h>
@@ -22,10 +21,11 @@ sim::Plan plan_with(const System& system, const OptionValues& options) {
 }
 
 /// Whether a word of `needs` is about something that the system has.
-bool is_known(const System& system, const std::string& need) {
-  if (need == "printed-workload") return system.runs_programs;
-  const std::string name = need.substr(0, need.find('='));
-  const std::string value = need.substr(std::min(need.find('=') + 1, need.size()));
+bool is_known(const System& system, const Need& need) {
+  if (need.name == "printed-workload") return system.runs_programs;
+  if (is_node_kind(system, need.name)) return true;
+  const std::string name(need.name);
+  const std::string value(need.operand);
   if (name == "operation")
     return std::any_of(system.operations.begin(), system.operations.end(),
                        [&](const OperationSpec& spec) { return spec.name == value; });
@@ -66,12 +66,12 @@ TEST_CASE("every bundled reachability property has a hint, and its prerequisites
     for (const ClaimInfo& claim : claims_of(*system)) {
       CAPTURE(claim.name);
       if (claim.kind == ClaimKind::sometimes) CHECK_FALSE(claim.reached_by.empty());
-      std::istringstream needs{std::string(claim.needs)};
       // A system that reuses Raft's properties need not have all of their prerequisites.
-      for (std::string need; needs >> need;)
-        CHECK_MESSAGE(
-            std::any_of(catalog().begin(), catalog().end(), [&](const System* each) { return is_known(*each, need); }),
-            need);
+      for (const AnyNeed& any : parse_needs(claim.needs))
+        for (const Need& need : any)
+          CHECK_MESSAGE(std::any_of(catalog().begin(), catalog().end(),
+                                    [&](const System* each) { return is_known(*each, need); }),
+                        std::string(need.name));
     }
 }
 
