@@ -94,10 +94,10 @@ struct Plan : WorldSetup {
   std::optional<Duration> after_recovery{};  ///< the run ends this long after the system has recovered
   /// The part of `duration`, of `calm` and of each liveness limit that is used only until the system has recovered.
   Duration grace{};
-  bool is_strict = false;                   ///< an undecided result has an exit status of its own
-  bool is_fuzzed = false;                   ///< it is a run of a fuzzing campaign, which needs faults, load and checks
-  bool counts_from_setup = false;           ///< the times of its faults count from the end of the setup
-  std::vector<std::string> named_claims{};  ///< the properties that "check" names by themselves
+  bool is_strict = false;                    ///< an undecided result has an exit status of its own
+  bool is_fuzzed = false;                    ///< it is a run of a fuzzing campaign, which needs faults, load and checks
+  bool counts_from_setup = false;            ///< the times of its faults count from the end of the setup
+  std::vector<std::string> named_claims{};   ///< the properties that "check" names by themselves
   std::vector<DefaultDeadline> deadlines{};  ///< for reports; the run uses `claims`
 };
 
