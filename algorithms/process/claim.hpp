@@ -16,6 +16,7 @@
 #include "algorithms/process/deadline.hpp"
 #include "algorithms/process/effect.hpp"
 #include "algorithms/process/face.hpp"
+#include "algorithms/process/meaning.hpp"
 #include "algorithms/process/process.hpp"
 #include "algorithms/process/recycled.hpp"
 
@@ -145,6 +146,7 @@ class Verdicts {
     std::size_t claim;  // layout: allow size_t-member, an index, never encoded
     NodeId node;
     std::string evidence;
+    ViolationCitations cites{};
   };
   struct Commit {
     NodeId client;
@@ -153,7 +155,8 @@ class Verdicts {
 
   explicit Verdicts(std::vector<Mark> marks) : marks_(std::move(marks)) {}
 
-  /// Judges an always or step claim once. `evidence` is called only when it is broken, and returns what was seen.
+  /// Judges an always or step claim once. `evidence` is called only when it is broken, and returns what was seen:
+  /// a string or a CitedEvidence.
   template <class Evidence>
   void check(std::size_t claim, bool holds, NodeId node, Evidence&& evidence) {
     ++marks_[claim].checks;
@@ -213,7 +216,9 @@ class Verdicts {
   void note_violation(std::size_t claim, NodeId node, Evidence&& evidence) {
     if (marks_[claim].ignored) return;
     marks_[claim].broken = true;
-    if (!broken_) broken_.emplace(Broken{claim, node, std::forward<Evidence>(evidence)()});
+    if (broken_) return;
+    CitedEvidence cited{std::forward<Evidence>(evidence)()};
+    broken_.emplace(Broken{claim, node, std::move(cited.text), std::move(cited.cites)});
   }
 
   std::vector<Mark> marks_;

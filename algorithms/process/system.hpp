@@ -73,11 +73,15 @@ struct MessageSpec {
   bool reply = false;
   std::string (*label)(const Message& message) = nullptr;  ///< a few words for a diagram; null: its fields
   std::string about{};                           ///< who tells whom what; empty: it is a request or a reply
+  bool (*is_refusal)(const Message& reply) = nullptr;  ///< whether it rejects its request; null: never
 };
 struct FactSpec {
   const Type* type;
   std::string about;
   std::string (*label)(const Message& fact) = nullptr;  ///< for a diagram; empty: not drawn; null: its fields
+  /// A FactMeaning, or a function if that depends on the fields. Null: routine, but if none of a system's facts has a
+  /// meaning, those with a label are decisions.
+  std::function<FactMeaning(const Message& fact)> meaning{};
 };
 /// What it took others to find a mistake, as they published it.
 struct PublishedEffort {

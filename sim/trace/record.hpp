@@ -78,6 +78,7 @@ struct TraceHeader {
   std::optional<TraceRing> ring;
   std::optional<TraceGauges> gauges;
   bool real = false;  // the run was outside the simulator, with real processes and real time
+  bool declares_meaning = false;  // its records say what is scripted, refused or significant; false in older traces
 };
 
 // JSON text that is parsed on demand, because only some views need it.
@@ -104,6 +105,7 @@ struct Sent {
   std::string type, label;
   JsonText body;
   std::optional<std::uint64_t> copy_of;  // a duplicate made by the network names its original
+  bool refusal = false;                  // a reply that rejects its request
 };
 struct Delivered {
   std::uint64_t message = 0;
@@ -125,9 +127,12 @@ struct FaceChanged {
   std::string role;
   JsonText face;
 };
+enum class Significance : std::uint8_t { routine, decision, harm };
 struct FactObserved {
   std::string type, label;  // an empty label is not drawn
   JsonText body;
+  Significance significance = Significance::routine;
+  std::string summary{};  // a sentence that names its nodes; may be empty
 };
 struct TraceLogCell {
   std::uint64_t rank = 0;
@@ -144,6 +149,8 @@ struct OperationStep {
   std::string id, label;
   OperationPhase phase = OperationPhase::invoke;
   JsonText result;  // the operation's result
+  bool scripted = false;  // of an invocation: it does not come from a workload
+  std::string key{};      // of an invocation: the key or lock that it is about, if known
 };
 enum class NodeStatus : std::uint8_t { up, crashed, paused, halted };
 struct StatusChanged {
@@ -168,6 +175,13 @@ struct NoteSaid {
 struct ClaimViolated {
   std::string claim, evidence;
   std::optional<TraceTime> shown{};  // when the node did what the evidence describes, if that was earlier
+  // What it cites, as in ViolationCitations.
+  std::vector<std::uint64_t> events{};
+  std::vector<std::size_t> nodes{};
+  std::vector<std::uint64_t> times{};
+  std::vector<std::string> keys{};
+  std::optional<std::uint64_t> index{};
+  std::string reason{};
 };
 // A property's result, reported at the end of the run.
 enum class ClaimStatus : std::uint8_t { held, violated, not_judged, reached, not_reached };

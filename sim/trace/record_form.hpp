@@ -56,7 +56,8 @@ template <> inline constexpr auto form_of<Sent> = form("send", Where::at_a_node,
     member("type", &Sent::type),
     member("label", &Sent::label, Stands::as_written),
     member("body", &Sent::body, Stands::if_set),
-    member("copy_of", &Sent::copy_of, Stands::if_set));
+    member("copy_of", &Sent::copy_of, Stands::if_set),
+    member("refusal", &Sent::refusal, Stands::if_set));
 template <> inline constexpr auto form_of<Delivered> = form("deliver", Where::at_a_node,
     member("m", &Delivered::message),
     member("from", &Delivered::from));
@@ -79,12 +80,16 @@ template <> inline constexpr auto form_of<LogChanged> = form("log", Where::at_a_
 template <> inline constexpr auto form_of<FactObserved> = form("fact", Where::at_a_node,
     member("type", &FactObserved::type),
     member("label", &FactObserved::label, Stands::as_written),
-    member("body", &FactObserved::body, Stands::if_set));
+    member("body", &FactObserved::body, Stands::if_set),
+    member("significance", &FactObserved::significance, Stands::if_set),
+    member("summary", &FactObserved::summary, Stands::if_set));
 template <> inline constexpr auto form_of<OperationStep> = form("op", Where::at_a_node,
     member("id", &OperationStep::id),
     member("phase", &OperationStep::phase),
     member("label", &OperationStep::label, Stands::as_written),
-    member("result", &OperationStep::result, Stands::if_set));
+    member("result", &OperationStep::result, Stands::if_set),
+    member("scripted", &OperationStep::scripted, Stands::if_set),
+    member("key", &OperationStep::key, Stands::if_set));
 template <> inline constexpr auto form_of<StatusChanged> = form("status", Where::at_a_node,
     member("status", &StatusChanged::status),
     member("why", &StatusChanged::why, Stands::as_written));
@@ -103,7 +108,13 @@ template <> inline constexpr auto form_of<NoteSaid> = form("note", Where::anywhe
 template <> inline constexpr auto form_of<ClaimViolated> = form("violation", Where::anywhere,
     member("claim", &ClaimViolated::claim),
     member("evidence", &ClaimViolated::evidence, Stands::as_written),
-    member("shown", &ClaimViolated::shown, Stands::if_set));
+    member("shown", &ClaimViolated::shown, Stands::if_set),
+    member("events", &ClaimViolated::events, Stands::if_set),
+    member("nodes", &ClaimViolated::nodes, Stands::if_set),
+    member("times", &ClaimViolated::times, Stands::if_set),
+    member("keys", &ClaimViolated::keys, Stands::if_set),
+    member("index", &ClaimViolated::index, Stands::if_set),
+    member("reason", &ClaimViolated::reason, Stands::if_set));
 template <> inline constexpr auto form_of<ClaimJudged> = form("claim", Where::anywhere,
     member("claim", &ClaimJudged::claim),
     member("kind", &ClaimJudged::kind, Stands::as_written),

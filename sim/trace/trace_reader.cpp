@@ -155,8 +155,8 @@ void read_value(const Line& line, const char* key, T& value, Stands stands) {
     value = cells_in(line, key);
   } else if constexpr (std::same_as<T, std::vector<std::string>>) {
     value = texts(line, key);
-  } else if constexpr (std::same_as<T, std::vector<std::size_t>>) {
-    for (const std::uint64_t each : line.counts(key)) value.push_back(static_cast<std::size_t>(each));
+  } else if constexpr (std::same_as<T, std::vector<std::size_t>> || std::same_as<T, std::vector<std::uint64_t>>) {
+    for (const std::uint64_t each : line.counts(key)) value.push_back(static_cast<typename T::value_type>(each));
   } else if constexpr (std::same_as<T, std::vector<std::vector<std::size_t>>>) {
     for (const std::vector<std::uint64_t>& list : line.lists(key)) value.emplace_back(list.begin(), list.end());
   } else {

@@ -26,6 +26,7 @@ struct Violation {
   std::uint64_t event;
   std::string evidence;
   std::optional<Duration> shown{};  ///< when the node did what the evidence is of, if that was earlier
+  ViolationCitations cites{};
 };
 
 /// Called during a run, in the order in which things happen; world.now() and world.events() tell when.

@@ -301,7 +301,7 @@ const ClaimInfo& World::JudgeBox::violated() const { return judge->claims()[verd
 
 void World::report_violation(const JudgeBox& box) {
   const Verdicts::Broken& broken = *box.verdicts->broken();
-  fail({std::string(box.violated().name), broken.node, now_, events_, broken.evidence});
+  fail({std::string(box.violated().name), broken.node, now_, events_, broken.evidence, std::nullopt, broken.cites});
 }
 
 void World::fail(Violation violation) {

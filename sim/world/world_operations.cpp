@@ -167,7 +167,7 @@ void World::begin_operation(NodeId client, Message command, Duration timeout, No
     if (const std::optional<HistoryCall> call = setup_->system->history.call(command))
       monitor_.write()->invoke(client.value, *call, now_);
   }
-  const Operation operation{id, std::move(command), timeout, to, retry};
+  const Operation operation{id, std::move(command), timeout, to, retry, stream == no_stream};
   Event event;
   event.kind = EventKind::arrival;
   event.node = client;
@@ -241,7 +241,8 @@ void World::judge_history() {
         fmt::format("`{}` by {}, from {} to {}, cannot be linearized: {} can only have held {}", broken->text,
                     name({wrong.process}), print_duration(wrong.invoked_at), print_duration(wrong.ended_at),
                     broken->key.empty() ? "the object" : broken->key, broken->states),
-        wrong.ended_at < now_ ? std::optional(wrong.ended_at) : std::nullopt});
+        wrong.ended_at < now_ ? std::optional(wrong.ended_at) : std::nullopt,
+        {.nodes = {{wrong.process}}, .times = {wrong.invoked_at, wrong.ended_at}, .keys = {broken->key}}});
 }
 
 void World::settle_history() {

@@ -18,8 +18,12 @@ struct ResultParts {
     return std::tie(info, checks, ignored, holds, broken, excused);
   }
   static auto of(sim::Violation& x) {
-    auto& [claim, node, at, event, evidence, shown] = x;
-    return std::tie(claim, node, at, event, evidence, shown);
+    auto& [claim, node, at, event, evidence, shown, cites] = x;
+    return std::tie(claim, node, at, event, evidence, shown, cites);
+  }
+  static auto of(ViolationCitations& x) {
+    auto& [events, nodes, times, keys, index, reason] = x;
+    return std::tie(events, nodes, times, keys, index, reason);
   }
   static auto of(sim::FaultReport& x) {
     auto& [id, fired, skipped, must_fire, recurs, over_all_runs, started, counted_before] = x;
