@@ -5,10 +5,9 @@
 #include <string>
 #include <variant>
 
-#include <fmt/format.h>
-
 #include "algorithms/guest/caches.hpp"
 #include "algorithms/kv/commands.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::guest {
 namespace {
@@ -51,8 +50,8 @@ class CacheJudge final : public Judge {
 
   static void judge_change(const Step& step, const HomesChanged& changed, Verdicts& verdicts) {
     verdicts.check(CacheClaim::moves_its_own, changed.elsewhere == 0, step.node, [&] {
-      return fmt::format("{} of 1,000 keys moved because of {}, {} of them between other caches", changed.moved,
-                         step.world.name(changed.cache), changed.elsewhere);
+      return cited(step.world, "{} of 1,000 keys moved because of {}, {} of them between other caches", changed.moved,
+                   changed.cache, changed.elsewhere);
     });
   }
 
@@ -75,8 +74,8 @@ class CacheJudge final : public Judge {
       return read != writes.end() && each.asked > read->answered && each.answered < asked;
     });
     verdicts.check(CacheClaim::newest_or_nothing, newer == writes.end(), step.node, [&] {
-      return fmt::format("a read of {} returned {}, which {} had overwritten {} ms earlier", get->key, found->value,
-                         newer->value, (asked - newer->answered) / std::chrono::milliseconds(1));
+      return cited(step.world, "a read of {} returned {}, which {} had overwritten {} ms earlier", CitedKey{get->key},
+                   found->value, newer->value, (asked - newer->answered) / std::chrono::milliseconds(1));
     });
   }
 

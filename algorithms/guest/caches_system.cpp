@@ -93,10 +93,12 @@ System make_memcached_system() {
        "a client's request to the cache that owns the key"},
       {&type_of<kv::Reply>(), 0, true, [](const Message& m) { return kv::result_text(m.as<kv::Reply>()->result); },
        "the cache's reply"}};
-  system.facts = {{&type_of<HomesChanged>(), "a client ejected a cache or added it back", [](const Message& m) {
+  system.facts = {{&type_of<HomesChanged>(), "a client ejected a cache or added it back",
+                   [](const Message& m) {
                      const auto& changed = *m.as<HomesChanged>();
                      return fmt::format("uses {} caches, {} of 1,000 keys move", changed.caches, changed.moved);
-                   }}};
+                   },
+                   FactMeaning::decision("{@} now uses {caches} caches, and {moved} of 1,000 keys move")}};
   system.client_timers = {"answer"};
   system.records = kv::types();
   system.records.push_back(&type_of<Unlist>());

@@ -15,6 +15,7 @@
 #include "algorithms/guest/dht.hpp"
 #include "algorithms/kv/client.hpp"
 #include "algorithms/kv/commands.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::guest {
 namespace {
@@ -130,7 +131,8 @@ class DhtJudge final : public Judge {
       Stored& value = stored(put->key, put->value);
       value.acknowledged = true;
       verdicts.check(DhtClaim::stored_elsewhere, !value.holders.empty(), step.node, [&] {
-        return fmt::format("{}={} was acknowledged, but was not sent to any other peer", put->key, put->value);
+        return cited(step.world, "{}={} was acknowledged, but was not sent to any other peer", CitedKey{put->key},
+                     put->value);
       });
     }
     const auto* get = asking.command.as<kv::Get>();
@@ -142,14 +144,15 @@ class DhtJudge final : public Judge {
     const auto put =
         std::find_if(values.begin(), values.end(), [&](const Stored& each) { return each.value == found->value; });
     verdicts.check(DhtClaim::was_put, put != values.end() && put->put > Duration(0), step.node, [&] {
-      return fmt::format("a get of {} returned {}, which no client put under that key", get->key, found->value);
+      return cited(step.world, "a get of {} returned {}, which no client put under that key", CitedKey{get->key},
+                   found->value);
     });
     if (put == values.end() || config_->options.permanent) return;
     // The library counts in whole seconds.
     const Duration over = asking.since - put->put - config_->options.expiration - std::chrono::seconds(2);
     verdicts.check(DhtClaim::expires, over <= Duration(0), step.node, [&] {
-      return fmt::format("a get of {} returned {}, {} s after the value should have expired", get->key, found->value,
-                         over / std::chrono::seconds(1) + 2);
+      return cited(step.world, "a get of {} returned {}, {} s after the value should have expired", CitedKey{get->key},
+                   found->value, over / std::chrono::seconds(1) + 2);
     });
   }
 

@@ -2,6 +2,7 @@
 trace_sources = files(
   'account.cpp',
   'face_text.cpp',
+  'fact_summary.cpp',
   'intervals.cpp',
   'json_text.cpp',
   'json_value.cpp',

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
+
 namespace orrery::trace {
 namespace {
 
@@ -51,6 +53,20 @@ class Words final : public Visitor {
   int depth_ = 0;
 };
 
+/// The operation that gives this command for these arguments; empty if there is none.
+std::string_view name_by_parsing(std::span<const OperationSpec> operations, const Message& command,
+                                 std::string_view arguments) {
+  const std::vector<std::string_view> words = sim::words_in(arguments, " ");
+  for (const OperationSpec& operation : operations) {
+    try {
+      if (operation.parse(words) == command) return operation.name;
+    } catch (const OperationError&) {
+      continue;  // it takes other arguments
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 std::string operation_text(std::span<const OperationSpec> operations, const Message& command) {
@@ -59,9 +75,10 @@ std::string operation_text(std::span<const OperationSpec> operations, const Mess
   std::string_view name;
   for (const OperationSpec& operation : operations)
     if (operation.name.size() > name.size() && begins(operation.name, type)) name = operation.name;
-  Words words{std::string(name.empty() ? type : name)};
-  command.type().visit(command.value(), words);
-  return words.words();
+  Words arguments{""};
+  command.type().visit(command.value(), arguments);
+  if (name.empty()) name = name_by_parsing(operations, command, arguments.words());
+  return std::string(name.empty() ? type : name) + arguments.words();
 }
 
 }  // namespace orrery::trace

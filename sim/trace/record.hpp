@@ -77,7 +77,7 @@ struct TraceHeader {
   std::optional<TraceHandover> handover;
   std::optional<TraceRing> ring;
   std::optional<TraceGauges> gauges;
-  bool real = false;  // the run was outside the simulator, with real processes and real time
+  bool real = false;              // the run was outside the simulator, with real processes and real time
   bool declares_meaning = false;  // its records say what is scripted, refused or significant; false in older traces
 };
 
@@ -148,7 +148,7 @@ enum class OperationPhase : std::uint8_t { invoke, ok, fail, unknown };
 struct OperationStep {
   std::string id, label;
   OperationPhase phase = OperationPhase::invoke;
-  JsonText result;  // the operation's result
+  JsonText result;        // the operation's result
   bool scripted = false;  // of an invocation: it does not come from a workload
   std::string key{};      // of an invocation: the key or lock that it is about, if known
 };

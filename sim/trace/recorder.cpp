@@ -11,8 +11,10 @@
 
 #include "algorithms/process/enum_names.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/trace/fact_summary.hpp"
 #include "sim/trace/operation_text.hpp"
 #include "sim/trace/reading.hpp"
+#include "sim/world/citations.hpp"
 #include "sim/world/event_text.hpp"
 #include "sim/world/world.hpp"
 
@@ -36,6 +38,21 @@ std::optional<TraceTime> time_of(std::optional<Duration> time) {
 LossPlace place_of(sim::Loss why, bool at_receiver) {
   if (why == sim::Loss::partition) return LossPlace::cut;
   return at_receiver ? LossPlace::receiver : LossPlace::sender;
+}
+
+Significance recorded(FactSignificance significance) {
+  if (significance == FactSignificance::routine) return Significance::routine;
+  return significance == FactSignificance::harm ? Significance::harm : Significance::decision;
+}
+
+/// The object that the history's model says a command is about, or else a field with one of the usual names.
+std::string key_of(const System& system, const Message& command, const JsonTextVisitor::NameOf& name_of) {
+  if (command.empty()) return {};
+  if (system.history.call != nullptr)
+    if (const std::optional<HistoryCall> call = system.history.call(command)) return call->key;
+  for (const std::string_view field : {"key", "lock", "resource"})
+    if (const std::optional<std::string> value = field_in_words(command, field, name_of)) return *value;
+  return {};
 }
 
 /// JSON strings cannot hold arbitrary bytes. For each text field of a packet that is not valid UTF-8, this adds a
@@ -170,6 +187,9 @@ void Recorder::record_send(const sim::World& world, std::uint64_t send, sim::Lin
     if (last.message.empty()) sent.type = as_utf8(message.type().name);
     sent.label = label_of(plan_.system->messages, message, plan_.system_setup.names);
     make_utf8(sent.label);
+    const MessageSpec* const spec = spec_of(plan_.system->messages, message);
+    sent.refusal =
+        spec != nullptr && spec->type == &message.type() && spec->is_refusal != nullptr && spec->is_refusal(message);
     if (reach_.detail == Detail::all) sent.body.text() = text_of(message);
     if (reach_.detail == Detail::all && sim::backend_of(*plan_.system).runs_binaries) {
       BinaryFields binary(sent.body.text());
@@ -241,10 +261,16 @@ void Recorder::on_fact(const sim::World& world, NodeId node, const Message& fact
   const std::optional<ToldOperation> told =
       showing_.told_operation != nullptr ? showing_.told_operation(fact) : std::nullopt;
   if (!told || spec_of(plan_.system->facts, fact) != nullptr)  // an undeclared one only carries its operation
-    add(world, node,
-        FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact, plan_.system_setup.names)),
-                     JsonText(std::string(text_of(fact)))});
+    record_fact(world, node, fact);
   if (told) record_told(world, node, *told);
+}
+
+void Recorder::record_fact(const sim::World& world, NodeId node, const Message& fact) {
+  const FactMeaning meaning = meaning_of(*plan_.system, fact);
+  add(world, node,
+      FactObserved{as_utf8(fact.type().name), as_utf8(label_of(plan_.system->facts, fact, plan_.system_setup.names)),
+                   JsonText(std::string(text_of(fact))), recorded(meaning.significance),
+                   as_utf8(fact_summary(meaning.summary, fact, node, name_of_))});
 }
 
 void Recorder::record_told(const sim::World& world, NodeId node, const ToldOperation& told) {
@@ -254,7 +280,7 @@ void Recorder::record_told(const sim::World& world, NodeId node, const ToldOpera
   if (told.outcome) return;
   const OperationId id{first_told_operation + told_count_++};
   told_.emplace(key, id);
-  record_invoke(world, node, id, told.words);
+  record_invoke(world, node, id, told.words, {}, false);
 }
 
 void Recorder::on_status(const sim::World& world, NodeId node, sim::Status status, std::string_view why) {
@@ -265,13 +291,15 @@ void Recorder::on_status(const sim::World& world, NodeId node, sim::Status statu
 
 void Recorder::on_invoke(const sim::World& world, NodeId node, const Operation& operation) {
   if (tells_causes(world))
-    record_invoke(world, node, operation.id, operation_text(plan_.system->operations, operation.command));
+    record_invoke(world, node, operation.id, operation_text(plan_.system->operations, operation.command),
+                  key_of(*plan_.system, operation.command, name_of_), operation.scripted);
 }
 
-void Recorder::record_invoke(const sim::World& world, NodeId node, OperationId id, std::string_view words) {
+void Recorder::record_invoke(const sim::World& world, NodeId node, OperationId id, std::string_view words,
+                             std::string_view key, bool scripted) {
   if (!tells_causes(world)) return;
   const std::string& label = operations_[id.value] = as_utf8(words);
-  add(world, node, OperationStep{std::to_string(id.value), label, OperationPhase::invoke, {}});
+  add(world, node, OperationStep{std::to_string(id.value), label, OperationPhase::invoke, {}, scripted, as_utf8(key)});
 }
 
 void Recorder::on_finish(const sim::World& world, NodeId node, const Finish& finish) {
@@ -284,8 +312,19 @@ void Recorder::on_finish(const sim::World& world, NodeId node, const Finish& fin
 }
 
 void Recorder::on_violation(const sim::World& world, const sim::Violation& violation) {
-  add(world, violation.node,
-      ClaimViolated{as_utf8(violation.claim), as_utf8(violation.evidence), time_of(violation.shown)});
+  const ViolationCitations cites = sim::citations_of(world, violation);
+  ClaimViolated violated{as_utf8(violation.claim), as_utf8(violation.evidence), time_of(violation.shown)};
+  violated.events = cites.events;
+  for (const NodeId node : cites.nodes)
+    if (node.value < plan_.nodes.size() && std::ranges::count(violated.nodes, node.value) == 0)
+      violated.nodes.push_back(node.value);
+  for (const Duration time : cites.times)
+    if (time >= Duration(0)) violated.times.push_back(static_cast<std::uint64_t>(time.count()));
+  for (const std::string& key : cites.keys)
+    if (!key.empty()) violated.keys.push_back(as_utf8(key));
+  violated.index = cites.index;
+  violated.reason = as_utf8(cites.reason);
+  add(world, violation.node, std::move(violated));
 }
 
 void Recorder::on_fault(const sim::World& world, const FaultNote& note) {

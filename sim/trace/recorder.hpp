@@ -82,7 +82,9 @@ class Recorder : public sim::Observer {
   void record_face(const sim::World& world, NodeId node);
   /// Records the changes to a node's log since it was last recorded, if any.
   void record_log(const sim::World& world, NodeId node);
-  void record_invoke(const sim::World& world, NodeId node, OperationId id, std::string_view words);
+  void record_fact(const sim::World& world, NodeId node, const Message& fact);
+  void record_invoke(const sim::World& world, NodeId node, OperationId id, std::string_view words, std::string_view key,
+                     bool scripted);
   void record_told(const sim::World& world, NodeId node, const ToldOperation& told);
   /// The message's fields as JSON. Valid until the next call.
   [[nodiscard]] std::string_view text_of(const Message& message);

@@ -95,6 +95,7 @@ TraceHeader header_of(const sim::Plan& plan, const TraceOrigin& origin) {
   header.file = as_utf8(plan.file);
   header.variant = plan.variant;
   header.real = origin.real;
+  header.declares_meaning = true;
   header.seed = origin.seed;
   header.mutants = plan.mutants;
   for (const std::string& each : origin.overrides) header.overrides.push_back(as_utf8(each));

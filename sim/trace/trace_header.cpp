@@ -38,6 +38,7 @@ Json json_of(const TraceHeader& header) {
             {"mutants", header.mutants},     {"overrides", header.overrides}, {"duration_ns", header.duration},
             {"nodes", Json::array()},        {"roles", Json::array()}};
   if (header.real) json["real"] = true;
+  if (header.declares_meaning) json["declares_meaning"] = true;
   for (const TraceNode& node : header.nodes) {
     Json& added = json["nodes"].emplace_back(Json{{"name", node.name}, {"kind", node.kind}});
     if (!node.zone.empty()) added["zone"] = node.zone;
@@ -72,6 +73,7 @@ TraceHeader reading::read_header(const Object& line) {
   header.variant = line.text_or_empty("variant");
   header.seed = line.count("seed");
   header.real = line.has("real") && line.flag("real");
+  header.declares_meaning = line.has("declares_meaning") && line.flag("declares_meaning");
   header.mutants = texts(line, "mutants");
   header.overrides = texts(line, "overrides");
   header.duration = line.integer("duration_ns");

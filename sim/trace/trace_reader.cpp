@@ -228,6 +228,7 @@ class RecordReader {
   void check(const Place& place, const ClaimViolated& violated) {
     if (const TraceTime shown = violated.shown.value_or(0); shown < 0)
       fail(place, fmt::format("expected \"shown\" to be an integer of at least 0, found {}", shown));
+    for (const std::size_t node : violated.nodes) check_node(place, node);
   }
   void check(const Place& place, const Asked& asked) {
     for (const std::size_t right : asked.right)

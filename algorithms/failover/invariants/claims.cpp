@@ -16,6 +16,7 @@
 #include "algorithms/failover/protocol/monitor.hpp"
 #include "algorithms/failover/protocol/node.hpp"
 #include "algorithms/failover/protocol/records.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/seen_by_claims.hpp"
 #include "algorithms/process/shared.hpp"
 
@@ -23,7 +24,7 @@ namespace orrery::failover {
 
 namespace {
 
-class FailoverJudge final : public Judge {
+class FailoverJudge final : public LivenessCitingJudge {
  public:
   explicit FailoverJudge(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claim_infos(); }
@@ -31,7 +32,11 @@ class FailoverJudge final : public Judge {
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<FailoverJudge>(*this); }
   bool recall(Remembered& memory) const override { return ghost_->recall(memory); }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override {
+    return claim == static_cast<std::size_t>(Claim::transfer_ends) ? ghost_->transfers.evidence(world, now)
+                                                                   : obstacle(claim, world).text;
+  }
+  [[nodiscard]] CitedEvidence obstacle(std::size_t claim, const WorldView& world) const override;
   [[nodiscard]] DeadlineTerms deadline_terms(std::size_t claim, const ScenarioDelays& delays) const override {
     return recovery_terms(static_cast<Claim>(claim), *config_, delays);
   }
@@ -42,7 +47,6 @@ class FailoverJudge final : public Judge {
     verdicts.check(claim, holds, step.node, std::forward<Evidence>(evidence));
   }
   static void reach(Verdicts& verdicts, Claim claim, bool reached = true) { verdicts.reach(claim, reached); }
-  static std::string text(const Step& step, NodeId node) { return std::string(step.world.name(node)); }
 
   void judge_journal(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
   static void judge_promises(const Step& step, const NodeGhost& node, Verdicts& verdicts);
@@ -159,21 +163,22 @@ bool FailoverJudge::is_unheeded(const ShardGhost& shard, const WorldView& world)
   return up >= config_->votes_needed() && heeding < config_->votes_needed();
 }
 
-std::string FailoverJudge::why_not(std::size_t claim, const WorldView& world, Duration now) const {
-  if (claim == static_cast<std::size_t>(Claim::transfer_ends)) return ghost_->transfers.evidence(world, now);
-  if (claim == static_cast<std::size_t>(Claim::writes_again)) return "most of the last ten operations failed";
+CitedEvidence FailoverJudge::obstacle(std::size_t claim, const WorldView& world) const {
+  if (claim == static_cast<std::size_t>(Claim::writes_again))
+    return {"most of the last ten operations failed", {.reason = "operations_fail"}};
   if (claim == static_cast<std::size_t>(Claim::primary_heeded)) {
     for (const ShardGhost& shard : ghost_->shards)
       if (is_unheeded(shard, world))
-        return fmt::format("{} serves as primary of epoch {}, but most monitors have promised a newer epoch",
-                           world.name(shard.serving), shard.top.value);
+        return cited(world, {.reason = "primary_unheeded"},
+                     "{} serves as primary of epoch {}, but most monitors have promised a newer epoch", shard.serving,
+                     shard.top.value);
     return {};
   }
   if (claim != static_cast<std::size_t>(Claim::primary_again)) return {};
   for (const ShardGhost& shard : ghost_->shards)
     if (shard.holder != no_node && (shard.serving == no_node || !world.up(shard.serving)))
-      return fmt::format("{} was the last primary of its shard", world.name(shard.holder));
-  return "a shard has had no primary yet";
+      return cited(world, {.reason = "primary_gone"}, "{} was the last primary of its shard", shard.holder);
+  return {"a shard has had no primary yet", {.reason = "never_a_primary"}};
 }
 
 /// Reads what the node writes into its journal in this event.
@@ -218,7 +223,8 @@ void FailoverJudge::judge_journal(const Step& step, Ghost& ghost, Verdicts& verd
     const auto known = accepted.find({epoch, last});
     if (known == accepted.end()) continue;
     check(verdicts, step, Claim::prefix, known->second == hash, [&] {
-      return fmt::format(
+      return cited(
+          step.world, {.index = last.value},
           "the node's log up to entry {} of epoch {} differs from the log of the primary that accepted the entry",
           last.value, epoch.value);
     });
@@ -233,8 +239,10 @@ void FailoverJudge::judge_journal(const Step& step, Ghost& ghost, Verdicts& verd
 /// Whatever a node acknowledges must be on its disk, or the message must wait until it is.
 void FailoverJudge::judge_promises(const Step& step, const NodeGhost& node, Verdicts& verdicts) {
   const auto judge = [&](Index index, Lsn awaited, std::string_view what) {
-    check(verdicts, step, Claim::loses_only_the_unshipped, node.log.is_durable(index, awaited),
-          [&] { return fmt::format("the node {} entry {}, which is not on its disk", what, index.value); });
+    check(verdicts, step, Claim::loses_only_the_unshipped, node.log.is_durable(index, awaited), [&] {
+      return cited(step.world, {.index = index.value}, "the node {} entry {}, which is not on its disk", what,
+                   index.value);
+    });
   };
   for (const Effect& effect : step.effects) {
     if (const auto* observe = std::get_if<Observe>(&effect)) {
@@ -284,6 +292,10 @@ void FailoverJudge::judge_fact(const Step& step, Ghost& ghost, const Message& fa
     judge_acknowledged(step, ghost, *acknowledged, verdicts);
   } else if (const auto* took_over = fact.as<TookOver>()) {
     judge_take_over(step, ghost, *took_over, verdicts);
+  } else if (const auto* voted = fact.as<Voted>()) {
+    std::vector<std::uint64_t>& events = ghost.shards[voted->shard].voted_in[step.node];
+    if (events.size() == 2) events.erase(events.begin());
+    events.push_back(step.event);
   } else if (const auto* abdicated = fact.as<Abdicated>()) {
     ShardGhost& shard = ghost.shards[abdicated->shard];
     if (shard.serving == step.node) shard.serving = no_node;
@@ -324,22 +336,24 @@ void FailoverJudge::judge_acknowledged(const Step& step, Ghost& ghost, const Ack
   const auto primary = shard.primaries.find(fact.epoch);
   const bool took_over = primary != shard.primaries.end() && primary->second == fact.by;
   check(verdicts, step, Claim::one_writer, took_over, [&] {
-    return fmt::format("{} acknowledges a write in epoch {}, in which it has not taken over", text(step, fact.by),
-                       fact.epoch.value);
+    return cited(step.world, "{} acknowledges a write in epoch {}, in which it has not taken over", fact.by,
+                 fact.epoch.value);
   });
   const bool still_has = fact.index <= node.log.last() && node.log.epoch_at(fact.index) <= fact.epoch;
   check(verdicts, step, Claim::one_writer, fact.epoch >= shard.top || (fact.by == shard.holder && still_has), [&] {
-    return fmt::format("{} acknowledges a write in epoch {}, but {} has taken over in epoch {}{}", text(step, fact.by),
-                       fact.epoch.value, text(step, shard.holder), shard.top.value,
-                       fact.by == shard.holder ? " without that write" : "");
+    return cited(step.world, "{} acknowledges a write in epoch {}, but {} has taken over in epoch {}{}", fact.by,
+                 fact.epoch.value, shard.holder, shard.top.value, fact.by == shard.holder ? " without that write" : "");
   });
   check(verdicts, step, Claim::fenced_writes_nothing, fact.epoch >= node.fenced, [&] {
     const bool is_leased = config_->options.fencing == Fencing::lease;
     const std::string how = " by waiting for its lease of " + print_duration(config_->options.lease);
-    return fmt::format("{} acknowledges a write in epoch {}, but was fenced for epoch {}{}", text(step, fact.by),
-                       fact.epoch.value, node.fenced.value, is_leased ? how : "");
+    return cited(step.world, "{} acknowledges a write in epoch {}, but was fenced for epoch {}{}", fact.by,
+                 fact.epoch.value, node.fenced.value, is_leased ? how : "");
   });
-  shard.acknowledged = std::max(shard.acknowledged, {fact.epoch, fact.index});
+  if (const std::pair entry(fact.epoch, fact.index); entry > shard.acknowledged) {
+    shard.acknowledged = entry;
+    shard.acknowledged_in = step.event;
+  }
   if (node.acknowledged.empty() || node.acknowledged.back().first < fact.index)
     node.acknowledged.emplace_back(fact.index, fact.epoch);
 }
@@ -349,16 +363,16 @@ void FailoverJudge::judge_take_over(const Step& step, Ghost& ghost, const TookOv
   const auto [taken, first] = shard.primaries.emplace(fact.epoch, step.node);
   const NodeId primary = taken->second;
   check(verdicts, step, Claim::one_primary_per_epoch, primary == step.node, [&] {
-    return fmt::format("the node takes over in epoch {}, in which {} has already taken over", fact.epoch.value,
-                       text(step, primary));
+    return cited(step.world, "the node takes over in epoch {}, in which {} has already taken over", fact.epoch.value,
+                 primary);
   });
   // A fenced port blocks everything that the node does in an old epoch; the node may learn of that only later.
   const bool shut = config_->options.fencing == Fencing::controller && ghost.nodes[step.node.value].fenced > fact.epoch;
   if (shut) return;
   check(verdicts, step, Claim::epochs_grow,
         fact.epoch > shard.top || (fact.epoch == shard.top && shard.holder == step.node), [&] {
-          return fmt::format("the node takes over in epoch {} after {} did in epoch {}", fact.epoch.value,
-                             text(step, shard.holder), shard.top.value);
+          return cited(step.world, "the node takes over in epoch {} after {} did in epoch {}", fact.epoch.value,
+                       shard.holder, shard.top.value);
         });
   const auto gift = shard.gave_way.find(fact.epoch);
   const bool planned = gift != shard.gave_way.end();
@@ -367,8 +381,8 @@ void FailoverJudge::judge_take_over(const Step& step, Ghost& ghost, const TookOv
     const bool fenced = !another || ghost.nodes[shard.holder.value].fenced > shard.top ||
                         ghost.nodes[shard.holder.value].gave_way > shard.top;
     check(verdicts, step, Claim::fenced_before_promotion, fenced, [&] {
-      return fmt::format("the node takes over in epoch {}, but {}, primary of epoch {}, is not fenced",
-                         fact.epoch.value, text(step, shard.holder), shard.top.value);
+      return cited(step.world, "the node takes over in epoch {}, but {}, primary of epoch {}, is not fenced",
+                   fact.epoch.value, shard.holder, shard.top.value);
     });
   }
   const NodeGhost& own = ghost.nodes[step.node.value];
@@ -379,18 +393,21 @@ void FailoverJudge::judge_take_over(const Step& step, Ghost& ghost, const TookOv
     const auto known = shard.accepted.find(shard.acknowledged);
     check(verdicts, step, Claim::no_acknowledged_write_lost,
           known == shard.accepted.end() || has_entry(known->first.second, known->second), [&] {
-            return fmt::format("the node takes over in epoch {} without entry {} of epoch {}, which was acknowledged",
-                               fact.epoch.value, shard.acknowledged.second.value, shard.acknowledged.first.value);
+            return cited(step.world, {.events = {shard.acknowledged_in}, .index = shard.acknowledged.second.value},
+                         "the node takes over in epoch {} without entry {} of epoch {}, which was acknowledged",
+                         fact.epoch.value, shard.acknowledged.second.value, shard.acknowledged.first.value);
           });
   }
   check(verdicts, step, Claim::loses_only_the_unshipped, has_entry(own.confirmed, own.confirmed_hash), [&] {
-    return fmt::format("the node takes over in epoch {} without entry {}, which it had acknowledged", fact.epoch.value,
-                       own.confirmed.value);
+    return cited(step.world, {.index = own.confirmed.value},
+                 "the node takes over in epoch {} without entry {}, which it had acknowledged", fact.epoch.value,
+                 own.confirmed.value);
   });
   if (planned && gift->second.last > Index{} && first)
     check(verdicts, step, Claim::failback_loses_nothing, has_entry(gift->second.last, gift->second.hash), [&] {
-      return fmt::format("the node takes over in epoch {} without entry {}, which {} had when it handed over",
-                         fact.epoch.value, gift->second.last.value, text(step, gift->second.by));
+      return cited(step.world, {.index = gift->second.last.value},
+                   "the node takes over in epoch {} without entry {}, which {} had when it handed over",
+                   fact.epoch.value, gift->second.last.value, gift->second.by);
     });
   if (another) {
     shard.asked.clear();
@@ -437,8 +454,9 @@ void FailoverJudge::judge_cut(const Step& step, NodeGhost& node, Index from, Ver
     node.acknowledged.pop_back();
   }
   check(verdicts, step, Claim::loses_only_the_unshipped, lost <= said && said <= upto - from + 1, [&] {
-    return fmt::format("the node truncates entries {} to {} and reports that {} of them were acknowledged, but {} were",
-                       from.value, upto.value, said, lost);
+    return cited(step.world, {.index = from.value},
+                 "the node truncates entries {} to {} and reports that {} of them were acknowledged, but {} were",
+                 from.value, upto.value, said, lost);
   });
   if (lost > 0 && config_->options.replication == Replication::async) reach(verdicts, Claim::acknowledged_write_lost);
 }
@@ -457,10 +475,9 @@ void FailoverJudge::judge_choice(const Step& step, Ghost& ghost, const Chosen& f
   if (fact.of == fact.before || shard.gave_way.count(fact.epoch) > 0) return;
   const NodeId better = ghost.heard.better_than(*config_, fact, step.node, step.now, in_sync);
   check(verdicts, step, Claim::best_replica, better == no_node, [&] {
-    return fmt::format("the coordinator chooses {} as primary for epoch {}, but {}", text(step, fact.of),
-                       fact.epoch.value,
-                       better == fact.of ? std::string("knows that this node is missing data or has priority 0")
-                                         : fmt::format("knows that {} is a better candidate", text(step, better)));
+    return cited(step.world, "the coordinator chooses {} as primary for epoch {}, but {}", fact.of, fact.epoch.value,
+                 better == fact.of ? std::string("knows that this node is missing data or has priority 0")
+                                   : fmt::format("knows that {} is a better candidate", step.world.name(better)));
   });
 }
 
@@ -495,8 +512,8 @@ void FailoverJudge::judge_asked(const Step& step, Ghost& ghost, Verdicts& verdic
       const auto [last, first] = shard.asked.emplace(step.node, step.now);
       const Duration since = step.now - last->second;
       check(verdicts, step, Claim::brief_hand_over, first || since >= 10 * (most - slack), [&] {
-        return fmt::format("the monitor asks {} to hand over only {} ms after a failed handover", text(step, send->to),
-                           since / std::chrono::milliseconds(1));
+        return cited(step.world, "the monitor asks {} to hand over only {} ms after a failed handover", send->to,
+                     since / std::chrono::milliseconds(1));
       });
       last->second = step.now;
     }
@@ -562,8 +579,8 @@ void FailoverJudge::hear_vote(const Step& step, Ghost& ghost, const Vote& vote, 
 void FailoverJudge::count_vote(const Step& step, Ghost& ghost, const CastVote& vote, Verdicts& verdicts) {
   const NodeId to = ghost.shards[vote.shard].votes.emplace(std::pair{vote.epoch, vote.by}, vote.to).first->second;
   verdicts.check(Claim::one_vote, to == vote.to, vote.by, [&] {
-    return fmt::format("the monitor votes for {} in epoch {}, but has already voted for {}", text(step, vote.to),
-                       vote.epoch.value, text(step, to));
+    return cited(step.world, {.events = ghost.shards[vote.shard].voted_in[vote.by]},
+                 "the monitor votes for {} in epoch {}, but has already voted for {}", vote.to, vote.epoch.value, to);
   });
 }
 

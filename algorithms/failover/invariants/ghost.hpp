@@ -24,6 +24,7 @@ struct ShardGhost {
   std::map<Epoch, NodeId> primaries;
   std::map<std::pair<Epoch, Index>, std::uint64_t> accepted;  ///< hash of the log up to there
   std::pair<Epoch, Index> acknowledged{};                     ///< the greatest
+  std::uint64_t acknowledged_in = 0;                          ///< the event that acknowledged it
   std::set<Epoch> unplanned;                                  ///< epochs of failovers that are no fail-back
   std::map<NodeId, Duration> choices;   ///< when a node that was not primary just before was last chosen in one of them
   std::optional<Duration> failed_over;  ///< when the primary of the last unplanned failover was chosen
@@ -33,11 +34,12 @@ struct ShardGhost {
     std::uint64_t hash = 0;
   };
   std::map<Epoch, Gift> gave_way;
-  std::map<std::pair<Epoch, NodeId>, NodeId> votes;  ///< that bind, by epoch and monitor
-  std::map<NodeId, Epoch> agreed;                    ///< by monitor: whose primary it speaks of when it stands
-  std::vector<NodeId> in_sync;                       ///< of the choice being made, as the log has it
-  std::map<NodeId, Duration> asked;                  ///< by monitor: when it last asked the present holder to hand over
-  std::map<NodeId, Epoch> heeded;  ///< by monitor that has a vote: the least epoch whose primary it listens to
+  std::map<std::pair<Epoch, NodeId>, NodeId> votes;       ///< that bind, by epoch and monitor
+  std::map<NodeId, std::vector<std::uint64_t>> voted_in;  ///< by monitor: the events of its last two votes
+  std::map<NodeId, Epoch> agreed;                         ///< by monitor: whose primary it speaks of when it stands
+  std::vector<NodeId> in_sync;                            ///< of the choice being made, as the log has it
+  std::map<NodeId, Duration> asked;  ///< by monitor: when it last asked the present holder to hand over
+  std::map<NodeId, Epoch> heeded;    ///< by monitor that has a vote: the least epoch whose primary it listens to
 };
 
 struct NodeGhost {

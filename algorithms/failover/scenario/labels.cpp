@@ -108,6 +108,35 @@ std::string label_recovery(const Message&) { return "waits: the last failover is
 std::string label_failed_back(const Message&) { return "failback"; }
 std::string label_transferred(const Message&) { return "planned failover"; }
 
+FactMeaning meaning_of_belief(const Message& m) {
+  const Belief belief = m.as<BeliefChanged>()->belief;
+  if (belief == Belief::suspect) return {};
+  return FactMeaning::decision(belief == Belief::dead ? "{of} is considered dead" : "{of} is heard from again");
+}
+FactMeaning meaning_of_fencing(const Message& m) {
+  return m.as<FencingEnded>()->done ? FactMeaning::decision("{of} is fenced")
+                                    : FactMeaning::harm("{@} fails to fence {of}");
+}
+FactMeaning meaning_of_abdication(const Message& m) {
+  switch (m.as<Abdicated>()->cause) {
+    case Cause::newer_epoch:
+      return FactMeaning::decision("{@} learns of a newer epoch and steps down");
+    case Cause::lease:
+      return FactMeaning::decision("{@} steps down because its lease has expired");
+    case Cause::fenced:
+      return FactMeaning::decision("{@} learns that it is fenced and steps down");
+    case Cause::handed_over:
+      break;
+  }
+  return FactMeaning::decision("{@} steps down for a planned failover");
+}
+FactMeaning meaning_of_discarding(const Message& m) {
+  const std::uint64_t lost = m.as<Discarded>()->acknowledged;
+  if (lost == 0) return FactMeaning::harm("{@} discards log entries that were never acknowledged");
+  return FactMeaning::harm(lost == 1 ? "{@} discards an acknowledged write"
+                                     : "{@} discards {acknowledged} acknowledged writes");
+}
+
 std::optional<LogExtent> log_extent(const FaceBox& box) {
   const auto* face = box.get<NodeFace>();
   if (face == nullptr) return {};
@@ -133,7 +162,8 @@ std::vector<MessageSpec> message_specs() {
   std::vector<MessageSpec> specs{
       {&type_of<kv::Request>(), 0, false, label_request,
        "a client's request to a node, with a serial number that retries reuse"},
-      {&type_of<Answer>(), 0, true, label_answer, "the result of an operation, or a redirect to the primary"},
+      {&type_of<Answer>(), 0, true, label_answer, "the result of an operation, or a redirect to the primary",
+       [](const Message& m) { return m.as<Answer>()->status != AnswerStatus::done; }},
       {&type_of<Outgoing>(), 0, true, label_outgoing,
        "a node's response on its way through the fencing controller, which can block it"},
       {&type_of<NodeBeat>(), 1, false, label_beat, "a node's heartbeat to every monitor, with its log position"},
@@ -142,7 +172,8 @@ std::vector<MessageSpec> message_specs() {
        "a monitor sends the others its view of the nodes and the configurations that it has accepted"},
       {&type_of<AskVote>(), 3, false, label_ask, "a monitor requests votes to become the coordinator of an epoch"},
       {&type_of<Vote>(), 3, true, label_vote,
-       "a monitor grants or refuses its vote, and includes the newest shard configuration that it knows"},
+       "a monitor grants or refuses its vote, and includes the newest shard configuration that it knows",
+       [](const Message& m) { return !m.as<Vote>()->granted; }},
       {&type_of<Configure>(), 4, false, label_configure,
        "a coordinator or a primary proposes a new configuration to every monitor"},
       {&type_of<Configured>(), 4, true, label_configured,
@@ -157,7 +188,8 @@ std::vector<MessageSpec> message_specs() {
        "an operator asks a monitor to make a node the primary"},
       {&type_of<Ship>(), 6, false, label_ship, "a primary ships log entries to a replica, or none as a heartbeat"},
       {&type_of<ShipReply>(), 6, true, label_ship_reply,
-       "a replica reports how far the log on its disk matches the primary's"},
+       "a replica reports how far the log on its disk matches the primary's",
+       [](const Message& m) { return !m.as<ShipReply>()->ok; }},
       {&type_of<FenceOrder>(), 7, false, label_fence,
        "a coordinator asks a controller to block a node's responses from older epochs"},
       {&type_of<FenceReport>(), 7, true, label_fence_report, "a controller reports that the node is fenced"},
@@ -177,31 +209,44 @@ std::vector<MessageSpec> message_specs() {
 std::vector<FactSpec> fact_specs() {
   std::vector<FactSpec> specs{
       {&type_of<HeartbeatMissed>(), "a heartbeat did not arrive on time", silent},
-      {&type_of<BeliefChanged>(), "a monitor now considers a node alive, suspect or dead", label_belief},
+      {&type_of<BeliefChanged>(), "a monitor now considers a node alive, suspect or dead", label_belief,
+       meaning_of_belief},
       {&type_of<VacancyBelieved>(), "a monitor finds that a shard has no serving primary, or has one again", silent},
-      {&type_of<Agreed>(), "a monitor learns that a quorum considers a primary down", label_agreed},
+      {&type_of<Agreed>(), "a monitor learns that a quorum considers a primary down", label_agreed,
+       FactMeaning::decision("a quorum of monitors agrees that {of} is down")},
       {&type_of<Voted>(), "a monitor votes for a coordinator", silent},
-      {&type_of<Elected>(), "a monitor is elected coordinator of an epoch", label_elected},
+      {&type_of<Elected>(), "a monitor is elected coordinator of an epoch", label_elected,
+       FactMeaning::decision("{@} coordinates the failover to epoch {epoch}")},
       {&type_of<FencingBegan>(), "a coordinator begins to fence the old primary", label_fencing},
-      {&type_of<FencingEnded>(), "fencing of the old primary succeeds or fails", label_fenced},
+      {&type_of<FencingEnded>(), "fencing of the old primary succeeds or fails", label_fenced, meaning_of_fencing},
       {&type_of<Candidate>(), "a node is a candidate for promotion", silent},
       {&type_of<Chosen>(), "a coordinator has chosen the next primary", silent},
       {&type_of<CatchingUp>(), "a promoted node catches up before it takes over", label_catching_up},
-      {&type_of<TookOver>(), "a node takes over as primary", label_took_over},
-      {&type_of<Abdicated>(), "a primary stops serving because it may no longer accept writes", label_abdicated},
+      {&type_of<TookOver>(), "a node takes over as primary", label_took_over,
+       FactMeaning::decision("{@} becomes the primary of epoch {epoch}")},
+      {&type_of<Abdicated>(), "a primary stops serving because it may no longer accept writes", label_abdicated,
+       meaning_of_abdication},
       {&type_of<GaveWay>(), "a primary has handed its role over to another node", silent},
       {&type_of<Routed>(), "a client now sends a shard's writes to this node", silent},
       {&type_of<Accepted>(), "a primary appends a request to its log", silent},
       {&type_of<Acknowledged>(), "a node acknowledges a write", silent},
-      {&type_of<Blocked>(), "a fencing controller blocks a response from a deposed primary", label_blocked},
-      {&type_of<Discarded>(), "a node truncates its log where it diverges from the primary's", label_discarded},
-      {&type_of<LostDisk>(), "a node finds that its disk is empty and its data is lost", label_lost_disk},
-      {&type_of<RegainedAll>(), "a node that lost its disk has caught up again", label_regained},
-      {&type_of<InSyncChanged>(), "the set of in-sync replicas of a shard changes", label_in_sync},
-      {&type_of<FailedBack>(), "a shard's original primary is primary again (failback)", label_failed_back},
-      {&type_of<Transferred>(), "a node is primary because an operator asked for it", label_transferred},
+      {&type_of<Blocked>(), "a fencing controller blocks a response from a deposed primary", label_blocked,
+       FactMeaning::harm("a reply from {of}, the primary of epoch {epoch}, is blocked")},
+      {&type_of<Discarded>(), "a node truncates its log where it diverges from the primary's", label_discarded,
+       meaning_of_discarding},
+      {&type_of<LostDisk>(), "a node finds that its disk is empty and its data is lost", label_lost_disk,
+       FactMeaning::harm("{@} finds its disk empty")},
+      {&type_of<RegainedAll>(), "a node that lost its disk has caught up again", label_regained,
+       FactMeaning::decision("{@} has caught up after losing its disk")},
+      {&type_of<InSyncChanged>(), "the set of in-sync replicas of a shard changes", label_in_sync,
+       FactMeaning::decision("the size of the in-sync set is now {count}")},
+      {&type_of<FailedBack>(), "a shard's original primary is primary again (failback)", label_failed_back,
+       FactMeaning::decision("the shard fails back to {of}")},
+      {&type_of<Transferred>(), "a node is primary because an operator asked for it", label_transferred,
+       FactMeaning::decision("{of} is primary, as the operator asked")},
       {&type_of<PortFenced>(), "a fencing controller starts to block a node's responses from older epochs", silent},
-      {&type_of<RecoveryBlocked>(), "a failover is delayed because the previous one was too recent", label_recovery},
+      {&type_of<RecoveryBlocked>(), "a failover is delayed because the previous one was too recent", label_recovery,
+       FactMeaning::harm("the failover is delayed because the last one is too recent")},
   };
   for (const FactSpec& spec : raft::fact_specs()) specs.push_back(spec);
   return specs;

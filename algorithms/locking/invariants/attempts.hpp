@@ -5,11 +5,10 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/claims.hpp"
 #include "algorithms/locking/invariants/find_where.hpp"
 #include "algorithms/locking/protocol/messages.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::locking {
 
@@ -51,8 +50,8 @@ class AttemptChecker {
   static void check_released(const LockStep& step, const OpenAttempt& attempt) {
     for (const NodeId server : attempt.asked)
       step.check(Claim::unlocks_all, std::ranges::find(attempt.released, server) != attempt.released.end(), [&] {
-        return fmt::format("{} fails to acquire {} and does not release it at {}, which may have granted it",
-                           step.name(step.node), attempt.lock, step.name(server));
+        return cited(step.world, "{} fails to acquire {} and does not release it at {}, which may have granted it",
+                     step.node, CitedKey{attempt.lock}, server);
       });
   }
 

@@ -4,9 +4,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/exploring.hpp"
 
 namespace orrery::locking {
@@ -55,15 +54,15 @@ std::uint64_t BeliefChecker::on_began(const LockStep& step, const HoldBegan& beg
     // A client that is paused, or whose timer is late, does not act. check_not_superseded() covers it when it does.
     const bool acts = !other.asleep && step.world.up(other.client) && !step.world.timer_is_late(other.client);
     step.check(Claim::belief_exclusion, !acts, [&] {
-      return fmt::format("{} believes that it holds {}, and so does {}", step.name(step.node), began.lock,
-                         step.name(other.client));
+      return cited(step.world, {.events = {other.event}}, "{} believes that it holds {}, and so does {}", step.node,
+                   CitedKey{began.lock}, other.client);
     });
   }
   step.reach(Claim::waited, began.waited > Duration(0) && began.owner.serial > 1);
   end_belief(step.node, began.lock);
   const Question* question = find_where(questions_, [&](const Question& each) { return each.owner == began.owner; });
   const Duration owed = question == nullptr ? step.now : question->owed;
-  const Belief belief{began.lock, step.node, alone, ++began_, false, began.owner, owed};
+  const Belief belief{began.lock, step.node, alone, ++began_, false, began.owner, owed, step.event};
   beliefs_.push_back(belief);
   Belief* last = find_where(last_, [&](const Belief& each) { return each.lock == began.lock; });
   if (last == nullptr)
@@ -83,8 +82,8 @@ void BeliefChecker::on_lost(const LockStep& step, const HoldLost& lost) {
       find_where(beliefs_, [&](const Belief& each) { return each.client == step.node && each.lock == lost.lock; });
   const Duration left = belief == nullptr ? Duration(0) : belief->owed - step.now;
   step.check(Claim::not_given_up_early, told || left <= Duration(0), [&] {
-    return fmt::format("{} gives up {} ({}) although its lease has more than {} ms left", step.name(step.node),
-                       lost.lock, lost.why, left / std::chrono::milliseconds(1));
+    return cited(step.world, "{} gives up {} ({}) although its lease has more than {} ms left", step.node,
+                 CitedKey{lost.lock}, lost.why, left / std::chrono::milliseconds(1));
   });
   end_belief(step.node, lost.lock);
 }
@@ -106,8 +105,9 @@ void BeliefChecker::check_not_superseded(const LockStep& step) const {
     const Belief* last = find_where(last_, [&](const Belief& each) { return each.lock == belief.lock; });
     const bool excluded = last->number <= belief.number || !(last->alone || belief.alone);
     step.check(Claim::belief_exclusion, excluded, [&] {
-      return fmt::format("{} acts as if it holds {}, which {} has since acquired", step.name(step.node), belief.lock,
-                         step.name(last->client));
+      return cited(step.world, {.events = {belief.event, last->event}},
+                   "{} acts as if it holds {}, which {} has since acquired", step.node, CitedKey{belief.lock},
+                   last->client);
     });
   }
 }

@@ -40,7 +40,8 @@ class BeliefChecker {
     std::uint64_t number = 0;
     bool asleep = false;  ///< its client was paused, and has not acted since
     Owner owner{};
-    Duration owed{};  ///< the true time until which its client has no reason to give it up
+    Duration owed{};          ///< the true time until which its client has no reason to give it up
+    std::uint64_t event = 0;  ///< in which it began
   };
   /// An attempt's last request to take or to extend its lease.
   struct Question {

@@ -1,7 +1,6 @@
 // One step as the lock checkers see it: what happened, and where to report the properties that it violates.
 #pragma once
 
-#include <string_view>
 #include <utility>
 
 #include "algorithms/kv/sessions.hpp"
@@ -22,8 +21,6 @@ struct CheckedStep : Step {
   }
   void reach(Claim claim, bool reached) const { claims.reach(verdicts, claim, reached); }
 
-  [[nodiscard]] std::string_view name(NodeId id) const { return world.name(id); }
-  [[nodiscard]] std::string_view name(kv::SessionId session) const { return world.name(session.client); }
   /// The delivered message, or null if it is not an M.
   template <class M>
   [[nodiscard]] const M* received() const {

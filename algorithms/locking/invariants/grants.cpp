@@ -3,10 +3,9 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/find_where.hpp"
 #include "algorithms/locking/protocol/messages.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/exploring.hpp"
 
 namespace orrery::locking {
@@ -17,24 +16,24 @@ void GrantChecker::on_granted(const LockStep& step, const Granted& granted) {
       find_where(grants_, [&](const Grant& grant) { return grant.lock == granted.lock && grant.service == service; });
   const bool promised = before != nullptr && before->owner != granted.owner && before->until > step.now;
   step.check(Claim::server_exclusion, !promised, [&] {
-    return fmt::format("{} grants {} to {} while {} holds it", step.name(step.node), granted.lock,
-                       step.name(granted.client), step.name(before->owner.client));
+    return cited(step.world, {.events = {before->event}}, "{} grants {} to {} while {} holds it", step.node,
+                 CitedKey{granted.lock}, granted.client, before->owner.client);
   });
   const Duration until = granted.lease > Duration(0) ? step.now + granted.lease : Duration::max();
   if (before == nullptr)
-    grants_.push_back({granted.lock, service, granted.owner, until, step.node});
+    grants_.push_back({granted.lock, service, granted.owner, until, step.node, step.event});
   else
-    *before = {granted.lock, service, granted.owner, until, step.node};
+    *before = {granted.lock, service, granted.owner, until, step.node, step.event};
   if (granted.token == Token{}) return;
   LastToken* last = find_where(tokens_, [&](const LastToken& each) { return each.lock == granted.lock; });
   if (last == nullptr) last = &tokens_.emplace_back(LastToken{granted.lock, {}, {}});
   // A new primary reports the leases that it keeps as grants, with their old tokens.
   const bool same = granted.token == last->token && granted.owner == last->owner;
   step.check(Claim::tokens_grow, granted.token > last->token || same, [&] {
-    return fmt::format("{} grants {} with token {} after it was granted with token {}", step.name(step.node),
-                       granted.lock, granted.token.value, last->token.value);
+    return cited(step.world, {.events = {last->event}}, "{} grants {} with token {} after it was granted with token {}",
+                 step.node, CitedKey{granted.lock}, granted.token.value, last->token.value);
   });
-  if (granted.token > last->token) *last = {granted.lock, granted.token, granted.owner};
+  if (granted.token > last->token) *last = {granted.lock, granted.token, granted.owner, step.event};
 }
 
 void GrantChecker::on_extended(const LockStep& step, const Extended& extended) {
@@ -52,8 +51,8 @@ void GrantChecker::on_freed(const LockStep& step, const Freed& freed) {
       grants_, [&](const Grant& each) { return each.lock == freed.lock && each.service == service_of(step.node); });
   const bool anothers = grant != nullptr && grant->by == step.node && grant->until > step.now && grant->owner != asked;
   step.check(Claim::release_frees_own, freed.owner == asked && !anothers, [&] {
-    return fmt::format("{} releases {} on behalf of {}, but {} holds it", step.name(step.node), freed.lock,
-                       step.name(asked.client), step.name(anothers ? grant->owner.client : freed.client));
+    return cited(step.world, "{} releases {} on behalf of {}, but {} holds it", step.node, CitedKey{freed.lock},
+                 asked.client, anothers ? grant->owner.client : freed.client);
   });
   // A replaced primary cannot free its successor's grants.
   if (grant != nullptr && (grant->by == step.node || grant->owner == asked)) end_grant(step.node, freed.lock);

@@ -30,11 +30,13 @@ class GrantChecker {
     Owner owner;
     Duration until{};  ///< in true time; max(): no end
     NodeId by = no_node;
+    std::uint64_t event = 0;
   };
   struct LastToken {
     std::string lock;
     Token token{};
     Owner owner;
+    std::uint64_t event = 0;  ///< of its grant
   };
 
   [[nodiscard]] NodeId service_of(NodeId server) const { return independent_ ? server : no_node; }

@@ -4,8 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/attempts.hpp"
 #include "algorithms/locking/invariants/beliefs.hpp"
 #include "algorithms/locking/invariants/claims.hpp"
@@ -16,6 +14,7 @@
 #include "algorithms/locking/invariants/renewals.hpp"
 #include "algorithms/locking/invariants/writes.hpp"
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/exploring.hpp"
 #include "algorithms/process/shared.hpp"
 
@@ -39,7 +38,7 @@ struct LockCheckers {
   LastingLeases leases;
   FreeLockChecker free_locks;
   std::vector<RenewalChecker> renewals;  ///< by NodeId
-  bool marked = false;  ///< every reachability property has been reported once
+  bool marked = false;                   ///< every reachability property has been reported once
 };
 
 class LockJudge final : public Judge {
@@ -120,8 +119,8 @@ void LockJudge::on_send(const LockStep& step, const Send& send) {
   } else if (const auto* reply = send.message.as<LeaseReply>()) {
     if (const Extension* extension = checkers.leases.answer(step, send.to, *reply))
       step.check(Claim::never_resurrected, extension->in_time, [&] {
-        return fmt::format("{} extends the lease of {} on {}, which has expired", step.name(step.node),
-                           step.name(send.to), extension->lock);
+        return cited(step.world, "{} extends the lease of {} on {}, which has expired", step.node, send.to,
+                     CitedKey{extension->lock});
       });
   } else if (const auto* extend = send.message.as<Extend>()) {
     checkers.beliefs.on_request(step, extend->round, extend->owner, extend->lease, true);

@@ -4,12 +4,11 @@
 #include <algorithm>
 #include <variant>
 
-#include <fmt/format.h>
-
 #include "algorithms/kv/wire.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
 #include "algorithms/locking/protocol/messages.hpp"
 #include "algorithms/locking/protocol/service/lock_commands.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::locking {
 
@@ -34,8 +33,8 @@ void RenewalChecker::on_step(const LockStep& step, const ClientTimes& times) {
     const auto* lost = observe->fact.as<HoldLost>();
     const bool has_expired = lost != nullptr && lost->left <= Duration(0);
     step.check(Claim::holder_keeps_lock, !has_expired || last_fault_ >= now - times.valid, [&] {
-      return fmt::format("{} lets {} expire, although it ran on time and the servers answered it promptly for {}",
-                         step.name(step.node), lost->lock, print_duration(times.valid));
+      return cited(step.world, "{} lets {} expire, although it ran on time and the servers answered it promptly for {}",
+                   step.node, CitedKey{lost->lock}, print_duration(times.valid));
     });
   }
 }

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/exploring.hpp"
 
 namespace orrery::locking {
@@ -42,12 +41,18 @@ void WriteChecker::check_accepted(const LockStep& step, const Write& write) {
   const bool later = write.token != newest->token ? write.token > newest->token
                                                   : write.owner == newest->owner || number >= newest->number;
   step.check(Claim::resource_never_goes_back, later, [&] {
-    return write.token != newest->token ? fmt::format("{} accepts a write with token {} after one with token {}",
-                                                      write.resource, write.token.value, newest->token.value)
-                                        : fmt::format("{} accepts a write from {} after a write from a later holder",
-                                                      write.resource, step.name(write.owner.client));
+    const ViolationCitations cites{.events = {newest->event}, .nodes = {write.owner.client, newest->owner.client}};
+    const CitedKey resource{write.resource};
+    return write.token != newest->token
+               ? cited(step.world, cites, "{} accepts a write with token {} after one with token {}", resource,
+                       write.token.value, newest->token.value)
+               : cited(step.world, cites, "{} accepts a write from {} after a write from a later holder", resource,
+                       write.owner.client);
   });
-  if (later) newest->owner = write.owner;
+  if (later) {
+    newest->owner = write.owner;
+    newest->event = step.event;
+  }
   newest->token = std::max(newest->token, write.token);
   newest->number = std::max(newest->number, number);
 }

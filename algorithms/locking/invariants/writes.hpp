@@ -44,6 +44,7 @@ class WriteChecker {
     Token token{};
     std::uint64_t number = 0;
     Owner owner;
+    std::uint64_t event = 0;  ///< in which the storage accepted the last write of `owner`
   };
 
   void check_accepted(const LockStep& step, const Write& write);

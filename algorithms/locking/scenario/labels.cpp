@@ -29,6 +29,13 @@ std::string reply_text(const Message& message) {
   return {};
 }
 
+bool is_freed_by_another(const Message& m) { return m.as<Freed>()->asked.client != m.as<Freed>()->client; }
+
+FactMeaning meaning_of_release(const Message& m) {
+  return is_freed_by_another(m) ? FactMeaning::harm("{asked.client} releases {lock}, which {client} holds")
+                                : FactMeaning();
+}
+
 }  // namespace
 
 std::vector<MessageSpec> lease_message_specs() {
@@ -39,7 +46,8 @@ std::vector<MessageSpec> lease_message_specs() {
        "a client extends its lease if it still holds the lock"},
       {&type_of<Free>(), 0, false, [](const Message& m) { return fmt::format("release {}", m.as<Free>()->lock); },
        "a client releases a lock if it still holds it"},
-      {&type_of<LeaseReply>(), 0, true, reply_text, "a server tells a client whether it holds the lock"},
+      {&type_of<LeaseReply>(), 0, true, reply_text, "a server tells a client whether it holds the lock",
+       [](const Message& m) { return m.as<LeaseReply>()->status != LeaseStatus::done; }},
       {&type_of<Replicate>(), 1, false,
        [](const Message& m) { return fmt::format("replicate {}", m.as<Replicate>()->offset); },
        "the primary sends a change to a replica"},
@@ -54,18 +62,27 @@ std::vector<MessageSpec> lease_message_specs() {
        "a client writes to a resource while holding a lock"},
       {&type_of<WriteReply>(), 2, true,
        [](const Message& m) { return std::string(m.as<WriteReply>()->accepted ? "ok" : "rejected: old token"); },
-       "whether the storage accepted the write, or rejected it because a later holder has written"},
+       "whether the storage accepted the write, or rejected it because a later holder has written",
+       [](const Message& m) { return !m.as<WriteReply>()->accepted; }},
   };
 }
 
 std::vector<FactSpec> lease_fact_specs() {
   return {
       {&type_of<Granted>(), "the service grants a lock to a client, or continues an existing grant",
-       [](const Message& m) { return with_token("grants " + m.as<Granted>()->lock, m.as<Granted>()->token); }},
+       [](const Message& m) { return with_token("grants " + m.as<Granted>()->lock, m.as<Granted>()->token); },
+       [](const Message& m) {
+         return FactMeaning::decision(with_token("{lock} is granted to {client}", m.as<Granted>()->token));
+       }},
       {&type_of<Extended>(), "a lease is extended", [](const Message&) { return std::string(); }},
-      {&type_of<Freed>(), "a lock is released", [](const Message&) { return std::string(); }},
+      {&type_of<Freed>(), "a lock is released",
+       [](const Message& m) {
+         return is_freed_by_another(m) ? m.as<Freed>()->lock + " released by the wrong client" : "";
+       },
+       meaning_of_release},
       {&type_of<Expired>(), "a lease expires",
-       [](const Message& m) { return "lease of " + m.as<Expired>()->lock + " expired"; }},
+       [](const Message& m) { return "lease of " + m.as<Expired>()->lock + " expired"; },
+       FactMeaning::harm("{client}'s lease on {lock} expires at {@}")},
       {&type_of<Wanted>(), "a client requests a lock", [](const Message&) { return std::string(); }},
       {&type_of<Forgone>(), "a client gives up without acquiring the lock",
        [](const Message&) { return std::string(); }},
@@ -76,15 +93,17 @@ std::vector<FactSpec> lease_fact_specs() {
       {&type_of<Released>(), "a client receives confirmation that a lock is released",
        [](const Message&) { return std::string(); }},
       {&type_of<HoldLost>(), "a client learns that it has lost a lock",
-       [](const Message& m) { return "lost " + m.as<HoldLost>()->lock + ": " + m.as<HoldLost>()->why; }},
+       [](const Message& m) { return "lost " + m.as<HoldLost>()->lock + ": " + m.as<HoldLost>()->why; },
+       FactMeaning::harm("{@} learns that it has lost {lock}")},
       {&type_of<WriteAccepted>(), "a resource accepts a write",
        [](const Message& m) { return with_token(m.as<WriteAccepted>()->value, m.as<WriteAccepted>()->token); }},
       {&type_of<WriteFenced>(), "a resource rejects a write because it has seen a newer fencing token",
        [](const Message& m) {
          return fmt::format("rejected: {} < {}", m.as<WriteFenced>()->token.value, m.as<WriteFenced>()->newest.value);
-       }},
+       },
+       FactMeaning::harm("{@} rejects {client}'s write because token {token} is older than {newest}")},
       {&type_of<TookOver>(), "a replica has become the primary",
-       [](const Message&) { return std::string("takes over"); }},
+       [](const Message&) { return std::string("takes over"); }, FactMeaning::decision("{@} takes over as primary")},
   };
 }
 

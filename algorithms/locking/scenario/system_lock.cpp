@@ -28,6 +28,7 @@
 #include "algorithms/locking/scenario/node_configs.hpp"
 #include "algorithms/locking/system.hpp"
 #include "algorithms/raft/claims.hpp"
+#include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/scenario/initial.hpp"
 #include "algorithms/raft/system.hpp"
 
@@ -184,7 +185,8 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
 }
 
 std::string command_text(const Message& command) {
-  if (const auto* take = command.as<Take>()) return "acquire " + take->lock;
+  if (const auto* take = command.as<Take>())
+    return (take->mode == Mode::together ? "meet at " : "acquire ") + take->lock;
   if (const auto* drop = command.as<Drop>()) return "release " + drop->lock;
   if (command.as<KeepAlive>() != nullptr) return "keep-alive";
   if (command.as<Open>() != nullptr) return "open session";
@@ -231,23 +233,41 @@ std::string service_reply_label(const Message& message) {
   return std::ranges::find(raft::system().messages, &type_of<kv::Reply>(), &MessageSpec::type)->label(message);
 }
 
+bool is_service_refusal(const Message& message) {
+  const auto& reply = *message.as<kv::Reply>();
+  return reply.status != kv::Status::ok || reply.result.as<Denied>() != nullptr || reply.result.as<Busy>() != nullptr ||
+         reply.result.as<kv::SessionOver>() != nullptr;
+}
+
+FactMeaning meaning_of_grant(const Message& fact) {
+  const Mode mode = fact.as<LockGranted>()->mode;
+  if (mode == Mode::together) return {};  // a client gets its place at a barrier before the barrier opens
+  if (mode == Mode::permit) return FactMeaning::decision("a permit of {lock} is granted to {client}");
+  return FactMeaning::decision(mode == Mode::shared ? "{lock} is granted to {client} in shared mode"
+                                                    : "{lock} is granted to {client}, token {token}");
+}
+
 std::vector<FactSpec> lock_fact_specs() {
   const auto silent = [](const Message&) { return std::string(); };
   std::vector<FactSpec> specs{
       {&type_of<LockGranted>(), "a lock is granted to a client",
        [](const Message& m) {
          return fmt::format("grants {}, token {}", m.as<LockGranted>()->lock, m.as<LockGranted>()->token.value);
-       }},
+       },
+       meaning_of_grant},
       {&type_of<LockQueued>(), "a client joins a lock's wait queue", silent},
       {&type_of<LockLeft>(), "a client leaves the wait queue without the lock", silent},
       {&type_of<LockKept>(), "a client releases a reentrant lock once and still holds it", silent},
       {&type_of<LockFreed>(), "a client no longer holds a lock", silent},
       {&type_of<SessionExpired>(), "a session expires, and its client is presumed dead",
-       [](const Message&) { return std::string("session expired"); }},
+       [](const Message&) { return std::string("session expired"); }, FactMeaning::harm("{client}'s session expires")},
       {&type_of<DelayBegan>(),
-       "a lock-delay starts: the lock cannot be granted for a while after its holder's session has expired", silent},
+       "a lock-delay starts: the lock cannot be granted for a while after its holder's session has expired",
+       [](const Message&) { return std::string("lock-delay"); },
+       FactMeaning::decision("{lock} cannot be granted until its lock-delay ends")},
       {&type_of<DeadlockFound>(), "a request would have caused a deadlock",
-       [](const Message& m) { return "deadlock on " + m.as<DeadlockFound>()->lock; }},
+       [](const Message& m) { return "deadlock on " + m.as<DeadlockFound>()->lock; },
+       FactMeaning::harm("waiting for {lock} would deadlock {cycle}")},
   };
   for (const FactSpec& spec : lease_fact_specs())
     for (const Type* type :
@@ -305,7 +325,10 @@ System make_service_system(LockService service) {
   system.client_timers = {"retry", "end", "lapse", "beat"};
   system.messages = raft.messages;
   for (MessageSpec& spec : system.messages) {
-    if (spec.type == &type_of<kv::Reply>()) spec.label = service_reply_label;
+    if (spec.type == &type_of<kv::Reply>()) {
+      spec.label = service_reply_label;
+      spec.is_refusal = is_service_refusal;
+    }
     if (spec.type == &type_of<kv::Request>())
       spec.label = [](const Message& m) { return command_text(m.as<kv::Request>()->command); };
   }

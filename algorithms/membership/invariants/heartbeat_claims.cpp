@@ -8,10 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "algorithms/membership/protocol/heartbeat_messages.hpp"
 #include "algorithms/membership/protocol/watcher.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::membership {
 
@@ -50,7 +49,7 @@ namespace {
 
 constexpr std::size_t index_of(HeartbeatClaim claim) { return static_cast<std::size_t>(claim); }
 
-class HeartbeatJudge final : public Judge {
+class HeartbeatJudge final : public LivenessCitingJudge {
  public:
   explicit HeartbeatJudge(std::shared_ptr<const HeartbeatConfig> config)
       : config_(std::move(config)),
@@ -68,7 +67,7 @@ class HeartbeatJudge final : public Judge {
   }
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<HeartbeatJudge>(*this); }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] CitedEvidence obstacle(std::size_t claim, const WorldView& world) const override;
   [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override;
 
  private:
@@ -90,7 +89,7 @@ class HeartbeatJudge final : public Judge {
   struct Came {
     std::pair<std::uint64_t, std::uint64_t> number{};  // generation and sequence
     Duration at{};
-    Duration patience{};  // from then on
+    Duration patience{};      // from then on
     Duration timeout_from{};  // `at`, or for Chen's detector when it would have arrived with the longest delay so far
   };
   std::vector<Came> came_;  // the newest heartbeat, by observer and subject
@@ -135,11 +134,11 @@ void HeartbeatJudge::judge(const Step& step, Verdicts& verdicts) {
   verdicts.hold(HeartbeatClaim::accuracy, wronged_ == 0);
 }
 
-std::string HeartbeatJudge::why_not(std::size_t, const WorldView& world, Duration) const {
+CitedEvidence HeartbeatJudge::obstacle(std::size_t, const WorldView& world) const {
   for (NodeId who{}; who.value < nodes_; ++who.value)
     for (NodeId whom{}; whom.value < nodes_; ++whom.value)
       if (who != whom && up_[who.value] && up_[whom.value] && suspects_[at(who, whom)])
-        return fmt::format("{} suspects {}, which is up", world.name(who), world.name(whom));
+        return cited(world, "{} suspects {}, which is up", who, whom);
   return {};
 }
 
@@ -172,8 +171,8 @@ void HeartbeatJudge::judge_return(const Step& step, Verdicts& verdicts) {
     if (step.world.timer_is_late(other)) continue;
     if (step.now <= came_[at(other, step.node)].timeout_from + timeout + timeout / 50) continue;
     verdicts.check(HeartbeatClaim::completeness, suspects_[at(other, step.node)], other, [&] {
-      return fmt::format("{} was down for {} ns, but {} does not suspect it", step.world.name(step.node),
-                         (step.now - down_since).count(), step.world.name(other));
+      return cited(step.world, "{} was down for {} ns, but {} does not suspect it", step.node,
+                   (step.now - down_since).count(), other);
     });
   }
 }
@@ -198,9 +197,8 @@ void HeartbeatJudge::judge_patience(const Step& step, const Heartbeat& heartbeat
   // Its clock may be a little off.
   if (silence <= longest + longest / 50 + std::chrono::milliseconds(1)) return;
   verdicts.check(HeartbeatClaim::outage_not_learned, came.patience <= before.patience, step.node, [&] {
-    return fmt::format("{} tolerated {} of silence from {}, but tolerates {} after an outage of {}",
-                       step.world.name(step.node), print_duration(before.patience), step.world.name(step.from),
-                       print_duration(came.patience), print_duration(silence));
+    return cited(step.world, "{} tolerated {} of silence from {}, but tolerates {} after an outage of {}", step.node,
+                 print_duration(before.patience), step.from, print_duration(came.patience), print_duration(silence));
   });
 }
 

@@ -14,6 +14,7 @@
 #include "algorithms/membership/invariants/swim_liveness.hpp"
 #include "algorithms/membership/protocol/facts.hpp"
 #include "algorithms/membership/protocol/messages.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/shared.hpp"
 
 namespace orrery::membership {
@@ -163,7 +164,7 @@ struct Wrong {
   std::int64_t stale = 0;    ///< a member whose latest incarnation is not known
 };
 
-class SwimJudge final : public Judge {
+class SwimJudge final : public LivenessCitingJudge {
  public:
   explicit SwimJudge(std::shared_ptr<const SwimConfig> config) : config_(std::move(config)) {
     observers_.resize(config_->node_count);
@@ -180,7 +181,7 @@ class SwimJudge final : public Judge {
   }
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<SwimJudge>(*this); }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] CitedEvidence obstacle(std::size_t claim, const WorldView& world) const override;
   [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
     return convergence_terms(*config_, delays);
   }
@@ -264,8 +265,8 @@ void SwimJudge::judge(const Step& step, Verdicts& verdicts) {
   if (accused > 0) {
     const std::uint64_t now = observers_[step.node.value].incarnation;
     verdicts.check(SwimClaim::refutes, now > accused, step.node, [&] {
-      return fmt::format("{} learns that it is suspected in incarnation {}, but stays in incarnation {}",
-                         step.world.name(step.node), accused, before);
+      return cited(step.world, "{} learns that it is suspected in incarnation {}, but stays in incarnation {}",
+                   step.node, accused, before);
     });
   }
   verdicts.hold(SwimClaim::completeness, wrong_.trusted == 0);
@@ -273,7 +274,7 @@ void SwimJudge::judge(const Step& step, Verdicts& verdicts) {
   verdicts.hold(SwimClaim::dissemination, wrong_.stale == 0);
 }
 
-std::string SwimJudge::why_not(std::size_t claim, const WorldView& world, Duration) const {
+CitedEvidence SwimJudge::obstacle(std::size_t claim, const WorldView& world) const {
   for (NodeId who{}; who.value < observers_.size(); ++who.value)
     for (NodeId whom{}; whom.value < observers_.size(); ++whom.value) {
       const Observer& observer = observers_[who.value];
@@ -282,12 +283,12 @@ std::string SwimJudge::why_not(std::size_t claim, const WorldView& world, Durati
       const Cell& cell = (*observer.cells)[whom.value];
       const bool there = subject.up && subject.member;
       if (claim == index_of(SwimClaim::completeness) && !there && is_present(cell.standing))
-        return fmt::format("{} still considers {} a member", world.name(who), world.name(whom));
+        return cited(world, "{} still considers {} a member", who, whom);
       if (claim == index_of(SwimClaim::accuracy) && there && cell.standing != Standing::alive)
-        return fmt::format("{} does not consider {} alive", world.name(who), world.name(whom));
+        return cited(world, "{} does not consider {} alive", who, whom);
       if (claim == index_of(SwimClaim::dissemination) && there && cell.incarnation != subject.incarnation)
-        return fmt::format("{} knows incarnation {} for member {}, whose current incarnation is {}", world.name(who),
-                           cell.incarnation, world.name(whom), subject.incarnation);
+        return cited(world, "{} knows incarnation {} for member {}, whose current incarnation is {}", who,
+                     cell.incarnation, whom, subject.incarnation);
     }
   return {};
 }
@@ -304,10 +305,10 @@ std::uint64_t SwimJudge::judge_news(const Step& step, const Updates& news, Verdi
     }
     verdicts.check(SwimClaim::incarnation_by_owner, update.incarnation.value <= std::max(whom.incarnation, whom.heard),
                    step.from, [&] {
-                     return fmt::format(
+                     return cited(
+                         step.world,
                          "{} sends {} an update with incarnation {} for member {}, whose latest incarnation is {}",
-                         step.world.name(step.from), step.world.name(step.node), update.incarnation.value,
-                         step.world.name(update.member), whom.incarnation);
+                         step.from, step.node, update.incarnation.value, update.member, whom.incarnation);
                    });
     whom.heard = std::max(whom.heard, update.incarnation.value);
   }
@@ -356,8 +357,8 @@ void SwimJudge::judge_taken(const Step& step, std::uint64_t incarnation, Verdict
   // What no other has heard of may be taken once more: it was lost with the disk's last writes.
   const bool first = incarnation == 1 && self.heard <= 1;
   verdicts.check(SwimClaim::incarnation_grows, first || incarnation > self.heard, step.node, [&] {
-    return fmt::format("{} moves to incarnation {}, but others have already seen its incarnation {}",
-                       step.world.name(step.node), incarnation, self.heard);
+    return cited(step.world, "{} moves to incarnation {}, but others have already seen its incarnation {}", step.node,
+                 incarnation, self.heard);
   });
 }
 
@@ -380,18 +381,16 @@ void SwimJudge::begin_life(NodeId node, const Began& began) {
 void SwimJudge::take(const Step& step, NodeId subject, Incarnation incarnation, Standing standing, Verdicts& verdicts) {
   Observer& self = observers_[step.node.value];
   Observer& whom = observers_[subject.value];
-  const auto name = [&](NodeId node) { return step.world.name(node); };
   const Cell known = (*self.cells)[subject.value];
   const Update update{subject, incarnation, standing, no_node};
   verdicts.check(SwimClaim::news_only_newer, is_news(update, {{known.incarnation}, known.standing}), step.node, [&] {
-    return fmt::format(
-        "{} marks {} as {} in incarnation {}, but had already recorded that member as {} in incarnation {}",
-        name(step.node), name(subject), name_of(standing), incarnation.value, name_of(known.standing),
-        known.incarnation);
+    return cited(step.world,
+                 "{} marks {} as {} in incarnation {}, but had already recorded that member as {} in incarnation {}",
+                 step.node, subject, name_of(standing), incarnation.value, name_of(known.standing), known.incarnation);
   });
   verdicts.check(SwimClaim::incarnation_by_owner, incarnation.value <= whom.incarnation, step.node, [&] {
-    return fmt::format("{} reports incarnation {} for member {}, whose latest incarnation is {}", name(step.node),
-                       incarnation.value, name(subject), whom.incarnation);
+    return cited(step.world, "{} reports incarnation {} for member {}, whose latest incarnation is {}", step.node,
+                 incarnation.value, subject, whom.incarnation);
   });
   whom.heard = std::max(whom.heard, incarnation.value);
   count(step.node, subject, -1);
@@ -420,10 +419,10 @@ void SwimJudge::judge_told(const Step& step, const Updates& news, Verdicts& verd
     const Cell& cell = (*self.cells)[update.member.value];
     const bool same = update.incarnation.value == cell.incarnation && update.standing == cell.standing;
     verdicts.check(SwimClaim::news_only_newer, same, step.node, [&] {
-      return fmt::format(
-          "{} reports that {} is {} in incarnation {}, but has recorded that member as {} in incarnation {}",
-          step.world.name(step.node), step.world.name(update.member), name_of(update.standing),
-          update.incarnation.value, name_of(cell.standing), cell.incarnation);
+      return cited(step.world,
+                   "{} reports that {} is {} in incarnation {}, but has recorded that member as {} in incarnation {}",
+                   step.node, update.member, name_of(update.standing), update.incarnation.value, name_of(cell.standing),
+                   cell.incarnation);
     });
   }
 }
@@ -437,8 +436,8 @@ void SwimJudge::judge_probed(const Step& step, NodeId subject, Verdicts& verdict
   const std::uint32_t gap = self.periods - cell.probed;
   const std::uint32_t most = 2 * self.most_others - 1 + self.joined - cell.joined;
   verdicts.check(SwimClaim::round_robin, gap <= most, step.node, [&] {
-    return fmt::format("{} probes {} after {} periods, with {} other members in its round-robin order",
-                       step.world.name(step.node), step.world.name(subject), gap, self.most_others);
+    return cited(step.world, "{} probes {} after {} periods, with {} other members in its round-robin order", step.node,
+                 subject, gap, self.most_others);
   });
   cell.probed = self.periods;
   cell.joined = self.joined;
@@ -460,10 +459,11 @@ void SwimJudge::judge_asked(const Step& step, const HelpersAsked& asked, Verdict
       helpers.begin(), helpers.end(), [&](NodeId helper) { return cells[helper.value].standing == Standing::alive; }));
   const std::uint32_t most = self.trusted - (subject == Standing::alive ? 1 : 0);
   verdicts.check(SwimClaim::asks_helpers, trusted == std::min(self.helpers, most), step.node, [&] {
-    return fmt::format(
+    return cited(
+        step.world,
         "{} asks {} members to probe {} indirectly, and considers only {} of them alive, although it has {} alive "
         "members to choose from",
-        step.world.name(step.node), self.helpers, step.world.name(asked.subject), trusted, most);
+        step.node, self.helpers, asked.subject, trusted, most);
   });
 }
 
@@ -477,8 +477,8 @@ void SwimJudge::judge_suspected(const Step& step, const Suspected& suspected, Ve
         std::min(config_->options[step.node.value].indirect, tried ? self.candidates : self.others - 1);
     const bool asked = (tried && self.helpers >= wanted) || wanted == 0;
     verdicts.check(SwimClaim::asks_helpers, asked, step.node, [&] {
-      return fmt::format("{} suspects {} after requesting only {} of {} indirect probes", step.world.name(step.node),
-                         step.world.name(subject), tried ? self.helpers : 0, wanted);
+      return cited(step.world, "{} suspects {} after requesting only {} of {} indirect probes", step.node, subject,
+                   tried ? self.helpers : 0, wanted);
     });
   }
   take(step, subject, suspected.incarnation, Standing::suspect, verdicts);
@@ -494,11 +494,11 @@ void SwimJudge::judge_died(const Step& step, const Died& died, Verdicts& verdict
                                    [&](const Told& each) { return each.subject == died.subject; });
     const bool waited = told != self.told.end() && step.inputs.now - told->since >= told->timeout;
     verdicts.check(SwimClaim::suspicion_first, waited, step.node, [&] {
-      return fmt::format("{} declares {} dead {}", step.world.name(step.node), step.world.name(died.subject),
-                         told == self.told.end()
-                             ? std::string("without suspecting it first")
-                             : fmt::format("after {} ns of suspicion instead of {} ns",
-                                           (step.inputs.now - told->since).count(), told->timeout.count()));
+      return cited(step.world, "{} declares {} dead {}", step.node, died.subject,
+                   told == self.told.end()
+                       ? std::string("without suspecting it first")
+                       : fmt::format("after {} ns of suspicion instead of {} ns",
+                                     (step.inputs.now - told->since).count(), told->timeout.count()));
     });
   }
   take(step, died.subject, died.incarnation, Standing::dead, verdicts);

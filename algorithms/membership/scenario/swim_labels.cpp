@@ -23,6 +23,13 @@ MessageSpec spec_of(std::uint32_t family, bool reply, std::string about, std::st
 }
 std::string nothing(const Message&) { return {}; }
 
+FactMeaning meaning_of_joining(const Message& m) {
+  return m.as<Joined>()->again ? FactMeaning::decision("{subject} is a member again") : FactMeaning();
+}
+FactMeaning meaning_of_trust(const Message& m) {
+  return m.as<Trusted>()->suspected ? FactMeaning::decision("{subject} is no longer suspected") : FactMeaning();
+}
+
 }  // namespace
 
 std::vector<MessageSpec> swim_message_specs() {
@@ -58,19 +65,26 @@ std::vector<FactSpec> swim_fact_specs() {
        [](const Message& m) { return fmt::format("incarnation {}", m.as<Raised>()->incarnation.value); }},
       {&type_of<Accused>(), "a member learns that it is suspected or declared dead", nothing},
       {&type_of<Refuted>(), "a member refutes a suspicion or a report of its death",
-       [](const Message&) { return std::string("refutes"); }},
-      {&type_of<Departed>(), "a member has left", [](const Message&) { return std::string("leaves"); }},
+       [](const Message&) { return std::string("refutes"); },
+       FactMeaning::decision("{@} refutes the suspicion with incarnation {incarnation}")},
+      {&type_of<Departed>(), "a member has left", [](const Message&) { return std::string("leaves"); },
+       FactMeaning::decision("{@} leaves the group")},
       {&type_of<Probed>(), "a member begins to probe another", nothing},
       {&type_of<HelpersAsked>(), "a ping timed out, and other members are asked to probe indirectly", nothing},
       {&type_of<Saved>(), "an indirect probe reached a member that had not answered",
-       [](const Message&) { return std::string("reached indirectly"); }},
+       [](const Message&) { return std::string("reached indirectly"); },
+       FactMeaning::decision("{@} reaches {subject} only with an indirect probe")},
       {&type_of<PeriodEnded>(), "a member's protocol period ends", nothing},
-      {&type_of<Joined>(), "a member adds another to its membership list", nothing},
-      {&type_of<Suspected>(), "a member suspects another", [](const Message&) { return std::string("suspects"); }},
+      {&type_of<Joined>(), "a member adds another to its membership list",
+       [](const Message& m) { return std::string(m.as<Joined>()->again ? "readmits" : ""); }, meaning_of_joining},
+      {&type_of<Suspected>(), "a member suspects another", [](const Message&) { return std::string("suspects"); },
+       FactMeaning::decision("{by} suspects {subject}")},
       {&type_of<Trusted>(), "a member learns that another is alive with a higher incarnation number",
-       [](const Message& m) { return std::string(m.as<Trusted>()->suspected ? "trusts again" : ""); }},
+       [](const Message& m) { return std::string(m.as<Trusted>()->suspected ? "trusts again" : ""); },
+       meaning_of_trust},
       {&type_of<RanOut>(), "a member's own suspicion of another times out", nothing},
-      {&type_of<Died>(), "a member marks another as dead", [](const Message&) { return std::string("declares dead"); }},
+      {&type_of<Died>(), "a member marks another as dead", [](const Message&) { return std::string("declares dead"); },
+       FactMeaning::decision("{by} declares {subject} dead")},
       {&type_of<Left>(), "a member learns that another has left",
        [](const Message&) { return std::string("sees a member leave"); }},
   };

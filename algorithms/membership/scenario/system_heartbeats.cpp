@@ -116,8 +116,10 @@ System make_heartbeats_system() {
                       "a node's periodic signal to the others that it is alive"}};
   system.facts = {
       {&type_of<Listens>(), "a node starts to monitor the others", [](const Message&) { return std::string(); }},
-      {&type_of<PeerSuspected>(), "a node suspects another", [](const Message&) { return std::string("suspects"); }},
-      {&type_of<PeerTrusted>(), "a suspicion ends", [](const Message&) { return std::string("trusts again"); }},
+      {&type_of<PeerSuspected>(), "a node suspects another", [](const Message&) { return std::string("suspects"); },
+       FactMeaning::decision("{@} suspects {subject}")},
+      {&type_of<PeerTrusted>(), "a suspicion ends", [](const Message&) { return std::string("trusts again"); },
+       FactMeaning::decision("{@} no longer suspects {subject}")},
   };
   system.timers = {"beat", "judge"};
   system.records = {&type_of<Life>()};

@@ -16,6 +16,7 @@
 
 #include "algorithms/hashing/balance.hpp"
 #include "algorithms/placement/protocol/directory.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::placement {
 
@@ -156,9 +157,6 @@ class PlacementJudge final : public Judge {
       verdicts.check(claim, holds, step.node, std::forward<Evidence>(evidence));
     }
     void reach(Claim claim, bool reached) const { verdicts.reach(claim, reached); }
-    [[nodiscard]] std::string_view name(NodeId node) const {
-      return node == no_node ? std::string_view("nobody") : step.world.name(node);
-    }
   };
 
   /// Brings the members up to date. Returns what has changed them; nothing: no order was carried out.
@@ -272,7 +270,7 @@ void PlacementJudge::judge_owners(const Moment& moment) const {
     const bool member =
         std::any_of(members.begin(), members.end(), [&](const NodeOf& each) { return each.node == owners[i]; });
     moment.check(Claim::owners_are_members, member, [&] {
-      return fmt::format("{} belongs to {}, which is not a member", config_->key(i), moment.name(owners[i]));
+      return cited(moment.step.world, "{} belongs to {}, which is not a member", CitedKey{config_->key(i)}, owners[i]);
     });
   }
 }
@@ -347,8 +345,8 @@ void PlacementJudge::judge_moves(const Moment& moment) const {
     moved += before[i] == after[i] ? 0U : 1U;
     const bool kept = before[i] == after[i] || (comes ? after[i] : before[i]) == change->node;
     moment.check(Claim::monotone, kept, [&] {
-      return fmt::format("{} moves from {} to {} although only {} changed", config_->key(i), moment.name(before[i]),
-                         moment.name(after[i]), moment.name(change->node));
+      return cited(moment.step.world, "{} moves from {} to {} although only {} changed", CitedKey{config_->key(i)},
+                   before[i], after[i], change->node);
     });
   }
   if (change->kind == Change::Kind::weight) return;
@@ -359,8 +357,8 @@ void PlacementJudge::judge_moves(const Moment& moment) const {
   const auto most = most_keys(changed, members);
   if (!most) return;
   moment.check(Claim::moved_share, static_cast<double>(moved) <= *most, [&] {
-    return fmt::format("{} of {} keys move when {} {}, but the statistical bound is {:.0f}", moved, after.size(),
-                       moment.name(change->node), comes ? "joins" : "leaves", *most);
+    return cited(moment.step.world, "{} of {} keys move when {} {}, but the statistical bound is {:.0f}", moved,
+                 after.size(), change->node, comes ? "joins" : "leaves", *most);
   });
 }
 
@@ -370,8 +368,8 @@ void PlacementJudge::judge_unmoved(const Moment& moment) const {
   const std::vector<NodeId>& after = *moment.directory.state.owners;
   for (std::uint32_t i = 0; i < before.size(); ++i)
     moment.check(Claim::monotone, before[i] == after[i], [&] {
-      return fmt::format("{} moves from {} to {} although no node joined or left", config_->key(i),
-                         moment.name(before[i]), moment.name(after[i]));
+      return cited(moment.step.world, "{} moves from {} to {} although no node joined or left",
+                   CitedKey{config_->key(i)}, before[i], after[i]);
     });
 }
 
@@ -385,8 +383,8 @@ void PlacementJudge::judge_order(const Moment& moment) const {
   for (std::uint32_t i = 0; i < owners.size(); ++i) {
     const NodeId turned = config_->node_called(other.members()[other.lookup(config_->key(i))].name);
     moment.check(Claim::order_independent, turned == owners[i], [&] {
-      return fmt::format("{} belongs to {}, but to {} when the members are listed in a different order",
-                         config_->key(i), moment.name(owners[i]), moment.name(turned));
+      return cited(moment.step.world, "{} belongs to {}, but to {} when the members are listed in a different order",
+                   CitedKey{config_->key(i)}, owners[i], turned);
     });
   }
   const auto* ring = moment.directory.placement().as<hashing::Ring>();
@@ -434,8 +432,8 @@ void PlacementJudge::judge_replicas(const Moment& moment) const {
     const bool owner_first = found > 0 && slots[0] == placement.lookup(key);
     moment.check(Claim::replicas_distinct,
                  distinct.size() == wanted && used.size() == std::min(wanted, zones.size()) && owner_first, [&] {
-                   return fmt::format("{} has {} replicas on {} nodes in {} zones", key, found, distinct.size(),
-                                      used.size());
+                   return cited(moment.step.world, "{} has {} replicas on {} nodes in {} zones", CitedKey{key}, found,
+                                distinct.size(), used.size());
                  });
   }
 }
@@ -481,8 +479,8 @@ void PlacementJudge::judge_balance(const Moment& moment) const {
     if (!most) return;
     const auto load = static_cast<double>(loads[member.node]);
     moment.check(Claim::balance, load <= *most, [&] {
-      return fmt::format("{} has {} of {} keys, but the statistical bound is {:.0f}", moment.name(member.node), load,
-                         keys, *most);
+      return cited(moment.step.world, "{} has {} of {} keys, but the statistical bound is {:.0f}", member.node, load,
+                   keys, *most);
     });
     const double fair = keys * static_cast<double>(member.weight.parts_per_billion) / weights;
     chi_square += (load - fair) * (load - fair) / fair;
@@ -515,8 +513,8 @@ void PlacementJudge::judge_cap(const Moment& moment) const {
   for (const NodeOf& member : moment.members) {
     const std::uint64_t cap = hashing::load_cap(options.bounded_load, billionths(member), weights, options.keys);
     moment.check(Claim::cap, loads[member.node] <= cap, [&] {
-      return fmt::format("{} has {} of {} keys, but its capacity is {} with {} members", moment.name(member.node),
-                         loads[member.node], options.keys, cap, moment.members.size());
+      return cited(moment.step.world, "{} has {} of {} keys, but its capacity is {} with {} members", member.node,
+                   loads[member.node], options.keys, cap, moment.members.size());
     });
   }
 }

@@ -71,9 +71,8 @@ std::vector<MeasureSpec> measures() {
       titled("keys moved needlessly",
              {"hashing.moved_elsewhere", "keys that moved neither to the joining node nor from the departing node",
               Kind::total, &type_of<KeysMoved>(), "elsewhere"}),
-      titled("A change moves no more than a fair share",
-             titled("fraction of keys moved", {"hashing.moved_share", "moved keys as a fraction of all keys",
-                                               Kind::value, &type_of<KeysMoved>(), "share"})),
+      titled("fraction of keys moved", {"hashing.moved_share", "moved keys as a fraction of all keys", Kind::value,
+                                        &type_of<KeysMoved>(), "share"}),
       titled("fair share of moved keys", {"hashing.fair_share", "the smallest fraction of keys that a change must move",
                                           Kind::value, &type_of<KeysMoved>(), "fair_share"}),
       titled("peak-to-mean load ratio",
@@ -88,6 +87,12 @@ std::vector<MeasureSpec> measures() {
 }
 
 std::string silent(const Message&) { return {}; }
+
+FactMeaning meaning_of_move(const Message& m) {
+  const auto& keys = *m.as<KeysMoved>();
+  const std::string moved = keys.moved == 1 ? "1 key moves" : "{moved} keys move";
+  return FactMeaning::decision(keys.elsewhere == 0 ? moved : moved + ", {elsewhere} of them needlessly");
+}
 
 System make_system() {
   System system;
@@ -115,17 +120,22 @@ System make_system() {
        "an operator asks the directory for a membership change"},
       {&type_of<Carried>(), 0, true,
        [](const Message& m) { return std::string(m.as<Carried>()->refused.empty() ? "done" : "refused"); },
-       "the directory confirms a membership change, or says why it refused it"},
+       "the directory confirms a membership change, or says why it refused it",
+       [](const Message& m) { return !m.as<Carried>()->refused.empty(); }},
       {&type_of<Share>(), 1, false, [](const Message& m) { return fmt::format("holds {} keys", m.as<Share>()->keys); },
        "the directory tells a node its new share of the keys"},
   };
   system.facts = {
       {&type_of<KeysPlaced>(), "all keys have been placed", silent},
       {&type_of<KeysMoved>(), "the keys that a membership change moved",
-       [](const Message& m) { return fmt::format("{} keys move", m.as<KeysMoved>()->moved); }},
+       [](const Message& m) { return fmt::format("{} keys move", m.as<KeysMoved>()->moved); }, meaning_of_move},
       {&type_of<ChangeRefused>(), "a membership change that the algorithm does not support",
-       [](const Message& m) { return "refused: " + m.as<ChangeRefused>()->why; }},
-      {&type_of<RingShown>(), "the state of the ring, for diagrams", silent},
+       [](const Message& m) { return "refused: " + m.as<ChangeRefused>()->why; },
+       FactMeaning::harm("the change is refused: {why}")},
+      {&type_of<RingShown>(), "the state of the ring, for diagrams", silent,
+       [](const Message& m) {
+         return m.as<RingShown>()->change.empty() ? FactMeaning() : FactMeaning::decision("{change}");
+       }},
   };
   system.client_timers = {"retry"};
   system.records = hashing::command_types();

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include <fmt/format.h>
-
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/raft/invariants/membership.hpp"
 #include "algorithms/raft/records.hpp"
 
@@ -68,9 +67,8 @@ void CommitChecker::check_snapshot(const ServerEvent& event, const Snapshot& sna
   while (configuration->index > index) --configuration;
   const bool kept = event.log().base_index != index || event.log().base_hash == snapshot.last_hash;
   event.check(Claim::snapshot_is_committed, committed && kept && *configuration == snapshot.configuration, [&] {
-    return fmt::format(
-        "a snapshot up to index {} has {}", index.value,
-        committed ? "a configuration other than the one committed at that index" : "uncommitted entries");
+    return cited(event.step.world, {.index = index.value}, "a snapshot up to index {} has {}", index.value,
+                 committed ? "a configuration other than the one committed at that index" : "uncommitted entries");
   });
 }
 
@@ -127,12 +125,13 @@ void CommitChecker::check_copies(const ServerEvent& event) const {
   const Voters voters = voters_of(configuration, event.config);
   const auto without = [&](ServerSet having) { return ServerSet{able.bits & ~having.bits}; };
   event.check(Claim::quorum_log, !is_quorum(voters, without(held)), [&] {
-    return fmt::format("index {} is committed, but only {} of {} servers have it, so some quorum lacks it",
-                       committed.value, (voters.all() & held).count(), voters.all().count());
+    return cited(event.step.world, {.index = committed.value},
+                 "index {} is committed, but only {} of {} servers have it, so some quorum lacks it", committed.value,
+                 (voters.all() & held).count(), voters.all().count());
   });
   event.check(Claim::committed_is_durable, !is_quorum(voters, without(durable)), [&] {
-    return fmt::format("index {} is committed, but is on only {} of {} disks", committed.value,
-                       (voters.all() & durable).count(), voters.all().count());
+    return cited(event.step.world, {.index = committed.value}, "index {} is committed, but is on only {} of {} disks",
+                 committed.value, (voters.all() & durable).count(), voters.all().count());
   });
 }
 
@@ -147,9 +146,9 @@ void CommitChecker::check_up_to_date(const ServerEvent& event, NodeId voter) con
     --point;
   const LogIndex must_have = point == committed_in.begin() ? LogIndex{} : (point - 1)->index;
   event.check(Claim::more_up_to_date_correct, held_[voter] >= must_have, [&] {
-    return fmt::format(
-        "the log of {} ends with term {} but lacks entries that were committed up to index {} in term {}",
-        event.name(voter), node.last_term.value, must_have.value, (point - 1)->term.value);
+    return cited(event.step.world, {.index = must_have.value},
+                 "the log of {} ends with term {} but lacks entries that were committed up to index {} in term {}",
+                 voter, node.last_term.value, must_have.value, (point - 1)->term.value);
   });
 }
 

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/cited_evidence.hpp"
+
 namespace orrery::raft {
 
 void ElectionChecker::check_transition(const ServerEvent& event) {
@@ -26,11 +28,8 @@ void ElectionChecker::check_transition(const ServerEvent& event) {
   });
   event.check(Claim::vote_once,
               before.term != after.term || before.voted_for == no_node || before.voted_for == after.voted_for, [&] {
-                const auto whose = [&](NodeId voted_for) {
-                  return voted_for == no_node ? std::string_view("nobody") : event.name(voted_for);
-                };
-                return fmt::format("in term {} the server's vote changed from {} to {}", after.term.value,
-                                   whose(before.voted_for), whose(after.voted_for));
+                return cited(event.step.world, "in term {} the server's vote changed from {} to {}", after.term.value,
+                             before.voted_for, after.voted_for);
               });
 }
 
@@ -52,8 +51,7 @@ void ElectionChecker::on_elected(const ServerEvent& event) {
   const auto at = std::lower_bound(ghost.leaders->begin(), ghost.leaders->end(), term, by_term);
   const bool taken = at != ghost.leaders->end() && at->term == term;
   event.check(Claim::election_safety, !taken || at->node == event.step.node, [&] {
-    return fmt::format("term {} has two leaders: {} and {}", term.value, event.name(at->node),
-                       event.name(event.step.node));
+    return cited(event.step.world, "term {} has two leaders: {} and {}", term.value, at->node, event.step.node);
   });
   if (!taken) {
     const auto offset = at - ghost.leaders->begin();

@@ -11,6 +11,7 @@
 #include <variant>
 
 #include "algorithms/kv/client.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/precedence.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/invariants/apply.hpp"
@@ -120,8 +121,8 @@ class Checkers {
     }
   }
 
-  [[nodiscard]] std::string why_not(Claim claim, const Config& config, const WorldView& world) const {
-    return liveness_.why_not(claim, ghost_, config, world);
+  [[nodiscard]] CitedEvidence obstacle(Claim claim, const Config& config, const WorldView& world) const {
+    return liveness_.obstacle(claim, ghost_, config, world);
   }
 
   // Omits state that only reachability and liveness properties use, and state that duplicates a server's own as long as
@@ -293,7 +294,7 @@ class Checkers {
   ReachabilityChecker reachability_;
 };
 
-class RaftJudge final : public Judge {
+class RaftJudge final : public LivenessCitingJudge {
  public:
   RaftJudge(std::shared_ptr<const Config> config, Referee referee)
       : config_(std::move(config)),
@@ -326,8 +327,8 @@ class RaftJudge final : public Judge {
     referee_.judge(step, server, verdicts);
   }
 
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration) const override {
-    return checkers_->why_not(static_cast<Claim>(claim), *config_, world);
+  [[nodiscard]] CitedEvidence obstacle(std::size_t claim, const WorldView& world) const override {
+    return checkers_->obstacle(static_cast<Claim>(claim), *config_, world);
   }
 
   bool recall(Remembered& memory) const override {

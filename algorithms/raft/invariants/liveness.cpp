@@ -153,13 +153,14 @@ void LivenessChecker::check(const ServerEvent& event) const {
   if (leads != nullptr) event.verdicts.hold(Claim::logs_converge, converged);
 }
 
-std::string LivenessChecker::why_not(Claim claim, const Ghost& ghost, const Config& config,
-                                     const WorldView& world) const {
+CitedEvidence LivenessChecker::obstacle(Claim claim, const Ghost& ghost, const Config& config,
+                                        const WorldView& world) const {
   const NodeId leader = latest_leader(ghost, config, world);
-  if (leader == no_node) return "there is no leader";
+  if (leader == no_node) return {"there is no leader", {.reason = "no_leader"}};
   const Term term = ghost.nodes[leader.value].term;
   const auto& leads = *world.process(leader).as<Server>();
   const bool has_quorum = quorum_has_term(ghost, config, world, leads, term);
+  ViolationCitations cites{.nodes = {leader}, .reason = "has_leader"};
   std::vector<std::string_view> missing;
   for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank) {
     const NodeId server = config.servers[rank];
@@ -171,19 +172,21 @@ std::string LivenessChecker::why_not(Claim claim, const Ghost& ghost, const Conf
                       : claim == Claim::progress ? !runs || makes_progress(node, catching_up(server), term, has_quorum)
                       : claim == Claim::logs_converge ? !runs || is_prefix_of_leader(ghost, world, server, leads)
                                                       : true;
-    if (!fine) missing.push_back(world.name(server));
+    if (fine) continue;
+    missing.push_back(world.name(server));
+    cites.nodes.push_back(server);
   }
   const std::string leading = fmt::format("{} is the leader of term {}", world.name(leader), term.value);
   const std::string whom = fmt::format("{}", fmt::join(missing, ", "));
   switch (claim) {
     case Claim::leader_elected:
-      return fmt::format("{}, but is not followed by {}", leading, whom);
+      return {fmt::format("{}, but is not followed by {}", leading, whom), cites};
     case Claim::progress:
-      return fmt::format("{}, but the commit index of {} has not reached that term", leading, whom);
+      return {fmt::format("{}, but the commit index of {} has not reached that term", leading, whom), cites};
     case Claim::logs_converge:
-      return fmt::format("{}, but the log of {} differs from the leader's", leading, whom);
+      return {fmt::format("{}, but the log of {} differs from the leader's", leading, whom), cites};
     case Claim::configuration_settles:
-      return fmt::format("{}, but is still in a joint configuration", leading);
+      return {fmt::format("{}, but is still in a joint configuration", leading), cites};
     default:
       return {};
   }

@@ -17,8 +17,8 @@ class LivenessChecker {
   void on_role_change(const ServerEvent& event);
   void on_log_change(const ServerEvent& event);
   [[gnu::noinline]] void check(const ServerEvent& event) const;
-  [[nodiscard]] std::string why_not(Claim claim, const Ghost& ghost, const Config& config,
-                                    const WorldView& world) const;
+  [[nodiscard]] CitedEvidence obstacle(Claim claim, const Ghost& ghost, const Config& config,
+                                       const WorldView& world) const;
   /// Whether its log has grown under its current leader.
   [[nodiscard]] bool catching_up(NodeId server) const { return nodes_[server].catching_up; }
 

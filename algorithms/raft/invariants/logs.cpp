@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/cited_evidence.hpp"
+
 namespace orrery::raft {
 
 namespace {
@@ -79,8 +81,9 @@ void LogChecker::check_new_entries(const ServerEvent& event) {
     --known.value;
   }
   event.check(Claim::log_matching, matches, [&] {
-    return fmt::format("the server's log up to index {} (term {}) differs from another log that has the same entry",
-                       known.value, log.term_at(known).value);
+    return cited(event.step.world, {.index = known.value},
+                 "the server's log up to index {} (term {}) differs from another log that has the same entry",
+                 known.value, log.term_at(known).value);
   });
   bool ordered =
       log.last_term() <= event.after.term && (known == log.base_index || log.term_at(known - 1) <= log.term_at(known));

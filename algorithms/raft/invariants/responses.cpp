@@ -7,9 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "algorithms/kv/client.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::raft {
 
@@ -63,10 +62,11 @@ void ResponseChecker::on_response(const ServerEvent& event, const kv::Reply& rep
   const LogIndex must_know = invoked == nullptr ? LogIndex{} : invoked->answered;
   const bool has_log = must_know == LogIndex{} || event.ghost.agrees(event.log(), must_know);
   event.check(Claim::answers_are_fresh, has_log && event.after.applied_index >= must_know, [&] {
-    return fmt::format(
+    return cited(
+        event.step.world, {.index = must_know.value},
         "operation {} from {} was invoked after a client had been answered for log index {}, but its response reflects "
         "only index {}",
-        reply.serial.value, event.name(reply.session.client), must_know.value,
+        reply.serial.value, reply.session.client, must_know.value,
         std::min(event.after.applied_index, event.ghost.held_by(event.log())).value);
   });
   // SessionOver is not a result, and each duplicate of OpenSession opens another session.

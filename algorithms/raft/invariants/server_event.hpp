@@ -34,13 +34,18 @@ struct ServerEvent {
   template <class>
   using Text = std::string;
 
-  /// Checks an invariant. The evidence is formatted only if it is violated. Nodes are printed by name.
+  /// Checks an invariant. The evidence is formatted only if it is violated. Nodes are printed by name. They and
+  /// the first log index are cited.
   template <class... Args>
   void check(Claim claim, bool holds, fmt::format_string<Text<Args>...> evidence, Args... args) const {
     if (holds) [[likely]]
       ++verdicts.marks()[static_cast<std::size_t>(claim)].checks;
     else
-      check(claim, false, [&, evidence, args...] { return fmt::format(evidence, text(args)...); });
+      check(claim, false, [&, evidence, args...] {
+        CitedEvidence result{fmt::format(evidence, text(args)...)};
+        (cite(result.cites, args), ...);
+        return result;
+      });
   }
   /// For evidence that is costly to compute, or exists only if the invariant is violated.
   template <std::invocable Evidence>
@@ -91,6 +96,11 @@ struct ServerEvent {
   [[nodiscard]] std::string text(NodeId id) const { return std::string(name(id)); }
   static std::string text(std::string_view words) { return std::string(words); }
   static std::string text(const auto& number) { return std::to_string(as_number(number)); }
+  static void cite(ViolationCitations& cites, NodeId id) { cites.nodes.push_back(id); }
+  static void cite(ViolationCitations& cites, LogIndex index) {
+    if (!cites.index && index != LogIndex{}) cites.index = index.value;
+  }
+  static void cite(ViolationCitations&, const auto&) {}
 };
 
 /// A value for each server. It survives a restart, but a new replica starts with a fresh one.

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/raft/records.hpp"
 
 namespace orrery::raft {
@@ -103,7 +104,7 @@ void VoteChecker::check_pre_vote(const ServerEvent& event, const PreVote& reques
   const bool honest = reply != nullptr && (reply->vote_granted ? !behind && !over : behind || over || has_leader);
   event.check(Claim::prevote_is_honest, honest, [&] {
     const std::string_view said = reply == nullptr ? "no answer" : reply->vote_granted ? "yes" : "no";
-    return fmt::format("{} to {}'s pre-vote for term {}", said, event.name(request.candidate), request.term.value);
+    return cited(event.step.world, "{} to {}'s pre-vote for term {}", said, request.candidate, request.term.value);
   });
 }
 

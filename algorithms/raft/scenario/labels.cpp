@@ -97,6 +97,10 @@ std::string label_reply(const Message& message) {
   }
   return {};
 }
+bool is_refused(const Message& message) {
+  const auto& reply = *message.as<kv::Reply>();
+  return reply.status != kv::Status::ok || reply.result.as<kv::SessionOver>() != nullptr;
+}
 
 std::string silent(const Message&) { return {}; }
 std::string label_committed(const Message& fact) { return fmt::format("commit {}", fact.as<Committed>()->index.value); }
@@ -104,6 +108,11 @@ std::string label_truncated(const Message& fact) {
   const auto& truncated = *fact.as<EntriesTruncated>();
   return truncated.from == truncated.to ? fmt::format("truncates {}", truncated.from.value)
                                         : fmt::format("truncates {}..{}", truncated.from.value, truncated.to.value);
+}
+FactMeaning meaning_of_truncation(const Message& fact) {
+  const auto& truncated = *fact.as<EntriesTruncated>();
+  return FactMeaning::harm(truncated.from == truncated.to ? "{@} discards log entry {from}"
+                                                          : "{@} discards log entries {from} to {to}");
 }
 std::string label_duplicate(const Message& fact) {
   return fmt::format("duplicate request {}", fact.as<DuplicateSuppressed>()->serial.value);
@@ -128,15 +137,18 @@ std::vector<MessageSpec> message_specs() {
   return {
       {&type_of<RequestVote>(), 0, false, label_request_vote, "a candidate requests a vote for its term"},
       {&type_of<RequestVoteReply>(), 0, true, label_request_vote_reply,
-       "a server grants or denies the vote, and reports its own term"},
+       "a server grants or denies the vote, and reports its own term",
+       [](const Message& m) { return !m.as<RequestVoteReply>()->vote_granted; }},
       {&type_of<AppendEntries>(), 1, false, label_append_entries,
        "a leader sends log entries (none in a heartbeat) and its commit index"},
       {&type_of<AppendEntriesReply>(), 1, true, label_append_entries_reply,
-       "a follower reports how far its log matches the leader's, or where it conflicts"},
+       "a follower reports how far its log matches the leader's, or where it conflicts",
+       [](const Message& m) { return !m.as<AppendEntriesReply>()->success; }},
       {&type_of<PreVote>(), 0, false, label_pre_vote,
        "a server asks whether it would be elected, before it starts an election"},
       {&type_of<PreVoteReply>(), 0, true, label_pre_vote_reply,
-       "a server replies whether it would grant its vote; the reply is not binding"},
+       "a server replies whether it would grant its vote; the reply is not binding",
+       [](const Message& m) { return !m.as<PreVoteReply>()->vote_granted; }},
       {&type_of<TimeoutNow>(), 0, false, label_timeout_now,
        "a leader that is transferring leadership tells a follower to start an election immediately"},
       {&type_of<InstallSnapshot>(), 1, false, label_install_snapshot,
@@ -145,7 +157,8 @@ std::vector<MessageSpec> message_specs() {
        "a follower reports how much of a snapshot it has received, or that it has installed it"},
       {&type_of<kv::Request>(), 2, false, label_request,
        "a client requests an operation, with a serial number that stays the same on retries"},
-      {&type_of<kv::Reply>(), 2, true, label_reply, "the result of an operation, or a redirect to the leader"},
+      {&type_of<kv::Reply>(), 2, true, label_reply, "the result of an operation, or a redirect to the leader",
+       is_refused},
       {&type_of<ReadIndex>(), 2, false, label_read_index,
        "a follower asks the leader for the index that it must apply before it serves a read"},
       {&type_of<ReadIndexReply>(), 2, true, label_read_index_reply,
@@ -161,28 +174,42 @@ std::vector<FactSpec> fact_specs() {
       {&type_of<VoteGranted>(), "a server granted its vote for this term", silent},
       {&type_of<Committed>(), "the leader advanced its commit index", label_committed},
       {&type_of<EntriesTruncated>(), "a follower truncated entries that conflict with the leader's log",
-       label_truncated},
+       label_truncated, meaning_of_truncation},
       {&type_of<DuplicateSuppressed>(), "a duplicate of a request arrived after the request was applied",
        label_duplicate},
-      {&type_of<RequestExpired>(), "a request from an expired session has no effect", silent},
-      {&type_of<TornTailCut>(), "the last record of the write-ahead log was torn by a crash", label_torn},
+      {&type_of<RequestExpired>(), "a request from an expired session has no effect",
+       [](const Message&) { return std::string("session expired"); },
+       FactMeaning::harm("a request from {session.client} is rejected because its session has expired")},
+      {&type_of<TornTailCut>(), "the last record of the write-ahead log was torn by a crash", label_torn,
+       FactMeaning::harm("{@} drops a torn record from the end of its log")},
       {&type_of<ConflictBackup>(), "the leader backtracks to find where a follower's log matches", silent},
       {&type_of<HeartbeatRound>(), "the leader's heartbeat timer fired", silent},
       {&type_of<BecamePreCandidate>(), "started a pre-vote", silent},
       {&type_of<PreVoteRefused>(), "a server denied a pre-vote because it is hearing from its leader", silent},
-      {&type_of<QuorumLost>(), "a leader steps down because it gets no replies from a quorum", label_quorum_lost},
-      {&type_of<TransferBegan>(), "a leader starts a leadership transfer", silent},
-      {&type_of<TransferAborted>(), "the leadership transfer was aborted, and the leader continues", silent},
+      {&type_of<QuorumLost>(), "a leader steps down because it gets no replies from a quorum", label_quorum_lost,
+       FactMeaning::harm("{@} steps down because no quorum responds")},
+      {&type_of<TransferBegan>(), "a leader starts a leadership transfer",
+       [](const Message&) { return std::string("starts transfer"); },
+       FactMeaning::decision("{@} starts to transfer leadership to {to}")},
+      {&type_of<TransferAborted>(), "the leadership transfer was aborted, and the leader continues",
+       [](const Message&) { return std::string("aborts transfer"); },
+       FactMeaning::harm("{@} aborts the leadership transfer to {to}")},
       {&type_of<DiskFoundEmpty>(), "a server has lost its disk and starts under a new replica identity",
-       label_empty_disk},
+       label_empty_disk, FactMeaning::harm("{@} finds its disk empty")},
       {&type_of<ReplicaReplaced>(), "the leader learns that a follower has lost its disk", silent},
-      {&type_of<LearnerPromoted>(), "the leader promotes a learner that has caught up to voter", silent},
-      {&type_of<LeaderRemoved>(), "the leader steps down because it was removed from the cluster", label_removed},
-      {&type_of<ConfigurationRolledBack>(), "a membership change was truncated from the log", label_rolled_back},
-      {&type_of<SnapshotTaken>(), "a snapshot replaces the log up to this index", label_taken},
+      {&type_of<LearnerPromoted>(), "the leader promotes a learner that has caught up to voter",
+       [](const Message&) { return std::string("promotes learner"); },
+       FactMeaning::decision("{@} promotes {server} to voter")},
+      {&type_of<LeaderRemoved>(), "the leader steps down because it was removed from the cluster", label_removed,
+       FactMeaning::decision("{@} steps down because it was removed from the cluster")},
+      {&type_of<ConfigurationRolledBack>(), "a membership change was truncated from the log", label_rolled_back,
+       FactMeaning::harm("{@} rolls back the membership change at index {index}")},
+      {&type_of<SnapshotTaken>(), "a snapshot replaces the log up to this index", label_taken,
+       FactMeaning::decision("a snapshot replaces the log up to index {index}")},
       {&type_of<SnapshotSent>(), "a follower needs entries that were discarded, and is sent a snapshot", silent},
       {&type_of<SnapshotResumed>(), "a lost chunk of a snapshot arrives after being retransmitted", silent},
-      {&type_of<SnapshotInstalled>(), "a follower replaced its log and state with a snapshot", label_installed},
+      {&type_of<SnapshotInstalled>(), "a follower replaced its log and state with a snapshot", label_installed,
+       FactMeaning::decision("{@} installs a snapshot up to index {index}")},
       {&type_of<ReadServed>(), "a read is served without a log entry", silent},
       {&type_of<LeaseUsed>(), "the leader serves a read under its lease", silent},
       {&type_of<LeaseMissed>(), "the leader has no valid lease and confirms its leadership with a quorum", silent},

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/exploring.hpp"
 #include "algorithms/store/invariants/ghost.hpp"
 #include "algorithms/store/invariants/liveness.hpp"
@@ -89,7 +90,7 @@ Stamp stamp_of(const FaceBox& box) {
   return {};
 }
 
-class StoreJudge final : public Judge {
+class StoreJudge final : public LivenessCitingJudge {
  public:
   explicit StoreJudge(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
 
@@ -104,7 +105,7 @@ class StoreJudge final : public Judge {
       memory.note_values("promised", node, ghost_->promised[node].incarnation, ghost_->promised[node].epoch);
     return true;
   }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] CitedEvidence obstacle(std::size_t claim, const WorldView& world) const override;
   [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
     return ring_change_terms(*config_, delays);
   }
@@ -341,9 +342,9 @@ void StoreJudge::judge_answer(const Step& step, const Answered& answered, Verdic
     });
     if (read != ghost.reads.end()) {
       check(verdicts, step, Claim::reads_are_fresh, answered.version >= read->seen, [&] {
-        return fmt::format(
-            "a read of {} returns version {} although version {} had been returned before the read began", answered.key,
-            answered.version.counter, read->seen.counter);
+        return cited(step.world,
+                     "a read of {} returns version {} although version {} had been returned before the read began",
+                     CitedKey{answered.key}, answered.version.counter, read->seen.counter);
       });
       ghost.reads.erase(read);
     }
@@ -382,8 +383,9 @@ void StoreJudge::judge_kept(const Step& step, const Told& told, Verdicts& verdic
     kept = disks >= quorum && disks - have < quorum;
   }
   check(verdicts, step, Claim::no_acked_write_lost, kept, [&] {
-    return fmt::format("version {} of key {} was acknowledged, but only {} of the key's replicas have that version",
-                       told.written.counter, told.key, best);
+    return cited(step.world,
+                 "version {} of key {} was acknowledged, but only {} of the key's replicas have that version",
+                 told.written.counter, CitedKey{told.key}, best);
   });
 }
 
@@ -401,9 +403,10 @@ void StoreJudge::judge_handoff(const Step& step, const Storage& taker, const Han
     for (std::uint32_t i = 0; i < now.newest(); ++i)
       needed |= !now.unchanged(i, segment) && now.holds(i, segment, giver);
     check(verdicts, step, Claim::only_needed_moves, needed && now.holds(now.newest(), segment, own), [&] {
-      return fmt::format(
+      return cited(
+          step.world,
           "{} hands off {} to {} in epoch {}, although no change in the key's replica set requires this handoff",
-          step.world.name(step.from), entry.key, step.world.name(step.node), part.epoch.value);
+          step.from, CitedKey{entry.key}, step.node, part.epoch.value);
     });
   }
 }
@@ -416,15 +419,18 @@ bool StoreJudge::members_up(const Step& step, std::span<const Identity> replicas
   return static_cast<std::size_t>(up) >= majority(replicas.size());
 }
 
-std::string StoreJudge::why_not(std::size_t claim, const WorldView& world, Duration) const {
+CitedEvidence StoreJudge::obstacle(std::size_t claim, const WorldView& world) const {
   if (claim != static_cast<std::size_t>(Claim::readable_again)) return {};
-  if (!world.up(config_->coordinator)) return fmt::format("{} is down", world.name(config_->coordinator));
+  if (!world.up(config_->coordinator))
+    return cited(world, {.reason = "coordinator_down"}, "{} is down", config_->coordinator);
   const View& view = view_of_coordinator();
-  if (view.active.size() != 1) return fmt::format("{} ring configurations are still in use", view.active.size());
+  if (view.active.size() != 1)
+    return cited(world, {.reason = "handoff_unfinished"}, "{} ring configurations are still in use",
+                 view.active.size());
   for (const NodeId router : config_->routers)
     if (world.up(router) && world.process(router).as<Router>()->state.view.stamp() != view.stamp())
-      return fmt::format("{} has a different ring configuration", world.name(router));
-  return "a majority of some key's replicas is down or has a different configuration";
+      return cited(world, {.reason = "router_outdated"}, "{} has a different ring configuration", router);
+  return {"a majority of some key's replicas is down or has a different configuration", {.reason = "no_quorum"}};
 }
 
 void StoreJudge::judge_readable(const Step& step, Verdicts& verdicts) {

@@ -66,6 +66,19 @@ std::string label_corrected(const Message& m) {
 }
 std::string label_repaired(const Message& m) { return fmt::format("repairs {}", m.as<ReadRepaired>()->key); }
 
+FactMeaning meaning_of_ring_change(const Message& m) {
+  const auto& changed = *m.as<RingChanged>();
+  if (changed.epoch.value == 1) return {};  // the initial ring
+  std::string summary = "epoch {epoch} begins";
+  if (!changed.joined.empty()) summary += ", adding {joined}";
+  if (!changed.left.empty()) summary += ", removing {left}";
+  return FactMeaning::decision(summary);
+}
+FactMeaning meaning_of_takeover(const Message& m) {
+  const std::uint64_t keys = m.as<TookOver>()->keys;
+  return keys == 0 ? FactMeaning() : FactMeaning::decision("{@} receives " + keys_text(keys) + " from {giver}");
+}
+
 }  // namespace
 
 std::vector<MessageSpec> message_specs() {
@@ -78,13 +91,15 @@ std::vector<MessageSpec> message_specs() {
        "the storage node confirms that this value or a newer one is on disk"},
       {&type_of<Ask>(), 2, false, label_ask,
        "a client requests an operation from a router, or a ring change from the coordinator"},
-      {&type_of<Answer>(), 2, true, label_answer, "the result of a client's request"},
+      {&type_of<Answer>(), 2, true, label_answer, "the result of a client's request",
+       [](const Message& m) { return m.as<Answer>()->status == AnswerStatus::rejected; }},
       {&type_of<Pull>(), 3, false, label_pull,
        "a storage node asks a previous replica for the keys that it is now responsible for"},
       {&type_of<HandOff>(), 3, true, label_handoff, "a batch of those keys and their values, in key order"},
       {&type_of<GetRing>(), 4, false, label_get_ring, "a node requests a newer view of the ring"},
       {&type_of<RingUpdate>(), 4, true, label_ring_update, "the new view of the ring: which nodes hold the data"},
-      {&type_of<Stale>(), 4, true, label_stale, "a storage node rejects a request from an old epoch"},
+      {&type_of<Stale>(), 4, true, label_stale, "a storage node rejects a request from an old epoch",
+       [](const Message&) { return true; }},
       {&type_of<Heartbeat>(), 5, false, label_heartbeat,
        "a storage node tells the coordinator that it is alive, and reports its progress"},
   };
@@ -92,16 +107,19 @@ std::vector<MessageSpec> message_specs() {
 
 std::vector<FactSpec> fact_specs() {
   return {
-      {&type_of<RingChanged>(), "the coordinator begins an epoch, with a new set of ring members", label_ring_changed},
+      {&type_of<RingChanged>(), "the coordinator begins an epoch, with a new set of ring members", label_ring_changed,
+       meaning_of_ring_change},
       {&type_of<RingShown>(), "the state of the ring, for diagrams", silent},
       {&type_of<HandOffEnded>(), "the handoff is complete: the replicas of the newest ring have all the data",
-       label_ended},
+       label_ended, FactMeaning::decision("the handoff of epoch {epoch} is complete")},
       {&type_of<Synced>(), "a storage node has all the keys that it is responsible for in this epoch", silent},
-      {&type_of<TookOver>(), "a storage node took over keys from another", label_took_over},
+      {&type_of<TookOver>(), "a storage node took over keys from another", label_took_over, meaning_of_takeover},
       {&type_of<Forgot>(), "a storage node deleted keys that now belong to other nodes", label_forgot},
-      {&type_of<RouterCorrected>(), "a router was told that its ring is out of date", label_corrected},
+      {&type_of<RouterCorrected>(), "a router was told that its ring is out of date", label_corrected,
+       FactMeaning::decision("{@} learns that its ring is out of date")},
       {&type_of<ReadBegan>(), "a router begins a read", silent},
-      {&type_of<ReadRepaired>(), "a read found replicas that disagree", label_repaired},
+      {&type_of<ReadRepaired>(), "a read found replicas that disagree", label_repaired,
+       FactMeaning::decision("{@} repairs the replicas of {key}, which disagree")},
       {&type_of<Answered>(), "a router replies to a client", silent},
   };
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -103,9 +104,28 @@ class TransactionsJudge final : public Judge {
                                  [&](isolation::Key key) { return std::string(keys[key]); }, element_text};
     for (std::size_t claim = 0; claim < promised.size(); ++claim) {
       const isolation::Anomaly* const anomaly = checked.against(promised.at(claim));
-      verdicts.check(claim, anomaly == nullptr, node,
-                     [&] { return isolation::Words(history, names).sentence(*anomaly); });
+      verdicts.check(claim, anomaly == nullptr, node, [&] {
+        return CitedEvidence{isolation::Words(history, names).sentence(*anomaly),
+                             citations_of(*anomaly, history, part)};
+      });
     }
+  }
+
+  /// The invocations and results of the transactions that take part in the anomaly.
+  static ViolationCitations citations_of(const isolation::Anomaly& anomaly, const isolation::History& history,
+                                         std::span<const Seen> part) {
+    std::set<isolation::TransactionId> involved;
+    for (const isolation::OpId op : anomaly.ops)
+      if (op != isolation::none) involved.insert(history.ops[op].transaction);
+    if (!anomaly.cycles.empty())
+      for (const isolation::Dependency& dependency : anomaly.cycles.front()) involved.insert(dependency.from);
+    ViolationCitations cites;
+    for (const isolation::TransactionId id : involved) {
+      cites.nodes.push_back(part[id].client);
+      cites.events.push_back(part[id].invoked);
+      if (part[id].returned != isolation::never) cites.events.push_back(part[id].returned);
+    }
+    return cites;
   }
 
   /// `keys` receives the names of the keys.

@@ -118,6 +118,11 @@ std::string reply_label(const Message& message) {
   const kv::Reply& reply = *message.as<kv::Reply>();
   return reply.status == kv::Status::ok ? result_text(reply.result) : "rejected: not leader";
 }
+bool is_rejected_or_aborted(const Message& message) {
+  const kv::Reply& reply = *message.as<kv::Reply>();
+  const auto* decided = reply.result.as<Decided>();
+  return reply.status != kv::Status::ok || (decided != nullptr && !decided->committed);
+}
 
 System make_system() {
   const System& raft = raft::system();
@@ -135,7 +140,10 @@ System make_system() {
   system.messages = raft.messages;
   for (MessageSpec& spec : system.messages) {
     if (spec.type == &type_of<kv::Request>()) spec.label = request_label;
-    if (spec.type == &type_of<kv::Reply>()) spec.label = reply_label;
+    if (spec.type == &type_of<kv::Reply>()) {
+      spec.label = reply_label;
+      spec.is_refusal = is_rejected_or_aborted;
+    }
   }
   system.facts = raft.facts;
   for (FactSpec& spec : system.facts)  // in diagrams, "commit" refers to a transaction

@@ -1,5 +1,6 @@
 runners += {'trace': [files(
   'account_test.cpp',
+  'declared_meaning_test.cpp',
   'json_value_test.cpp',
   'plain_line_test.cpp',
   'recorder_test.cpp',

@@ -11,6 +11,7 @@
 #include "algorithms/cluster/balancing/invariants/judge.hpp"
 #include "algorithms/cluster/balancing/protocol/facts.hpp"
 #include "algorithms/cluster/balancing/protocol/messages.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::balancing {
 
@@ -223,8 +224,8 @@ void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& ve
     }
   }
   check(verdicts, step, Claim::active_counts, books.said.empty(), [&] {
-    return fmt::format("the balancer reports that it sent a request to {}, but did not send one",
-                       step.world.name(books.said.front().backend));
+    return cited(step.world, "the balancer reports that it sent a request to {}, but did not send one",
+                 books.said.front().backend);
   });
   judge_overdue(step, books, verdicts);
   check_commands(step, books, verdicts);
@@ -240,15 +241,15 @@ void BalancingJudge::check_commands(const Step& step, const Books& books, Verdic
       return response != nullptr && response->serial == request->serial;
     });
     check(verdicts, step, Claim::commands_end, is_answered,
-          [&] { return fmt::format("the balancer does not answer a command from {}", step.world.name(step.from)); });
+          [&] { return cited(step.world, "the balancer does not answer a command from {}", step.from); });
   }
   if (step.kind != EventKind::timer || books.pooled == books.backends.size() || step.world.timer_is_late(step.node))
     return;
   for (const SeenAttempt& attempt : books.attempts)
     if (!books.backends[slot_of(attempt.backend)].pooled)
       check(verdicts, step, Claim::commands_end, step.now - attempt.sent <= 2 * books.options->balancer.timeout, [&] {
-        return fmt::format("{} has left, but a request to it is still active after {}",
-                           step.world.name(attempt.backend), print_duration(step.now - attempt.sent));
+        return cited(step.world, "{} has left, but a request to it is still active after {}", attempt.backend,
+                     print_duration(step.now - attempt.sent));
       });
 }
 
@@ -268,8 +269,8 @@ void BalancingJudge::judge_passing(const Step& step, const Books& books, const S
   });
   const bool leaves = !books.backends[slot_of(step.from)].pooled;
   check(verdicts, step, Claim::answer_passed_on, passed, [&] {
-    return fmt::format("the balancer does not forward to {} the response from {}{}", step.world.name(client),
-                       step.world.name(step.from), leaves ? ", which is being drained" : "");
+    return cited(step.world, "the balancer does not forward to {} the response from {}{}", client, step.from,
+                 leaves ? ", which is being drained" : "");
   });
   if (leaves) reach(verdicts, Claim::leaver_drained);
 }
@@ -295,10 +296,11 @@ void BalancingJudge::follow_message(const Step& step, Books& books, const Send& 
   const bool said =
       !books.said.empty() && books.said.front().id == serve->attempt && books.said.front().backend == send.to;
   check(verdicts, step, Claim::active_counts, said, [&] {
-    return fmt::format(
+    return cited(
+        step.world,
         "the balancer sends a request to {}, but the fact that it emits names another backend or attempt, or is "
         "missing",
-        step.world.name(send.to));
+        send.to);
   });
   if (!books.said.empty()) books.said.erase(books.said.begin());
   books.attempts.push_back({serve->attempt, send.to, step.now, serve->client});
@@ -318,8 +320,8 @@ void BalancingJudge::judge_end(const Step& step, Books& books, const Concluded& 
             step.from == fact.backend;
   }
   check(verdicts, step, Claim::active_counts, right, [&] {
-    return fmt::format("the balancer treats an attempt at {} as complete ({}), but it is still active",
-                       step.world.name(fact.backend), name_of(fact.status));
+    return cited(step.world, "the balancer treats an attempt at {} as complete ({}), but it is still active",
+                 fact.backend, name_of(fact.status));
   });
   if (attempt != books.attempts.end()) books.attempts.erase(attempt);
 }
@@ -357,8 +359,8 @@ void BalancingJudge::judge_counts(const Step& step, const Books& books, const Di
   const SeenBackend& backend = books.backends[slot_of(fact.backend)];
   const std::uint64_t in_flight = books.received - books.answered;
   check(verdicts, step, Claim::active_counts, fact.active == backend.active, [&] {
-    return fmt::format("the balancer counts {} active attempts at {}, but there are {}", fact.active,
-                       step.world.name(fact.backend), backend.active);
+    return cited(step.world, "the balancer counts {} active attempts at {}, but there are {}", fact.active,
+                 fact.backend, backend.active);
   });
   check(verdicts, step, Claim::requests_conserved, fact.in_flight == in_flight, [&] {
     return fmt::format("the balancer counts {} requests in flight, but has received {} and answered {}", fact.in_flight,
@@ -387,9 +389,9 @@ void BalancingJudge::judge_conclusion(const Step& step, Books& books, const Conc
   SeenBackend& backend = books.backends[slot_of(fact.backend)];
   const std::uint64_t in_flight = books.received - books.answered;
   check(verdicts, step, Claim::active_counts, backend.active > 0 && fact.active + 1 == backend.active, [&] {
-    return fmt::format(
-        "the balancer counts {} active attempts at {} after an attempt completed, but there were {} before",
-        fact.active, step.world.name(fact.backend), backend.active);
+    return cited(step.world,
+                 "the balancer counts {} active attempts at {} after an attempt completed, but there were {} before",
+                 fact.active, fact.backend, backend.active);
   });
   check(verdicts, step, Claim::requests_conserved, fact.in_flight == in_flight, [&] {
     return fmt::format("the balancer counts {} requests in flight, but has received {} and answered {}", fact.in_flight,

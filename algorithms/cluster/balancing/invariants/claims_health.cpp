@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/cluster/balancing/invariants/judge.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::balancing {
 
@@ -18,8 +19,8 @@ void BalancingJudge::book_check(const Step& step, Books& books, const Checked& f
   const bool answers = healthy != nullptr && step.from == fact.backend && healthy->round == books.round;
   const bool right = fact.answered ? answers && took <= rules.timeout + slack : backend.answered_round != books.round;
   check(verdicts, step, Claim::healthy_first, right, [&] {
-    return fmt::format("the balancer wrongly treats the last health check of {} as {}", step.world.name(fact.backend),
-                       fact.answered ? "answered in time" : "not answered");
+    return cited(step.world, "the balancer wrongly treats the last health check of {} as {}", fact.backend,
+                 fact.answered ? "answered in time" : "not answered");
   });
   if (fact.answered && fact.took > rules.timeout) return;  // it has been given up before
   const bool was_available = backend.available();
@@ -44,8 +45,8 @@ void BalancingJudge::judge_ejection(const Step& step, Books& books, const Ejecte
   if (rules.base * std::int64_t{backend.ejections} < std::max(rules.longest, rules.base) + rules.base)
     ++backend.ejections;
   check(verdicts, step, Claim::ejection_timed, fact.times == backend.ejections, [&] {
-    return fmt::format("the balancer counts {} ejections of {}, but the correct count is {}", fact.times,
-                       step.world.name(fact.backend), backend.ejections);
+    return cited(step.world, "the balancer counts {} ejections of {}, but the correct count is {}", fact.times,
+                 fact.backend, backend.ejections);
   });
   backend.ejected = true;
   backend.ejected_at = step.now;
@@ -67,8 +68,8 @@ void BalancingJudge::judge_cause(const Step& step, const Books& books, const Eje
   if (fact.cause == EjectionCause::errors) {
     check(verdicts, step, Claim::ejection_caused,
           !backend.ejected && rules.consecutive > 0 && backend.errors >= rules.consecutive, [&] {
-            return fmt::format("the balancer ejects {} after {} consecutive errors; the threshold is {}",
-                               step.world.name(fact.backend), backend.errors, rules.consecutive);
+            return cited(step.world, "the balancer ejects {} after {} consecutive errors; the threshold is {}",
+                         fact.backend, backend.errors, rules.consecutive);
           });
     return;
   }
@@ -86,8 +87,9 @@ void BalancingJudge::judge_cause(const Step& step, const Books& books, const Eje
   const bool caused = books.swept == step.event && backend.compared && !backend.ejected && count >= rules.hosts &&
                       rules.deviations > 0 && far_below(backend.rate, mean, squares, count, rules.deviations);
   check(verdicts, step, Claim::ejection_caused, caused, [&] {
-    return fmt::format("the balancer ejects {} for its success rate of {:.3f}%, but the mean of {} backends is {:.3f}%",
-                       step.world.name(fact.backend), backend.rate / 10'000, count, mean / 10'000);
+    return cited(step.world,
+                 "the balancer ejects {} for its success rate of {:.3f}%, but the mean of {} backends is {:.3f}%",
+                 fact.backend, backend.rate / 10'000, count, mean / 10'000);
   });
 }
 
@@ -117,9 +119,8 @@ void BalancingJudge::judge_readmission(const Step& step, Books& books, const Rea
       books.swept == step.event && since + since / 50 + std::chrono::milliseconds(10) >= ejection_time(books, backend);
   const bool checked = books.options->outlier.check_ends && backend.checked_well == step.event;
   check(verdicts, step, Claim::ejection_timed, backend.ejected && (over || checked), [&] {
-    return fmt::format("the balancer ends the ejection of {} after {} ms instead of {} ms",
-                       step.world.name(fact.backend), since / std::chrono::milliseconds(1),
-                       ejection_time(books, backend) / std::chrono::milliseconds(1));
+    return cited(step.world, "the balancer ends the ejection of {} after {} ms instead of {} ms", fact.backend,
+                 since / std::chrono::milliseconds(1), ejection_time(books, backend) / std::chrono::milliseconds(1));
   });
   backend.ejected = false;
   backend.errors = 0;
@@ -134,8 +135,8 @@ void BalancingJudge::judge_overdue(const Step& step, const Books& books, Verdict
                       config_->slot_of[step.from.value] != Config::no_slot;
   const auto judge_one = [&](Slot slot, bool due) {
     check(verdicts, step, Claim::ejection_timed, !due, [&] {
-      return fmt::format("the balancer still has {} ejected after {} ms", step.world.name(config_->backends[slot]),
-                         (step.now - books.backends[slot].ejected_at) / std::chrono::milliseconds(1));
+      return cited(step.world, "the balancer still has {} ejected after {} ms", config_->backends[slot],
+                   (step.now - books.backends[slot].ejected_at) / std::chrono::milliseconds(1));
     });
   };
   if (checks) {

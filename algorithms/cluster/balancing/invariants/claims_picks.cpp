@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/cluster/balancing/invariants/judge.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::balancing {
 
@@ -18,16 +19,15 @@ void BalancingJudge::judge_dispatch(const Step& step, Books& books, const Dispat
   books.retries += fact.retry ? 1U : 0U;
 
   const bool panic = panics_now(books);
-  check(verdicts, step, Claim::left_alone, backend.pooled, [&] {
-    return fmt::format("the balancer sends a request to {}, which is out of service", step.world.name(fact.backend));
-  });
+  check(verdicts, step, Claim::left_alone, backend.pooled,
+        [&] { return cited(step.world, "the balancer sends a request to {}, which is out of service", fact.backend); });
   check(verdicts, step, Claim::healthy_first, fact.available == books.available, [&] {
     return fmt::format("the balancer counts {} of {} backends as available, but its health checks show {}",
                        fact.available, books.backends.size(), books.available);
   });
   check(verdicts, step, Claim::healthy_first, panic || backend.available(), [&] {
-    return fmt::format("the balancer sends a request to {}, which is {}", step.world.name(fact.backend),
-                       backend.ejected ? "ejected" : "down");
+    return cited(step.world, "the balancer sends a request to {}, which is {}", fact.backend,
+                 backend.ejected ? "ejected" : "down");
   });
   check(verdicts, step, Claim::panic_fails_open, fact.panic == panic, [&] {
     return fmt::format("the balancer chooses among {} backends, although {} of {} are available",
@@ -52,18 +52,20 @@ void BalancingJudge::judge_weight(const Step& step, const Books& books, const Di
     const bool grown =
         within_growth(fact.weight, weight_of(slot), ahead, options.slow_start.window, options.slow_start.least);
     check(verdicts, step, Claim::slow_start, grown, [&] {
-      return fmt::format("the balancer chooses {} with a weight of {} out of 1000, {} ms after that backend recovered",
-                         step.world.name(fact.backend), fact.weight, since / std::chrono::milliseconds(1));
+      return cited(step.world,
+                   "the balancer chooses {} with a weight of {} out of 1000, {} ms after that backend recovered",
+                   fact.backend, fact.weight, since / std::chrono::milliseconds(1));
     });
   }
   if (options.balancer.policy != PolicyKind::bounded_hash || !books.exact) return;
   const bool bounded = within_bound(fact.active, books.active, options.balancer.load_factor,
                                     weight_of(slot) / books.common, books.weights);
   check(verdicts, step, Claim::load_bounded, bounded, [&] {
-    return fmt::format(
+    return cited(
+        step.world,
         "the balancer overloads {}, which now has {} of all {} active attempts although that backend's weight is only "
         "{} out of a total of {}",
-        step.world.name(fact.backend), fact.active, books.active, weight_of(slot) / books.common, books.weights);
+        fact.backend, fact.active, books.active, weight_of(slot) / books.common, books.weights);
   });
 }
 
@@ -77,9 +79,10 @@ void BalancingJudge::judge_period(const Step& step, Books& books, Slot slot, Ver
     const bool candidate = panic ? backend.pooled : backend.available();
     const std::uint64_t due = candidate ? weight_of(each) / books.common : 0;
     check(verdicts, step, Claim::wrr_exact, backend.picks == due, [&] {
-      return fmt::format(
+      return cited(
+          step.world,
           "the balancer chose {} {} times in a round-robin cycle of {} requests, but the backend's weight requires {}",
-          step.world.name(config_->backends[each]), backend.picks, books.period, due);
+          config_->backends[each], backend.picks, books.period, due);
     });
     backend.picks = 0;
   }

@@ -14,6 +14,7 @@
 #include "algorithms/cluster/balancing/protocol/facts.hpp"
 #include "algorithms/cluster/monitoring/invariants/ghost.hpp"
 #include "algorithms/cluster/monitoring/protocol/facts.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/shared.hpp"
 
 namespace orrery::balancing {
@@ -183,9 +184,9 @@ void MetricsJudge::judge_word(const Step& step, const SeenWord& word, NodeId bac
   const bool is_over = word.statuses.number == 0 || age > fresh + rules.interval + 2 * slack;
   if (!counts && (!is_over || step.world.timer_is_late(step.node))) return;
   check(verdicts, step, MetricsClaim::word_heeded, word.left_out == (counts && word.out), [&] {
-    return fmt::format("the balancer {} {}, but its monitor told it {} {} ms ago", word.left_out ? "excludes" : "uses",
-                       step.world.name(backend), word.out ? "to exclude that backend" : "to use that backend",
-                       age / std::chrono::milliseconds(1));
+    return cited(step.world, "the balancer {} {}, but its monitor told it {} {} ms ago",
+                 word.left_out ? "excludes" : "uses", backend,
+                 word.out ? "to exclude that backend" : "to use that backend", age / std::chrono::milliseconds(1));
   });
 }
 

@@ -8,11 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "algorithms/cluster/balancing/protocol/backend.hpp"
 #include "algorithms/cluster/balancing/protocol/balancer.hpp"
 #include "algorithms/cluster/monitoring/protocol/facts.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::balancing {
 namespace {
@@ -46,8 +45,8 @@ class OutageChecker final : public Judge {
       const bool is_up = step.world.up(backend);
       if (is_up && !step.world.process(backend).as<Backend>()->state.away) return;
       verdicts.check(0, !is_called_healthy || count <= limit + 2, step.node, [&] {
-        return fmt::format("{} is {}, but is still considered healthy after {} intervals", step.world.name(backend),
-                           is_up ? "restarting" : "down", count);
+        return cited(step.world, "{} is {}, but is still considered healthy after {} intervals", backend,
+                     is_up ? "restarting" : "down", count);
       });
     };
     for (const Effect& effect : step.effects) {

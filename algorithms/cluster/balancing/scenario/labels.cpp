@@ -28,6 +28,11 @@ std::string request_text(const Asked& request) {
   return kv::command_text(command);
 }
 
+template <class Reply>
+bool is_refused(const Message& m) {
+  return m.as<Reply>()->status != Status::ok;
+}
+
 std::string label_request(const Message& m) { return request_text(*m.as<Request>()); }
 std::string label_response(const Message& m) { return word(m.as<Response>()->status); }
 std::string label_serve(const Message& m) { return request_text(*m.as<Serve>()); }
@@ -54,14 +59,39 @@ std::string label_ejected(const Message& m) { return fmt::format("backend ejecte
 std::string label_readmitted(const Message&) { return "readmitted"; }
 std::string label_panic(const Message& m) { return m.as<PanicChanged>()->on ? "panic mode" : "panic mode ends"; }
 
+FactMeaning meaning_of_refusal(const Message& m) {
+  switch (m.as<Refused>()->cause) {
+    case RefusalCause::circuit:
+      return FactMeaning::harm("{@} refuses a request because its circuit breaker is open");
+    case RefusalCause::no_backend:
+      return FactMeaning::harm("{@} refuses a request because no backend is available");
+    case RefusalCause::waited:
+      break;
+  }
+  return FactMeaning::harm("{@} drops a request that has waited too long");
+}
+FactMeaning meaning_of_health(const Message& m) {
+  return FactMeaning::decision(m.as<HealthChanged>()->up ? "health checks mark {backend} up"
+                                                         : "health checks mark {backend} down");
+}
+FactMeaning meaning_of_exclusion(const Message& m) {
+  return FactMeaning::decision(m.as<WordChanged>()->out ? "{backend} is taken out of rotation"
+                                                        : "{backend} is back in rotation");
+}
+FactMeaning meaning_of_panic(const Message& m) {
+  return FactMeaning::decision(m.as<PanicChanged>()->on ? "{@} enters panic mode and also uses unhealthy backends"
+                                                        : "{@} leaves panic mode");
+}
+
 }  // namespace
 
 std::vector<MessageSpec> message_specs() {
   return {
       {&type_of<Request>(), 0, false, label_request, "a client's request to a balancer, for a key or a command"},
-      {&type_of<Response>(), 0, true, label_response, "the result, and the backend that produced it"},
+      {&type_of<Response>(), 0, true, label_response, "the result, and the backend that produced it",
+       is_refused<Response>},
       {&type_of<Serve>(), 1, false, label_serve, "a balancer forwards a request to a backend"},
-      {&type_of<Served>(), 1, true, label_served, "the backend's response"},
+      {&type_of<Served>(), 1, true, label_served, "the backend's response", is_refused<Served>},
       {&type_of<Check>(), 2, false, label_check, "a balancer's health check of a backend"},
       {&type_of<Healthy>(), 2, true, label_healthy, "the reply to a health check, with the backend's current load"},
   };
@@ -71,17 +101,20 @@ std::vector<FactSpec> fact_specs() {
   return {
       {&type_of<Dispatched>(), "a balancer forwards a request to a backend (one attempt)", no_label},
       {&type_of<Concluded>(), "a balancer considers a request that it forwarded to a backend complete", no_label},
-      {&type_of<Refused>(), "a balancer refuses a request itself", label_refused},
+      {&type_of<Refused>(), "a balancer refuses a request itself", label_refused, meaning_of_refusal},
       {&type_of<RetryRefused>(), "a failed attempt is not retried because the retry budget is exhausted",
-       label_retry_refused},
+       label_retry_refused, FactMeaning::harm("{@} does not retry because its retry budget is exhausted")},
       {&type_of<Checked>(), "a health check completes", no_label},
-      {&type_of<HealthChanged>(), "consecutive health checks mark a backend down or up", label_health},
-      {&type_of<WordChanged>(), "a balancer stops or resumes using a backend because its monitor says so", label_word},
-      {&type_of<Ejected>(), "a backend is ejected as an outlier", label_ejected},
+      {&type_of<HealthChanged>(), "consecutive health checks mark a backend down or up", label_health,
+       meaning_of_health},
+      {&type_of<WordChanged>(), "a balancer stops or resumes using a backend because its monitor says so", label_word,
+       meaning_of_exclusion},
+      {&type_of<Ejected>(), "a backend is ejected as an outlier", label_ejected,
+       FactMeaning::decision("{@} ejects {backend} as an outlier")},
       {&type_of<Swept>(), "a balancer runs its periodic check for outliers among the backends", no_label},
-      {&type_of<Readmitted>(), "an ejection ends", label_readmitted},
+      {&type_of<Readmitted>(), "an ejection ends", label_readmitted, FactMeaning::decision("{@} readmits {backend}")},
       {&type_of<PanicChanged>(), "a balancer enters or leaves panic mode, in which it also uses unhealthy backends",
-       label_panic},
+       label_panic, meaning_of_panic},
   };
 }
 

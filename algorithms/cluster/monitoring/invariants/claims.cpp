@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "algorithms/cluster/monitoring/invariants/ghost.hpp"
 #include "algorithms/cluster/monitoring/protocol/facts.hpp"
 #include "algorithms/cluster/monitoring/protocol/messages.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/math.hpp"
 #include "algorithms/process/shared.hpp"
 
@@ -173,8 +172,8 @@ void MonitorJudge::judge(const Step& step, Verdicts& verdicts) {
     } else if (const auto* opened = fact.as<AlarmOpened>()) {
       std::optional<Duration>& open = of(opened->node).alarms[place_of(opened->metric)];
       check(verdicts, step, Claim::alarm_once, !open, [&] {
-        return fmt::format("the monitor opens a second alarm for the metric {} of {}", name_of(opened->metric),
-                           step.world.name(opened->node));
+        return cited(step.world, "the monitor opens a second alarm for the metric {} of {}", name_of(opened->metric),
+                     opened->node);
       });
       open = step.now;
     } else if (const auto* closed = fact.as<AlarmClosed>()) {
@@ -182,10 +181,10 @@ void MonitorJudge::judge(const Step& step, Verdicts& verdicts) {
       const bool right =
           open && closed->took <= at_latest(step.now - *open) && closed->took >= at_earliest(step.now - *open);
       check(verdicts, step, Claim::alarm_once, right, [&] {
-        return fmt::format("the monitor closes the alarm for the metric {} of {} and says that it lasted {} ms, {}",
-                           name_of(closed->metric), step.world.name(closed->node),
-                           closed->took / std::chrono::milliseconds(1),
-                           open ? "but it was open for a different duration" : "but no alarm was open");
+        return cited(step.world,
+                     "the monitor closes the alarm for the metric {} of {} and says that it lasted {} ms, {}",
+                     name_of(closed->metric), closed->node, closed->took / std::chrono::milliseconds(1),
+                     open ? "but it was open for a different duration" : "but no alarm was open");
       });
       open.reset();
     } else if (const auto* suppressed = fact.as<Suppressed>()) {
@@ -194,10 +193,11 @@ void MonitorJudge::judge(const Step& step, Verdicts& verdicts) {
       SeenNode& node = of(reused->node);
       const double left = penalty_now(node, step.now);
       check(verdicts, step, Claim::damped, node.suppressed && left < 1.02 * config_->options.damping.reuse, [&] {
-        return fmt::format(
+        return cited(
+            step.world,
             "the monitor puts {} back in service with a flap penalty of {:.0f}, although it was not suppressed or the "
             "penalty is still too high",
-            step.world.name(reused->node), left);
+            reused->node, left);
       });
       node.suppressed = false;
       reach(verdicts, Claim::reuse);
@@ -213,8 +213,8 @@ bool MonitorJudge::judge_report(const Step& step, SeenNode& node, const Report& 
     return observe != nullptr && observe->fact.as<Smoothed>() != nullptr;
   });
   check(verdicts, step, Claim::newest_report, newer == counted, [&] {
-    return fmt::format("the monitor {} report {} from {} after report {}", counted ? "counts" : "ignores",
-                       report.sequence, step.world.name(step.from), node.sequence);
+    return cited(step.world, "the monitor {} report {} from {} after report {}", counted ? "counts" : "ignores",
+                 report.sequence, step.from, node.sequence);
   });
   if (newer) {
     book_sample(node, report);
@@ -247,20 +247,19 @@ void MonitorJudge::judge_average(const Step& step, SeenNode& node, const Smoothe
     SeenMetric& seen = node.metrics[place_of(metric)];
     const Ratio value = fact.average[metric];
     check(verdicts, step, Claim::smoothed_within, seen.least <= value && value <= seen.most, [&] {
-      return fmt::format(
-          "the monitor computes {:.4f} as the average {} of {}, but the samples range from {:.4f} to {:.4f}",
-          static_cast<double>(value.parts_per_billion) / 1e9, name_of(metric), step.world.name(fact.node),
-          static_cast<double>(seen.least.parts_per_billion) / 1e9,
-          static_cast<double>(seen.most.parts_per_billion) / 1e9);
+      return cited(step.world,
+                   "the monitor computes {:.4f} as the average {} of {}, but the samples range from {:.4f} to {:.4f}",
+                   static_cast<double>(value.parts_per_billion) / 1e9, name_of(metric), fact.node,
+                   static_cast<double>(seen.least.parts_per_billion) / 1e9,
+                   static_cast<double>(seen.most.parts_per_billion) / 1e9);
     });
     // Each sample may be rounded a little.
     const double off = static_cast<double>(value.parts_per_billion) - seen.average;
     const double rounding = 1e4 * 1e9 / static_cast<double>(monitor().weight.parts_per_billion);
     check(verdicts, step, Claim::smoothed_within, off < rounding && -off < rounding, [&] {
-      return fmt::format(
-          "the monitor computes {:.4f} as the average {} of {}, but the reports that it received give {:.4f}",
-          static_cast<double>(value.parts_per_billion) / 1e9, name_of(metric), step.world.name(fact.node),
-          seen.average / 1e9);
+      return cited(step.world,
+                   "the monitor computes {:.4f} as the average {} of {}, but the reports that it received give {:.4f}",
+                   static_cast<double>(value.parts_per_billion) / 1e9, name_of(metric), fact.node, seen.average / 1e9);
     });
     const Thresholds& at = config_->options.of(metric);
     if (value < at.soft) seen.soft_since.reset();
@@ -281,8 +280,8 @@ void MonitorJudge::judge_change(const Step& step, SeenNode& node, const StateCha
   const Duration age = step.now - node.heard;
   if (fact.state == NodeState::unreachable) {
     check(verdicts, step, Claim::stale_never_healthy, age >= at_earliest(monitor().longest_silence()), [&] {
-      return fmt::format("the monitor marks {} as unreachable {} ms after that node's last report",
-                         step.world.name(fact.node), age / std::chrono::milliseconds(1));
+      return cited(step.world, "the monitor marks {} as unreachable {} ms after that node's last report", fact.node,
+                   age / std::chrono::milliseconds(1));
     });
   } else {
     const bool maybe = any([](const SeenMetric& each) { return each.maybe_soft; });
@@ -291,18 +290,18 @@ void MonitorJudge::judge_change(const Step& step, SeenNode& node, const StateCha
                        : fact.state == NodeState::degraded ? !high && maybe
                                                            : !high && !surely;
     check(verdicts, step, Claim::hysteresis, right, [&] {
-      return fmt::format("the monitor marks {} as {}, but {}", step.world.name(fact.node), name_of(fact.state),
-                         high    ? "a metric reached its upper threshold (option `enter`) and has not fallen below its "
-                                   "lower threshold (option `leave`) since"
-                         : maybe ? "a metric exceeded its warning threshold (option `soft`) and has not fallen below "
-                                   "its lower threshold (option `leave`) since"
-                                 : "no metric has reached a threshold");
+      return cited(step.world, "the monitor marks {} as {}, but {}", fact.node, name_of(fact.state),
+                   high    ? "a metric reached its upper threshold (option `enter`) and has not fallen below its "
+                             "lower threshold (option `leave`) since"
+                   : maybe ? "a metric exceeded its warning threshold (option `soft`) and has not fallen below "
+                             "its lower threshold (option `leave`) since"
+                           : "no metric has reached a threshold");
     });
     if (node.known) {
       const Duration lasted = step.now - node.changed;
       check(verdicts, step, Claim::hold_time, lasted >= at_earliest(monitor().hold), [&] {
-        return fmt::format("the monitor changes the health state of {} again after only {} ms",
-                           step.world.name(fact.node), lasted / std::chrono::milliseconds(1));
+        return cited(step.world, "the monitor changes the health state of {} again after only {} ms", fact.node,
+                     lasted / std::chrono::milliseconds(1));
       });
     }
   }
@@ -328,10 +327,11 @@ void MonitorJudge::judge_suppression(const Step& step, SeenNode& node, const Sup
   const double penalty = penalty_now(node, step.now);
   check(verdicts, step, Claim::damped, !node.suppressed && damping.suppress > 0 && penalty > 0.98 * damping.suppress,
         [&] {
-          return fmt::format(
+          return cited(
+              step.world,
               "the monitor takes {} out of service for flapping, but its flap penalty, after decay, is {:.0f} and the "
               "limit is {}",
-              step.world.name(fact.node), penalty, damping.suppress);
+              fact.node, penalty, damping.suppress);
         });
   node.suppressed = true;
   reach(verdicts, Claim::suppression);
@@ -343,26 +343,25 @@ void MonitorJudge::judge_standing(const Step& step, const SeenNode& node, const 
   const Duration age = step.now - node.heard;
   check(verdicts, step, Claim::stale_never_healthy,
         standing.state == NodeState::unreachable || age <= at_latest(monitor().longest_silence()), [&] {
-          return fmt::format("the monitor reports {} as {}, {} ms after that node's last report",
-                             step.world.name(standing.node), name_of(standing.state),
-                             age / std::chrono::milliseconds(1));
+          return cited(step.world, "the monitor reports {} as {}, {} ms after that node's last report", standing.node,
+                       name_of(standing.state), age / std::chrono::milliseconds(1));
         });
   check(verdicts, step, Claim::hold_time, node.known && standing.state == node.state, [&] {
-    return fmt::format("the monitor reports {} as {}, but has recorded a different health state for it",
-                       step.world.name(standing.node), name_of(standing.state));
+    return cited(step.world, "the monitor reports {} as {}, but has recorded a different health state for it",
+                 standing.node, name_of(standing.state));
   });
   check(verdicts, step, Claim::damped, standing.out == (is_out(node.state) || node.suppressed), [&] {
-    return fmt::format("the monitor tells balancers {} {} {}", standing.out ? "to exclude" : "to use",
-                       step.world.name(standing.node),
-                       node.suppressed ? "while that node is suppressed for flapping"
-                                       : "although that node's health state requires the opposite");
+    return cited(step.world, "the monitor tells balancers {} {} {}", standing.out ? "to exclude" : "to use",
+                 standing.node,
+                 node.suppressed ? "while that node is suppressed for flapping"
+                                 : "although that node's health state requires the opposite");
   });
   if (damping.suppress == 0) return;
   const double penalty = penalty_now(node, step.now);
   check(verdicts, step, Claim::damped,
         node.suppressed ? penalty > 0.98 * damping.reuse : penalty < 1.02 * damping.suppress, [&] {
-          return fmt::format("the monitor {} {} although that node's flap penalty is {:.0f}",
-                             node.suppressed ? "still suppresses" : "uses", step.world.name(standing.node), penalty);
+          return cited(step.world, "the monitor {} {} although that node's flap penalty is {:.0f}",
+                       node.suppressed ? "still suppresses" : "uses", standing.node, penalty);
         });
 }
 
@@ -375,19 +374,21 @@ void MonitorJudge::judge_sight(const Step& step, const SeenNode& node, NodeId wh
     const std::optional<Duration>& alarm = node.alarms[place_of(metric)];
     check(verdicts, step, Claim::hysteresis, alarm.has_value() == seen.high, [&] {
       const Thresholds& at = config_->options.of(metric);
-      return fmt::format(
+      return cited(
+          step.world,
           "the monitor has {} alarm open for the metric {} of {}, although its average {} the threshold that opens an "
           "alarm ({}) and {} below the threshold that closes it ({}) since then",
-          alarm ? "an" : "no", name_of(metric), step.world.name(whom), seen.high ? "reached" : "has not reached",
+          alarm ? "an" : "no", name_of(metric), whom, seen.high ? "reached" : "has not reached",
           static_cast<double>(at.enter.parts_per_billion) / 1e9, seen.high ? "has not been" : "may have been",
           static_cast<double>(at.leave.parts_per_billion) / 1e9);
     });
     if (seen.streak < enough || step.now - node.changed < at_latest(monitor().hold)) continue;
     check(verdicts, step, Claim::monitor_sees, node.state == NodeState::pressure, [&] {
-      return fmt::format(
+      return cited(
+          step.world,
           "the monitor marks {} as {}, but that node's last {} samples of {} are well above the threshold for overload "
           "(option `enter`)",
-          step.world.name(whom), name_of(node.state), seen.streak, name_of(metric));
+          whom, name_of(node.state), seen.streak, name_of(metric));
     });
   }
 }

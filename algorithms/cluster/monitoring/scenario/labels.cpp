@@ -39,6 +39,25 @@ std::string label_restarted(const Message& m) {
   return m.as<Restarted>()->ordered ? "restarted by monitor" : "out of memory";
 }
 
+FactMeaning meaning_of_state(const Message& m) {
+  const auto& changed = *m.as<StateChanged>();
+  switch (changed.state) {
+    case NodeState::healthy:
+      return changed.first ? FactMeaning() : FactMeaning::decision("{node} is healthy again");
+    case NodeState::degraded:
+      return FactMeaning::decision("{node} is degraded ({cause})");
+    case NodeState::pressure:
+      return FactMeaning::decision("{node} is under {cause} pressure");
+    case NodeState::unreachable:
+      break;
+  }
+  return FactMeaning::decision("{node} is considered unreachable");
+}
+FactMeaning meaning_of_restart(const Message& m) {
+  return m.as<Restarted>()->ordered ? FactMeaning::decision("{@} is restarted by its monitor")
+                                    : FactMeaning::harm("{@} runs out of memory and restarts");
+}
+
 }  // namespace
 
 std::vector<MessageSpec> message_specs() {
@@ -51,16 +70,17 @@ std::vector<FactSpec> fact_specs() {
   return {
       {&type_of<Sampled>(), "a node samples its own metrics", label_nothing},
       {&type_of<Smoothed>(), "a monitor has processed a report and updated its moving averages", label_nothing},
-      {&type_of<StateChanged>(), "a monitor changes a node's state", label_state},
+      {&type_of<StateChanged>(), "a monitor changes a node's state", label_state, meaning_of_state},
       {&type_of<AlarmOpened>(), "a metric of a node has reached the threshold that opens an alarm", label_opened},
       {&type_of<AlarmClosed>(), "a metric of a node has fallen below the threshold that closes its alarm",
        label_closed},
-      {&type_of<Suppressed>(), "a flapping node is excluded until it is stable", label_suppressed},
+      {&type_of<Suppressed>(), "a flapping node is excluded until it is stable", label_suppressed,
+       FactMeaning::decision("{node} is suppressed because it is flapping")},
       {&type_of<Reused>(), "a node that was excluded for flapping has been stable for long enough to be used again",
-       label_reused},
+       label_reused, FactMeaning::decision("{node} is stable and no longer suppressed")},
       {&type_of<Stale>(), "a monitor has received no report from a node for too long", label_stale},
-      {&type_of<Restarted>(), "a node restarts because it ran out of memory or its monitor told it to",
-       label_restarted},
+      {&type_of<Restarted>(), "a node restarts because it ran out of memory or its monitor told it to", label_restarted,
+       meaning_of_restart},
   };
 }
 

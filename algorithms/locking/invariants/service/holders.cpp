@@ -5,9 +5,8 @@
 #include <chrono>
 #include <cstddef>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::locking {
 
@@ -61,25 +60,25 @@ void HolderChecker::on_granted(const TableStep& step, const LockGranted& fact) {
   }
   check_no_orphan(step, fact.lock, fact.session, fact.place);
   step.check(TableClaim::only_the_living, std::ranges::find(over_, fact.session) == over_.end(), [&] {
-    return fmt::format("{} is granted {} in a session that has ended", step.name(fact.session), fact.lock);
+    return cited(step.world, "{} is granted {} in a session that has ended", fact.session.client, CitedKey{fact.lock});
   });
   const bool alone = std::none_of(own.holders.begin(), own.holders.end(), [&](const Holder& holder) {
     return holder.mode == Mode::exclusive || fact.mode == Mode::exclusive || holder.mode != fact.mode;
   });
   step.check(TableClaim::server_exclusion, alone, [&] {
-    return fmt::format("{} is granted {} while {} holds it", step.name(fact.session), fact.lock,
-                       step.name(own.holders.front().session));
+    return cited(step.world, "{} is granted {} while {} holds it", fact.session.client, CitedKey{fact.lock},
+                 own.holders.front().session.client);
   });
   if (fact.mode != Mode::together || own.holders.empty()) own.permits = fact.permits;
   step.check(TableClaim::tokens_grow, fact.token > own.last, [&] {
-    return fmt::format("{} is granted with token {} after it was granted with token {}", fact.lock, fact.token.value,
-                       own.last.value);
+    return cited(step.world, "{} is granted with token {} after it was granted with token {}", CitedKey{fact.lock},
+                 fact.token.value, own.last.value);
   });
   own.last = std::max(own.last, fact.token);
   if (own.delayed)
     step.check(TableClaim::lock_delay, step.now >= own.delay_until, [&] {
-      return fmt::format("{} is granted {} {} ms before the end of its lock-delay", step.name(fact.session), fact.lock,
-                         (own.delay_until - step.now) / std::chrono::milliseconds(1));
+      return cited(step.world, "{} is granted {} {} ms before the end of its lock-delay", fact.session.client,
+                   CitedKey{fact.lock}, (own.delay_until - step.now) / std::chrono::milliseconds(1));
     });
   own.delayed = false;
   std::erase_if(own.queue, [&](const Waiter& waiter) { return waiter.session == fact.session; });
@@ -93,8 +92,8 @@ void HolderChecker::on_queued(const TableStep& step, const LockQueued& fact) {
   step.reach(TableClaim::queued, true);
   if (options_->deadlock_detection)
     step.check(TableClaim::no_deadlock, !waits_for_itself(fact.session), [&] {
-      return fmt::format("{} waits for {}, which closes a cycle of waiting clients", step.name(fact.session),
-                         fact.lock);
+      return cited(step.world, "{} waits for {}, which closes a cycle of waiting clients", fact.session.client,
+                   CitedKey{fact.lock});
     });
 }
 
@@ -121,22 +120,22 @@ void HolderChecker::on_began(const TableStep& step, const HoldBegan& fact) {
   const Lock& own = lock(fact.lock);
   if (fact.mode == Mode::together) {
     step.check(TableClaim::barrier, own.most >= own.permits, [&] {
-      return fmt::format("{} passes the barrier {} when only {} of {} clients have arrived", step.name(client),
-                         fact.lock, own.most, own.permits);
+      return cited(step.world, "{} passes the barrier {} when only {} of {} clients have arrived", client,
+                   CitedKey{fact.lock}, own.most, own.permits);
     });
   }
   step.check(TableClaim::taken_in_turn, own.is_held_by(client, fact.token), [&] {
-    return fmt::format("{} acquires {} with token {}, which the service has not granted to it or has revoked",
-                       step.name(client), fact.lock, fact.token.value);
+    return cited(step.world, "{} acquires {} with token {}, which the service has not granted to it or has revoked",
+                 client, CitedKey{fact.lock}, fact.token.value);
   });
 }
 
 void HolderChecker::on_acquired(const TableStep& step, Token token) const {
   const bool given = std::ranges::any_of(locks_, [&](const Lock& each) { return each.is_held_by(step.node, token); });
   step.check(TableClaim::taken_in_turn, given, [&] {
-    return fmt::format(
-        "{} reports holding a lock with token {}, which the service has not granted to it or has revoked",
-        step.name(step.node), token.value);
+    return cited(step.world,
+                 "{} reports holding a lock with token {}, which the service has not granted to it or has revoked",
+                 step.node, token.value);
   });
 }
 
@@ -144,8 +143,8 @@ void HolderChecker::check_no_lost_wakeup(const TableStep& step) const {
   for (const Lock& each : locks_) {
     if (each.queue.empty()) continue;
     step.check(TableClaim::no_lost_wakeup, each.delayed || !each.could_grant(each.queue.front().mode), [&] {
-      return fmt::format("{} is waiting for {}, which could be granted", step.name(each.queue.front().session),
-                         each.key);
+      return cited(step.world, "{} is waiting for {}, which could be granted", each.queue.front().session.client,
+                   CitedKey{each.key});
     });
   }
 }
@@ -155,8 +154,9 @@ void HolderChecker::check_no_orphan(const TableStep& step, const std::string& ke
   const Lock& own = lock(key);
   const Waiter* waits = of_session(own.queue, session);
   const bool another = of_session(own.holders, session) != nullptr || (waits != nullptr && waits->place != place);
-  step.check(TableClaim::no_orphan, !another,
-             [&] { return fmt::format("{} has created two keys to queue for the lock {}", step.name(session), key); });
+  step.check(TableClaim::no_orphan, !another, [&] {
+    return cited(step.world, "{} has created two keys to queue for the lock {}", session.client, CitedKey{key});
+  });
 }
 
 bool HolderChecker::waits_for_itself(kv::SessionId session) const {

@@ -4,10 +4,9 @@
 
 #include <cstdint>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/find_where.hpp"
 #include "algorithms/locking/protocol/service/lock_commands.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/raft/server.hpp"
 
 namespace orrery::locking {
@@ -26,8 +25,8 @@ void QueueChecker::on_reply(const TableStep& step, const kv::Reply& reply, std::
              (each.mode == Mode::exclusive || last->mode == Mode::exclusive);
     });
     step.check(TableClaim::no_herd, other == nullptr, [&] {
-      return fmt::format("{} and {} are waiting for {} and are both woken, but only one can acquire it",
-                         step.name(other->session), step.name(reply.session), last->lock);
+      return cited(step.world, "{} and {} are waiting for {} and are both woken, but only one can acquire it",
+                   other->session.client, reply.session.client, CitedKey{last->lock});
     });
     woken.push_back(*last);
   } else {
@@ -38,9 +37,10 @@ void QueueChecker::on_reply(const TableStep& step, const kv::Reply& reply, std::
   if (!first || last->left == 0) return;
   const auto* denied = reply.result.as<Denied>();
   step.check(TableClaim::reentrancy, denied == nullptr || denied->why != Denial::not_held, [&] {
-    return fmt::format(
+    return cited(
+        step.world,
         "{} is told that it no longer holds {}, but has acquired the lock {} more times than it has released it",
-        step.name(reply.session), last->lock, last->left);
+        reply.session.client, CitedKey{last->lock}, last->left);
   });
 }
 
@@ -62,8 +62,8 @@ void QueueChecker::check_grant(const TableStep& step, const Line& line, const Pl
       // One that waits elsewhere may have had its turn, and not know it yet.
       const bool waits_here = server == nullptr || server->state.waiting.has({other.session, other.serial});
       step.check(TableClaim::fifo, &other > &own || !waits_here, [&] {
-        return fmt::format("{} is granted {} ahead of {}, which is waiting", step.name(own.session), line.lock,
-                           step.name(other.session));
+        return cited(step.world, "{} is granted {} ahead of {}, which is waiting", own.session.client,
+                     CitedKey{line.lock}, other.session.client);
       });
       continue;
     }
@@ -71,13 +71,14 @@ void QueueChecker::check_grant(const TableStep& step, const Line& line, const Pl
     if (other.dropped == 0) continue;
     const bool beside = own.mode != Mode::exclusive && other.mode != Mode::exclusive;
     step.check(TableClaim::reentrancy, beside, [&] {
-      return fmt::format("{} is granted {}, which {} has acquired {} more times than it has released it",
-                         step.name(own.session), line.lock, step.name(other.session), other.count);
+      return cited(step.world, "{} is granted {}, which {} has acquired {} more times than it has released it",
+                   own.session.client, CitedKey{line.lock}, other.session.client, other.count);
     });
   }
   if (own.mode == Mode::permit)
     step.check(TableClaim::permits, sharing < own.permits, [&] {
-      return fmt::format("the semaphore {} has {} holders but only {} permits", line.lock, sharing + 1, own.permits);
+      return cited(step.world, "the semaphore {} has {} holders but only {} permits", CitedKey{line.lock}, sharing + 1,
+                   own.permits);
     });
 }
 

@@ -3,9 +3,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "algorithms/locking/invariants/service/requests.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 
 namespace orrery::locking {
 
@@ -31,7 +30,8 @@ void ReleaseChecker::on_freed(const TableStep& step, const LockFreed& fact) {
   const auto is_theirs = [&](const GivenBack& each) { return each.session == fact.session && each.lock == fact.lock; };
   const bool wanted = fact.expired || std::any_of(given_back_.begin(), given_back_.end(), is_theirs);
   step.check(TableClaim::release_frees_own, wanted && fact.asked == fact.session, [&] {
-    return fmt::format("{} releases {}, which {} holds", step.name(fact.asked), fact.lock, step.name(fact.session));
+    return cited(step.world, "{} releases {}, which {} holds", fact.asked.client, CitedKey{fact.lock},
+                 fact.session.client);
   });
   std::erase_if(given_back_, [&](const GivenBack& each) { return is_theirs(each) && !each.current; });
   for (GivenBack& each : given_back_) each.freed |= is_theirs(each);
@@ -49,8 +49,8 @@ void ReleaseChecker::on_finish(const TableStep& step, Outcome outcome, const Hol
     if (outcome != Outcome::ok) continue;
     const auto* holder = holders.find_holder(each.lock, each.session);
     step.check(TableClaim::released, holder == nullptr || holder->count < each.count, [&] {
-      return fmt::format("{} continues as if it had released {} with token {}, but still holds it", step.name(client),
-                         each.lock, holder->token.value);
+      return cited(step.world, "{} continues as if it had released {} with token {}, but still holds it", client,
+                   CitedKey{each.lock}, holder->token.value);
     });
   }
   std::erase_if(given_back_, [](const GivenBack& each) { return !each.current && each.freed; });

@@ -18,6 +18,7 @@
 #include "algorithms/locking/invariants/service/requests.hpp"
 #include "algorithms/locking/protocol/service/key_commands.hpp"
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/shared.hpp"
 
 namespace orrery::locking {
@@ -235,8 +236,8 @@ void SessionJudge::judge_request(const Step& step, const kv::Request& request, V
            (reply != nullptr && reply->session == request.session && reply->serial == request.serial);
   });
   verdicts.check(SessionClaim::told_again, heeded, step.node, [&] {
-    return fmt::format("{} has granted {} to {}, but does not answer a repeated request for it",
-                       step.world.name(step.node), *lock, step.world.name(request.session.client));
+    return cited(step.world, "{} has granted {} to {}, but does not answer a repeated request for it", step.node,
+                 CitedKey{*lock}, request.session.client);
   });
 }
 
@@ -253,9 +254,9 @@ void SessionJudge::judge_asking(const Step& step, const kv::Request& request, Ve
   if (!in_vain) client->vain.reset();
   if (in_vain && !client->vain) client->vain = step.now;
   verdicts.check(SessionClaim::waits_alive, !in_vain || step.now - *client->vain <= options.ttl, step.node, [&] {
-    return fmt::format("{} requests {} in a session that expired {} ms ago", step.world.name(step.node),
-                       *lock_of(request.command),
-                       (step.now - client->heard - options.ttl) / std::chrono::milliseconds(1));
+    return cited(step.world, "{} requests {} in a session that expired {} ms ago", step.node,
+                 CitedKey{*lock_of(request.command)},
+                 (step.now - client->heard - options.ttl) / std::chrono::milliseconds(1));
   });
 }
 
@@ -278,8 +279,8 @@ void SessionJudge::judge_fact(const Step& step, const Message& fact, Verdicts& v
     // A leader's clock may be as fast as the assumption allows.
     const Duration end = open->answered + options.ttl - share_of(options.ttl, options.drift_factor);
     verdicts.check(SessionClaim::session_kept, step.now >= end, step.node, [&] {
-      return fmt::format("{} expires the session of {} {} ms too early", step.world.name(step.node),
-                         step.world.name(over->client), (end - step.now) / std::chrono::milliseconds(1));
+      return cited(step.world, "{} expires the session of {} {} ms too early", step.node, over->client,
+                   (end - step.now) / std::chrono::milliseconds(1));
     });
     std::erase_if(ghost.open, [&](const OpenSession& each) { return each.id == over->session; });
   }
