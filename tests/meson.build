@@ -178,6 +178,9 @@ test('names and labels', python, args: [files('tools/search/runs/display_names_t
 test('first diagrams', python, args: [files('tools/search/runs/first_diagram_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
+test('diagrams against traces', python, args: [files('tools/render/diagrams/svg_against_trace_test.py'), orrery],
+  suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
+
 test('settings', python, args: [files('sim/scenario/settings_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
 

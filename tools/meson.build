@@ -4,6 +4,7 @@ subdir('base/input')
 subdir('base/scaffold')
 subdir('base/verdict')
 subdir('render/traffic')
+subdir('render/events')
 subdir('render/diagrams')
 subdir('render/exports')
 subdir('render/html')
@@ -64,7 +65,7 @@ libraries = {
   'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
     'sources': [scenario_sources, console_sources, input_sources, scaffold_sources, verdict_sources]},
   'render': {'level': cool, 'args': traffic_args + diagrams_args,
-    'sources': [traffic_sources, diagrams_sources, views_sources, exports_sources, html_sources]},
+    'sources': [traffic_sources, events_sources, diagrams_sources, exports_sources, html_sources]},
   'search': {'level': cool, 'sources': [executor_sources, campaign_sources, shrink_sources, replay_sources]},
   'cli': {'level': cool, 'uses': own_systems,
     'sources': [reports_sources, runs_sources, why_sources, guest_words_sources, catalog_sources, templates_sources,

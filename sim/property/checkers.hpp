@@ -1,6 +1,7 @@
 // The properties of a test, as checkers that a world can run and fork.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -27,8 +28,12 @@ struct Property {
   [[nodiscard]] ClaimInfo info() const { return {id, kind, title, within}; }
 };
 
+/// Runs a function in a child process. Returns its result, or false if it crashes, throws or does not return.
+using RunIsolated = bool (*)(const std::function<bool()>& function);
+
 // The arguments of these two must outlive the checker and its copies.
-[[nodiscard]] std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology);
+[[nodiscard]] std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology,
+                                                         RunIsolated run_isolated);
 [[nodiscard]] std::unique_ptr<Judge> make_linearizability_checker(const Property& property);
 
 /// Whether a linearizability checker of this world has given up.

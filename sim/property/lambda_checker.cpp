@@ -1,4 +1,6 @@
-// Runs the lambdas of one property. Its evidence is whatever the failing lambda was given.
+// Runs the lambdas of one property. Its evidence is whatever the failing lambda was given. Its citations are the
+// observations and nodes without which it would not have failed. Leaving some out may break what the lambdas assume, so
+// each such trial runs in a child process.
 #include <algorithm>
 #include <optional>
 #include <string_view>
@@ -6,8 +8,11 @@
 #include <fmt/format.h>
 
 #include "algorithms/node/node_process.hpp"
+#include "algorithms/process/citing_checker.hpp"
 #include "algorithms/process/exploring.hpp"
 #include "sim/property/checkers.hpp"
+#include "sim/property/needed_items.hpp"
+#include "sim/property/observation_log.hpp"
 #include "sim/world/local_checker.hpp"
 #include "sim/world/world.hpp"
 
@@ -31,12 +36,33 @@ const StateType* state_type_of(const Property& property) {
   return found == property.clauses.end() ? state_type<Stateless> : found->state;
 }
 
-class LambdaChecker final : public sim::LocalChecker {
+bool takes(const Clause& clause, const Message& observed) {
+  return clause.observed == (observed.empty() ? nullptr : &observed.type());
+}
+
+/// A world in which only some nodes are up.
+class PartialWorld final : public WorldView {
  public:
-  LambdaChecker(const Property& property, const Topology& topology)
+  PartialWorld(const WorldView& whole, std::span<const NodeId> nodes) : whole_(whole), nodes_(nodes) {}
+
+  [[nodiscard]] std::uint32_t node_count() const override { return whole_.node_count(); }
+  [[nodiscard]] std::string_view name(NodeId node) const override { return whole_.name(node); }
+  [[nodiscard]] const Process& process(NodeId node) const override { return whole_.process(node); }
+  [[nodiscard]] bool up(NodeId node) const override { return std::ranges::count(nodes_, node) > 0; }
+  [[nodiscard]] Lsn truly_durable(NodeId node) const override { return whole_.truly_durable(node); }
+
+ private:
+  const WorldView& whole_;
+  std::span<const NodeId> nodes_;
+};
+
+class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
+ public:
+  LambdaChecker(const Property& property, const Topology& topology, RunIsolated run_isolated)
       : info_(property.info()),
-        was_evaluated_(*property.was_evaluated),
+        property_(property),
         topology_(topology),
+        run_isolated_(run_isolated),
         clauses_(property.clauses),
         state_(state_type_of(property)) {}
 
@@ -91,19 +117,74 @@ class LambdaChecker final : public sim::LocalChecker {
            });
   }
 
+  void cite(std::string_view property, const WorldView& world, ViolationCitations& cites) const override {
+    constexpr std::size_t cited_max = 8;
+    if (property != info_.name || !failed_at_) return;
+    std::vector<NodeId> nodes;
+    for (NodeId node{0}; node.value < world.node_count(); ++node.value)
+      if (is_alive(world, node)) nodes.push_back(node);
+    const std::vector<Observation> all = earlier_.all();
+    const auto needed = needed_items(all, [&](const auto& some) { return fails_again(some, {world, nodes}); });
+    if (needed && std::ranges::any_of(clauses_, &Clause::reads_cluster))
+      cites.nodes = needed_items(nodes, [&](const auto& some) {
+                      return fails_again(*needed, {world, some});
+                    }).value_or(std::vector<NodeId>());
+    // A value that contradicts the initial state as well still contradicts what came before it.
+    if (!all.empty() && (!needed || needed->empty())) cites.events.push_back(all.back().event);
+    for (std::size_t i = 0; needed && i < needed->size(); ++i)
+      if (i < cited_max / 2 || i + cited_max / 2 >= needed->size()) cites.events.push_back((*needed)[i].event);
+    if (!failed_at_->value.empty()) cites.events.push_back(failed_at_->event);
+  }
+
  private:
+  /// Whether a new checker passes these observations, and then fails where this one did.
+  [[nodiscard]] bool fails_again(const std::vector<Observation>& earlier, const PartialWorld& world) const {
+    return run_isolated_([&] {
+      LambdaChecker fresh(property_, topology_, run_isolated_);
+      const auto passes = [&](const Observation& each) { return fresh.passes_again(each, world); };
+      return std::ranges::all_of(earlier, passes) && !passes(*failed_at_);
+    });
+  }
+
+  /// Past states of nodes are not kept, so the lambdas see the present ones.
+  bool passes_again(const Observation& observation, const WorldView& world) {
+    const NodeId node = observation.node;
+    const FaceBox face;
+    const Step step{EventKind::fault,
+                    node,
+                    observation.event,
+                    observation.time,
+                    no_node,
+                    nullptr,
+                    world.process(node),
+                    face,
+                    face,
+                    false,
+                    {},
+                    world};
+    return std::ranges::all_of(
+        clauses_, [&](Clause& each) { return !takes(each, observation.value) || call(each, step, observation.value); });
+  }
+
   /// Runs the clauses for this observed value, or without one those for every event. Returns whether any was true.
   bool run_clauses(const Step& step, const Message& observed, Verdicts& verdicts) {
     bool any_true = false;
+    bool is_remembered = false;
     for (Clause& clause : clauses_) {
-      if (clause.observed != (observed.empty() ? nullptr : &observed.type())) continue;
+      if (!takes(clause, observed)) continue;
+      is_remembered |= clause.state != nullptr || clause.has_captures;
       const bool result = call(clause, step, observed);
       if (!clause.has_verdict) continue;
-      was_evaluated_ = true;
+      *property_.was_evaluated = true;
       any_true |= result;
       if (info_.kind == ClaimKind::always)
-        verdicts.check(0, result, step.node, [&] { return evidence(clause, step, observed); });
+        verdicts.check(0, result, step.node, [&] {
+          failed_at_ = {step.event, step.node, step.now, observed};
+          return evidence(clause, step, observed);
+        });
     }
+    if (info_.kind == ClaimKind::always && is_remembered && !observed.empty() && !failed_at_)
+      earlier_.add({step.event, step.node, step.now, observed});
     return any_true;
   }
 
@@ -133,18 +214,22 @@ class LambdaChecker final : public sim::LocalChecker {
   }
 
   ClaimInfo info_;
-  bool& was_evaluated_;
+  const Property& property_;
   const Topology& topology_;
+  RunIsolated run_isolated_;
   std::vector<Clause> clauses_;  // copies, because a lambda may change what it captured
   AnyState state_;
   std::uint64_t calls_hash_ = 0;
   std::optional<Duration> last_true_;
+  ObservationLog earlier_;
+  std::optional<Observation> failed_at_;  // its value is empty if the lambda takes none
 };
 
 }  // namespace
 
-std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology) {
-  return std::make_unique<LambdaChecker>(property, topology);
+std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology,
+                                           RunIsolated run_isolated) {
+  return std::make_unique<LambdaChecker>(property, topology, run_isolated);
 }
 
 bool is_alive(const WorldView& world, NodeId node) {

@@ -1,14 +1,18 @@
 // Feeds the operations that nodes report to the incremental linearizability checker.
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "algorithms/node/operations.hpp"
+#include "algorithms/process/citing_checker.hpp"
 #include "algorithms/process/exploring.hpp"
+#include "sim/history/explain.hpp"
 #include "sim/history/monitor.hpp"
 #include "sim/property/checkers.hpp"
+#include "sim/property/observation_log.hpp"
 #include "sim/world/local_checker.hpp"
 #include "sim/world/world.hpp"
 
@@ -22,7 +26,52 @@ const Message* operation_in(const Effect& effect) {
   return fact.as<OperationInvoked>() != nullptr || fact.as<OperationEnded>() != nullptr ? &fact : nullptr;
 }
 
-class LinearizabilityChecker final : public sim::LocalChecker {
+/// The history of one key. In place of line numbers it has those of the events.
+history::History history_of(const std::vector<Observation>& observations, const std::string& key) {
+  history::History all;
+  all.keys = {key};
+  std::map<std::pair<NodeId, std::uint32_t>, std::size_t> processes, open;  // by node and task
+  for (history::Position position = 0; position < observations.size(); ++position) {
+    const Observation& each = observations[position];
+    if (const auto* const invoked = each.value.as<OperationInvoked>()) {
+      open.erase({each.node, invoked->task});  // the node has crashed
+      if (invoked->key != key) continue;
+      open[{each.node, invoked->task}] = all.operations.size();
+      const std::size_t process = processes.try_emplace({each.node, invoked->task}, processes.size()).first->second;
+      all.operations.push_back({.call = invoked->call,
+                                .process = static_cast<std::uint32_t>(process),
+                                .argument = all.values.of(invoked->argument),
+                                .second = all.values.of(invoked->second_argument),
+                                .invoked = position,
+                                .line = each.event});
+    } else if (const auto begun = open.extract({each.node, each.value.as<OperationEnded>()->task})) {
+      const OperationEnded& ended = *each.value.as<OperationEnded>();
+      history::Operation& operation = all.operations[begun.mapped()];
+      operation.end_line = each.event;
+      operation.outcome = ended.outcome;
+      operation.result = all.values.of(ended.result);
+      if (ended.outcome == Outcome::ok) operation.returned = position;
+    }
+  }
+  all.processes.resize(processes.size());
+  return all;
+}
+
+/// Adds, for each result, the last earlier operation that may have written that value.
+std::set<std::uint32_t> with_their_writes(const history::History& all, const std::vector<std::uint32_t>& operations) {
+  std::set<std::uint32_t> indices(operations.begin(), operations.end());
+  for (const std::uint32_t index : operations) {
+    const history::Operation& read = all.operations[index];
+    const auto write = std::find_if(
+        all.operations.rbegin(), all.operations.rend(),
+        [&](const history::Operation& each) { return each.argument == read.result && each.invoked < read.returned; });
+    if (read.result != history::Values::nil && write != all.operations.rend())
+      indices.insert(static_cast<std::uint32_t>(all.operations.rend() - write - 1));
+  }
+  return indices;
+}
+
+class LinearizabilityChecker final : public sim::LocalChecker, public CitingChecker {
  public:
   explicit LinearizabilityChecker(const Property& property)
       : info_(property.info()),
@@ -49,6 +98,7 @@ class LinearizabilityChecker final : public sim::LocalChecker {
       const Message* const operation = operation_in(effect);
       if (operation == nullptr || has_given_up_) continue;
       history_hash_ = mix(mix(history_hash_, step.node.value), operation->hash());
+      observations_.add({step.event, step.node, step.now, *operation});
       if (const auto* const invoked = operation->as<OperationInvoked>()) invoke(step, *invoked);
       if (const auto* const ended = operation->as<OperationEnded>()) end(step, *ended, verdicts);
     }
@@ -60,6 +110,22 @@ class LinearizabilityChecker final : public sim::LocalChecker {
   }
   [[nodiscard]] bool is_local() const override { return true; }
   [[nodiscard]] bool has_given_up() const { return has_given_up_; }
+
+  /// Cites the few operations that contradict each other, and the writes that they saw.
+  void cite(std::string_view property, const WorldView&, ViolationCitations& cites) const override {
+    if (property != info_.name) return;
+    history::History all = history_of(observations_.all(), cites.keys.at(0));
+    const history::Checked checked = history::check(all, model_);
+    if (checked.wrong.empty()) return;
+    int trials_left = 200;
+    const history::Explanation found =
+        history::explain(all, model_, checked.parts[checked.wrong.front()], [&] { return --trials_left < 0; });
+    if (!found.complete) return;
+    cites.times.clear();  // the events are more precise
+    for (const std::uint32_t index : with_their_writes(all, found.operations))
+      for (const std::uint64_t event : {all.operations[index].line, all.operations[index].end_line})
+        if (event != 0) cites.events.push_back(event);
+  }
 
  private:
   static std::uint32_t process_of(const Step& step, std::uint32_t task) {
@@ -100,9 +166,11 @@ class LinearizabilityChecker final : public sim::LocalChecker {
     was_evaluated_ = true;
     verdicts.check(0, !decided.broken(), step.node, [&] {
       const history::Monitor::Broken& broken = *decided.broken();
-      return fmt::format("`{}` by {} cannot be linearized: {} can only have held {}", broken.text,
-                         step.world.name({broken.operation.process % step.world.node_count()}), broken.key,
-                         broken.states);
+      const NodeId client{broken.operation.process % step.world.node_count()};
+      return CitedEvidence{
+          fmt::format("`{}` by {} cannot be linearized: {} can only have held {}", broken.text, step.world.name(client),
+                      broken.key, broken.states),
+          {.nodes = {client}, .times = {broken.operation.invoked_at, broken.operation.ended_at}, .keys = {broken.key}}};
     });
   }
 
@@ -112,6 +180,7 @@ class LinearizabilityChecker final : public sim::LocalChecker {
   bool has_given_up_ = false;
   const history::Model& model_;
   history::Monitor monitor_;
+  ObservationLog observations_;
   std::set<std::uint32_t> reading_;  // processes for whose last operation even an empty result is an observation
   std::uint32_t tasks_max_ = 0;      // on any one node
   std::uint64_t history_hash_ = 0;

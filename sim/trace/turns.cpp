@@ -79,8 +79,6 @@ std::string Turns::sentence_of(const Turn& turn) const {
     case Turn::Kind::violation:
       return fmt::format("{} is violated{}: {}", turn.text, who.empty() ? "" : " at " + who, turn.detail);
     case Turn::Kind::note:
-    case Turn::Kind::message:
-    case Turn::Kind::request:
     case Turn::Kind::fact:
       break;
   }
@@ -101,8 +99,6 @@ void Turns::add(const TraceRecord& record) {
   } else if (const auto* fact = std::get_if<FactObserved>(&record.what)) {
     if (also_.facts && !fact->label.empty())
       tell(record, Turn::Kind::fact, fmt::format("{}: {}", name(*record.node), fact->label));
-  } else if (also_.traffic) {
-    take_traffic(record);
   }
 }
 
@@ -135,21 +131,6 @@ void Turns::take(const TraceRecord& record, const FaultPhase& fault) {
   if (fault.nodes.size() == 1) turn.node = node_id(fault.nodes.front());
   turn.told = sentence_of(fault);
   turn.ends = !fault.start;
-}
-
-void Turns::take_traffic(const TraceRecord& record) {
-  if (const auto* sent = std::get_if<Sent>(&record.what)) {
-    const std::string& words = on_way_[sent->message] =
-        fmt::format("{} from {} to {}", sent->type, name(*record.node), name(sent->to));
-    if (sent->copy_of) tell(record, Turn::Kind::message, words + " is duplicated");
-  } else if (const auto* delivered = std::get_if<Delivered>(&record.what)) {
-    on_way_.erase(delivered->message);
-  } else if (const auto* lost = std::get_if<Lost>(&record.what)) {
-    const auto gone = on_way_.extract(lost->message);
-    if (gone && lost->why == name_of(sim::Loss::dropped)) tell(record, Turn::Kind::message, gone.mapped() + " is lost");
-  } else if (const auto* step = std::get_if<OperationStep>(&record.what); step != nullptr && is_request(*step)) {
-    tell(record, Turn::Kind::request, fmt::format("{} invokes: {}", name(*record.node), step->label));
-  }
 }
 
 Turn& Turns::tell(const TraceRecord& record, Turn::Kind kind, std::string_view text, std::string_view detail) {

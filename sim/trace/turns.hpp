@@ -1,6 +1,5 @@
-// Turns are the key events of a run, from which its summary is made: role changes, crashes and restarts, faults, notes
-// and violations. They are derived from the records of a run or of its trace. Every summary, whether in a report, a
-// file or a page, is built from them.
+// Turns are the role changes, crashes and restarts, faults, notes and violations of a run, from which the interactive
+// web page explains it. They are derived from the records of a run or of its trace, one record at a time.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +15,7 @@
 namespace orrery::trace {
 
 struct Turn {
-  enum class Kind : std::uint8_t { role, status, fault, note, violation, message, request, fact };
+  enum class Kind : std::uint8_t { role, status, fault, note, violation, fact };
 
   Kind kind{};
   std::uint32_t in = 0;  ///< the event, counted from 0
@@ -37,8 +36,7 @@ struct Turn {
 
 /// Optional kinds of turn, which only some summaries include.
 struct AlsoTold {
-  bool facts = false;    ///< facts that have a label: for unmodified binaries, which expose little state
-  bool traffic = false;  ///< requests, and dropped or duplicated messages: for small runs
+  bool facts = false;  ///< facts that have a label: for unmodified binaries, which expose little state
 };
 
 class Turns {
@@ -62,7 +60,6 @@ class Turns {
   void take(const TraceRecord& record, const FaceChanged& face);
   void take(const TraceRecord& record, const StatusChanged& changed);
   void take(const TraceRecord& record, const FaultPhase& fault);
-  void take_traffic(const TraceRecord& record);
   Turn& tell(const TraceRecord& record, Turn::Kind kind, std::string_view text, std::string_view detail = {});
   [[nodiscard]] std::string names(const std::vector<std::size_t>& nodes) const;
   [[nodiscard]] std::string sentence_of(const FaultPhase& fault) const;
@@ -72,7 +69,6 @@ class Turns {
   std::vector<Turn> turns_;
   std::vector<Shown> shown_;                      // by node: what it was last seen to be
   std::multimap<std::string, std::size_t> open_;  // the start of each active fault; identical ones end in order
-  std::map<std::uint64_t, std::string> on_way_;   // traffic, by message: `Vote from n1 to n2`
 };
 
 }  // namespace orrery::trace

@@ -173,8 +173,11 @@ class Includes(unittest.TestCase):
         ("sim/trace", "sim/scenario", True), ("sim", "tools/search/runs", False), ("algorithms/kv", "tests", False),
         ("tools/search/runs", "sim/trace", True), ("tools/render/diagrams", "algorithms/raft", True),
         ("tests/sim", "tools/search/runs", True),
-        ("tools/render/diagrams/views", "tools/render/diagrams", True),
-        ("tools/render/diagrams", "tools/render/diagrams/views", False),
+        ("tools/render/diagrams/views", "tools/render/diagrams/scene", True),
+        ("tools/render/diagrams", "tools/render/diagrams/views", True),
+        ("tools/render/events", "tools/render/diagrams/scene", False),
+        *((f"tools/render/diagrams/{lister}", f"tools/render/diagrams{painter}", False) for lister in ("views", "scene")
+          for painter in ("", "/output", "/layout", "/lanes", "/state", "/charts", "/graphs")),
         ("tools/search/campaign", "tools/search/executor", True),
         ("tools/search/executor", "tools/search/campaign", False),
         ("tools/intercept/linux/net", "tools/intercept/linux/fs", True),

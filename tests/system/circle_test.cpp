@@ -15,8 +15,8 @@
 #include "sim/scenario/load.hpp"
 #include "sim/trace/trace_reader.hpp"
 #include "sim/trace/trace_writer.hpp"
-#include "tools/render/diagrams/ring_states.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/scene/ring_states.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
 namespace orrery::circle::circle_test {
@@ -74,46 +74,46 @@ TEST_CASE("a run's changes are read from its trace as they were observed") {
   CHECK(run.result.as_expected);
   REQUIRE(run.trace.header.ring);
   CHECK(run.trace.header.ring->shown == "RingShown");
-  const diagrams::RingChange last = diagrams::ring_changes(run.trace, {}).front();
-  CHECK(last.number == 2);
-  CHECK(last.changes == 2);
+  const diagrams::RingHistory history(run.trace);
+  REQUIRE(history.records().size() == 3);
+  const auto state = [&](std::size_t number) { return history.state(history.records()[number]); };
+  const diagrams::RingChange last{state(1), state(2)};
   CHECK(last.after.change == "number 3 joins");
-  CHECK(last.joined() == std::vector<std::size_t>{2});
+  CHECK(last.joined() == std::vector<diagrams::Index>{2});
   // The share that the system itself has measured, of 40 keys.
   const auto moved = run.result.measurements.at("circle.moved").samples(Duration(0));
   REQUIRE(moved.size() == 2);
   REQUIRE(last.after.keys.size() == 40);
-  CHECK(last.moved().size() > 0);
-  diagrams::ViewOptions first;
-  first.to = 700'000'000;
-  const diagrams::RingChange out = diagrams::ring_changes(run.trace, first).front();
-  CHECK(out.left() == std::vector<std::size_t>{2});
-  CHECK(out.moved().size() == last.moved().size());  // what left came back
-  CHECK(out.changed_hands().size() == last.changed_hands().size());
+  CHECK_FALSE(last.moved_keys().empty());
+  const diagrams::RingChange out{state(0), state(1)};
+  CHECK(out.left() == std::vector<diagrams::Index>{2});
+  CHECK(out.moved_keys().size() == last.moved_keys().size());  // what left came back
+  CHECK(out.moved_ranges().size() == last.moved_ranges().size());
 }
 
 TEST_CASE("the picture is in the system's own words and says that the claim held") {
   const Traced run = traced(plan_of("arcs"));
   const diagrams::Recording recording = diagrams::recording_of(run.trace);
-  const std::string dot = diagrams::find_view("ring")->draw(recording, {}).front().dot;
-  for (const char* words : {"number 3 joins", "label = mark", "before: n1 n2 n4", "after: n1 n2 n3 n4",
-                            "0 keys moved between nodes that neither joined nor left", "3.5"})
+  const std::string dot = diagrams::draw_view(*diagrams::find_view("ring"), recording, {}).front().dot;
+  for (const char* words : {"number 3 joins", "the next mark clockwise", "before: 3 nodes", "after: 4 nodes",
+                            "\"0 moved between the other nodes", "3.5"})
     CHECK_MESSAGE(has(dot, words), words);
   CHECK(has(dot, "\xE2\x9C\x93"));
-  CHECK(has(dot, "(checked"));
+  CHECK(has(dot, "circle.moves_no_others"));
   CHECK_FALSE(has(dot, "vnode"));
-  CHECK(dot == diagrams::find_view("ring")->draw(recording, {}).front().dot);
+  CHECK(dot == diagrams::draw_view(*diagrams::find_view("ring"), recording, {}).front().dot);
 }
 
 TEST_CASE("where keys stray, the picture says which claim is violated") {
   const Traced run = traced(plan_of("in-turn"));
   CHECK(run.result.as_expected);
   REQUIRE(run.result.violation);
-  const std::string dot = diagrams::find_view("ring")->draw(diagrams::recording_of(run.trace), {}).front().dot;
-  CHECK(has(dot, "\xE2\x9C\x97"));
-  CHECK(has(dot, "circle.moves_no_others: k"));
+  const std::string dot =
+      diagrams::draw_view(*diagrams::find_view("ring"), diagrams::recording_of(run.trace), {}).front().dot;
+  CHECK(has(dot, "VIOLATED"));
+  CHECK(has(dot, run.result.violation->evidence));
   CHECK_FALSE(has(dot, "\xE2\x9C\x93"));
-  CHECK_FALSE(has(dot, "0 keys moved between"));
+  CHECK_FALSE(has(dot, "\"0 moved between"));
 }
 
 }  // namespace

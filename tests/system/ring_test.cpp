@@ -16,7 +16,7 @@
 #include "sim/scenario/load.hpp"
 #include "sim/trace/trace_reader.hpp"
 #include "sim/trace/trace_writer.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
 namespace orrery::ring::ring_test {
@@ -193,7 +193,7 @@ TEST_CASE("a fork of the ring lives the same life, and another one after a crash
 }
 
 std::string picture(const diagrams::TraceFile& trace, const diagrams::ViewOptions& options = {}) {
-  return diagrams::find_view("space-time")->draw(diagrams::recording_of(trace), options).front().dot;
+  return diagrams::draw_view(*diagrams::find_view("space-time"), diagrams::recording_of(trace), options).front().dot;
 }
 
 TEST_CASE("the ring's own words are in its picture, and the picture is the same twice") {
@@ -220,9 +220,9 @@ TEST_CASE("the picture of the mistake shows the claim, the crash and both holder
   const Traced run = traced(variant("hasty"));
   REQUIRE(run.result.violation);
   const std::string dot = picture(run.trace);
-  CHECK(contains(dot, "ring.one_holder"));
+  CHECK(contains(dot, diagrams::model_of(run.trace).violations.front().title));
   CHECK(contains(dot, run.result.violation->evidence));
-  CHECK(contains(dot, "<B>CRASH</B>"));
+  CHECK(contains(dot, "crash"));
   CHECK(contains(dot, "passed on 6"));
   CHECK(contains(dot, "token 7"));
   CHECK(contains(dot, "holder H6"));

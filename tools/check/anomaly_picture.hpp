@@ -1,15 +1,14 @@
-// Draws an anomaly: its transactions from top to bottom with their operations, and between them the dependencies with
-// their reasons. The edge that closes a cycle runs up the left side.
+// Draws an anomaly: its transactions with their operations, and between them the dependencies with their reasons.
 #pragma once
 
 #include <string>
 
 #include "tools/check/transactions.hpp"
-#include "tools/render/diagrams/theme.hpp"
+#include "tools/render/diagrams/output/theme.hpp"
 
 namespace orrery::tools {
 
-/// DOT text for `neato -n2`.
+/// DOT text for `neato -n2`. Throws diagrams::RenderError if Graphviz is missing.
 [[nodiscard]] std::string anomaly_picture(const ReadTransactions& read, const isolation::Anomaly& anomaly,
                                           const std::string& caption, diagrams::ThemeName theme);
 

@@ -12,7 +12,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::tools {
 
@@ -166,7 +166,6 @@ diagrams::HistoryPicture picture_of(const etcd::Record& record, const etcd::Find
     if (has_end(request)) bar.to = columns[{request.returned, true}];
     bar.text = text_of(record, request, {finding.key, true});
     bar.wrong = each.request == finding.offending;
-    bar.tooltip = fmt::format("{} ({})", text_of(record, request, {finding.key}), file_and_line(record, request));
   }
   double last = -1;
   for (const std::size_t i : finding.writers()) {

@@ -9,7 +9,7 @@
 
 #include "sim/history/etcd_check.hpp"
 #include "tools/check/etcd_reader.hpp"
-#include "tools/render/diagrams/history_window.hpp"
+#include "tools/check/history_window.hpp"
 
 namespace orrery::tools {
 

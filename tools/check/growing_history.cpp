@@ -40,6 +40,23 @@ history::Explanation first_contradiction(ReadHistory& read, const history::Part&
   return history::explain(all, *read.model, part, [] { return true; });
 }
 
+/// Cites the offending operation, and the last write to its object that was acknowledged before it.
+checkers::Anomaly anomaly_of(const history::History& all, const history::Explanation& found, bool is_certain) {
+  const auto cited = [&](const history::Operation& each) {
+    return checkers::Anomaly::Cited{checkers::process_label(all.processes[each.process]), each.invoked_at,
+                                    each.ended_at};
+  };
+  const history::Operation& offending = all.operations[found.offending];
+  checkers::Anomaly anomaly{"", cited(offending).process, found.why, 1, false, is_certain, {cited(offending)}};
+  const auto write = std::find_if(all.operations.rbegin(), all.operations.rend(), [&](const history::Operation& each) {
+    return each.key == offending.key && !history::only_reads(each.call) && each.outcome == Outcome::ok &&
+           each.returned < offending.invoked;
+  });
+  if (write != all.operations.rend()) anomaly.operations.push_back(cited(*write));
+  if (!all.keys[offending.key].empty()) anomaly.keys = {all.keys[offending.key]};
+  return anomaly;
+}
+
 }  // namespace
 
 void GrowingHistory::add(const std::string& lines, bool is_completion) {
@@ -75,8 +92,7 @@ checkers::Report GrowingHistory::check(const PrintedEntries& reader, Duration no
   }
   if (!is_certain) result.coverage.unchecked.emplace_back("a read returned a value of a type that no client wrote");
   const history::Explanation found = first_contradiction(read, checked.parts[checked.wrong.front()]);
-  const std::string& process = read.history.processes[read.history.operations[found.offending].process];
-  result.anomalies.push_back({"", checkers::process_label(process), found.why, 1, false, is_certain});
+  result.anomalies.push_back(anomaly_of(read.history, found, is_certain));
   return result;
 }
 

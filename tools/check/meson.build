@@ -21,6 +21,7 @@ histories_sources = files(
   'etcd_report.cpp',
   'foreign_results.cpp',
   'growing_history.cpp',
+  'history_window.cpp',
   'interpret.cpp',
   'jepsen_text.cpp',
   'jepsen_workloads.cpp',

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -87,8 +87,6 @@ class Picturing {
     if (each.returned != history::never && each.returned <= own_.at) bar.to = column_of(each.returned);
     bar.text = shortened(text_of(history_, each));
     bar.wrong = index == own_.offending;
-    bar.tooltip = text_of(history_, each);
-    if (each.line != 0) bar.tooltip += fmt::format(" (line {})", each.line);
     picture_.bars.push_back(std::move(bar));
   }
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/history/explain.hpp"
-#include "tools/render/diagrams/history_window.hpp"
+#include "tools/check/history_window.hpp"
 
 namespace orrery::tools {
 

@@ -8,7 +8,7 @@
 #include "tools/check/interpret.hpp"
 #include "tools/check/moments.hpp"
 #include "tools/check/nemesis.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -71,9 +71,10 @@ CORE = ("base", "render", "search", "sdk", "cli")
 # tools/dev/architecture.py draws this table.
 COMPONENTS = {
     "base": Component("console, input files, verdicts", (), ("console", "input", "scaffold", "verdict")),
-    "render": Component("diagrams, exports", ("base",),
-                        ("traffic", "diagrams", "diagrams/sequence", "diagrams/requests", "diagrams/storyboard",
-                         "diagrams/views", "exports", "html")),
+    "render": Component("key events, diagrams, exports", ("base",),
+                        ("traffic", "events", "diagrams/scene", "diagrams/requests", "diagrams/views",
+                         "diagrams/output", "diagrams/layout", "diagrams/lanes", "diagrams/state", "diagrams/charts",
+                         "diagrams/graphs", "diagrams", "exports", "html")),
     "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render"),
                         ("executor", "campaign", "shrink", "reports", "runs", "replay", "why", "explore")),
     "sdk": Component("the installed library", ()),

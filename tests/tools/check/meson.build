@@ -1,5 +1,6 @@
 runners += {'histories': [files(
   '../../sim/history/brute_force.cpp',
+  'cited_operations_test.cpp',
   'etcd_agreement_test.cpp',
   'etcd_cluster.cpp',
   'etcd_report_test.cpp',

@@ -40,7 +40,7 @@ Checked check_run(const std::string& target, std::uint64_t seed, std::uint64_t e
   overrides.seed = seed;
   const std::vector<scenario::Scenario> scenarios = load_all({{target}, overrides, {}}, console);
   Checked checked;
-  if (drawing_of(&scenarios.front(), {}).view->draw == nullptr) return checked;
+  if (drawing_of(&scenarios.front(), {}).view->scenes == nullptr) return checked;
   PictureRuns runs = picture_runs(scenarios, {}, overrides, {}, console, events_most);
   for (const diagrams::PageSize size : {diagrams::PageSize::a4, diagrams::PageSize::slide}) {
     runs.drawing.options.size = size;
@@ -124,8 +124,9 @@ TEST_CASE("of more variants the first is drawn, and the others are named; --vari
   CHECK(first.status == 0);
   CHECK_MESSAGE(first.err.find("not drawn: #delayed, #written-down") != std::string::npos, first.err);
   CHECK(orrery({"draw", file, "--variants", "at-once,written-down", "-o", folder.at("b.dot")}).status == 0);
-  // There is no room for both on one page.
-  CHECK(read_file(folder.at("b-2.dot")).value_or("").find("written down</B>") != std::string::npos);
+  const std::string both = read_file(folder.at("b.dot")).value_or("") + read_file(folder.at("b-2.dot")).value_or("");
+  CHECK(has(both, "at once</B>"));
+  CHECK(has(both, "written down</B>"));
   const Ran wrong = orrery({"draw", file, "--variants", "at-one,delayed", "-o", folder.at("c.dot")});
   CHECK(wrong.status == 2);
   CHECK_MESSAGE(wrong.err.find("at-once") != std::string::npos, wrong.err);
@@ -136,7 +137,8 @@ TEST_CASE("the diagram shows a write that violates a property, and what it overw
   const Folder folder;
   CHECK(orrery({"draw", "scenarios/locking/gc-pause.json#unfenced", "-o", folder.at("a.dot")}).status == 0);
   const std::string dot = read_file(folder.at("a.dot")).value_or("");
-  CHECK(dot.find("VIOLATED   The resource rejects late writes") != std::string::npos);
+  CHECK(has(dot, "VIOLATED at "));
+  CHECK(has(dot, ": The resource rejects late writes"));
   CHECK(dot.find("label=\"v1, token 33\"") != std::string::npos);  // a bar long enough for its words
 }
 
@@ -150,7 +152,7 @@ TEST_CASE("a run with too many events for a diagram is drawn up to the limit") {
   const DrawnRun part = drawn_run(scenarios.front().plan, spec_of(scenarios.front().plan), drawing, 500);
   CHECK_FALSE(whole.recorded_to.has_value());
   REQUIRE(part.recorded_to.has_value());
-  CHECK(*part.recorded_to < whole.subject.recording.story.end);
+  CHECK(*part.recorded_to < whole.subject.recording.model.end);
   CHECK(part.subject.recording.trace.records.size() < whole.subject.recording.trace.records.size() / 2);
 }
 
@@ -180,8 +182,8 @@ TEST_CASE("a run continues after a scenario property is violated, which is repor
   const Folder folder;
   CHECK(orrery({"draw", "scenarios/cluster/swim-suspicion-refute.json#at-once", "-o", folder.at("a.dot")}).status == 0);
   const std::string dot = read_file(folder.at("a.dot")).value_or("");
-  const std::size_t told = dot.find("VIOLATED   never buried");
-  CHECK(told != std::string::npos);
+  const std::size_t told = dot.find("VIOLATED");
+  CHECK(dot.find(": never buried", told) != std::string::npos);
   CHECK(dot.find("VIOLATED", told + 1) == std::string::npos);
   CHECK(has(dot, "declared dead by"));
 }

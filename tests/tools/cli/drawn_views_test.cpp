@@ -21,6 +21,8 @@ using diagrams::Figure;
 
 std::string lesson(const std::string& file) { return "tests/data/scenarios/views/" + file; }
 
+std::string reported_case(const std::string& file) { return "tests/data/diagrams/cases/" + file; }
+
 /// Also checks the layout of each slide.
 std::vector<Figure> slides_of(const std::string& target, const std::string& view, DrawingWords words = {}) {
   std::istringstream in;
@@ -100,7 +102,7 @@ TEST_CASE("views: a slide of conflicting logs shows the term of every entry") {
 
 TEST_CASE("views: names are whole and long notes wrap") {
   for (const char* view : {"log", "timeline"})
-    check_has(slide_text(lesson("long-note.json"), view), {"|Shanghai|", "|Shenzhen|", "election|"});
+    check_has(slide_text(lesson("long-note.json"), view), {"|Shanghai|", "|Shenzhen|", "election"});
 }
 
 TEST_CASE("views: the downtime of a partitioned primary begins with the partition") {
@@ -124,8 +126,9 @@ TEST_CASE("views: the default window is that of the faults and their effects, an
 
 TEST_CASE("views: a state diagram has only the transitions that happened, and a legend") {
   const Figure slide = slides_of(lesson("old-leader.json"), "states").front();
-  check_has(slide.dot, {"candidate to leader", "transition, with its count", "never entered: "});
-  CHECK_FALSE(has(slide.dot, "follower to leader"));
+  check_has(texts_of(slide), {"A box says how often", "never entered: "});
+  check_has(slide.alt, {"candidate to leader"});
+  CHECK_FALSE(has(slide.alt, "follower to leader"));
 }
 
 TEST_CASE("views: in every step of a build, a message has both its arrow and its label, or neither") {
@@ -133,11 +136,14 @@ TEST_CASE("views: in every step of a build, a message has both its arrow and its
     DrawingWords words;
     words.build = steps;
     const std::vector<Figure> slides = slides_of(lesson("fencing.json"), "lock", words);
-    CHECK(slides.back().left_out == 0);
-    for (const char* label : {"ok, token 33", "ok, token 34", "write b, token 34", "write a, token 33"})
-      for (const Figure& slide : slides)
-        CHECK_MESSAGE(has(texts_of(slide), label) == has(slide.dot, fmt::format("tooltip=\"{}\"", label)),
-                      std::string(label));
+    for (const std::string label : {"ok, token 33", "ok, token 34", "write b, token 34", "write a, token 33"}) {
+      const std::string& last = slides.back().dot;
+      const std::size_t at = last.find("label=\"" + label);
+      REQUIRE_MESSAGE(at != std::string::npos, label);
+      const std::size_t record = last.find(" r", last.find("class=\"", at));
+      const std::string arrow = "class=\"arrow" + last.substr(record, last.find(' ', record + 1) + 1 - record);
+      for (const Figure& slide : slides) CHECK_MESSAGE(has(texts_of(slide), label) == has(slide.dot, arrow), label);
+    }
   }
 }
 
@@ -151,7 +157,7 @@ TEST_CASE("views: without a deadlock, the wait-for graph shows the longest queue
 
 TEST_CASE("views: a slide of many observers keeps the nodes that failed") {
   check_has(slide_text(lesson("suspicion.json"), "membership"),
-            {"|n3|", "|down|", "|paused|", "declared dead by 7 nodes"});
+            {"|n3|", "|down|", "|paused|", "|suspected by 7 nodes|by 7 nodes|", "|declared dead|"});
 }
 
 TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, and names the states" * tier::slow()) {
@@ -160,12 +166,12 @@ TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, 
 
 TEST_CASE("views: metrics have an axis, named thresholds and the monitor's actions") {
   check_has(slide_text(lesson("memory-restart.json"), ""),
-            {"|0|1|", "|pressure > 0.7|degraded > 0.6|healthy < 0.5|", "restarted by monitor"});
+            {"|pressure > 0.7|degraded > 0.6|healthy < 0.5|1|0|", "restarted by monitor"});
 }
 
 TEST_CASE("views: performance shows failed health checks, what the balancer did, and a key") {
   check_has(slide_text(lesson("health-checks.json"), ""),
-            {"|health check failed|", "|backend down (b2)|", "|mean|one operation|"});
+            {"|health check failed, first of 8|", "|backend down|", "|one operation|no reply|ok: mean "});
 }
 
 TEST_CASE("views: two variants' performance has the same scales") {
@@ -178,12 +184,14 @@ TEST_CASE("views: two variants' performance has the same scales") {
   for (const auto& level : levels) CHECK_MESSAGE(level.second == 2, level.first);
 }
 
-TEST_CASE("views: a failback is labeled") { check_has(slide_text(lesson("failback.json"), ""), {"|failback (n1)|"}); }
+TEST_CASE("views: a failback is labeled") {
+  check_has(slide_text(lesson("failback.json"), ""), {"|steps down (handed over)|", "failback (n1)"});
+}
 
 TEST_CASE("views: placement without a ring shows the loads, the moved keys and the violation") {
   const std::string file = lesson("modulo-join.json");
-  check_has(slide_text(file, ""), {"793 of 1,000 keys moved; only 194 had to", "|194 joined|", "VIOLATED"});
-  check_has(slide_text("scenarios/hashing/ring-join-leave.json#modulo", "ring"), {"only 11 had to"});
+  check_has(slide_text(file, ""), {"793 of 1,000 keys moved", "194 had to move", "VIOLATED"});
+  check_has(slide_text("scenarios/hashing/ring-join-leave.json#modulo", "ring"), {"11 had to move"});
 }
 
 TEST_CASE("views: each change of a ring gets a slide") {
@@ -194,11 +202,64 @@ TEST_CASE("views: a lock has no arrows that its bars imply, and servers with equ
   const std::string text = slide_text(lesson("lock-handover.json"), "");
   check_has(text, {"token 2|", "token 3|", "|waits for L|"});
   CHECK_FALSE(has(text, "open session"));
-  check_has(slide_text("scenarios/locking/redlock-pause.json#late", ""), {"|5 nodes|", "lease of L expired"});
+  check_has(slide_text("scenarios/locking/redlock-pause.json#late", ""), {"|A, B, C|", "lease of L expired"});
 }
 
 TEST_CASE("views: a timeline names scripted operations") {
   check_has(slide_text(lesson("old-leader.json"), "timeline"), {"put x 3", "put x 8"});
+}
+
+TEST_CASE("views: an expired session is said once, and so is each grant") {
+  const std::string text = slide_text(reported_case("session.json"), "");
+  check_has(text,
+            {"|session expired (Client1)|", "|L granted to Client2|", "|keep-alive (lost)|", "|rejected: 1 < 2|"});
+  CHECK_FALSE(has(text, "grants L"));
+}
+
+TEST_CASE("views: a release by the wrong client is marked, and the pause has its note") {
+  const std::string text = slide_text(reported_case("wrong-release.json"), "");
+  check_has(text, {"|业务执行太慢|", "released by the wrong client", "|release 订单|"});
+  CHECK_FALSE(has(text, "grants 订单"));
+}
+
+TEST_CASE("views: a lost request points at the servers that never got it") {
+  const Figure slide = slides_of(reported_case("redlock.json"), "").front();
+  check_has(slide.alt, {"Alice to r4, r5: acquire job"});
+}
+
+TEST_CASE("views: a failover without a majority shows the elections, the unanswered requests and the whole downtime") {
+  check_has(slide_text(reported_case("no-majority.json"), ""),
+            {"|sentinel1|", "|redis2|", "7 elections", "first of 7", "no primary for 3 s", "|box 1 loses power|"});
+}
+
+TEST_CASE("views: a refutation is marked") {
+  check_has(slide_text(reported_case("refutes.json"), ""), {"|suspected by n4|", "|refutes|"});
+}
+
+TEST_CASE("views: hiding a belief leaves a gap") {
+  DrawingWords words;
+  words.hide = {"dead"};
+  const Figure slide = slides_of(reported_case("crash.json"), "", words).front();
+  CHECK_FALSE(has(texts_of(slide), "|dead|"));
+  CHECK(slide.alt.find("as: alive") == slide.alt.rfind("as: alive"));
+  check_has(texts_of(slide), {"|suspect|"});
+}
+
+TEST_CASE("views: performance shows the return of a backend") {
+  check_has(slide_text(reported_case("slow-start.json#slow_start"), ""), {"|backend down|", "|backend up|"});
+}
+
+TEST_CASE("views: metrics show which spike raised the alarm") {
+  check_has(slide_text(reported_case("alarm.json"), ""), {"|long spike|", "|its moving average|", "|degraded|"});
+}
+
+TEST_CASE("views: a brief bar that matters has a label") {
+  check_has(slide_text("scenarios/locking/write-delay.json#unchecked", "lock"), {"|v1, token 33|"});
+  check_has(slide_text("scenarios/locking/barrier.json#all", "history"), {"|meet B 4 → 4|"});
+}
+
+TEST_CASE("views: failovers that overlap have a lane of downtime each") {
+  check_has(slide_text(lesson("two-shards-fail.json"), "failover"), {"|n1 downtime|", "|n3 downtime|"});
 }
 
 TEST_CASE("views: in an export, only a node that was away is up again") {

@@ -23,23 +23,24 @@ bool shows(const std::string& picture, const std::string& words) { return pictur
 TEST_CASE("the picture of a fenced lock: belief, truth, the end of the lease, the refusal and the resource") {
   const Folder folder;
   const std::string fenced = picture(folder, "scenarios/locking/gc-pause.json#fenced", "a.dot");
-  for (const char* words : {"believes: holds L, token 33", "still believes it: stale", "L granted to c2",
-                            "lease of L expired", "rejected: 33", "v2, token 34", "write v1, token 33", "paused"}) {
+  for (const char* words : {"holds L, token 33", "still believes it: stale", "L granted to c2", "lease of L expired",
+                            "rejected: 33", "v2, token 34", "write v1, token 33", "paused"}) {
     CAPTURE(words);
     CHECK(shows(fenced, words));
   }
   CHECK(fenced == picture(folder, "scenarios/locking/gc-pause.json#fenced", "b.dot"));
   const std::string unfenced = picture(folder, "scenarios/locking/gc-pause.json#unfenced", "c.dot");
   CHECK(!shows(unfenced, "rejected: 33"));
-  CHECK(shows(unfenced, "lock.resource_never_goes_back"));
+  CHECK(shows(unfenced, "The resource rejects late writes"));
 }
 
 TEST_CASE("the picture of Redlock: each server says whom it has given the lock") {
   const Folder folder;
   const std::string jump = picture(folder, "scenarios/locking/redlock-clock-jump.json#wall-clock", "a.dot");
+  CHECK(shows(jump, "believes: holds L"));
   CHECK(shows(jump, "L granted to c1"));
   CHECK(shows(jump, "L granted to c2"));
-  CHECK(shows(jump, "lock.belief_exclusion"));
+  CHECK(shows(jump, "One client at a time believes that it holds the lock"));
 }
 
 TEST_CASE("the picture of a deadlock: the cycle, and beside it the queue of the lock that the crowd wants") {

@@ -57,7 +57,7 @@ TEST_CASE("the picture of metrics has a line for each node and metric, its thres
   const std::string file = folder.at("m.dot");
   REQUIRE(orrery({"draw", watched, "--view", "metrics", "-o", file}).status == 0);
   const std::string picture = text_of(file);
-  for (const char* words : {"b2 memory", "max 0.909", "pressure", "thresholds\\l", "not shown: disk, always 0"})
+  for (const char* words : {"memory", "b2, max 0.909", "pressure > 0.9", "b2 state", "not shown: disk, always 0"})
     CHECK_MESSAGE(picture.find(words) != std::string::npos, words);
 }
 

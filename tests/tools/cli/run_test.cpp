@@ -171,7 +171,7 @@ TEST_CASE("a sweep is drawn from the results of all its points, by run and by dr
   const Ran other = orrery(
       {"draw", file, "--view", "sweep", "--x", "duration", "--y", "messages.sent.max", "-o", folder.at("other.dot")});
   CHECK(other.status == 0);
-  CHECK(has(text_in(folder.at("other.dot")), "messages.sent.max"));
+  CHECK(has(text_in(folder.at("other.dot")), "sent messages, maximum"));
   CHECK(has(text_in(folder.at("other.dot")), "latency 1ms"));
 }
 
@@ -493,7 +493,7 @@ TEST_CASE("a cut between two groups names each node on its own side") {
     "faults": [{"at": "100ms", "cut": "east<->west", "for": "500ms"}]
   })");
   const Ran ran = orrery({"run", file});
-  CHECK_MESSAGE(ran.out.find("n1 n3 | n2 n4") != std::string::npos, ran.out);
+  CHECK_MESSAGE(ran.out.find("the link between n1, n3 and n2, n4 is cut") != std::string::npos, ran.out);
 }
 
 }  // namespace

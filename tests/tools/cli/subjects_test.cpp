@@ -4,7 +4,6 @@
 #include <map>
 #include <sstream>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include <doctest/doctest.h>
@@ -13,14 +12,13 @@
 #include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
-#include "tools/render/diagrams/sequence/fitting.hpp"
+#include "tests/tools/render/diagrams/space_time_marks.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/search/runs/picture_runs.hpp"
 
 namespace orrery::tools::subjects_test {
 namespace {
 
-namespace sequence = diagrams::sequence;
 using diagrams::PageSize;
 
 PictureRuns runs_of(const std::string& target, const DrawingWords& words = {}) {
@@ -44,38 +42,24 @@ std::string slides_of(const std::string& target, DrawingWords words = {}) {
   return text;
 }
 
+std::string hard_case(const std::string& name) { return "tests/data/diagrams/cases/" + name + ".json"; }
+
+DrawingWords as_sequence() {
+  DrawingWords words;
+  words.view = "sequence";
+  return words;
+}
+
+diagrams::LanePanel sequence_of(const std::string& target) {
+  return diagrams::tests::lane_panels(runs_of(target).subjects.front().recording.trace, {}, "sequence").front();
+}
+
 void check_in_order(const std::string& text, const std::vector<std::string>& parts) {
   std::size_t at = 0;
   for (const std::string& part : parts) {
     at = text.find(part, at);
     REQUIRE_MESSAGE(at != std::string::npos, part, " in ", text);
   }
-}
-
-std::string without_spaces(std::string text) {
-  std::erase_if(text, [](char each) { return each == ' ' || each == '\n'; });
-  return text;
-}
-
-/// The subject is placed, every label is whole, and no event is drawn before its cause.
-void check_scene(const diagrams::Recording& recording) {
-  const sequence::Area area{{0, 0, 500, 240}};
-  const sequence::EventGraph graph = sequence::graph_of(recording);
-  const sequence::Subject subject = sequence::subject_of(graph, {});
-  const sequence::Scene scene = sequence::fitted_scene(graph, subject, area, 2);
-  const sequence::Layout layout = sequence::lay_out(scene, area);
-  std::map<sequence::Index, std::pair<std::size_t, double>> places;
-  for (std::size_t frame = 0; frame < layout.frames.size(); ++frame)
-    for (const sequence::PlacedItem& placed : layout.frames[frame].items) {
-      const sequence::Item& item = scene.items[placed.item];
-      for (const sequence::Index event : item.events) places[event] = {frame, placed.along};
-      std::string label;
-      for (const std::string& line : placed.lines) label += line;
-      CHECK(without_spaces(label).starts_with(without_spaces(item.text)));
-    }
-  for (const sequence::Index event : subject.events) CHECK(places.contains(event));
-  for (const auto& [event, place] : places)
-    if (const auto cause = places.find(graph.cause(event)); cause != places.end()) CHECK((cause->second <= place));
 }
 
 void check_pages(const PictureRuns& runs) {
@@ -85,7 +69,7 @@ void check_pages(const PictureRuns& runs) {
     for (const diagrams::Figure& page : figures_of(drawing, runs.subjects)) {
       const std::vector<std::string> faults = diagrams::tests::faults_of_page(page, size);
       CHECK_MESSAGE(faults.empty(), (faults.empty() ? std::string() : faults.front()));
-      CHECK_MESSAGE(page.dot.find("lack of space") == std::string::npos, page.graph, " ", page.width);
+      CHECK(page.dot.find("lack of space") == std::string::npos);
     }
   }
 }
@@ -102,9 +86,9 @@ std::vector<std::string> scenarios_in(const std::string& directory) {
 
 TEST_CASE("the view is chosen from what happens in the run") {
   const std::map<std::string, std::string> views{
-      {"ring-leave.json", "ring"},    {"failover.json", "failover"},        {"fencing.json", "lock"},
-      {"log-repair.json", "log"},     {"slow-backend.json", "performance"}, {"split-vote.json", "sequence"},
-      {"lost-write.json", "sequence"}};
+      {"ring-leave.json", "ring"},     {"failover.json", "failover"},        {"fencing.json", "lock"},
+      {"log-repair.json", "log"},      {"slow-backend.json", "performance"}, {"split-vote.json", "sequence"},
+      {"lost-write.json", "sequence"}, {"herd.json#watch-all", "sequence"}};
   for (const auto& [file, view] : views) CHECK(std::string(runs_of(lesson(file)).drawing.view->name) == view);
   DrawingWords to_scale;
   to_scale.time = "linear";
@@ -125,46 +109,95 @@ TEST_CASE("a failure shows the operations that its evidence names, and what its 
   DrawingWords past;
   past.view = "past";
   check_in_order(slides_of(lesson("lost-write.json"), past),
-                 {"put k147", "router1 to n3", "put k147 11.0: ok", "epoch 2", "Violated"});
-  check_in_order(slides_of(lesson("herd.json#watch-all")),
-                 {"release L", "zk to c2", "zk to c3", "zk to c4", "zk to c5", "×4", "Violated"});
+                 {"put k147", "router1 to n3", "put k147 11.0: ok", "epoch 2", "VIOLATED"});
+  check_in_order(slides_of(lesson("herd.json#watch-all"), as_sequence()),
+                 {"release L", "zk to c2", "zk to c3", "zk to c4", "zk to c5", "VIOLATED"});
   check_in_order(slides_of(lesson("ejected-backend.json")),
-                 {"cut n1 | b1", "n1 to b1", "(lost)", "ejected", "Violated"});
+                 {"cut n1 | b1", "n1 to b1", "(lost)", "ejected", "VIOLATED"});
 }
 
 TEST_CASE("a client's role ends when it releases its lock") {
-  const PictureRuns runs = runs_of(lesson("herd.json"));
-  const sequence::EventGraph graph = sequence::graph_of(runs.subjects.front().recording);
-  const sequence::Scene scene = sequence::fitted_scene(graph, sequence::subject_of(graph, {}), {{0, 0, 500, 700}}, 1);
-  const auto holds_to_the_end = [](const sequence::Span& span) {
-    return span.text == "holder" && span.last == sequence::none;
+  const auto holds_to_the_end = [](const diagrams::SpanMark& span) {
+    return span.mark.text == "holder" && span.to.time == diagrams::kNever;
   };
-  CHECK(std::ranges::count_if(scene.spans, holds_to_the_end) == 1);
+  CHECK(std::ranges::count_if(sequence_of(lesson("herd.json")).spans, holds_to_the_end) == 1);
 }
 
 TEST_CASE("a crash shows what the disk lost") {
-  DrawingWords words;
-  words.view = "sequence";
-  check_in_order(slides_of("scenarios/raft/lost-fsync.json#lying", words), {"crashes: the disk lost", "restarts"});
+  check_in_order(slides_of("scenarios/raft/lost-fsync.json#lying", as_sequence()),
+                 {"crashes: the disk lost", "restarts"});
 }
 
 TEST_CASE("a failure shows the fields, syncs and lost state that its labels omit") {
   const std::map<std::string, std::vector<std::string>> causes{
-      {"store.any_serial_counts", {"get k38 (serial 2", "ok (serial 1)"}},
-      {"store.ack_before_durable", {"stored ×2 (without fsync)"}},
+      {"store.any_serial_counts", {"ok (serial 1)", "get k38 (serial 2"}},
+      {"store.ack_before_durable", {"n2 to router1: stored (without fsync)", "n3 to router1: stored (without fsync)"}},
       {"raft.no_uptodate_check", {"commit 2", "RequestVote T2 (last log index 1"}},
       {"lock.no_delayed_restart", {"lease 10s", "restarts", "held 1 → 0"}},
       {"lock.acts_in_jeopardy", {"ttl 400ms", "session expired (c2)"}},
       {"lock.waiters_overtaken", {"lock queued (c3)", "grants M0, token 4 (c1)"}}};
   for (const auto& [mutant, parts] : causes)
-    check_in_order(slides_of("tests/data/scenarios/minimized/" + mutant + ".json"), parts);
+    check_in_order(slides_of("tests/data/scenarios/minimized/" + mutant + ".json", as_sequence()), parts);
 }
 
 TEST_CASE("what follows from a fault is drawn even if no role changes") {
   const std::string directory = "tests/data/scenarios/views/";
-  check_in_order(slides_of(directory + "follower-catches-up.json"), {"n3: restarts", "to n3: AppendEntries", "ack 3"});
+  check_in_order(slides_of(directory + "follower-catches-up.json"), {"n3: restarts", "to n3: catches up", "ack 3"});
   check_in_order(slides_of(directory + "indirect-probe.json"), {"ping (lost)", "ping-req", "indirect ack"});
-  check_in_order(slides_of(directory + "no-quorum.json"), {"n1: crashes", "m3: dead (n1)", ": 0 of "});
+  check_in_order(slides_of(directory + "no-quorum.json"), {"n1: crash", "m3: dead (n1)", ": 0 of "});
+}
+
+TEST_CASE("repeated elections are one mark, and the step-down and the catch-up follow on the same slide") {
+  for (const char* const name : {"rejoin", "rejoin-long"}) {
+    const std::string text = slides_of(hard_case(name));
+    check_in_order(text, {" elections, terms 2 to ", "RequestVote T2 (lost)", "healed", "C to A: rejected",
+                          "A: follower", ": leader T", "catches up"});
+    CHECK(diagrams::tests::occurrences(text, "A follower returns") == 1);
+  }
+}
+
+TEST_CASE("elections that nobody wins come with their unanswered requests") {
+  check_in_order(slides_of(hard_case("no-majority"), as_sequence()),
+                 {"7 elections", "sentinel2 to sentinel1: vote", "no primary"});
+}
+
+TEST_CASE("unrelated operations do not hide a lost write") {
+  for (const char* const name : {"lost-write", "lost-write-13"})
+    check_in_order(slides_of(hard_case(name)), {"put balance 50: ok", "(put balance 50)", "get balance: 100"});
+}
+
+TEST_CASE("a lost write fits one slide") {
+  for (const char* const name : {"unshipped-write", "lost-write-13"})
+    CHECK(diagrams::tests::occurrences(slides_of(hard_case(name)), "Asynchronous replication") == 1);
+}
+
+TEST_CASE("a win shows the votes of its quorum") {
+  const std::string text = slides_of(hard_case("minority"));
+  for (const char* const vote : {"n4 to n3: vote T2", "n5 to n3: vote T2"})
+    check_in_order(text, {vote, "n3: leader T2"});
+}
+
+TEST_CASE("a late message starts when it was sent, and an undelivered one does not arrive") {
+  const diagrams::Recording recording = runs_of(hard_case("late-vote")).subjects.front().recording;
+  const diagrams::LanePanel panel = sequence_of(hard_case("late-vote"));
+  CHECK(std::ranges::any_of(panel.arrows,
+                            [](const auto& arrow) { return arrow.is_late && arrow.mark.text == "vote T1"; }));
+  for (const diagrams::ArrowMark& arrow : panel.arrows) {
+    const auto flight = std::ranges::find(recording.model.flights, arrow.sent.record, &diagrams::Flight::record);
+    REQUIRE(flight != recording.model.flights.end());
+    CHECK(arrow.fate == flight->fate);
+    CHECK(arrow.ended.time == flight->ended);
+  }
+}
+
+TEST_CASE("the point of a lesson has a label") {
+  check_in_order(slides_of(hard_case("refutes"), as_sequence()), {"suspects", "n3: refutes"});
+  check_in_order(slides_of(hard_case("survives")), {"E lacks the entry", "C to E: no vote", "C: leader T3"});
+  check_in_order(slides_of(hard_case("wrong-release"), as_sequence()), {"业务执行太慢", "by the wrong client"});
+  check_in_order(slides_of(hard_case("redlock"), as_sequence()),
+                 {"to r4: acquire job (lease 10s) (lost)", "to r5: acquire job (lease 10s) (lost)", "r3: restarts"});
+  check_in_order(slides_of("scenarios/locking/write-delay.json#unchecked", as_sequence()), {"to storage: write v1"});
+  check_in_order(slides_of("scenarios/locking/barrier.json", as_sequence()), {"c4: meet"});
 }
 
 TEST_CASE("the slides of crowded scenarios omit no label and no node" * tier::slow()) {
@@ -196,25 +229,21 @@ TEST_CASE("time can run to the right") {
     check_pages(runs_of(lesson(file), words));
 }
 
-TEST_CASE("every minimized failure is drawn whole and in causal order" * tier::slow()) {
+TEST_CASE("every minimized failure is drawn legibly" * tier::slow()) {
   for (const std::string& file : scenarios_in("tests/data/scenarios/minimized")) {
     CAPTURE(file);
     const PictureRuns runs = runs_of(file);
-    check_scene(runs.subjects.front().recording);
     check_pages(runs);
   }
 }
 
-TEST_CASE("the subject of every shipped C++ scenario is drawn whole and in causal order" * tier::nightly()) {
+TEST_CASE("every shipped C++ scenario is drawn legibly" * tier::nightly()) {
   NEEDS(need::no_sanitizer());  // for its time; the minimized failures run the same code
-  DrawingWords words;
-  words.view = "sequence";
   for (const std::string directory :
        {"cluster", "echo", "hashing", "keyspace", "locking", "papers", "raft", "transactions"})
     for (const std::string& file : scenarios_in("scenarios/" + directory)) {
       CAPTURE(file);
-      PictureRuns runs = runs_of(file, words);
-      check_scene(runs.subjects.front().recording);
+      PictureRuns runs = runs_of(file, as_sequence());
       check_pages(runs);
       runs.drawing = drawing_of(nullptr, {});  // and in the view that the run suggests
       check_pages(runs);

@@ -237,7 +237,7 @@ TEST_CASE("operations that a program prints are checked and drawn") {
   std::ifstream drawn(folder.at("x.svg"));
   const std::string picture(std::istreambuf_iterator<char>(drawn), {});
   CHECK(has(picture, "holds L"));
-  CHECK(has(picture, "operation done"));
+  CHECK(has(picture, "succeeded"));
   CHECK_FALSE(has(picture, "null"));
 }
 

@@ -19,10 +19,12 @@ struct Settings {
   bool is_complete = true;          ///< false: the history may still grow
 };
 
-struct Finding {
+struct Finding {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
   std::string anomaly;
   const Op* op;  ///< the operation that shows it
   std::string evidence;
+  Ops others{};  ///< the operations that it contradicts
+  Json value{};  ///< the element or ID that it is about, if there is one
 };
 
 struct Findings {
@@ -32,8 +34,8 @@ struct Findings {
   std::string ambiguity{};           ///< why some operations were left out
   bool has_nothing_to_lose = false;  ///< no write was acknowledged, so other keys may decide instead
 
-  void add(std::string anomaly, const Op& op, std::string evidence) {
-    found.push_back({std::move(anomaly), &op, std::move(evidence)});
+  void add(std::string anomaly, const Op& op, std::string evidence, Ops others = {}, Json value = {}) {
+    found.push_back({std::move(anomaly), &op, std::move(evidence), std::move(others), std::move(value)});
   }
 };
 

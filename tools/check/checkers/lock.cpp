@@ -62,7 +62,8 @@ void report_overlap(const Tenure& first, const Tenure& second, Findings& finding
                            when(second.acquire->ended), first.acquire->process, when(first.acquire->ended),
                            first.release == nullptr ? "never released it"
                                                     : "began to release it only " + when(first.release->invoked),
-                           is_confirmed ? "" : "; not both releases succeeded, so a lease may have expired"));
+                           is_confirmed ? "" : "; not both releases succeeded, so a lease may have expired"),
+               {first.acquire});
 }
 
 /// Null if the grant has none. Many JSON encoders write 64-bit integers as strings.
@@ -81,7 +82,8 @@ void check_tokens(const Ops& ops, Findings& findings) {
     if (!is_completion && !is_higher)
       findings.add("stale-token", *op,
                    fmt::format("{} returned the fencing token {}, after {} had returned {}", mention(*op),
-                               brief(op->result), mention(*highest), brief(highest->result)));
+                               brief(op->result), mention(*highest), brief(highest->result)),
+                   {highest});
   }
 }
 

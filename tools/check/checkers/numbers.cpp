@@ -113,7 +113,8 @@ Findings check_unique_ids(const Ops& ops, const Settings&) {
     if (first == op) continue;
     findings.add("duplicated", *op,
                  fmt::format("{} received the ID {} {}, and {} received the same ID {}", first->process,
-                             brief(op->result), when(first->ended), op->process, when(op->ended)));
+                             brief(op->result), when(first->ended), op->process, when(op->ended)),
+                 {first}, op->result);
   }
   return findings;
 }

@@ -23,11 +23,13 @@ void deliver(const Op& op, const Json& value, QueuedValues& values, Findings& fi
   if (queued.deliveries.size() <= queued.enqueues.size()) return;
   const std::string delivery = fmt::format("{} returned {}", mention(op), brief(value));
   if (queued.enqueues.empty() && queued.rejected == nullptr)
-    findings.add("unexpected", op, delivery + ", which no client had enqueued");
+    findings.add("unexpected", op, delivery + ", which no client had enqueued", {}, value);
   else if (queued.deliveries.size() > 1)
-    findings.add("duplicated", op, fmt::format("{}, and so did {}", delivery, mention(*queued.deliveries.front())));
+    findings.add("duplicated", op, fmt::format("{}, and so did {}", delivery, mention(*queued.deliveries.front())),
+                 {queued.deliveries.front()}, value);
   else
-    findings.add("aborted", op, fmt::format("{}, although {} failed", delivery, mention(*queued.rejected)));
+    findings.add("aborted", op, fmt::format("{}, although {} failed", delivery, mention(*queued.rejected)),
+                 {queued.rejected}, value);
 }
 
 /// The enqueues that were acknowledged before the drain, and whose values never came out.
@@ -61,7 +63,8 @@ void find_lost(const Ops& ops, const Ops& missing, const Op& drain, Findings& fi
   for (const Op* enqueue : missing)
     findings.add("lost", drain,
                  fmt::format("{} enqueued {}, which was acknowledged {}, but it had not come out after {}{}",
-                             enqueue->process, brief(enqueue->value), when(enqueue->ended), mention(drain), excuse));
+                             enqueue->process, brief(enqueue->value), when(enqueue->ended), mention(drain), excuse),
+                 {enqueue}, enqueue->value);
 }
 
 }  // namespace

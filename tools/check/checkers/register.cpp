@@ -66,7 +66,10 @@ Findings check_register(const Ops& ops, const Settings&) {
     findings.undecided = "the search for a linearization gave up; use more keys, fewer clients or unique values";
   if (checked.verdict != history::Verdict::no) return findings;
   const history::Explanation explanation = history::explain(converted, model, checked.parts[checked.wrong.front()]);
-  findings.add("not-linearizable", *ops[explanation.offending], evidence_of(explanation, converted, ops));
+  Ops others;
+  for (const std::uint32_t index : explanation.operations)
+    if (index != explanation.offending) others.push_back(ops[index]);
+  findings.add("not-linearizable", *ops[explanation.offending], evidence_of(explanation, converted, ops), others);
   return findings;
 }
 

@@ -32,7 +32,8 @@ void find_missing(const Json& element, const ElementFate& fate, const Settings& 
     findings.add(anomaly, read,
                  fmt::format("{} added {}, which was {} {}, but {} lacks it{}", fate.addition->process, brief(element),
                              fate.known.order == fate.addition->ended.order ? "acknowledged" : "seen", when(fate.known),
-                             mention(read), sequel));
+                             mention(read), sequel),
+                 {fate.addition}, element);
   };
   if (fate.was_missed_by(fate.last_final_absent))
     report("lost", *fate.last_final_absent, "");
@@ -49,11 +50,12 @@ void find_surplus(const Ops& ops, const Fates& fates, Findings& findings) {
     if (read->name != "read") continue;
     std::set<Json> seen;
     for (const Json& element : read->result) {
+      const auto fate = fates.find(element);
       const auto report = [&](const char* anomaly, const std::string& problem) {
         if (reported[anomaly].insert(element).second)
-          findings.add(anomaly, *read, fmt::format("{} contains {}{}", mention(*read), brief(element), problem));
+          findings.add(anomaly, *read, fmt::format("{} contains {}{}", mention(*read), brief(element), problem),
+                       fate == fates.end() ? Ops() : Ops{fate->second.addition}, element);
       };
-      const auto fate = fates.find(element);
       if (fate == fates.end() || fate->second.addition->invoked.order > read->ended.order)
         report("unexpected", ", which no client had added");
       else if (fate->second.was_rejected)

@@ -22,12 +22,13 @@ void report_anomaly(const Ops& ops, const Transactions& all, const isolation::An
                     Findings& findings) {
   const isolation::Words words = all.words([](isolation::TransactionId id) { return fmt::format("T{}", id + 1); });
   std::string evidence = fmt::format("not {}: {}", isolation::name_of(model), words.sentence(anomaly));
-  const Op* shown = ops.back();
+  Ops involved;
   for (const isolation::TransactionId id : isolation::transactions_of(all.converted(), anomaly)) {
-    shown = ops[id];
-    evidence += fmt::format("; {} is {}", words.name(id), mention(*shown));
+    involved.push_back(ops[id]);
+    evidence += fmt::format("; {} is {}", words.name(id), mention(*ops[id]));
   }
-  findings.add(std::string(isolation::name_of(anomaly)), *shown, std::move(evidence));
+  const Op& shown = *(involved.empty() ? ops : involved).back();
+  findings.add(std::string(isolation::name_of(anomaly)), shown, std::move(evidence), involved);
 }
 
 /// Below strict serializability, an append can be ordered after any read that lacks it. Not so after a final read.
@@ -44,7 +45,8 @@ void check_final_reads(const Ops& ops, Findings& findings) {
         if (std::find(step[2].begin(), step[2].end(), value) == step[2].end())
           findings.add("lost", *op,
                        fmt::format("key {} had {} after {}, but the final read {} returned {}", brief(step[1]),
-                                   brief(value), mention(*witness), when(op->invoked), brief(step[2])));
+                                   brief(value), mention(*witness), when(op->invoked), brief(step[2])),
+                       {witness}, value);
     }
 }
 

@@ -80,6 +80,17 @@ bool owes_final_read(const Workload& workload, const Ops& ops) {
   return std::ranges::any_of(is_owed, [](const auto& each) { return each.second; });
 }
 
+Anomaly first_case(const std::string& name, const Finding& finding, const Settings& settings) {
+  const Op& op = *finding.op;
+  Anomaly anomaly{name, op.process, with_key(op.key, finding.evidence), 1, settings.allowed.contains(name)};
+  anomaly.operations.push_back({op.process, op.invoked.time, op.ended.time});
+  for (const Op* other : finding.others)
+    anomaly.operations.push_back({other->process, other->invoked.time, other->ended.time});
+  if (!op.key.empty()) anomaly.keys.push_back(op.key);
+  if (!finding.value.is_null()) anomaly.keys.push_back(as_name(finding.value));
+  return anomaly;
+}
+
 std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Finding>& findings,
                                const Settings& settings) {
   std::vector<Anomaly> anomalies;
@@ -89,9 +100,7 @@ std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Findi
     const std::string name = fmt::format("{}.{}", workload.name, finding.anomaly);
     const auto known = std::ranges::find(anomalies, name, &Anomaly::name);
     Anomaly& anomaly = known != anomalies.end() ? *known : anomalies.emplace_back();
-    if (anomaly.count++ == 0)
-      anomaly = {name, finding.op->process, with_key(finding.op->key, finding.evidence), 1,
-                 settings.allowed.contains(name)};
+    if (anomaly.count++ == 0) anomaly = first_case(name, finding, settings);
   }
   std::erase_if(anomalies, [](const Anomaly& each) { return each.count == 0; });
   return anomalies;

@@ -36,6 +36,13 @@ struct Anomaly {
   std::uint64_t count = 0;
   bool is_allowed = false;
   bool is_certain = true;  ///< false: it rests on a result of a type that nobody wrote, which may be misprinted
+  /// The operations of the first case: the one that shows it, and those that it contradicts.
+  struct Cited {
+    std::string process;
+    Duration invoked, ended;  ///< history::no_time if unknown
+  };
+  std::vector<Cited> operations{};
+  std::vector<std::string> keys{};  ///< their key, and the element or ID that the case is about
 
   [[nodiscard]] std::string text() const;
 };

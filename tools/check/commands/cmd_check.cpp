@@ -29,7 +29,7 @@
 #include "tools/check/second_opinion.hpp"
 #include "tools/check/workload_request.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
 namespace {

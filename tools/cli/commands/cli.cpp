@@ -25,7 +25,7 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -16,7 +16,7 @@
 #include "tools/base/input/trace_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/extensions.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/exports/exports.hpp"
 #include "tools/search/runs/drawing.hpp"
 #include "tools/search/runs/drawing_names.hpp"
@@ -48,11 +48,8 @@ std::string sheet_text(const DrawOptions& options, const Subject& subject,
 
 std::string export_text(const DrawOptions& options, const Drawing& drawing, const diagrams::Recording& recording) {
   const exports::Export& format = *options.as;
-  const diagrams::Presentation& presentation = drawing.presentation;
   const diagrams::ViewOptions asked = (format.whole ? drawing_of(nullptr, options.words) : drawing).options;
-  if (presentation.empty()) return format.write(recording, asked);
-  return format.write(diagrams::presented(diagrams::without_hidden_nodes(recording, presentation), presentation),
-                      diagrams::presented_options(asked, recording.story, presentation));
+  return format.write(recording, asked, drawing.presentation);
 }
 
 /// A text for another tool, or a page. `make` may throw std::invalid_argument; `name` is for that error.
@@ -128,7 +125,7 @@ int draw_command(Console& console, DrawOptions options) {
     if (options.sheet && console.verbosity >= 0)
       for (const SheetProblem& each : sheet_problems(scenarios)) console.err << "warning: " << each.text << '\n';
     if (options.sheet) scenarios = {first_run(scenarios, console)};
-    if (!picture || drawing.view->draw == nullptr) {
+    if (!picture || drawing.view->scenes == nullptr) {
       Taken taken = taken_of(scenarios, options.overrides, options.until, "a diagram needs");
       subjects.push_back(std::move(taken.subject));
       if (!scenario) scenario = std::move(taken.scenario);

@@ -18,6 +18,7 @@
 #include "tools/search/campaign/report.hpp"
 #include "tools/search/replay/run_record.hpp"
 #include "tools/search/reports/report_json.hpp"
+#include "tools/search/reports/saved_steps.hpp"
 #include "tools/search/shrink/failing_seed.hpp"
 #include "tools/search/shrink/progress_line.hpp"
 #include "tools/search/shrink/shrink.hpp"
@@ -102,6 +103,7 @@ void write_words(Console& console, const Shrunk& shrunk, const std::string& file
                               : shrunk.has_steps ? "; no further step can be removed"
                                                  : "";
     console.out << fmt::format("after:  {}, {}{}\n", size_after(shrunk, ", "), counted(shrunk.nodes, "node"), state);
+    for (const std::string& line : saved_key_events(shrunk.text)) console.out << fmt::format("  {}\n", line);
     if (shrunk.timed_out && !was_interrupted)
       console.out << "the time limit cut the work short, so another machine may give another file\n";
     if ((!shrunk.minimal || shrunk.timed_out) && !was_interrupted) console.out << more_time(time) << '\n';

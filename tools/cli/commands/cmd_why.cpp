@@ -17,8 +17,8 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/render/diagrams/render.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/output/render.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/render/html/placed_figures.hpp"
 #include "tools/search/executor/outlive.hpp"
 #include "tools/search/executor/run_here.hpp"
@@ -98,7 +98,7 @@ void write_words(Console& console, const sim::Plan& plan, const sim::Decision& d
 /// Unmodified binaries have few reruns and no steps, so the run's summary is more informative.
 void write_story(Console& console, const sim::Plan& plan, std::uint64_t seed, const sim::Decision& decision) {
   RunStory story(plan);
-  rerun_here(plan, spec_of(plan, seed), {decision.digest, decision.events}, &story);
+  story.finish(rerun_here(plan, spec_of(plan, seed), {decision.digest, decision.events}, &story));
   console.out << "\nwhat happened\n";
   for (const RunStory::Line& line : story.lines())
     console.out << fmt::format("{:>10}  {}\n", diagrams::time_text(line.at.count()), visible(line.text));

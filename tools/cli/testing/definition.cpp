@@ -13,6 +13,7 @@
 #include "algorithms/process/showing.hpp"
 #include "sim/plan/doubts.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/search/executor/supervision.hpp"
 
 namespace orrery::detail {
 namespace {
@@ -65,9 +66,12 @@ void declare_types(const TestDefinition& test, System& system) {
   for (const Use use : {Use::sent, Use::reply, Use::received})
     for (const Type* type : used_types(use)) add_message(type, use == Use::reply);
   for (const Type* type : used_types(Use::record)) system.records.push_back(chosen(type));
+  const auto meaning = [names = test.topology.names()](const Message& fact) {
+    return FactMeaning::decision("{@} observes " + default_label(fact, names));
+  };
   for (const Type* type : used_types(Use::observed))
     if (std::ranges::count(system.facts, chosen(type), &FactSpec::type) == 0)
-      system.facts.push_back({chosen(type), "a value that a node observes"});
+      system.facts.push_back({chosen(type), "a value that a node observes", nullptr, meaning});
   system.records.insert(system.records.end(), {&type_of<OperationInvoked>(), &type_of<OperationEnded>()});
 }
 
@@ -83,6 +87,19 @@ ProcessSpec spec_of_node(const Topology& topology, NodeId node) {
   return {&face.type().shape(), &topology.member(node).behavior.initial.type()->shape(), {}};
 }
 
+bool run_in_child(const std::function<bool()>& function) {
+  bool result = false;
+  const auto work = [&](tools::Channel& parent) {
+    try {
+      if (function()) parent.send('y', "");
+    } catch (const EnsureFailure&) {  // a lambda threw
+    }
+  };
+  tools::supervise(work, [&](char, std::string_view) { result = true; },
+                   {.time = std::chrono::milliseconds(100), .captures_stdout = true});
+  return result;
+}
+
 Parts parts_of_test(const std::shared_ptr<const TestDefinition>& test, const SystemSetup& setup) {
   Parts parts;
   parts.server = [test, may_fork = setup.may_fork](NodeId node) {
@@ -92,7 +109,7 @@ Parts parts_of_test(const std::shared_ptr<const TestDefinition>& test, const Sys
   parts.judges = [test] {
     std::vector<std::unique_ptr<Judge>> checkers;
     for (const Property& each : test->properties)
-      checkers.push_back(each.model.empty() ? make_lambda_checker(each, test->topology)
+      checkers.push_back(each.model.empty() ? make_lambda_checker(each, test->topology, run_in_child)
                                             : make_linearizability_checker(each));
     return checkers;
   };

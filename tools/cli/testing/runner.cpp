@@ -13,7 +13,6 @@
 #include "sim/plan/doubts.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
-#include "sim/trace/run_header.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/base/console/arguments.hpp"
 #include "tools/base/console/failure.hpp"
@@ -129,8 +128,8 @@ sim::Plan TestRunner::plan_in(const std::string& file, std::optional<std::uint64
 
 Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool in_process) const {
   constexpr std::size_t printed_max = 6'000;
-  EventList events(trace::header_of(plan, {}));
-  RecordOutput records([&](const trace::TraceRecord& record) { events.add(record); },
+  RecentRecords recent;
+  RecordOutput records([&](trace::TraceRecord record) { recent.add(std::move(record)); },
                        {.detail = trace::Detail::causes});
   std::string printed;
   const auto keep = [&](std::string_view text) {
@@ -169,7 +168,7 @@ Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool
     report.text = fmt::format("{}: {}: expected {}, found {} ({})\n", test_.title, unmet->what, unmet->expected,
                               unmet->actual, origin);
   }
-  report.text += steps_section(events, directory_ / "steps.txt");
+  report.text += steps_section(EventList(plan, recent), directory_ / "steps.txt");
   if (!printed.empty()) report.text += "output:\n" + indented_lines(printed);
   return report;
 }

@@ -13,8 +13,8 @@
 #include "sim/trace/trace_reader.hpp"
 #include "sim/trace/trace_writer.hpp"
 #include "tools/dev/bench/bench.hpp"
-#include "tools/render/diagrams/render.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
 namespace orrery::bench {
@@ -48,7 +48,7 @@ std::string trace_of(const sim::Plan& plan, std::uint64_t events) {
 
 std::size_t draw(const std::string& text, const diagrams::ViewOptions& options, const std::string& path) {
   const diagrams::Recording recording = diagrams::recording_of(trace::read_trace(text, "bench"));
-  const std::vector<diagrams::Figure> figures = diagrams::views().front().draw(recording, options);
+  const std::vector<diagrams::Figure> figures = diagrams::draw_view(diagrams::views().front(), recording, options);
   if (!path.empty()) diagrams::render_all(figures, path);
   return figures.size();
 }

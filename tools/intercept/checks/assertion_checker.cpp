@@ -10,6 +10,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "algorithms/process/assertion_names.hpp"
 #include "tools/base/console/text.hpp"
@@ -32,6 +33,17 @@ std::string_view with_static_storage(std::string text) {
 ClaimKind claim_kind_of(Asserted::Kind kind) {
   return kind == Asserted::Kind::sometimes || kind == Asserted::Kind::reachable ? ClaimKind::sometimes
                                                                                 : ClaimKind::always;
+}
+
+/// The strings and numbers in an assertion's details, if those are JSON.
+std::vector<std::string> values_in_details(const std::string& details) {
+  std::vector<std::string> values;
+  const auto parsed = nlohmann::json::parse(details, nullptr, false);
+  if (!parsed.is_structured()) return values;
+  for (const nlohmann::json& value : parsed.flatten())
+    if (value.is_string() || value.is_number())
+      values.push_back(value.is_string() ? value.get<std::string>() : value.dump());
+  return values;
 }
 
 class AssertionChecker final : public Judge {
@@ -117,10 +129,11 @@ class AssertionChecker final : public Judge {
                                tools::visible(asserted.name), assertions_info.name));
     verdicts.check(entry.claim, asserted.holds, step.node, [&] {
       notes_->blame(step.node, asserted.name);
-      return fmt::format("\"{}\" {} on {}{}{}", tools::visible(asserted.name),
-                         asserted.kind == Asserted::Kind::unreachable ? "was reached" : "is false", node,
-                         asserted.location.empty() ? "" : " at " + asserted.location,
-                         asserted.details.empty() ? "" : ": " + asserted.details);
+      const std::string text = fmt::format("\"{}\" {} on {}{}{}", tools::visible(asserted.name),
+                                           asserted.kind == Asserted::Kind::unreachable ? "was reached" : "is false",
+                                           node, asserted.location.empty() ? "" : " at " + asserted.location,
+                                           asserted.details.empty() ? "" : ": " + asserted.details);
+      return CitedEvidence{text, {.events = {step.event}, .keys = values_in_details(asserted.details)}};
     });
   }
 

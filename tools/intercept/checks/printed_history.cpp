@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/citing_checker.hpp"
 #include "algorithms/process/ensure.hpp"
 
 namespace orrery::programs {
@@ -53,7 +54,7 @@ auto parse_checker_option(const char* name, const std::string& text, Parse parse
   }
 }
 
-class HistoryChecker final : public Judge {
+class HistoryChecker final : public Judge, public CitingChecker {
  public:
   explicit HistoryChecker(std::shared_ptr<PrintedHistory> printed) : printed_(std::move(printed)) {}
 
@@ -63,6 +64,9 @@ class HistoryChecker final : public Judge {
     printed_->follow(step.node, step.now, step.effects, verdicts);
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<HistoryChecker>(*this); }
+  void cite(std::string_view property, const WorldView&, ViolationCitations& cites) const override {
+    printed_->cite(property, cites);
+  }
 
  private:
   std::shared_ptr<PrintedHistory> printed_;
@@ -124,8 +128,10 @@ void PrintedHistory::review(const checkers::Report& result) {
   const std::string name(result.workload);
   if (const checkers::Anomaly* const anomaly = result.violation()) {
     const NodeId node = nodes_.try_emplace(anomaly->process, no_node).first->second;
-    if (report(property_of_workload(name), node, anomaly->text(), anomaly->is_certain) && !name.empty())
-      notes_.blame(node, anomaly->name);
+    if (report(property_of_workload(name), node, anomaly->text(), anomaly->is_certain)) {
+      violation_->cites = citations_for(*anomaly);
+      if (!name.empty()) notes_.blame(node, anomaly->name);
+    }
   }
   if (violation_ || !settings_.is_complete) return;
   for (const std::string& each : result.coverage.unchecked) notes_.raise(doubts::history, no_node, each);
@@ -136,6 +142,22 @@ void PrintedHistory::review(const checkers::Report& result) {
   const std::string what = name.empty() ? "printed history" : "workload " + name;
   notes_.raise(is_ignored_[history_checked_property] ? doubts::history : doubts::unchecked_history, no_node,
                fmt::format("the {} could not be checked: {}", what, result.undecided));
+}
+
+ViolationCitations PrintedHistory::citations_for(const checkers::Anomaly& anomaly) const {
+  ViolationCitations cites{.keys = anomaly.keys};
+  for (const auto& [process, invoked, ended] : anomaly.operations) {
+    const auto node = nodes_.find(process);
+    if (node == nodes_.end() || node->second == no_node) continue;
+    if (std::ranges::count(cites.nodes, node->second) == 0) cites.nodes.push_back(node->second);
+    for (const Duration time : {invoked, ended})
+      if (time != history::no_time) cites.times.push_back(time);
+  }
+  return cites;
+}
+
+void PrintedHistory::cite(std::string_view property, ViolationCitations& cites) const {
+  if (violation_ && history_infos[violation_->claim].name == property) cites = violation_->cites;
 }
 
 const DoubtSpec& PrintedHistory::suspicion() const {

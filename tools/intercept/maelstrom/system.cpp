@@ -28,6 +28,8 @@
 namespace orrery::maelstrom {
 namespace {
 
+bool is_error_reply(const Message& message) { return text_in(Value::parse(*body_of(message)), "type") == "error"; }
+
 /// Indexed by ServiceKind.
 constexpr std::array<const char*, 4> services_about{
     "lin-kv, a linearizable key-value store", "seq-kv, a sequentially consistent key-value store: reads may be stale",
@@ -88,21 +90,22 @@ System make_system() {
   system.roles = plain.roles;
   system.rank_field = plain.rank_field;
   system.rank_letter = plain.rank_letter;
-  system.messages = {
-      {&type_of<Peer>(), 0, false, label_of, "a message between two nodes, or between a node and a service"},
-      {&type_of<Request>(), 1, false, label_of, "a client's request to its node"},
-      {&type_of<Reply>(), 1, true, label_of, "a node's reply to a client"}};
+  system.messages = {{&type_of<Peer>(), 0, false, label_of,
+                      "a message between two nodes, or between a node and a service", is_error_reply},
+                     {&type_of<Request>(), 1, false, label_of, "a client's request to its node"},
+                     {&type_of<Reply>(), 1, true, label_of, "a node's reply to a client", is_error_reply}};
   for (MessageSpec each : plain.messages) {
     each.family += 2;
     system.messages.push_back(std::move(each));
   }
   system.facts = plain.facts;
-  system.facts.insert(system.facts.end(), {{&type_of<Malformed>(), "prints a line that is not a valid message",
-                                            [](const Message&) { return std::string("no message"); }},
-                                           {&type_of<NotInitialised>(), "does not reply to init or topology",
-                                            [](const Message&) { return std::string("not ready"); }},
-                                           {&type_of<Misfit>(), "receives a malformed reply",
-                                            [](const Message&) { return std::string("wrong form"); }}});
+  system.facts.insert(system.facts.end(),
+                      {{&type_of<Malformed>(), "prints a line that is not a valid message",
+                        [](const Message&) { return std::string("no message"); }, FactMeaning::harm()},
+                       {&type_of<NotInitialised>(), "does not reply to init or topology",
+                        [](const Message&) { return std::string("not ready"); }, FactMeaning::harm()},
+                       {&type_of<Misfit>(), "receives a malformed reply",
+                        [](const Message&) { return std::string("wrong form"); }, FactMeaning::harm()}});
   system.timers = {"turn", "init"};
   system.client_timers = {"timeout", "poll"};
   system.records = operation_types();

@@ -80,10 +80,11 @@ class ProgramsJudge final : public Judge {
     if (step.kind == EventKind::start) verdicts.check(runs_on, true, step.node, [] { return std::string(); });
     if (step.kind != EventKind::deliver) judge_return(step, *node, verdicts);
     if (face.role != Role::leader || !face.rank) return;
-    const NodeId first = leaders_.try_emplace(*face.rank, step.node).first->second;
-    verdicts.check(one_leader, first == step.node, step.node, [&] {
-      return fmt::format("{} reports that it is the leader of term {}, and so did {}", step.world.name(step.node),
-                         *face.rank, step.world.name(first));
+    const FirstReport& first = leaders_.try_emplace(*face.rank, FirstReport{step.node, step.event}).first->second;
+    verdicts.check(one_leader, first.node == step.node, step.node, [&] {
+      return CitedEvidence{fmt::format("{} reports that it is the leader of term {}, and so did {}",
+                                       step.world.name(step.node), *face.rank, step.world.name(first.node)),
+                           first.contradicted_by(step)};
     });
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ProgramsJudge>(*this); }
@@ -107,6 +108,16 @@ class ProgramsJudge final : public Judge {
   struct Server {
     std::uint16_t port = 0;  // the first port that it listened on
     bool is_awaited = false;
+  };
+
+  struct FirstReport {
+    NodeId node;
+    std::uint64_t event;
+    std::string value{};
+
+    [[nodiscard]] ViolationCitations contradicted_by(const Step& step) const {
+      return {.events = {event, step.event}, .nodes = {node, step.node}};
+    }
   };
 
   void blame(NodeId node, std::string_view line) {
@@ -150,10 +161,13 @@ class ProgramsJudge final : public Judge {
     });
     const auto* const logged = fact.as<Logged>();
     if (logged == nullptr || logged->index.empty()) return;
-    const auto& first = told_.try_emplace({logged->what, logged->index}, logged->value, step.node).first->second;
-    verdicts.check(agree, first.first == logged->value, step.node, [&] {
-      return fmt::format("{} {}: {} reported {}, but {} now reports {}", logged->what, logged->index,
-                         step.world.name(first.second), first.first, name, logged->value);
+    const FirstReport& first =
+        told_.try_emplace({logged->what, logged->index}, FirstReport{step.node, step.event, logged->value})
+            .first->second;
+    verdicts.check(agree, first.value == logged->value, step.node, [&] {
+      return CitedEvidence{fmt::format("{} {}: {} reported {}, but {} now reports {}", logged->what, logged->index,
+                                       step.world.name(first.node), first.value, name, logged->value),
+                           first.contradicted_by(step)};
     });
   }
 
@@ -239,11 +253,10 @@ class ProgramsJudge final : public Judge {
   Demand demand_;
   LastOnes ends_;
   bool any_answered_ = false;
-  std::map<std::uint64_t, NodeId> leaders_;  // keyed by term
+  std::map<std::uint64_t, FirstReport> leaders_;  // keyed by term
   std::map<NodeId, Server> servers_;
   bool any_restarted_ = false;
-  // By pattern name and index: the value, and the node that first reported it.
-  std::map<std::pair<std::string, std::string>, std::pair<std::string, NodeId>> told_;
+  std::map<std::pair<std::string, std::string>, FirstReport> told_;  // by pattern name and index
 };
 
 }  // namespace

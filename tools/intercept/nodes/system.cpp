@@ -274,6 +274,16 @@ AddedNodes job_group(std::string name, std::string each, std::string about, cons
   return {std::move(name), std::move(about), std::move(each), 0, 1000, {process}, {"turn"}, true};
 }
 
+/// A fact with a label is a key event: harm, unless it can be part of a healthy run.
+FactMeaning meaning_of_labeled(const Message& fact) {
+  const auto* const job = fact.as<JobEnded>();
+  const auto* const probe = fact.as<Probed>();
+  const bool is_healthy = fact.as<Logged>() != nullptr || fact.as<Restarted>() != nullptr ||
+                          fact.as<Stopped>() != nullptr || (job != nullptr && job->status == 0) ||
+                          (probe != nullptr && probe->succeeded);
+  return is_healthy ? FactMeaning::decision() : FactMeaning::harm();
+}
+
 System make_system() {
   System system;
   system.name = "programs";
@@ -331,6 +341,10 @@ System make_system() {
        [](const Message&) { return std::string("starts again"); }},
       {&type_of<Ended>(), "exits on its own",
        [](const Message& fact) { return fmt::format("exits with {}", fact.as<Ended>()->status); }}};
+  for (FactSpec& each : system.facts)
+    each.meaning = [label = each.label](const Message& fact) {
+      return label(fact).empty() ? FactMeaning() : meaning_of_labeled(fact);
+    };
   system.timers = {"turn"};
   system.client_timers = {"wait"};
   system.records = records();

@@ -9,7 +9,7 @@
 #include "algorithms/catalog.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/search/runs/drawn_run.hpp"
 #include "tools/search/runs/tracing.hpp"
 
@@ -38,8 +38,10 @@ LiveFiles::LiveFiles(const sim::Plan& plan, tools::Overrides overrides, Paths pa
   observers_.push_back(&recorder_.emplace(plan_, showing, keep, trace::Reach{.events = tools::drawn_events_most}));
 }
 
-std::vector<tools::RunStory::Line> LiveFiles::story() const {
-  return story_ ? story_->lines() : std::vector<tools::RunStory::Line>();
+std::vector<tools::RunStory::Line> LiveFiles::story(const sim::RunResult& result) {
+  if (!story_) return {};
+  story_->finish(result);
+  return story_->lines();
 }
 
 void LiveFiles::finish(const sim::RunResult& result, tools::Console& console) {

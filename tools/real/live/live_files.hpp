@@ -31,7 +31,8 @@ class LiveFiles {
   ~LiveFiles() = default;
 
   [[nodiscard]] const std::vector<sim::Observer*>& observers() const { return observers_; }
-  [[nodiscard]] std::vector<tools::RunStory::Line> story() const;
+  /// Call once, after the run.
+  [[nodiscard]] std::vector<tools::RunStory::Line> story(const sim::RunResult& result);
   void finish(const sim::RunResult& result, tools::Console& console);
 
  private:

@@ -11,7 +11,8 @@
 #include <utility>
 #include <variant>
 
-#include "tools/render/diagrams/asked.hpp"
+#include "tools/render/diagrams/scene/asked.hpp"
+#include "tools/render/diagrams/scene/view_input.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -39,6 +40,7 @@ class HiddenEvents {
   bool operator()(const TraceRecord& record) const {
     return matches(std::get_if<Sent>(&record.what)) || matches(std::get_if<FactObserved>(&record.what));
   }
+  [[nodiscard]] bool has_label(const std::string& label) const { return matches_any(label, patterns_); }
 
  private:
   template <class Event>
@@ -63,13 +65,17 @@ void erase_messages(TraceFile& trace, const Predicate& is_hidden) {
   });
 }
 
-/// A hidden fact only loses its label, because it may begin or end an interval.
-void hide_events(TraceFile& trace, const NamePatterns& hide) {
+void erase_hidden(TraceFile& trace, const NamePatterns& hide) {
   const HiddenEvents is_hidden(trace.header, hide);
-  erase_messages(trace, is_hidden);
-  for (TraceRecord& record : trace.records)
-    if (auto* const fact = std::get_if<FactObserved>(&record.what); fact != nullptr && is_hidden(record))
-      fact->label.clear();
+  const auto is_hidden_node = [&](std::optional<std::size_t> node) {
+    return node && matches_any(trace.header.nodes[*node].name, hide);
+  };
+  erase_messages(trace, [&](const TraceRecord& record) {
+    return is_hidden(record) || is_hidden_node(record.node) || is_hidden_node(std::get<Sent>(record.what).to);
+  });
+  std::erase_if(trace.records, [&](const TraceRecord& record) {
+    return is_hidden(record) || (is_hidden_node(record.node) && !std::holds_alternative<ClaimViolated>(record.what));
+  });
 }
 
 /// The new index of each node.
@@ -100,6 +106,8 @@ void reorder_nodes(TraceFile& trace, const std::vector<std::string>& order) {
     if (record.node) renumber(*record.node);
     if (auto* const sent = std::get_if<Sent>(&record.what)) renumber(sent->to);
     if (auto* const delivered = std::get_if<Delivered>(&record.what)) renumber(delivered->from);
+    if (auto* const violated = std::get_if<ClaimViolated>(&record.what))
+      std::ranges::for_each(violated->nodes, renumber);
     if (auto* const fault = std::get_if<FaultPhase>(&record.what)) {
       std::ranges::for_each(fault->nodes, renumber);
       for (std::vector<std::size_t>& group : fault->groups) std::ranges::for_each(group, renumber);
@@ -107,33 +115,91 @@ void reorder_nodes(TraceFile& trace, const std::vector<std::string>& order) {
   }
 }
 
+/// The model's evidence has names in place of node indices, which may change.
+TraceFile editable_trace(const Recording& recording) {
+  TraceFile trace = recording.trace;
+  for (const ViolationMark& violation : recording.model.violations)
+    std::get<ClaimViolated>(trace.records[violation.record].what).evidence = violation.evidence;
+  return trace;
+}
+
 Recording edited_recording(const Recording& original, TraceFile edited) {
   Recording recording = recording_of(std::move(edited));
-  recording.story.goes_on = original.story.goes_on;
-  recording.story.messages_dropped = original.story.messages_dropped;
-  recording.story.end = original.story.end;
+  recording.model.goes_on = original.model.goes_on;
+  recording.model.messages_dropped = original.model.messages_dropped;
+  recording.model.is_excerpt = original.model.is_excerpt;
+  recording.model.end = original.model.end;
   return recording;
 }
 
-std::vector<std::string> nodes_not_hidden(const Story& story, const ViewOptions& options, const NamePatterns& hide) {
+std::vector<std::string> nodes_not_hidden(const RunModel& model, const ViewOptions& options, const NamePatterns& hide) {
   std::vector<std::string> names = options.nodes;
   if (names.empty())
-    for (const std::size_t node : nodes_asked_for(story, options)) names.push_back(story.nodes[node].name);
+    for (const std::size_t node : nodes_asked_for(model, options)) names.push_back(model.nodes[node].name);
   if (std::erase_if(names, [&](const std::string& name) { return matches_any(name, hide); }) == 0) return options.nodes;
   if (names.empty()) throw std::invalid_argument("hide: expected at least one node to remain visible");
   return names;
 }
 
 /// Expands the patterns of `only`, because a renamed message type may no longer match them.
-std::vector<std::string> with_display_types(const NamePatterns& only, const Story& story, const DisplayNames& names) {
+std::vector<std::string> with_display_types(const NamePatterns& only, const RunModel& model,
+                                            const DisplayNames& names) {
   std::vector<std::string> words;
   for (const std::string& pattern : only) {
     const std::size_t count_before = words.size();
-    for (const TraceMessageType& message : story.types)
+    for (const TraceMessageType& message : model.types)
       if (matches_any(message.type, {pattern})) words.push_back(display_name(message.type, names));
     if (words.size() == count_before) words.push_back(pattern);
   }
   return words;
+}
+
+/// A view may have arranged the nodes' lanes to keep a partition in one piece.
+void order_lanes_as_nodes(LanePanel& panel) {
+  std::vector<Index> slots;
+  for (Index lane = 0; lane < panel.lanes.size(); ++lane)
+    if (panel.lane_of(panel.lanes[lane].name.node) == lane) slots.push_back(lane);
+  std::vector<Index> sorted = slots;
+  std::ranges::sort(sorted, {}, [&](Index lane) { return panel.lanes[lane].name.node; });
+  std::vector<Index> lanes(panel.lanes.size());
+  std::iota(lanes.begin(), lanes.end(), Index{0});
+  for (std::size_t i = 0; i < slots.size(); ++i) lanes[slots[i]] = sorted[i];
+  panel = panel.with_lanes(lanes);
+}
+
+/// The record that the mark is about, or null.
+const TraceRecord* subject_of(const Mark& mark, const TraceFile& trace) {
+  return !mark.records.empty() && mark.records.front() < trace.records.size() ? &trace.records[mark.records.front()]
+                                                                              : nullptr;
+}
+
+bool is_named_by(const Mark& mark, const std::string& words, const TraceFile& trace) {
+  const TraceRecord* const subject = subject_of(mark, trace);
+  const auto* const sent = subject != nullptr ? std::get_if<Sent>(&subject->what) : nullptr;
+  return has_word(mark.text, words) || (sent != nullptr && sent->type == words);
+}
+
+void hide_marks(Scene& scene, const TraceFile& trace, const NamePatterns& hide) {
+  const HiddenEvents hidden(trace.header, hide);
+  scene.visit_marks([&](Mark& mark) {
+    const bool is_of_hidden_node = mark.node != none && matches_any(trace.header.nodes[mark.node].name, hide);
+    const TraceRecord* const subject = subject_of(mark, trace);
+    const bool is_hidden_event = subject != nullptr && (hidden(*subject) || hidden.has_label(mark.text));
+    mark.is_hidden = is_of_hidden_node || is_hidden_event;
+  });
+}
+
+void rename_marks(Scene& scene, const TraceHeader& header, const DisplayNames& names) {
+  const auto rename = [&](std::string& text) { text = with_display_names(text, names); };
+  scene.visit_marks([&](Mark& mark) {
+    if (mark.node != none) separate_number(mark.text, header.nodes[mark.node].name, names);
+    for (std::string* const text : {&mark.text, &mark.short_text, &mark.legend}) rename(*text);
+  });
+  for (Part& part : scene.parts) rename(part.title);
+  std::ranges::for_each(scene.caption, rename);
+  std::ranges::for_each(scene.remarks, rename);
+  rename(scene.headline);
+  if (scene.violation) rename(scene.violation->evidence);
 }
 
 }  // namespace
@@ -145,42 +211,48 @@ bool can_hide(const TraceFile& trace, const std::string& word) {
          std::ranges::any_of(trace.records, HiddenEvents(trace.header, {word}));
 }
 
+Recording with_node_order(const Recording& recording, const std::vector<std::string>& order) {
+  TraceFile trace = editable_trace(recording);
+  reorder_nodes(trace, order);
+  return edited_recording(recording, std::move(trace));
+}
+
+void omit_hidden(ViewInput& input, const Presentation& presentation) {
+  const auto is_hidden_node = [&](std::size_t node) {
+    return node != none && matches_any(input.name(node), presentation.hide);
+  };
+  if (std::erase_if(input.nodes, is_hidden_node) > 0 && input.nodes.empty())
+    throw std::invalid_argument("hide: expected at least one node to remain visible");
+  const HiddenEvents is_hidden(input.header, presentation.hide);
+  std::erase_if(input.key_events, [&](const KeyEvent& key) {
+    const bool is_hidden_event = key.at.record != none && is_hidden(input.run.trace.records[key.at.record]);
+    return key.kind != KeyEvent::Kind::violation && (is_hidden_event || is_hidden_node(key.node));
+  });
+}
+
+void present(Scene& scene, const ViewInput& input, const Presentation& presentation) {
+  for (const std::string& words : input.options.highlight)
+    scene.visit_marks([&](Mark& mark) { mark.is_highlighted |= is_named_by(mark, words, input.run.trace); });
+  if (!presentation.order.empty())
+    for (Part& part : scene.parts)
+      if (auto* const lanes = std::get_if<LanePanel>(&part.panel)) order_lanes_as_nodes(*lanes);
+  if (!presentation.hide.empty()) hide_marks(scene, input.run.trace, presentation.hide);
+  if (!presentation.rename.empty()) rename_marks(scene, input.header, names_for(input.header, presentation.rename));
+}
+
 Recording presented(const Recording& recording, const Presentation& presentation) {
-  TraceFile trace = recording.trace;
-  // The story's evidence has names in place of node indices, which are about to change.
-  auto violation = recording.story.violations.begin();
-  for (TraceRecord& record : trace.records)
-    if (auto* const violated = std::get_if<ClaimViolated>(&record.what);
-        violated != nullptr && violation != recording.story.violations.end())
-      violated->evidence = (violation++)->evidence;
-  hide_events(trace, presentation.hide);
+  TraceFile trace = editable_trace(recording);
+  erase_hidden(trace, presentation.hide);
   reorder_nodes(trace, presentation.order);
   rename_in(trace, presentation.rename);
-  Recording edited = edited_recording(recording, std::move(trace));
-  edited.story.keeps_order = !presentation.order.empty();
-  return edited;
-}
-
-ViewOptions presented_options(ViewOptions options, const Story& story, const Presentation& presentation) {
-  options.nodes = nodes_not_hidden(story, options, presentation.hide);
-  for (std::string& node : options.nodes) node = display_name(node, presentation.rename);
-  for (std::string& words : options.highlight) words = with_display_names(words, presentation.rename);
-  options.only = with_display_types(options.only, story, presentation.rename);
-  return options;
-}
-
-Recording without_hidden_nodes(const Recording& recording, const Presentation& presentation) {
-  TraceFile trace = recording.trace;
-  const auto is_hidden = [&](std::optional<std::size_t> node) {
-    return node && matches_any(trace.header.nodes[*node].name, presentation.hide);
-  };
-  erase_messages(trace, [&](const TraceRecord& record) {
-    return is_hidden(record.node) || is_hidden(std::get<Sent>(record.what).to);
-  });
-  std::erase_if(trace.records, [&](const TraceRecord& record) {
-    return is_hidden(record.node) && !std::holds_alternative<ClaimViolated>(record.what);
-  });
   return edited_recording(recording, std::move(trace));
+}
+
+ViewOptions presented_options(ViewOptions options, const RunModel& model, const Presentation& presentation) {
+  options.nodes = nodes_not_hidden(model, options, presentation.hide);
+  for (std::string& node : options.nodes) node = display_name(node, presentation.rename);
+  options.only = with_display_types(options.only, model, presentation.rename);
+  return options;
 }
 
 }  // namespace orrery::diagrams

@@ -1,13 +1,12 @@
 // How the author of a diagram wants a run presented: under which names, without what, and with the nodes in which
-// order. The recording and the options are transformed before a view or an export sees them, so that none of those
-// needs code for it.
+// order. No view or export has code for it: a view's marks are edited afterward, and an export gets an edited trace.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "tools/render/diagrams/renaming.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/scene/view.hpp"
 
 namespace orrery::diagrams {
 
@@ -24,16 +23,21 @@ struct Presentation {
 /// Whether this word of Presentation::hide matches anything in the trace.
 [[nodiscard]] bool can_hide(const TraceFile& trace, const std::string& word);
 
-/// A copy of the recording with the presentation applied. Hidden nodes are still in it, because views compute from
-/// their facts, for example how long a failover took. Throws std::invalid_argument as rename_in() does.
+[[nodiscard]] Recording with_node_order(const Recording& recording, const std::vector<std::string>& order);
+
+/// Deselects hidden nodes and key events. The run still has them, because views compute from their facts, for example
+/// how long a failover took. Throws std::invalid_argument if no node is left.
+void omit_hidden(ViewInput& input, const Presentation& presentation);
+
+/// Highlights, hides and renames the marks of a finished scene. Throws std::invalid_argument as names_for() does.
+void present(Scene& scene, const ViewInput& input, const Presentation& presentation);
+
+/// For exports: a renamed copy without hidden events and without those of hidden nodes. Throws as present() does.
 [[nodiscard]] Recording presented(const Recording& recording, const Presentation& presentation);
 
-/// The options for drawing that copy: they use display names, and select no hidden node. `story` is the original's.
+/// The options for exporting that copy: they use display names, and select no hidden node. `model` is the original's.
 /// Throws std::invalid_argument if no node is left.
-[[nodiscard]] ViewOptions presented_options(ViewOptions options, const Story& story, const Presentation& presentation);
-
-/// For exports, most of which cannot select nodes: a copy without the events of hidden nodes and the messages sent to
-/// them.
-[[nodiscard]] Recording without_hidden_nodes(const Recording& recording, const Presentation& presentation);
+[[nodiscard]] ViewOptions presented_options(ViewOptions options, const RunModel& model,
+                                            const Presentation& presentation);
 
 }  // namespace orrery::diagrams

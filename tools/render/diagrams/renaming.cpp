@@ -1,5 +1,5 @@
-// Views look up nodes by the names in fact bodies, and roles and message types by the names in the header. So a name
-// must change in all of those places or in none.
+// A text is renamed in one pass over its words. In a trace, records refer to roles and message types by the names in
+// the header, so those change in both places.
 #include "tools/render/diagrams/renaming.hpp"
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 
 #include "sim/language/identifiers.hpp"
 #include "sim/language/words.hpp"
-#include "tools/render/diagrams/unicode.hpp"
+#include "tools/render/diagrams/output/unicode.hpp"
 #include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {
@@ -56,7 +56,7 @@ bool starts_with_article(std::string_view text) {
 template <class Record, class Visit>
 void each_shown_text(Record& record, const Visit& visit) {
   if (auto* sent = std::get_if<Sent>(&record.what)) visit(sent->label);
-  if (auto* fact = std::get_if<FactObserved>(&record.what)) visit(fact->label);
+  if (auto* fact = std::get_if<FactObserved>(&record.what)) visit(fact->label), visit(fact->summary);
   if (auto* step = std::get_if<OperationStep>(&record.what)) visit(step->label);
   if (auto* status = std::get_if<StatusChanged>(&record.what)) visit(status->why);
   if (auto* fault = std::get_if<FaultPhase>(&record.what)) visit(fault->label);
@@ -66,19 +66,7 @@ void each_shown_text(Record& record, const Visit& visit) {
     for (auto& cell : log->cells) visit(cell.label);
 }
 
-/// The points of the node B on a ring are labeled B0, B1 and so on. "B.0" has the name as a word of its own.
-void separate_point_number(nlohmann::ordered_json& arc, const DisplayNames& names) {
-  if (!arc.contains("owner") || !arc.contains("label") || !arc["owner"].is_string() || !arc["label"].is_string())
-    return;
-  const auto owner = arc["owner"].get<std::string>();
-  auto& label = arc["label"].get_ref<std::string&>();
-  if (display_name(owner, names) != owner && label.starts_with(owner) &&
-      label.find_first_of("0123456789", owner.size()) == owner.size())
-    label.insert(owner.size(), ".");
-}
-
 void rename_json_strings(nlohmann::ordered_json& value, const DisplayNames& names) {
-  separate_point_number(value, names);
   if (value.is_string()) value = with_display_names(value.get_ref<const std::string&>(), names);
   if (value.is_structured())
     for (nlohmann::ordered_json& part : value) rename_json_strings(part, names);
@@ -111,18 +99,10 @@ void rename_in_header(TraceHeader& header, const DisplayNames& names) {
   const auto rename = [&](std::string& name) { name = display_name(name, names); };
   for (TraceNode& node : header.nodes) rename(node.name);
   for (TraceRole& role : header.roles) rename(role.name);
-  for (TraceInterval& interval : header.intervals) rename(interval.name);
   if (!traffic::has_packets(header))
     for (TraceMessageType& message : header.messages) rename(message.type);
-  if (!header.handover) return;
-  TraceHandover& handover = *header.handover;
-  for (std::string* name :
-       {&handover.role, &handover.request, &handover.sign, &handover.belief, &handover.fence, &handover.route})
-    rename(*name);
-  std::ranges::for_each(handover.beliefs, rename);
 }
 
-/// Includes the nodes that keep their names, so that a shorter name is not replaced inside one of those.
 DisplayNames display_names_of_nodes(const TraceHeader& header, const DisplayNames& names) {
   DisplayNames node_names;
   std::set<std::string> taken;
@@ -157,6 +137,22 @@ std::string with_display_names(std::string_view text, const DisplayNames& names)
   return result;
 }
 
+DisplayNames names_for(const TraceHeader& header, DisplayNames names) {
+  names.merge(display_names_of_nodes(header, names));
+  for (const TraceRole& role : header.roles) {
+    std::string spelled = role.name;
+    std::ranges::replace(spelled, '_', ' ');
+    if (const auto found = names.find(role.name); found != names.end()) names.emplace(spelled, found->second);
+  }
+  return names;
+}
+
+void separate_number(std::string& label, const std::string& node, const DisplayNames& names) {
+  if (display_name(node, names) != node && label.starts_with(node) && !names.contains(label) &&
+      label.find_first_of("0123456789", node.size()) == node.size())
+    label.insert(node.size(), ".");
+}
+
 bool can_rename(const TraceFile& trace, const std::string& word) {
   const TraceHeader& header = trace.header;
   if (node_called(header.nodes, word) || std::ranges::count(header.roles, word, &TraceRole::name) > 0 ||
@@ -171,10 +167,10 @@ bool can_rename(const TraceFile& trace, const std::string& word) {
   });
 }
 
-void rename_in(TraceFile& trace, DisplayNames names) {
-  if (names.empty()) return;
-  const DisplayNames node_names = display_names_of_nodes(trace.header, names);
-  names.insert(node_names.begin(), node_names.end());
+void rename_in(TraceFile& trace, const DisplayNames& asked) {
+  if (asked.empty()) return;
+  const DisplayNames node_names = display_names_of_nodes(trace.header, asked);
+  const DisplayNames names = names_for(trace.header, asked);
   const bool has_packets = traffic::has_packets(trace.header);
   for (TraceRecord& record : trace.records)
     if (!has_packets || !std::holds_alternative<Sent>(record.what)) rename_in_record(record, names, node_names);

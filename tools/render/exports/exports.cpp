@@ -18,9 +18,12 @@ std::string whole_perfetto(const Recording& recording, const ViewOptions&) { ret
 
 /// Exports the requests of unmodified binaries instead of their packets.
 template <std::string (*write)(const Recording&, const ViewOptions&)>
-std::string write_decoded(const Recording& recording, const ViewOptions& options) {
-  const std::optional<Recording> own = diagrams::requests::decoded_run(recording, options);
-  return write(own ? *own : recording, options);
+std::string write_decoded(const Recording& recording, const ViewOptions& options,
+                          const diagrams::Presentation& presentation) {
+  const std::optional<Recording> decoded = diagrams::requests::decoded_run(recording, options);
+  const Recording& run = decoded ? *decoded : recording;
+  if (presentation.empty()) return write(run, options);
+  return write(diagrams::presented(run, presentation), diagrams::presented_options(options, run.model, presentation));
 }
 
 constexpr std::array<Export, 4> kExports{

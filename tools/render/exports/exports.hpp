@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 
 namespace orrery::exports {
 
@@ -14,7 +14,8 @@ struct Export {
   std::string_view help;  ///< one line
   /// Equal arguments give equal bytes. An option that means nothing to the format is passed over. Throws
   /// std::invalid_argument as a view does.
-  std::string (*write)(const diagrams::Recording& recording, const diagrams::ViewOptions& options) = nullptr;
+  std::string (*write)(const diagrams::Recording& recording, const diagrams::ViewOptions& options,
+                       const diagrams::Presentation& presentation) = nullptr;
   /// The same of the results of many runs. Exactly one of the two is there.
   std::string (*write_results)(const diagrams::SweepResults& results, const diagrams::ViewOptions& options) = nullptr;
   /// The options of a picture that mean something to the format, each between blanks.

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 
 namespace orrery::exports {
 

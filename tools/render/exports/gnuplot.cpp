@@ -5,9 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/cdf_axis.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/sweep_axes.hpp"
+#include "tools/render/diagrams/scene/statistics.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/render/exports/formats.hpp"
 
 namespace orrery::exports {
@@ -30,7 +29,10 @@ std::string quoted(const std::string& text) {
 
 std::string gnuplot(const diagrams::SweepResults& results, const diagrams::ViewOptions& options) {
   const diagrams::SweepStatistic& statistic = results.statistics.front();
-  const std::vector<std::string> names = diagrams::point_names(results, options.by);
+  const std::vector<std::size_t> paths = diagrams::path_order(results, options.by);
+  std::vector<std::string> names;
+  for (std::size_t point = 0; point < results.points.size(); ++point)
+    names.push_back(diagrams::point_name(results, point, paths));
   std::string data;
   std::vector<std::string> curves;
   std::vector<std::string> published;
@@ -57,7 +59,7 @@ std::string gnuplot(const diagrams::SweepResults& results, const diagrams::ViewO
       "bottom right\nset grid\n{}plot {}\n",
       data, quoted(fmt::format("{}, {}", results.scenario, diagrams::counted(results.runs, "run"))),
       quoted(statistic.name + (statistic.is_time ? " (ms)" : "")),
-      diagrams::CdfAxis(statistic, 0, 1).by_powers() ? "set logscale x\n" : "", diagrams::joined(curves, ", \\\n  "));
+      diagrams::SampleScale(statistic).is_logarithmic ? "set logscale x\n" : "", diagrams::joined(curves, ", \\\n  "));
 }
 
 }  // namespace orrery::exports

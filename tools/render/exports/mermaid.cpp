@@ -11,9 +11,11 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/selection.hpp"
-#include "tools/render/diagrams/story.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/scene/filter.hpp"
+#include "tools/render/diagrams/scene/view_input.hpp"
+#include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/events/run_model.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/render/exports/formats.hpp"
 #include "tools/render/exports/step_words.hpp"
 
@@ -68,16 +70,48 @@ std::string escaped_name(std::string_view name) {
   return fmt::format("#{};{}", static_cast<int>(name.front()), escaped(name.substr(1)));
 }
 
+/// The part of a run that a space-time diagram shows, and its messages.
+struct Selection {
+  TraceTime from = 0, to = 0;
+  std::vector<std::size_t> lanes{};
+  std::map<std::uint64_t, std::size_t> flights{};  ///< indices into RunModel::flights, by message
+  std::size_t repeated = 0, of_other_nodes = 0;    ///< messages in the window that are omitted
+
+  [[nodiscard]] bool shows(TraceTime time) const { return from <= time && time <= to; }
+  [[nodiscard]] bool has_lane(std::size_t node) const { return std::ranges::binary_search(lanes, node); }
+};
+
+Selection selection_of(const Recording& recording, ViewOptions options) {
+  options.max_messages = options.from || options.to ? mermaid_messages_max : kMessagesByDefault;
+  const ViewInput input(recording, options);
+  const auto panel = std::get<LanePanel>(find_view("space-time")->scenes(input).front().parts.front().panel);
+  Selection selection{panel.window.from, panel.window.to};
+  for (const Lane& lane : panel.lanes) selection.lanes.push_back(lane.name.node);
+  std::ranges::sort(selection.lanes);
+  std::set<Index> drawn;
+  for (const ArrowMark& arrow : panel.arrows) drawn.insert(arrow.sent.record);
+  const Filter filter(recording.model, options.only);
+  for (std::size_t i = 0; i < recording.model.flights.size(); ++i) {
+    const Flight& flight = recording.model.flights[i];
+    if (!selection.shows(flight.sent) || !filter.passes(flight)) continue;
+    if (drawn.contains(flight.record))
+      selection.flights[flight.message] = i;
+    else if (selection.has_lane(flight.from) && selection.has_lane(flight.to))
+      ++selection.repeated;
+    else if (options.nodes.empty())
+      ++selection.of_other_nodes;
+  }
+  return selection;
+}
+
 class Sheet {
  public:
   Sheet(const Recording& recording, const ViewOptions& options)
       : trace_(recording.trace),
         header_(recording.trace.header),
-        story_(recording.story),
-        faces_(story_),
-        selection_(select(story_, wanted(options))) {
-    std::sort(selection_.lanes.begin(), selection_.lanes.end());
-    for (const std::size_t flight : selection_.flights) drawn_[story_.flights[flight].message] = flight;
+        model_(recording.model),
+        faces_(model_),
+        selection_(selection_of(recording, options)) {
     for (const TraceRecord& record : trace_.records)
       if (std::holds_alternative<StatusChanged>(record.what)) status_events_.insert(record.event);
   }
@@ -93,11 +127,6 @@ class Sheet {
   }
 
  private:
-  static ViewOptions wanted(ViewOptions options) {
-    options.max_messages = options.from || options.to ? mermaid_messages_max : kMessagesByDefault;
-    return options;
-  }
-
   void head() {
     std::string title = header_.scenario;
     if (!header_.variant.empty()) title += " (" + header_.variant + ")";
@@ -115,8 +144,8 @@ class Sheet {
       if (count > 0) left_out += fmt::format("{}{} {}", left_out.empty() ? "not shown: " : ", ", count, what);
     };
     say(too_many_, "messages for lack of space");
-    say(selection_.repeated.size(), "repeated messages");
-    say(selection_.hidden_messages, "client messages");
+    say(selection_.repeated, "repeated messages");
+    say(selection_.of_other_nodes, "client messages");
     if (!left_out.empty()) out_ += over_all(left_out);
   }
 
@@ -146,10 +175,10 @@ class Sheet {
   void add(const TraceRecord&, const auto&) {}  // of anything else
 
   void add(const TraceRecord&, const Sent& sent) {
-    const auto drawn = drawn_.find(sent.message);
-    if (drawn == drawn_.end()) return;
-    const Flight& flight = story_.flights[drawn->second];
-    const bool reply = story_.types[flight.type].reply;
+    const auto drawn = selection_.flights.find(sent.message);
+    if (drawn == selection_.flights.end()) return;
+    const Flight& flight = model_.flights[drawn->second];
+    const bool reply = model_.types[flight.type].reply;
     std::string_view arrow = reply ? "-->>" : "->>";
     std::string text = flight.label;
     if (flight.fate == Fate::lost) {
@@ -182,7 +211,7 @@ class Sheet {
   }
 
   void add(const TraceRecord& record, const StatusChanged& changed) {
-    if (shown(record) && !is_first_boot(story_, record, changed)) note(*record.node, words_of_status(changed));
+    if (shown(record) && !is_first_boot(model_, record, changed)) note(*record.node, words_of_status(changed));
   }
 
   /// Partitions may overlap and coloured blocks may not: one block lasts as long as there is any.
@@ -218,10 +247,9 @@ class Sheet {
 
   const TraceFile& trace_;
   const TraceHeader& header_;
-  const Story& story_;
+  const RunModel& model_;
   FaceCursor faces_;
   Selection selection_;
-  std::map<std::uint64_t, std::size_t> drawn_;  // message -> index into Story::flights
   std::set<std::uint64_t> status_events_;
   std::string out_;
   std::size_t messages_ = 0, too_many_ = 0, open_cuts_ = 0;

@@ -17,7 +17,7 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/enum_names.hpp"
-#include "tools/render/diagrams/story.hpp"
+#include "tools/render/events/run_model.hpp"
 #include "tools/render/exports/formats.hpp"
 
 namespace orrery::exports {
@@ -38,7 +38,7 @@ std::string micros(TraceTime time) { return fmt::format("{}.{:03}", time / 1000,
 class Writer {
  public:
   explicit Writer(const Recording& recording)
-      : trace_(recording.trace), header_(recording.trace.header), story_(recording.story) {
+      : trace_(recording.trace), header_(recording.trace.header), model_(recording.model) {
     for (std::size_t node = 0; node < header_.nodes.size(); ++node) name_node(node);
     name_process(world(), "world", header_.nodes.size());
     for (std::size_t node = 0; node < header_.nodes.size(); ++node) roles(node);
@@ -105,7 +105,7 @@ class Writer {
       since = time;
       name = next;
     };
-    FaceCursor faces(story_);
+    FaceCursor faces(model_);
     for (const TraceRecord& record : trace_.records) {
       if (std::holds_alternative<FaceChanged>(record.what)) {
         const FaceMark* mark = faces.at(record);
@@ -117,12 +117,12 @@ class Writer {
         turn(record.time, up ? face : std::string(name_of(status->status)));
       }
     }
-    turn(story_.end, {});
+    turn(model_.end, {});
   }
 
   void ranks() {
     if (!header_.rank) return;
-    for (const FaceMark& mark : story_.faces) {
+    for (const FaceMark& mark : model_.faces) {
       if (mark.rank.size() <= header_.rank->letter.size()) continue;
       const std::string rank = mark.rank.substr(header_.rank->letter.size());
       if (rank.find_first_not_of("0123456789") != std::string::npos) continue;
@@ -168,7 +168,7 @@ class Writer {
 
   void messages() {
     std::map<std::uint64_t, const Flight*> flights;
-    for (const Flight& flight : story_.flights) flights[flight.message] = &flight;
+    for (const Flight& flight : model_.flights) flights[flight.message] = &flight;
     const std::vector<std::vector<Place>> all = places(flights);
     std::vector<std::size_t> taken(all.size(), 0);
     const auto next_place = [&](std::size_t node) { return all[node][taken[node]++]; };
@@ -198,7 +198,7 @@ class Writer {
 
   [[nodiscard]] std::string args_of(const Flight& flight) const {
     std::string args = fmt::format("\"from\":{},\"to\":{},\"type\":{}", json_text(header_.nodes[flight.from].name),
-                                   json_text(header_.nodes[flight.to].name), json_text(story_.types[flight.type].type));
+                                   json_text(header_.nodes[flight.to].name), json_text(model_.types[flight.type].type));
     if (flight.fate == Fate::lost) args += ",\"lost\":" + json_text(flight.why);
     return args;
   }
@@ -206,7 +206,7 @@ class Writer {
   void arrow(std::string_view phase, const Flight& flight, TraceTime time, std::size_t node) {
     std::string rest = fmt::format(",\"cat\":\"message\",\"id\":{}", flight.message);
     if (phase == "f") rest += ",\"bp\":\"e\"";
-    event(phase, time, pid(node), kMessageTrack, story_.types[flight.type].type, rest);
+    event(phase, time, pid(node), kMessageTrack, model_.types[flight.type].type, rest);
   }
 
   void count_in_flight(TraceTime time, std::int64_t count) {
@@ -218,11 +218,11 @@ class Writer {
             const std::string& args = {}) {
     const std::string rest = fmt::format(",\"cat\":\"{}\",\"id\":\"{}{}\"", category, category, ++spans_);
     event("b", from, process, kRoleTrack, name, rest + (args.empty() ? "" : ",\"args\":{" + args + "}"));
-    event("e", std::max(from, std::min(to, story_.end)), process, kRoleTrack, name, rest);
+    event("e", std::max(from, std::min(to, model_.end)), process, kRoleTrack, name, rest);
   }
 
   void operations() {
-    for (const diagrams::Operation& operation : story_.operations)
+    for (const diagrams::Operation& operation : model_.operations)
       span(pid(operation.node), operation.from, operation.to, operation.label, "operation",
            fmt::format("\"outcome\":\"{}\"", kOutcomeNames.at(static_cast<std::size_t>(operation.outcome))));
   }
@@ -245,7 +245,7 @@ class Writer {
       }
     }
     for (const auto& [id, begun] : open)
-      for (const Open& fault : begun) span(world(), fault.from, story_.end, fault.text, "fault");
+      for (const Open& fault : begun) span(world(), fault.from, model_.end, fault.text, "fault");
   }
 
   /// Moments: timers, facts, notes and what was violated.
@@ -270,7 +270,7 @@ class Writer {
 
   const TraceFile& trace_;
   const TraceHeader& header_;
-  const Story& story_;
+  const RunModel& model_;
   std::uint64_t spans_ = 0;
   std::vector<std::string> events_;
 };

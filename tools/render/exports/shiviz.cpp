@@ -14,7 +14,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
-#include "tools/render/diagrams/story.hpp"
+#include "tools/render/events/run_model.hpp"
 #include "tools/render/exports/formats.hpp"
 #include "tools/render/exports/step_words.hpp"
 
@@ -40,8 +40,8 @@ class Log {
         from_(options.from.value_or(std::numeric_limits<TraceTime>::min())),
         to_(options.to.value_or(std::numeric_limits<TraceTime>::max())),
         clocks_(header_.nodes.size(), Clock(header_.nodes.size())),
-        story_(recording.story),
-        faces_(story_),
+        model_(recording.model),
+        faces_(model_),
         last_line_(header_.nodes.size()) {
     if (from_ > to_) throw std::invalid_argument("the start of the window to export must not be after its end");
     for (const TraceRecord& record : recording.trace.records)
@@ -139,7 +139,7 @@ class Log {
   }
 
   void add(const TraceRecord& record, const StatusChanged& changed) {
-    std::string text(is_first_boot(story_, record, changed) ? "up" : words_of_status(changed));
+    std::string text(is_first_boot(model_, record, changed) ? "up" : words_of_status(changed));
     if (!changed.why.empty()) text += fmt::format(" ({})", changed.why);
     tick(record, "status", std::move(text));
   }
@@ -155,7 +155,7 @@ class Log {
   const TraceHeader& header_;
   TraceTime from_, to_;
   std::vector<Clock> clocks_;
-  const Story& story_;
+  const RunModel& model_;
   FaceCursor faces_;
   std::vector<std::optional<std::size_t>> last_line_;                 // by node
   std::map<std::uint64_t, std::string> fate_;                         // by message: why it was lost

@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "algorithms/process/enum_names.hpp"
-#include "tools/render/diagrams/records.hpp"
-#include "tools/render/diagrams/story.hpp"
+#include "tools/render/events/records.hpp"
+#include "tools/render/events/run_model.hpp"
 
 namespace orrery::exports {
 
@@ -19,12 +19,12 @@ namespace orrery::exports {
 }
 
 /// Whether a node comes up for the first time, and not after a crash or a pause.
-[[nodiscard]] inline bool is_first_boot(const diagrams::Story& story, const diagrams::TraceRecord& record,
+[[nodiscard]] inline bool is_first_boot(const diagrams::RunModel& model, const diagrams::TraceRecord& record,
                                         const diagrams::StatusChanged& changed) {
   const auto ends_here = [&](const diagrams::StatusSpan& span) {
     return span.node == record.node && span.to == record.time;
   };
-  return changed.status == diagrams::NodeStatus::up && std::ranges::none_of(story.statuses, ends_here);
+  return changed.status == diagrams::NodeStatus::up && std::ranges::none_of(model.statuses, ends_here);
 }
 
 [[nodiscard]] inline std::string_view words_of_status(const diagrams::StatusChanged& changed) {

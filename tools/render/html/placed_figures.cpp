@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/html/html.hpp"
 
 namespace orrery::tools {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 
 namespace orrery::tools {
 

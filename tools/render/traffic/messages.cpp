@@ -165,7 +165,10 @@ class ConnectionReader {
     message.lost = stream.lost;
     set_arrival(message, stream.completing(stream.decoded));
     // A FIN may be a half-close, after which the sender still reads. If it does not, it answers with a reset.
-    message.is_unread = message.arrived.happens() && streams_.at(is_request ? 1 : 0).closed <= message.arrived &&
+    // A client may close as soon as it has the status of an error, without waiting for the body.
+    const Packet* const head = stream.completing(stream.decoded - decoded.size + 1);
+    const Instant understood = decoded.is_error && head != nullptr ? head->arrived : message.arrived;
+    message.is_unread = message.arrived.happens() && streams_.at(is_request ? 1 : 0).closed <= understood &&
                         resets_after(!is_request, message.arrived);
     if (is_request) {
       last_request_ = requests_[decoded.request] = append(std::move(message), std::nullopt);

@@ -9,7 +9,7 @@
 #include "algorithms/catalog.hpp"
 #include "sim/trace/recorder.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/search/executor/lost_run.hpp"
 #include "tools/search/executor/outputs.hpp"
 #include "tools/search/executor/syscall_difference.hpp"

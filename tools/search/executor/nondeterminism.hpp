@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/render/diagrams/difference.hpp"
+#include "tools/render/events/difference.hpp"
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/executor/supervision.hpp"
 

@@ -14,7 +14,7 @@
 #include "sim/trace/own_bytes.hpp"
 #include "sim/world/whereabouts.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -58,7 +58,8 @@ void write_found(Console& console, const SearchAnswer& answer, const FoundRun& f
   console.out << fmt::format("{} after {}{}\n", console.painted(Paint::bad, visible(found.claim) + " is violated"),
                              counted(found.steps, "step"),
                              shortest ? "; no shorter run within these bounds fails" : "");
-  console.out << fmt::format("  {}\n", visible(found.story));
+  for (const std::string& line : found.summary.key_events) console.out << fmt::format("  {}\n", line);
+  console.out << fmt::format("  {}\n", visible(found.summary.ending));
 }
 
 void write_undecided(Console& console, const SearchAnswer& answer) {
@@ -163,7 +164,7 @@ Json json_of(const SearchAnswer& answer) {
   if (answer.found)
     json["found"] = {{"claim", answer.found->claim},
                      {"steps", answer.found->steps},
-                     {"story", answer.found->story},
+                     {"story", answer.found->summary.text},
                      {"file", answer.file},
                      {"picture", answer.picture}};
   add_findings_json(answer.findings, json);

@@ -16,7 +16,6 @@
 #include "tools/search/explore/frozen.hpp"
 #include "tools/search/shrink/attempt.hpp"
 #include "tools/search/shrink/recorded.hpp"
-#include "tools/search/shrink/story.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -77,10 +76,10 @@ FoundRun found_run(const SearchStart& start, std::span<const explore::Act> acts,
   FoundRun found;
   found.claim = failure.claim.empty() ? failure.crash : failure.claim;
   PlainTrials trials;
-  found.story = story_of(plan_of(start, file), trials).text;
+  found.summary = summary_of_failure(plan_of(start, file), trials);
   found.steps = acts.size();
   file["name"] = fmt::format("{}, found by model checking {}", found.claim, from.substr(from.rfind('/') + 1));
-  file["about"] = found.story;
+  file["about"] = found.summary.text;
   file["origin"] = {{"scenario", from}, {"strategy", "explore"}, {"build", build_name()}};
   file.erase("expect");
   expect_failure(file, failure);

@@ -7,13 +7,14 @@
 
 #include "sim/explore/move.hpp"
 #include "tools/search/explore/start.hpp"
+#include "tools/search/shrink/story.hpp"
 
 namespace orrery::tools {
 
 struct FoundRun {
   std::string text;   ///< of the file
   std::string claim;  ///< the violated invariant, or the ENSURE that failed
-  std::string story;
+  FailureSummary summary;
   std::uint64_t steps = 0;  ///< after the freeze
 };
 

@@ -11,6 +11,7 @@
 #include "algorithms/process/types.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
+#include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/base/verdict/findings_output.hpp"
 #include "tools/search/reports/markdown.hpp"
@@ -263,10 +264,14 @@ void write_group(std::string& text, const campaign::Report& report, const campai
     text += fmt::format("  {:<12}{}\n", "seen in", findability(report, group));
   if (!group.reproduction.shrinking.empty())
     text += fmt::format("  {:<12}{}\n", "minimized", group.reproduction.shrinking);
-  heading = "steps";
-  if (group.reproduction.shrunk && !folder.empty())
-    for (const std::string& step : saved_steps(std::filesystem::path(folder) / group.reproduction.file))
-      text += fmt::format("  {:<12}{}\n", std::exchange(heading, ""), visible(step));
+  const auto add_lines = [&](std::string_view word, const std::vector<std::string>& lines) {
+    for (const std::string& line : lines) text += fmt::format("  {:<12}{}\n", std::exchange(word, ""), visible(line));
+  };
+  if (group.reproduction.shrunk && !folder.empty()) {
+    const std::filesystem::path file = std::filesystem::path(folder) / group.reproduction.file;
+    add_lines("steps", saved_steps(file));
+    add_lines("key events", saved_key_events(read_plain(file).text));
+  }
   if (!group.reproduction.decided.empty())
     text += fmt::format("  {:<12}{}\n", "why", visible(group.reproduction.decided));
   const auto add_file = [&](std::string_view word, const std::string& file) {

@@ -52,11 +52,15 @@ std::string title(const Console& console, const PlanResult& result) {
                      console.painted(Paint::faint, fmt::format("{}, {}", visible(label_of(*result.plan)), seeds)));
 }
 
-void write_story(Paragraph& paragraph, const std::vector<RunStory::Line>& story) {
-  static constexpr std::size_t most = 10;
-  const std::size_t told = std::min(most, story.size());
-  for (std::size_t i = 0; i < told; ++i) paragraph.line(print_duration(round_ms(story[i].at)), visible(story[i].text));
-  if (story.size() > told) paragraph.deeper(fmt::format("and {} more", story.size() - told));
+void write_story(Paragraph& paragraph, const std::vector<RunStory::Line>& story, bool is_verbose) {
+  std::size_t omitted = 0;
+  for (const RunStory::Line& line : story) {
+    if (line.is_leading || is_verbose)
+      paragraph.line(print_duration(round_ms(line.at)), visible(line.text));
+    else
+      ++omitted;
+  }
+  if (omitted > 0) paragraph.deeper(fmt::format("and {} more (see -v)", omitted));
 }
 
 void write_run(Paragraph& paragraph, const PlanResult& result, bool with_rates) {
@@ -285,7 +289,7 @@ void write_result(Console& console, const Reported& reported) {
   write_violations(console, paragraph, result);
   write_warnings(console, paragraph, result);
   write_expectations(console, paragraph, result);
-  write_story(paragraph, reported.story);
+  write_story(paragraph, reported.story, console.verbosity > 0);
   write_run(paragraph, result, console.verbosity > 0);
   if (result.pct && result.pct->chains == 0)
     paragraph.line("WARNING", std::string(idle_pct_warning));

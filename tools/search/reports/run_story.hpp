@@ -1,30 +1,42 @@
-// The summary of a run in its report: which node led, which faults occurred, which node took over, and how long there
-// was no leader. It works for any algorithm: a leader is a node whose role the system declares as active.
+// The summary of a run in its report: the sentences of its key events (tools/render/events/key_events.hpp). This
+// observer only decides which records are worth their time and memory.
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/trace/recorder.hpp"
-#include "sim/trace/turns.hpp"
 
 namespace orrery::tools {
 
+/// A short run is recorded completely. Of a long one, and of unmodified binaries, it keeps only changes of role,
+/// faults, scripted operations and declared facts, so such a summary lacks lost messages and what happened to logs.
 class RunStory final : public trace::Recorder {
  public:
   struct Line {
     Duration at{};
     std::string text;
+    bool is_leading = true;  ///< it is among the few that a report has room for
   };
   /// `plan` outlives it.
   explicit RunStory(const sim::Plan& plan);
 
-  /// In time order. Omits roles that change constantly, such as which node is busy.
+  /// In time order, and without the violation, which a report gives first. REQUIRES: finish() was called.
   [[nodiscard]] std::vector<Line> lines() const;
 
+  void on_event(const sim::World& world, const sim::Event& event) override;
+  void on_send(const sim::World& world, sim::SendId send, sim::Link link, const Message& message,
+               sim::SendId copy_of) override;
+  void on_lost(const sim::World& world, sim::SendId send, sim::Link link, const Message& message, sim::Loss why,
+               bool at_receiver) override;
   void on_face(const sim::World& world, NodeId node) override;
   void on_fact(const sim::World& world, NodeId node, const Message& fact) override;
+  void on_invoke(const sim::World& world, NodeId node, const orrery::Operation& operation) override;
+  void on_finish(const sim::World& world, NodeId node, const Finish& finish) override;
 
  private:
   /// The part of a node's state that a summary can mention.
@@ -34,23 +46,18 @@ class RunStory final : public trace::Recorder {
     std::string term{};
     bool operator==(const RoleAndTerm&) const = default;
   };
-  /// A membership change of a system that places keys on nodes.
-  struct PlacementChange {
-    std::uint64_t event = 0;
-    Duration at{};
-    std::string cause{};   ///< "leave C"; empty if the system does not report it
-    std::string effect{};  ///< "156 keys move"; likewise
-  };
 
-  [[nodiscard]] std::vector<Line> fault_and_leader_lines() const;
-  /// The entry of the world's current event, which is added if it is new.
-  PlacementChange& current_change(const sim::World& world);
   void take(const trace::TraceRecord& record);
+  /// Counts an occurrence of a role or a type of fact in a long run. REQUIRES: `name` outlives this object.
+  bool has_room_for(const sim::World& world, std::string_view name, bool is_worth_a_line);
 
   const System& system_;
-  trace::Turns turns_;
-  std::vector<PlacementChange> changes_;
-  std::vector<RoleAndTerm> roles_;  // by node
+  trace::TraceFile trace_;
+  bool is_complete_;
+  std::vector<RoleAndTerm> roles_;      // by node
+  std::set<std::uint64_t> operations_;  // recorded ones that are in progress
+  std::map<std::string_view, std::size_t> occurrences_;
+  std::vector<Line> omissions_;
 };
 
 }  // namespace orrery::tools

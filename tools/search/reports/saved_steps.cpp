@@ -20,7 +20,9 @@ std::string line_of_action(const nlohmann::ordered_json& action) {
   for (const auto& [key, value] : action.items())
     if (key != "id" && key != "//")
       parts.push_back(fmt::format("{} {}", key, value.is_string() ? value.get<std::string>() : value.dump()));
-  return fmt::format("{}", fmt::join(parts, ", "));
+  // Without "lose", a crash drops what is not synced.
+  const bool is_power_failure = action.contains("crash") && !action.contains("lose");
+  return fmt::format("{}{}", fmt::join(parts, ", "), is_power_failure ? " (power failure)" : "");
 }
 
 void add_action_lines(std::vector<std::string>& lines, const nlohmann::ordered_json& parent, const char* key) {
@@ -41,6 +43,15 @@ std::vector<std::string> saved_steps(const std::filesystem::path& file) {
   const std::size_t omitted = lines.size() - (saved_steps_max - 1);
   lines.resize(saved_steps_max - 1);
   lines.push_back(fmt::format("and {} in the file", counted(omitted, "more step")));
+  return lines;
+}
+
+std::vector<std::string> saved_key_events(std::string_view scenario_text) {
+  const auto saved = nlohmann::json::parse(scenario_text, nullptr, false);
+  std::vector<std::string> lines;
+  if (const nlohmann::json::json_pointer key("/origin/key_events"); saved.contains(key))
+    for (const nlohmann::json& line : saved[key])
+      if (line.is_string()) lines.push_back(line.get<std::string>());
   return lines;
 }
 

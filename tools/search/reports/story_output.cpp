@@ -1,4 +1,4 @@
-// Each line is one message: its time in nanoseconds, a space, and its text.
+// Each line is one message: its time in nanoseconds, a plus sign if it is a leading line or else a space, and its text.
 #include "tools/search/reports/story_output.hpp"
 
 #include <string>
@@ -12,13 +12,16 @@ sim::Observer& StoryOutput::start(const sim::Plan& plan, Sender sender) {
   return story_.emplace(plan);
 }
 
-void StoryOutput::finish(const sim::RunResult&) {
-  for (const RunStory::Line& line : story_->lines()) sender_->send(fmt::format("{} {}", line.at.count(), line.text));
+void StoryOutput::finish(const sim::RunResult& result) {
+  story_->finish(result);
+  for (const RunStory::Line& line : story_->lines())
+    sender_->send(fmt::format("{}{}{}", line.at.count(), line.is_leading ? '+' : ' ', line.text));
 }
 
 void StoryOutput::receive(std::string_view bytes) {
-  const std::size_t space = bytes.find(' ');
-  lines_.push_back({Duration(std::stoll(std::string(bytes.substr(0, space)))), std::string(bytes.substr(space + 1))});
+  const std::size_t mark = bytes.find_first_of("+ ");
+  lines_.push_back({Duration(std::stoll(std::string(bytes.substr(0, mark)))), std::string(bytes.substr(mark + 1)),
+                    bytes[mark] == '+'});
 }
 
 }  // namespace orrery::tools

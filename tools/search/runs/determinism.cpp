@@ -12,7 +12,7 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/error.hpp"
-#include "tools/render/diagrams/difference.hpp"
+#include "tools/render/events/difference.hpp"
 #include "tools/search/campaign/run_seed.hpp"
 #include "tools/search/executor/executor.hpp"
 #include "tools/search/executor/lost_run.hpp"

@@ -8,11 +8,12 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/fonts.hpp"
-#include "tools/render/diagrams/render.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/default_view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/output/fonts.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/render/diagrams/views/default_view.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/search/runs/drawing_names.hpp"
 
 namespace orrery::tools {
@@ -24,32 +25,10 @@ using diagrams::ViewOptions;
 void check_window(const ViewOptions& options, const std::vector<Subject>& subjects) {
   if (!options.from) return;
   for (const Subject& subject : subjects)
-    if (*options.from > subject.recording.story.end)
+    if (*options.from > subject.recording.model.end)
       throw BadInput(fmt::format("--from {}: {} has ended by then; expected a time from 0 to {}",
                                  diagrams::time_text(*options.from), subject.name,
-                                 diagrams::time_text(subject.recording.story.end)));
-}
-
-std::vector<diagrams::Figure> presented_figures(Drawing drawing, const std::vector<Subject>& subjects) {
-  const diagrams::Presentation presentation = std::exchange(drawing.presentation, {});
-  drawing.options = diagrams::presented_options(drawing.options, subjects.front().recording.story, presentation);
-  std::vector<Subject> shown;
-  shown.reserve(subjects.size());
-  for (const Subject& subject : subjects)
-    shown.push_back({subject.name, diagrams::presented(subject.recording, presentation)});
-  return figures_of(drawing, shown);
-}
-
-/// Lets a view with time running to the right continue on more pages, and a ring that was not asked for by name show
-/// each of its last changes.
-ViewOptions options_for(const Drawing& drawing, const diagrams::View& view) {
-  constexpr std::size_t time_slices_max = 8;
-  constexpr std::size_t ring_changes_max = 4;
-  ViewOptions options = drawing.options;
-  if (options.pages > 1 || options.build > 1) return options;
-  if (view.time_right) options.pages = time_slices_max;
-  if (view.name == "ring" && !drawing.is_view_named) options.pages = ring_changes_max;
-  return options;
+                                 diagrams::time_text(subject.recording.model.end)));
 }
 
 /// Only PNG and PDF files are drawn with this machine's fonts. An SVG file uses those of its viewer.
@@ -85,23 +64,34 @@ void write_figures(const std::string& path, const std::string& name, Console* co
 
 void draw_results(const std::string& path, const Drawing& drawing, const diagrams::SweepResults& results,
                   const std::string& name, Console* console) {
-  write_figures(path, name, console, [&] { return drawing.view->plot(results, drawing.options); });
+  write_figures(path, name, console, [&] { return diagrams::plot_view(*drawing.view, results, drawing.options); });
 }
 
 const diagrams::View& view_for(const Drawing& drawing, const diagrams::Recording& recording) {
-  const bool is_open =
-      !drawing.is_view_named && (drawing.view->name == "space-time" || drawing.view->name == "sequence");
-  return is_open ? diagrams::default_view(recording, drawing.options) : *drawing.view;
+  const bool is_open = !drawing.is_view_named && !drawing.is_view_chosen &&
+                       (drawing.view->name == "space-time" || drawing.view->name == "sequence");
+  try {
+    return is_open ? diagrams::default_view(recording, drawing.options) : *drawing.view;
+  } catch (const std::invalid_argument&) {
+    return *drawing.view;  // which reports the same error when it is drawn
+  }
 }
 
 std::vector<diagrams::Figure> figures_of(const Drawing& drawing, const std::vector<Subject>& subjects) {
-  if (!drawing.presentation.empty()) return presented_figures(drawing, subjects);
   const diagrams::View& view = view_for(drawing, subjects.front().recording);
   const diagrams::Recording& first = subjects.front().recording;
   const diagrams::Recording& last = subjects.back().recording;
-  const ViewOptions options = options_for(drawing, view);
-  return view.compare != nullptr || subjects.size() == 2 ? diagrams::draw_both(view, first, last, options)
-                                                         : view.draw(first, options);
+  ViewOptions options = drawing.options;
+  options.is_view_automatic = !drawing.is_view_named;
+  if (view.compare == nullptr && subjects.size() == 1)
+    return diagrams::draw_view(view, first, options, drawing.presentation);
+  try {
+    return diagrams::draw_both(view, first, last, options, drawing.presentation);
+  } catch (const std::invalid_argument&) {
+    if (drawing.is_view_named) throw;
+  }
+  // The view was chosen for one run, and the other has nothing for it to show.
+  return diagrams::draw_both(*diagrams::find_view("sequence"), first, last, options, drawing.presentation);
 }
 
 void draw_to(const std::string& path, const Drawing& drawing, const std::vector<Subject>& subjects, Console* console) {

@@ -8,8 +8,8 @@
 #include "sim/scenario/load.hpp"
 #include "tools/base/console/arguments.hpp"
 #include "tools/base/console/console.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/presentation.hpp"
-#include "tools/render/diagrams/view.hpp"
 
 namespace orrery::tools {
 
@@ -28,6 +28,7 @@ struct Drawing {
   std::vector<std::string> variants{};    ///< to be drawn beside each other; empty: nobody said which
   bool is_view_named = false;             ///< otherwise view_for() may choose another
   diagrams::Presentation presentation{};  ///< figures_of() applies it
+  bool is_view_chosen = false;            ///< by view_for(), which need not choose again
 };
 
 /// The default view, then what the scenario's `draw` says, then what the command line says. `scenario` may be null.

@@ -107,7 +107,7 @@ const OptionValues<diagrams::Direction>& time_directions() {
 bool takes(const diagrams::View& view, const std::string& key) {
   for (const char* common : {"view", "theme", "size", "footer"})
     if (key == common) return true;
-  if (key == "variants") return view.draw != nullptr;
+  if (key == "variants") return view.scenes != nullptr;
   if (key == "rename") return view.plot == nullptr;
   if (key == "hide" || key == "order") return takes(view, "nodes");
   return view.takes.find(" " + key + " ") != std::string_view::npos;

@@ -74,7 +74,7 @@ diagrams::Recording with_fall(const sim::Plan& plan, const RunSpec& spec, diagra
     if (is_property_check(record)) judged.push_back(record);
   records.insert(end, judged.begin(), judged.end());
   diagrams::Recording recording = diagrams::recording_of(std::move(longer));
-  recording.story.goes_on = true;
+  recording.model.goes_on = true;
   return recording;
 }
 
@@ -93,7 +93,7 @@ sim::Plan unjudged(sim::Plan plan) {
 std::optional<RunSpec> continuation(const sim::Plan& plan, RunSpec spec, const sim::RunResult& result,
                                     const Drawing& drawing) {
   const bool has_end = spec.limits.until_event || spec.limits.until_time;
-  if (!result.violation || has_end || !diagrams::shows_consequences(*drawing.view)) return std::nullopt;
+  if (!result.violation || has_end || !drawing.view->shows_consequences) return std::nullopt;
   spec.limits.until_time = Duration(followed_to(plan, result.violation->at.count(), drawing.options));
   if (spec.limits.until_time <= result.violation->at) return std::nullopt;
   return spec;
@@ -107,7 +107,7 @@ DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& dr
                    RecordedRun first) {
   if (const auto further = continuation(plan, spec, first.result, drawing); further && !first.full_at) {
     // Only a complete recording can be compared with that of the longer run.
-    if (first.recording.story.messages_dropped) first = recorded_run(plan, spec, reach);
+    if (first.recording.model.messages_dropped) first = recorded_run(plan, spec, reach);
     RecordedRun longer = recorded_run(unjudged(plan), *further, reach);
     first.recording = with_fall(plan, spec, std::move(longer.recording.trace), first.recording.trace);
     first.full_at = longer.full_at;

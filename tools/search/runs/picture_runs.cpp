@@ -10,8 +10,8 @@
 #include <fmt/ranges.h>
 
 #include "sim/plan/backend.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
-#include "tools/render/diagrams/views/default_view.hpp"
+#include "tools/render/diagrams/default_view.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -93,6 +93,7 @@ PictureRuns PictureRecorder::finish(Console& console) {
     if (drawn.recorded_to) recorded_to = std::min(*drawn.recorded_to, recorded_to.value_or(diagrams::kNever));
     out.subjects.push_back(std::move(drawn.subject));
   }
+  out.drawing.is_view_chosen = true;
   if (recorded_to && (!out.drawing.options.to || *out.drawing.options.to > *recorded_to)) {
     out.drawing.options.to = recorded_to;
     if (console.verbosity >= 0)

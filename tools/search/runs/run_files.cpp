@@ -9,7 +9,7 @@
 
 #include "sim/plan/backend.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/search/executor/outputs.hpp"
 #include "tools/search/reports/program_log.hpp"
 #include "tools/search/runs/history_output.hpp"

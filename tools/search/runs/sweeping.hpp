@@ -11,7 +11,7 @@
 #include "tools/base/console/console.hpp"
 #include "tools/base/console/progress.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/render/diagrams/sweep.hpp"
+#include "tools/render/diagrams/scene/sweep.hpp"
 #include "tools/search/runs/drawing.hpp"
 
 namespace orrery::tools {

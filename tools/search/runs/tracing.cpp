@@ -35,7 +35,7 @@ RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrid
 
 RecordedRun RecordCollector::take(sim::RunResult result) {
   diagrams::Recording recording = diagrams::recording_of(std::move(trace_));
-  recording.story.messages_dropped = filter_.messages_dropped();
+  recording.model.messages_dropped = filter_.messages_dropped();
   return {std::move(result), output_.full_at(), std::move(recording)};
 }
 

@@ -47,14 +47,18 @@ Json json_of(const std::optional<Candidate>& candidate) {
   if (!candidate) return nullptr;
   return Json::array({candidate->file, candidate->seed, candidate->actions(), candidate->events(),
                       candidate->fell.at.count(), candidate->fell.ended.count(), candidate->minimal,
-                      candidate->fell.summary});
+                      candidate->fell.summary.text, candidate->fell.summary.ending,
+                      candidate->fell.summary.key_events});
 }
 
 std::optional<Candidate> read_candidate(Json json) {
   if (json.is_null()) return std::nullopt;
   const auto number = [&](std::size_t i) { return json.at(i).get<std::uint64_t>(); };
   const auto time = [&](std::size_t i) { return Duration(json.at(i).get<std::int64_t>()); };
-  Fell fell{{number(2), number(3)}, time(4), time(5), json.at(7).get<std::string>()};
+  Fell fell{{number(2), number(3)},
+            time(4),
+            time(5),
+            {json.at(7).get<std::string>(), json.at(8).get<std::string>(), json.at(9).get<std::vector<std::string>>()}};
   return Candidate{std::move(json.at(0)), number(1), std::move(fell), json.at(6).get<bool>()};
 }
 

@@ -9,6 +9,7 @@
 #include "sim/shrink/shrinker.hpp"
 #include "tools/search/shrink/shrink.hpp"
 #include "tools/search/shrink/step_words.hpp"
+#include "tools/search/shrink/story.hpp"
 
 namespace orrery::tools {
 
@@ -19,9 +20,9 @@ inline constexpr std::uint64_t events_to_read = 300;
 /// How far a run got before it failed.
 struct Fell {
   Shrunk::Size size;
-  Duration at{};          ///< of the violation
-  Duration ended{};       ///< of the run; later than `at` if the violation was found in its history
-  std::string summary{};  ///< of the run; empty unless runs are too slow to make another for it
+  Duration at{};             ///< of the violation
+  Duration ended{};          ///< of the run; later than `at` if the violation was found in its history
+  FailureSummary summary{};  ///< of the run; empty unless runs are too slow to make another for it
 };
 
 struct Candidate {  // NOLINT(bugprone-exception-escape): JSON moves without throwing

@@ -1,4 +1,5 @@
-// A liveness violation has no event that shows its cause, so the checker's explanation is compared instead.
+// A liveness violation has no event that shows its cause, so the reason that it cites is compared instead. Checkers
+// and binaries that give only free text are compared by their words.
 #include "tools/search/shrink/nature.hpp"
 
 #include <algorithm>
@@ -9,6 +10,7 @@
 #include "sim/faults/budget.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/fault_kinds.hpp"
+#include "sim/world/citations.hpp"
 #include "tools/search/campaign/likeness.hpp"
 
 namespace orrery::tools {
@@ -57,7 +59,7 @@ bool is_alike(std::string_view claim, const Nature& found, const Nature& other) 
   if ((other.under_fault && !found.under_fault) || (other.over_budget && !found.over_budget) ||
       (other.left_down && !found.left_down))
     return false;
-  return have_similar_wording(found.reasons, other.reasons);
+  return found.reason == other.reason && have_similar_wording(found.reasons, other.reasons);
 }
 
 void NatureObserver::on_event(const sim::World& world, const sim::Event& event) {
@@ -77,8 +79,11 @@ void NatureObserver::on_violation(const sim::World& world, const sim::Violation&
   trail_.on_violation(world, violation);
   const auto is_down = [&](NodeId node) { return world.node(node).status == sim::Status::crashed; };
   nature_.left_down = plan_.system->runs_programs && std::ranges::any_of(plan_.system_setup.servers, is_down);
+  nature_.reason = violation.cites.reason;
   if (violation.node != no_node) return;
   nature_.under_fault = in_force_ > 0;
+  nature_.reason = sim::citations_of(world, violation).reason;
+  if (!nature_.reason.empty()) return;
   const std::size_t reason = violation.evidence.find(": ");  // the reason follows the time waited
   if (reason != std::string::npos)
     nature_.reasons = words_of(std::string_view(violation.evidence).substr(reason), plan_);

@@ -15,12 +15,13 @@ namespace orrery::tools {
 
 struct Nature {
   std::vector<std::string> trail;    ///< the failure signature, as in campaigns
-  std::vector<std::string> reasons;  ///< why a liveness property failed, without names and numbers
+  std::vector<std::string> reasons;  ///< for a liveness property that cites no reason: the words of its explanation
   bool under_fault = false;          ///< a fault was active
   /// The words with which an unmodified binary failed, without names and numbers.
   std::optional<std::vector<std::string>> output{};
   bool over_budget = false;  ///< more servers were faulty at once than the fault budget allows
   bool left_down = false;    ///< a crashed binary had not been restarted
+  std::string reason{};      ///< that the violation cites
 };
 
 /// Whether both are probably caused by the same bug. `found` is the original failure.

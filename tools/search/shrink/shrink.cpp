@@ -185,13 +185,16 @@ void write_minimized(const BestOfSeeds& best, const Recorded& found, const Accep
   const sim::Plan plan = plan_with_seed(*found.plan.system, file, candidate.seed);
   report.nodes = static_cast<std::uint32_t>(plan.nodes.size());
   acceptance.budget().report("writing the summary");
-  file["about"] = candidate.fell.summary.empty() ? story_of(plan, acceptance.budget()).text : candidate.fell.summary;
+  const FailureSummary summary =
+      candidate.fell.summary.text.empty() ? summary_of_failure(plan, acceptance.budget()) : candidate.fell.summary;
+  file["about"] = summary.text;
   Json& origin = file["origin"];
   if (found.backend().runs_binaries) origin["programs"] = program_versions(found.plan);
   origin["actions"] = {{"before", report.before.actions}, {"after", report.after.actions}};
   origin["events"] = {{"before", report.before.events}, {"after", report.after.events}};
   if (!report.depends.empty()) origin["depends"] = report.depends;
   if (candidate.others.failing_without_mutants > 0) origin["without_mutants"] = report.without_mutants;
+  origin["key_events"] = summary.key_events;
   report.text = formatted("small.json", trace::line_of(file));
 }
 

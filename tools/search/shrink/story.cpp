@@ -1,139 +1,137 @@
-// The summary of a minimized run. Unlike other summaries, it includes requests and lost or duplicated messages, which
-// matter in a short run.
+// A run that kills its process is repeated up to the fatal event, so that its records survive.
 #include "tools/search/shrink/story.hpp"
 
-#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
 #include <utility>
-#include <vector>
 
 #include <fmt/format.h>
 
-#include "sim/run/run.hpp"
 #include "sim/trace/recorder.hpp"
-#include "sim/trace/run_header.hpp"
-#include "sim/trace/turns.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/render/events/wording.hpp"
 #include "tools/search/executor/run_here.hpp"
+#include "tools/search/shrink/recent_records.hpp"
 #include "tools/search/shrink/recorded.hpp"
 
 namespace orrery::tools {
 namespace {
 
-using trace::Turn;
+using diagrams::EventGraph;
+using diagrams::Index;
+using diagrams::KeyEvent;
 
-constexpr std::size_t most_sentences = 24;
-
-/// Whether the fault is already described by its effect on the node or message.
-bool shows_by_itself(std::string_view verb) {
-  return verb == "crash" || verb == "restart" || verb == "drop" || verb == "duplicate";
+/// What the handler changed in its node's state, in parentheses. `step` may be none.
+std::string state_change_in(const EventGraph& graph, Index step) {
+  if (step == diagrams::none) return {};
+  for (const Index effect : graph.steps[step].effects)
+    if (graph.is(effect, diagrams::Event::Kind::state))
+      if (const std::string change = text_of(graph, effect); !change.empty()) return " (" + change + ")";
+  return {};
 }
 
-class ShrunkRunSummarizer final : public trace::Recorder {
+/// The state that a handler changed is listed once: with the handler's trigger if a violation cites it, and otherwise
+/// with its first key event.
+std::vector<std::string> key_event_lines(const EventGraph& graph, const std::vector<KeyEvent>& keys) {
+  std::multimap<diagrams::Instant, std::string> sentences;
+  diagrams::EventSet listed;
+  std::set<Index> described_steps;
+  const auto add = [&](diagrams::Instant at, Index event, const std::string& sentence, Index step) {
+    if (event != diagrams::none && !listed.insert(event).second) return;
+    sentences.emplace(at, sentence + (described_steps.insert(step).second ? state_change_in(graph, step) : ""));
+  };
+  for (const KeyEvent& key : keys) {
+    const Index step = key.event == diagrams::none ? diagrams::none : graph.events[key.event].step;
+    if (key.cause != diagrams::none && (key.is_cited || key.kind == KeyEvent::Kind::violation))
+      add({graph.time(key.cause), graph.events[key.cause].record}, key.cause, sentence_of(graph, key.cause),
+          graph.events[key.cause].handler);
+    const bool is_message = graph.is(key.event, diagrams::Event::Kind::message);
+    add(key.at, key.kind == KeyEvent::Kind::unresolved ? diagrams::none : key.event, key.sentence,
+        is_message ? graph.events[key.event].handler : step);
+  }
+  std::vector<std::string> lines;
+  for (const auto& [at, sentence] : sentences)
+    lines.push_back(fmt::format("{:<7} {}", print_duration(round_ms(Duration(at.time))), visible(sentence)));
+  return lines;
+}
+
+class FailureSummarizer final : public trace::Recorder {
  public:
-  ShrunkRunSummarizer(const sim::Plan& plan, sim::TrialProgress& progress, std::uint64_t last = 0)
-      : Recorder(plan, {}, [this](const auto& record) { turns_.add(record); }, {.detail = trace::Detail::causes}),
-        runs_binaries_(sim::backend_of(*plan.system).runs_binaries),
-        turns_(trace::header_of(plan, {}), {.facts = runs_binaries_, .traffic = true}),
+  FailureSummarizer(const sim::Plan& plan, sim::TrialProgress& progress, std::uint64_t last = 0)
+      : Recorder(plan, showing_of(*plan.system), [this](const auto& record) { records_.add(record); },
+                 {.detail = trace::Detail::causes}),
+        failing_plan_(plan),
         mark_(progress, last),
-        last_(last) {}
+        fatal_event_(last) {}
 
   void on_event(const sim::World& world, const sim::Event& event) override {
-    if (world.events() == last_) event_ = sim::event_text(world.setup(), event);
+    if (world.events() == fatal_event_) fatal_event_text_ = sim::event_text(world.setup(), event);
     mark_.on_event(world, event);
     Recorder::on_event(world, event);
   }
 
-  /// The whole summary, with `end` as its last sentence.
-  [[nodiscard]] std::string text(const std::string& end) const {
-    std::vector<std::string> told = sentences(true);
-    if (told.size() > most_sentences) told = sentences(false);
-    const std::size_t first = told.size() > most_sentences ? told.size() - most_sentences : 0;
-    std::string text = first > 0 ? "... " : "";
-    for (std::size_t i = first; i < told.size(); ++i) text += told[i] + ". ";
-    return visible_lines(text + end);
-  }
-  [[nodiscard]] std::string end_of(const sim::RunResult& result) const {
-    if (!result.violation) return result.failure + ".";
+  [[nodiscard]] FailureSummary summary(const sim::RunResult& result) const {
+    if (!result.violation) return summary_ending_with(result.failure + ".");
     const sim::Violation& violation = *result.violation;
-    return fmt::format("Then {} is violated{}: {}.", violation.claim,
-                       violation.node == no_node ? "" : " at " + turns_.name(violation.node.value), violation.evidence);
+    const std::string place = violation.node == no_node ? "" : " at " + failing_plan_.nodes[violation.node.value].name;
+    return summary_ending_with(fmt::format("Then {} is violated{}: {}.", violation.claim, place, violation.evidence));
   }
-  /// Describes a death in the last event that began.
-  [[nodiscard]] std::string end_of(const std::string& death) const {
+  /// For a death in the last event that began.
+  [[nodiscard]] FailureSummary summary(const std::string& death) const {
     const std::string what = death == hang ? "it hangs" : death;
-    return fmt::format("Then the simulator process ends ({}): {}{}", event_.empty() ? "at startup" : event_, what,
-                       what.ends_with('.') ? "" : ".");
+    return summary_ending_with(fmt::format("Then the simulator process ends ({}): {}{}",
+                                           fatal_event_text_.empty() ? "at startup" : fatal_event_text_, what,
+                                           what.ends_with('.') ? "" : "."));
   }
 
  private:
-  [[nodiscard]] bool is_told(const Turn& turn) const {
-    switch (turn.kind) {
-      case Turn::Kind::role:
-        return turn.style && !(turn.first && turn.style == trace::RoleStyle::idle);
-      case Turn::Kind::status:
-        return turn.text != name_of(sim::Status::paused) &&
-               !(runs_binaries_ && turn.text == name_of(sim::Status::crashed));
-      case Turn::Kind::fault:
-        return !turn.ends &&
-               (!shows_by_itself(turn.text) || (runs_binaries_ && (turn.text == "drop" || turn.text == "crash")));
-      case Turn::Kind::note:
-      case Turn::Kind::violation:
-        return false;
-      case Turn::Kind::message:
-        return !runs_binaries_;  // one fault loses dozens of TCP segments
-      case Turn::Kind::request:
-      case Turn::Kind::fact:
-        break;
-    }
-    return true;
-  }
-  /// Collapses consecutive duplicates. A long summary omits the clients' requests.
-  [[nodiscard]] std::vector<std::string> sentences(bool with_requests) const {
-    std::vector<std::string> told;
-    for (const Turn& turn : turns_.so_far()) {
-      if (!is_told(turn) || (turn.kind == Turn::Kind::request && !with_requests)) continue;
-      std::string sentence = turns_.sentence_of(turn);
-      if (told.empty() || told.back() != sentence) told.push_back(std::move(sentence));
-    }
-    return told;
+  [[nodiscard]] FailureSummary summary_ending_with(const std::string& end) const {
+    constexpr std::size_t key_events_max = 16;
+    const diagrams::Recording recording = records_.recording(failing_plan_);
+    const EventGraph graph = diagrams::graph_of(recording);
+    std::vector<KeyEvent> keys = diagrams::key_events_of(graph);
+    std::erase_if(keys, [](const KeyEvent& key) { return key.is_implied && !key.is_cited; });
+    keys = diagrams::leading_events(std::move(keys), key_events_max);
+    std::string text = records_.is_truncated() ? "... " : "";
+    for (const KeyEvent& key : keys)
+      if (key.kind != KeyEvent::Kind::violation && key.kind != KeyEvent::Kind::note) text += key.sentence + ". ";
+    return {visible_lines(text + end), end, key_event_lines(graph, keys)};
   }
 
-  bool runs_binaries_;
-  trace::Turns turns_;
+  const sim::Plan& failing_plan_;
+  RecentRecords records_;
   sim::TrialMark mark_;
-  std::uint64_t last_;
-  std::string event_;  // the most recent event
+  std::uint64_t fatal_event_;
+  std::string fatal_event_text_;
 };
 
 }  // namespace
 
 SummarizedRun run_with_summary(const sim::Plan& plan, const RunSpec& spec, ObserverList observers,
                                sim::TrialProgress& progress) {
-  ShrunkRunSummarizer summarizer(plan, progress);
+  FailureSummarizer summarizer(plan, progress);
   observers.add(summarizer);
-  sim::RunResult result = run_here(plan, spec, observers.observer()).result;
-  std::string summary = summarizer.text(summarizer.end_of(result));
-  return {std::move(result), std::move(summary)};
+  SummarizedRun run{run_here(plan, spec, observers.observer()).result, {}};
+  if (run.result.outcome != sim::RunOutcome::pass) run.summary = summarizer.summary(run.result);
+  return run;
 }
 
-ShrunkStory story_of(const sim::Plan& plan, sim::Trials& trials) {
-  ShrunkStory story;
+FailureSummary summary_of_failure(const sim::Plan& plan, sim::Trials& trials) {
+  FailureSummary summary;
   sim::TrialProgress& progress = trials.progress();
-  const std::string* const death = trials.run([&] {
-    SummarizedRun run = run_with_summary(plan, spec_of(plan), {}, progress);
-    story = {std::move(run.summary), run.result.events};
-  });
-  if (death == nullptr) return story;
+  const std::string* const death =
+      trials.run([&] { summary = run_with_summary(plan, spec_of(plan), {}, progress).summary; });
+  if (death == nullptr) return summary;
   const std::string what = *death;
-  story.events = progress.events;
-  ShrunkRunSummarizer teller(plan, progress, story.events);
+  const std::uint64_t fatal_event = progress.events;
+  FailureSummarizer summarizer(plan, progress, fatal_event);
   try {
-    if (story.events > 0) static_cast<void>(run_here(plan, spec_of(plan), &teller));
+    if (fatal_event > 0) static_cast<void>(run_here(plan, spec_of(plan), &summarizer));
   } catch (const sim::TrialCut&) {  // stopped before the event that kills the process
   }
-  story.text = teller.text(teller.end_of(what));
-  return story;
+  return summarizer.summary(what);
 }
 
 }  // namespace orrery::tools

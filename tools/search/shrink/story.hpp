@@ -1,9 +1,9 @@
-// Story: a run in sentences for the `about` of a shrunk scenario, in the system's own words: who came into which role,
-// who went down, what was lost or came twice, what was asked, and what broke.
+// Describes a failing run by its key events: as a paragraph for the `about` of a minimized scenario, and as a list for
+// reports.
 #pragma once
 
-#include <cstdint>
 #include <string>
+#include <vector>
 
 #include "sim/plan/plan.hpp"
 #include "sim/run/run.hpp"
@@ -13,20 +13,21 @@
 
 namespace orrery::tools {
 
-struct ShrunkStory {
-  std::string text;
-  std::uint64_t events = 0;  ///< of the run
+struct FailureSummary {
+  std::string text{};
+  std::string ending{};                   ///< the last sentence of `text`: the failure and its evidence
+  std::vector<std::string> key_events{};  ///< each with its time, and the state that changed
 };
 
 struct SummarizedRun {
   sim::RunResult result;
-  std::string summary;
+  FailureSummary summary;
 };
 /// Like run_here(), but also writes the summary. For runs that are too slow to be repeated for it.
 [[nodiscard]] SummarizedRun run_with_summary(const sim::Plan& plan, const RunSpec& spec, ObserverList observers,
                                              sim::TrialProgress& progress);
 
-/// Runs the plan and tells it. Long stories are told from their end.
-[[nodiscard]] ShrunkStory story_of(const sim::Plan& plan, sim::Trials& trials);
+/// Runs the plan as a trial, so that it may also kill its process.
+[[nodiscard]] FailureSummary summary_of_failure(const sim::Plan& plan, sim::Trials& trials);
 
 }  // namespace orrery::tools

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/canvas.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/output/canvas.hpp"
+#include "tools/render/diagrams/output/text_metrics.hpp"
+#include "tools/render/diagrams/pages.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -18,6 +18,7 @@ using diagrams::Color;
 using diagrams::Point;
 using diagrams::Theme;
 
+constexpr double top = 60;  // below the title and the caption
 constexpr double row_height = 17;
 constexpr double letters = 9.5;
 constexpr double curve_width = 190;
@@ -29,10 +30,7 @@ constexpr double dot_size = 6;
 diagrams::Figure decision_figure(const std::string& title, const std::vector<DecisionRow>& rows,
                                  diagrams::ThemeName theme) {
   const Theme& look = diagrams::theme(theme);
-  const diagrams::PageShape page = diagrams::wide_page({});
-  const diagrams::Heading heading{title,
-                                  {"Percentage of reruns that fail, with new random choices from each point on"}};
-  const double top = heading.height() + 8;
+  const diagrams::PageShape page = diagrams::page_shape({}, true);
   const double left = diagrams::kPageMargin;
   const double right = page.width - diagrams::kPageMargin;
   const double zero = right - figures_width - curve_width;
@@ -41,15 +39,14 @@ diagrams::Figure decision_figure(const std::string& title, const std::vector<Dec
   for (const DecisionRow& row : rows) numbers = std::max(numbers, diagrams::text_width(row.when, letters));
   const double words = left + numbers + 8;
 
-  diagrams::Canvas canvas;
-  diagrams::Figure figure;
-  paint_heading(canvas, heading, look, page.width);
+  diagrams::Figure figure{.background = look.background, .width = page.width};
+  diagrams::Canvas& canvas = figure.canvas;
+  canvas.text({left, 22}, title, {16, look.ink, true, Align::left});
   const auto write = [&](Point at, const std::string& text, const Color& color, bool bold, Align align) {
     canvas.text(at, text, {letters, color, bold, align});
-    const double width = diagrams::text_width(text, letters, bold);
-    const double aside = align == Align::left ? width / 2 : align == Align::right ? -width / 2 : 0;
-    figure.labels.push_back({diagrams::around({at.x + aside, at.y}, width, letters * 1.1), text});
   };
+  write({left, 42}, "Percentage of reruns that fail, with new random choices from each point on", look.muted, false,
+        Align::left);
   const double bottom = top + row_height * static_cast<double>(rows.size());
   for (const double share : {0.0, 0.5, 1.0}) {
     const double x = zero + curve_width * share;
@@ -74,7 +71,8 @@ diagrams::Figure decision_figure(const std::string& title, const std::vector<Dec
                  fmt::format("{}: {} %", rows[i].what, rows[i].percent));
   write({zero, bottom + 9}, "0", look.muted, false, Align::center);
   write({whole, bottom + 9}, "all", look.muted, false, Align::center);
-  put_on_page(figure, std::move(canvas), "decision", page.width, bottom + 24, look);
+  figure.height = bottom + 24;
+  figure.dot = canvas.dot("decision", figure.width, figure.height, figure.background);
   figure.alt = title + ".";
   for (const DecisionRow& row : rows)
     figure.alt += fmt::format(" {}{}: {} %.", row.when.empty() ? "" : row.when + ", ", row.what, row.percent);

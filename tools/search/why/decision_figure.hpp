@@ -4,7 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/output/figure.hpp"
+#include "tools/render/diagrams/scene/options.hpp"
 #include "tools/search/why/decision_words.hpp"
 
 namespace orrery::tools {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -56,7 +56,7 @@ std::vector<std::string> requests_at_moments(const diagrams::Recording& recordin
   std::vector<std::string> texts;
   for (const sim::DecidedMoment& moment : decision.moments) {
     const std::optional<std::size_t> node = node_active_in(recording.trace, moment.event);
-    texts.push_back(node ? request_text_at(recording.story.nodes, messages, *node, moment.event) : std::string());
+    texts.push_back(node ? request_text_at(recording.model.nodes, messages, *node, moment.event) : std::string());
   }
   return texts;
 }
@@ -81,7 +81,7 @@ ChosenRequests requests_behind_violation(const diagrams::Recording& recording) {
     if (!is_hang_up && message.is_unread) fate = " (arrives after the connection is closed)";
     chosen.lines.push_back(
         {message.sent.time,
-         fmt::format("{} -> {}: {}{}", recording.story.nodes[message.from].name, recording.story.nodes[message.to].name,
+         fmt::format("{} -> {}: {}{}", recording.model.nodes[message.from].name, recording.model.nodes[message.to].name,
                      is_hang_up ? "gives up and closes the connection" : traffic::truncated(message.text, size_max),
                      fate)});
   }
@@ -93,8 +93,8 @@ std::vector<NodeOutput> last_output(const diagrams::Recording& recording) {
   constexpr std::size_t line_size_max = 300;
   const std::vector<diagrams::requests::OutputLine> output = diagrams::requests::output_of(recording.trace);
   std::vector<NodeOutput> all;
-  for (std::size_t node = 0; node < recording.story.nodes.size(); ++node) {
-    NodeOutput own{recording.story.nodes[node].name, {}};
+  for (std::size_t node = 0; node < recording.model.nodes.size(); ++node) {
+    NodeOutput own{recording.model.nodes[node].name, {}};
     for (const auto& line : diagrams::requests::last_lines(output, node, diagrams::kNever, lines_max))
       own.lines.push_back(traffic::truncated(line.text, line_size_max));
     if (!own.lines.empty()) all.push_back(std::move(own));

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/search/futures.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 
 namespace orrery::tools {
 

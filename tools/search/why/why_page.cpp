@@ -15,6 +15,7 @@
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/html/html.hpp"
 #include "tools/search/runs/tracing.hpp"
@@ -37,7 +38,7 @@ bool table_applies_to(std::string_view table, const diagrams::TraceHeader& heade
 /// The pages of a view, or none if it does not apply to this run.
 std::vector<diagrams::Figure> drawn(std::string_view view, const diagrams::Recording& recording) {
   try {
-    return diagrams::find_view(view)->draw(recording, {});
+    return diagrams::draw_view(*diagrams::find_view(view), recording, {});
   } catch (const std::invalid_argument&) {
     return {};
   }

@@ -8,7 +8,7 @@
 
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/render/diagrams/page.hpp"
+#include "tools/render/diagrams/output/figure.hpp"
 #include "tools/render/html/html.hpp"
 #include "tools/teach/pages/site_pages.hpp"
 

@@ -19,7 +19,8 @@
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/render/diagrams/sweep_axes.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/scene/statistics.hpp"
 #include "tools/render/exports/formats.hpp"
 #include "tools/render/html/html.hpp"
 #include "tools/search/runs/drawing.hpp"
@@ -133,7 +134,7 @@ class Page {
   std::string figure(const Drawing& drawing, const diagrams::SweepResults& results) {
     std::vector<diagrams::Figure> figures;
     try {
-      figures = drawing.view->plot(results, drawing.options);
+      figures = diagrams::plot_view(*drawing.view, results, drawing.options);
     } catch (const std::invalid_argument& error) {
       throw BadInput(fmt::format("{}: {}", file_, error.what()));
     }

@@ -10,7 +10,7 @@
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/html/html.hpp"
 #include "tools/teach/pages/site_pages.hpp"

@@ -16,8 +16,9 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/render/html/html.hpp"
 #include "tools/search/executor/executor.hpp"
 #include "tools/search/runs/drawing.hpp"
@@ -105,13 +106,14 @@ VariantRuns run_variant(const std::vector<scenario::Scenario>& points, SiteReade
   const scenario::Scenario& first = points.front();
   VariantRuns runs;
   runs.drawing = drawing_of(&first, {});
-  runs.own = runs.drawing.view->draw == nullptr ? Drawing{&diagrams::views().front(), {}} : runs.drawing;
+  runs.own = runs.drawing.view->scenes == nullptr ? Drawing{&diagrams::views().front(), {}} : runs.drawing;
   const bool is_secret = readers == SiteReaders::students && !first.plan.questions.empty();
   if (is_drawn_from_all(first, runs.drawing) && !is_secret)
     runs.sweep = sweep_of(points, console, runs);
   else
     for (std::size_t i = 1; i < points.size(); ++i)
       runs.unexpected += Executor().run(points[i].plan, spec_of(points[i].plan)).result.as_expected ? 0U : 1U;
+  runs.own.options.is_view_automatic = !runs.own.is_view_named;
   runs.first = bounded_run(first.plan, runs.own);
   if (const diagrams::View& suited = view_for(runs.own, runs.first.recording); &suited != runs.own.view) {
     runs.own.view = &suited;
@@ -181,7 +183,7 @@ class LessonRun {
     if (run.kept == KeptOfRun::beginning)
       shown_.remark =
           fmt::format("This run has too many events to draw, so the diagram shows only its beginning, up to {}.",
-                      diagrams::time_text(run.recording.story.end));
+                      diagrams::time_text(run.recording.model.end));
     if (!run.has_messages) add_remark("The nodes exchange too much data to draw, so the diagram shows no messages.");
   }
 
@@ -191,7 +193,7 @@ class LessonRun {
     if (const std::uint32_t all = points_.front().plan.runs; all > kMostRunsOfPoint)
       add_remark(fmt::format("Based on {} of the {} runs of each sweep point.", kMostRunsOfPoint, grouped(all)));
     try {
-      add(std::string(own.view->name), own.view->plot(results, own.options), kMostOfOwnView);
+      add(std::string(own.view->name), diagrams::plot_view(*own.view, results, own.options), kMostOfOwnView);
     } catch (const std::invalid_argument& error) {
       throw BadInput(fmt::format("{}: {}", points_.front().plan.file, error.what()));
     }
@@ -200,7 +202,7 @@ class LessonRun {
   void add_own(const diagrams::Recording& recording, const Drawing& own) {
     std::vector<diagrams::Figure> drawn;
     try {
-      drawn = draw_presented(*own.view, recording, own.options, own.presentation);
+      drawn = draw_view(*own.view, recording, own.options, own.presentation);
     } catch (const std::invalid_argument& error) {
       add_remark(fmt::format("The view {} cannot show this run: {}.", own.view->name, error.what()));
       return;
@@ -214,7 +216,7 @@ class LessonRun {
     own.options.size = diagrams::PageSize::column;
     std::vector<diagrams::Figure> narrow;
     try {
-      narrow = draw_presented(*own.view, recording, own.options, own.presentation);
+      narrow = draw_view(*own.view, recording, own.options, own.presentation);
     } catch (const std::invalid_argument&) {
       return;
     }
@@ -229,10 +231,10 @@ class LessonRun {
     diagrams::ViewOptions options{.max_messages = kMessagesOfOtherViews};
     for (const diagrams::View& view : diagrams::views()) {
       const bool seldom = std::find(kSeldomTelling.begin(), kSeldomTelling.end(), view.name) != kSeldomTelling.end();
-      if (view.draw == nullptr || view.name == own.view->name || seldom) continue;
+      if (view.scenes == nullptr || view.name == own.view->name || seldom) continue;
       if (view.name == kCauses && run.kept != KeptOfRun::all) continue;
       try {
-        const std::vector<diagrams::Figure> drawn = draw_presented(view, run.recording, options, own.presentation);
+        const std::vector<diagrams::Figure> drawn = draw_view(view, run.recording, options, own.presentation);
         const bool fits = std::all_of(drawn.begin(), drawn.end(), [](const diagrams::Figure& figure) {
           return figure.dot.size() <= kMostOfOtherViews;
         });

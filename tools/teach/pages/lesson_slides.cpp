@@ -13,10 +13,11 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/page.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/output/figure.hpp"
+#include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/teach/pages/sheet_pictures.hpp"
 
 namespace orrery::tools {
@@ -123,7 +124,7 @@ class QuestionSlides {
   /// The latest time that an answer's diagram may show: before the next question, and not past a note, which would
   /// reveal what comes next.
   [[nodiscard]] diagrams::TraceTime last_untold(const SlideQuestion& answered, const SlideQuestion& next) const {
-    for (const diagrams::NoteMark& note : recording_.story.notes)
+    for (const diagrams::NoteMark& note : recording_.model.notes)
       if (note.time >= answered.judged && note.time < next.time) return note.time;
     return next.time - 1;
   }
@@ -138,13 +139,13 @@ class QuestionSlides {
         fmt::format("Answer {}: {}", index + 1, right.empty() ? "none of them" : diagrams::joined(right, "; "))};
     const Slide whole{brief.heading, {}, asked.explain};
     const bool is_last = index + 1 == questions_.size();
-    const diagrams::TraceTime until = is_last ? recording_.story.end : last_untold(question, questions_[index + 1]);
+    const diagrams::TraceTime until = is_last ? recording_.model.end : last_untold(question, questions_[index + 1]);
     const DrawBelow draw = [&](const QuestionPicture& picture) {
       std::vector<diagrams::Figure> figures = is_last ? draw_answer(recording_, picture, question.time, question.judged)
                                                       : draw_answer(run_for_answer(recording_, question.time, until),
                                                                     picture, question.time, question.judged);
       // The previous slide already shows the old ring.
-      if (figures.size() == 2 && figures.back().graph == "ring") figures.erase(figures.begin());
+      if (figures.size() == 2 && picture.drawing.view->name == "ring") figures.erase(figures.begin());
       // The next question is asked at once: no time has passed.
       if (!figures.empty() && figures.front().window && until == question.time) figures.clear();
       return figures;
@@ -175,14 +176,16 @@ std::vector<diagrams::Figure> story_figures(const diagrams::Recording& recording
   diagrams::ViewOptions options = own.options;
   try {
     if (own.view->name == "space-time") {  // as much of the run as the lesson's page shows
-      if (const auto window = own.view->draw(recording, options).front().window)
-        std::tie(options.from, options.to) = *window;
+      if (const auto window = diagrams::draw_view(*own.view, recording, options).front().window) {
+        options.from = window->from;
+        options.to = window->to;
+      }
       options.pages = kMostSlidesOfStory;
     } else if (own.view->name == "log") {
       options.pages = kMostSlidesOfLogs;
     }
     options.size = diagrams::PageSize::slide;
-    return draw_presented(*own.view, recording, options, own.presentation);
+    return draw_view(*own.view, recording, options, own.presentation);
   } catch (const std::invalid_argument&) {
     return {};
   }
@@ -195,7 +198,7 @@ std::vector<diagrams::Figure> sweep_figures(diagrams::SweepResults results, cons
   results.scenario = diagrams::title_of(header);  // the charts of two variants follow each other
   diagrams::ViewOptions options = own.options;
   options.size = diagrams::PageSize::slide;
-  return own.view->plot(results, options);
+  return diagrams::plot_view(*own.view, results, options);
 }
 
 std::vector<Slide> story_slides(const std::vector<diagrams::Figure>& figures, const PlaceFigures& place) {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/teach/pages/sheet.hpp"
 #include "tools/teach/pages/slide.hpp"
 

@@ -11,7 +11,7 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
 namespace {

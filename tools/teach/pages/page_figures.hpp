@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/render/diagrams/render.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 #include "tools/teach/pages/light_svg.hpp"
 
 namespace orrery::tools {

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <span>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 
 namespace orrery::tools {
 

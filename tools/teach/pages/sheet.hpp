@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/scenario/load.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/html/placed_figures.hpp"
 #include "tools/search/runs/drawing.hpp"
 

@@ -16,11 +16,13 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/filter.hpp"
-#include "tools/render/diagrams/intervals.hpp"
-#include "tools/render/diagrams/thinning.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/scene/filter.hpp"
+#include "tools/render/diagrams/scene/thinning.hpp"
+#include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/events/intervals.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/teach/pages/printed_page.hpp"
 
 namespace orrery::tools {
@@ -28,7 +30,7 @@ namespace {
 
 using diagrams::Figure;
 using diagrams::Recording;
-using diagrams::Story;
+using diagrams::RunModel;
 using diagrams::TraceTime;
 using diagrams::ViewOptions;
 
@@ -38,10 +40,11 @@ constexpr std::size_t kFewestMessages = 4;
 constexpr std::size_t kMessagesAfter = 30;
 constexpr TraceTime kLeastAfter = 20'000'000;
 constexpr std::size_t kSmallMessages = 8;
-constexpr double kSmallPageHeight = 300;  // with the title that is cut off
+// A space-time diagram fills its page, so a sheet gives it only a part of one.
+constexpr diagrams::PageShape kMessagesPage{430, 460};
+constexpr double kMessagesHeightMin = 260;
 constexpr double kSmallRingWidth = 410;
-constexpr double kSmallRingFoot = 18;
-constexpr double kSmallMargin = 6;
+constexpr double kSheetTitleHeight = 20;
 constexpr TraceTime kLeastPart = 20;  // a diagram of less than 1/20 of the run so far starts at time 0
 
 template <class... Kinds, class What>
@@ -81,20 +84,20 @@ bool is_space_time(const diagrams::View& view) { return &view == &diagrams::view
 bool is_of_moment(const diagrams::View& view) { return view.takes.find(" from ") == std::string_view::npos; }
 
 // The start time of the last `count` drawn, non-repeated messages before `end`.
-TraceTime start_with(const Story& story, const ViewOptions& options, TraceTime end, std::size_t count) {
-  const diagrams::Filter filter(story, options.only);
+TraceTime start_with(const RunModel& model, const ViewOptions& options, TraceTime end, std::size_t count) {
+  const diagrams::Filter filter(model, options.only);
   const auto is_drawn = [&](std::size_t node) {
     return options.nodes.empty() ||
-           std::find(options.nodes.begin(), options.nodes.end(), story.nodes[node].name) != options.nodes.end();
+           std::find(options.nodes.begin(), options.nodes.end(), model.nodes[node].name) != options.nodes.end();
   };
   std::vector<std::size_t> flights;
-  for (std::size_t i = 0; i < story.flights.size(); ++i) {
-    const diagrams::Flight& flight = story.flights[i];
+  for (std::size_t i = 0; i < model.flights.size(); ++i) {
+    const diagrams::Flight& flight = model.flights[i];
     if (flight.sent <= end && filter.passes(flight) && is_drawn(flight.from) && is_drawn(flight.to))
       flights.push_back(i);
   }
-  const std::vector<std::size_t> drawn = diagrams::thin(story, flights).drawn;
-  return drawn.size() <= count ? 0 : story.flights[drawn[drawn.size() - count]].sent;
+  const std::vector<std::size_t> drawn = diagrams::thin(model, flights).drawn;
+  return drawn.size() <= count ? 0 : model.flights[drawn[drawn.size() - count]].sent;
 }
 
 // The scenario's view options, restricted to what has happened by `end`.
@@ -106,8 +109,9 @@ ViewOptions options_until(const Recording& seen, const Drawing& drawing, TraceTi
   options.event.reset();
   options.build = options.pages = 1;
   options.to = end;
+  if (is_space_time(*drawing.view) && !is_slide && !options.page) options.page = kMessagesPage;
   if (is_space_time(*drawing.view))
-    options.from = start_with(seen.story, options, end, messages);
+    options.from = start_with(seen.model, options, end, messages);
   else if (drawing.view->name == "storyboard")
     options.from = end;  // a single frame
   else if (options.from && end - *options.from < end / kLeastPart)
@@ -118,7 +122,7 @@ ViewOptions options_until(const Recording& seen, const Drawing& drawing, TraceTi
 // What the blank timelines omit, for the student to fill in.
 ToFillIn left_out_of_lines(const Recording& recording) {
   std::map<std::size_t, std::string> roles;  // of each node, the first that it had
-  for (const diagrams::FaceMark& face : recording.story.faces)
+  for (const diagrams::FaceMark& face : recording.model.faces)
     if (roles.emplace(face.node, face.role).first->second != face.role) return ToFillIn::roles;
   return diagrams::intervals_of(recording.trace).empty() ? ToFillIn::nothing : ToFillIn::stretches;
 }
@@ -127,7 +131,7 @@ ToFillIn left_out_of_lines(const Recording& recording) {
 std::set<std::string> acting_clients(const Recording& recording) {
   std::set<std::string> names;
   for (const diagrams::Interval& interval : diagrams::intervals_of(recording.trace))
-    names.insert(recording.story.nodes[interval.node].name);
+    names.insert(recording.model.nodes[interval.node].name);
   return names;
 }
 
@@ -137,24 +141,31 @@ std::vector<Figure> draw_lines(Recording seen, ViewOptions options, const std::s
   if (options.from == options.to) options.from.reset();  // the window of a storyboard frame
   const auto is_client = [&](const std::string& name) {
     return !acting.contains(name) &&
-           std::any_of(seen.story.nodes.begin(), seen.story.nodes.end(),
+           std::any_of(seen.model.nodes.begin(), seen.model.nodes.end(),
                        [&](const diagrams::TraceNode& node) { return node.name == name && node.kind == "client"; });
   };
   if (options.nodes.empty())
-    for (const diagrams::TraceNode& node : seen.story.nodes) options.nodes.push_back(node.name);
+    for (const diagrams::TraceNode& node : seen.model.nodes) options.nodes.push_back(node.name);
   std::erase_if(options.nodes, is_client);
-  return diagrams::find_view("timeline")->draw(seen, options);
+  return diagrams::draw_view(*diagrams::find_view("timeline"), seen, options);
 }
 
 // A view may have nothing to show yet. But a view that a question names must be able to show some part of the run.
 std::vector<Figure> draw_or_lines(const Recording& recording, const Recording& seen, const QuestionPicture& picture,
                                   const ViewOptions& options) {
   try {
-    return picture.drawing.view->draw(seen, options);
+    return diagrams::draw_view(*picture.drawing.view, seen, options);
   } catch (const std::invalid_argument&) {
-    if (picture.is_named) (void)picture.drawing.view->draw(recording, {});
+    if (picture.is_named) (void)diagrams::draw_view(*picture.drawing.view, recording, {});
     return draw_lines(seen, options, acting_clients(recording));
   }
+}
+
+// Whether the diagram would be a wait-for graph in which no lock is held.
+bool is_empty_graph(const diagrams::View& view, const Recording& known, const ViewOptions& options) {
+  if (view.name != "waits" || !known.trace.header.waits) return false;
+  const std::vector<diagrams::Scene> scenes = view.scenes(diagrams::ViewInput(known, options));
+  return std::get<diagrams::GraphPanel>(scenes.front().parts.front().panel).edges.empty();
 }
 
 // The time of the last fact that describes a ring.
@@ -204,7 +215,7 @@ std::vector<Figure> draw_ring_answer(const Recording& recording, Recording known
 
 QuestionFigures draw_with_messages(const Recording& recording, const QuestionPicture& picture, TraceTime asked,
                                    bool is_about_now, std::size_t messages,
-                                   std::optional<diagrams::PageShape> page = {}) {
+                                   std::optional<diagrams::PageShape> small_page = {}) {
   const diagrams::View& view = *picture.drawing.view;
   const bool is_ring = view.name == "ring";
   Recording seen = run_up_to(recording, asked, {true, is_about_now, !is_ring});
@@ -213,7 +224,12 @@ QuestionFigures draw_with_messages(const Recording& recording, const QuestionPic
   seen.trace.header.variant.clear();
   ViewOptions options = options_until(seen, picture.drawing, asked, messages);
   options.footer = false;
-  options.page = page;
+  if (small_page) {
+    options.page = small_page;
+    options.size = diagrams::PageSize::column;
+    options.above = kSheetTitleHeight;  // a worksheet has its own title
+    options.after_only = true;          // there is room for one state only
+  }
   if (!is_about_now) return {draw_or_lines(recording, seen, picture, options), ToFillIn::nothing};
   options.blank = true;
   if (is_ring) return {draw_or_lines(recording, seen, picture, options), ToFillIn::nothing};
@@ -221,25 +237,7 @@ QuestionFigures draw_with_messages(const Recording& recording, const QuestionPic
   // Every other view shows the nodes' state or something derived from it.
   if (!can_be_blank(view)) return {draw_lines(std::move(seen), options, acting_clients(recording)), on_lines};
   options.blank = on_lines == ToFillIn::roles;
-  return {view.draw(seen, options), options.blank ? on_lines : ToFillIn::nothing};
-}
-
-// Removes the title, because the worksheet has its own, and also the legend if the figure is too tall.
-Figure trimmed_figure(const Figure& figure, double width, double height) {
-  diagrams::Canvas canvas = figure.canvas;
-  canvas.drop("title");
-  double top = height;
-  for (const diagrams::DrawnText& text : canvas.texts()) top = std::min(top, text.rect.top - kSmallMargin);
-  if (height - top > small_picture_height)
-    if (const std::optional<double> bottom = canvas.cut_from("legend")) height = *bottom + kSmallMargin;
-  for (const diagrams::DrawnText& text : canvas.texts()) width = std::max(width, text.rect.right + kSmallMargin);
-  Figure small = figure;
-  small.canvas = {};
-  small.canvas.add(canvas, {0, -top});
-  small.width = width;
-  small.height = height - top;
-  small.dot = small.canvas.dot(small.graph, small.width, small.height, small.background);
-  return small;
+  return {diagrams::draw_view(view, seen, options), options.blank ? on_lines : ToFillIn::nothing};
 }
 
 }  // namespace
@@ -248,22 +246,18 @@ bool can_be_blank(const diagrams::View& view) { return is_space_time(view) || vi
 
 Figure draw_question_small(const Recording& recording, const QuestionPicture& picture, TraceTime asked,
                            bool is_about_now) {
-  const auto drawn = [&](const QuestionPicture& how, std::size_t messages, double tight) {
+  const auto drawn = [&](const QuestionPicture& how, std::size_t messages) {
     const bool is_ring = how.drawing.view->name == "ring";
-    const diagrams::PageShape page{is_ring ? kSmallRingWidth : small_picture_width, kSmallPageHeight, tight};
-    const Figure figure = draw_with_messages(recording, how, asked, is_about_now, messages, page).figures.front();
-    // A ring is laid out as a slide, so its size does not depend on its contents.
-    return figure.graph == "ring" ? trimmed_figure(figure, page.width, page.height - kSmallRingFoot)
-                                  : trimmed_figure(figure, figure.width, figure.height);
+    // One point less, so that rounding does not make a full page too high.
+    const diagrams::PageShape page{is_ring ? kSmallRingWidth : small_picture_width, small_picture_height - 1};
+    return draw_with_messages(recording, how, asked, is_about_now, messages, page).figures.front();
   };
   const auto fits = [](const Figure& figure) {
     return figure.height <= small_picture_height && figure.width <= small_picture_widest;
   };
   const auto fitted = [&](const QuestionPicture& how) {
-    Figure small = drawn(how, kSmallMessages, 0);
-    if (!fits(small)) small = drawn(how, kSmallMessages, 1);
-    if (!fits(small))
-      small = is_space_time(*how.drawing.view) ? drawn(how, kFewestMessages, 1) : drawn(how, kSmallMessages, 2);
+    Figure small = drawn(how, kSmallMessages);
+    if (is_space_time(*how.drawing.view) && !fits(small)) return drawn(how, kFewestMessages);
     return small;
   };
   Figure own = fitted(picture);
@@ -288,7 +282,9 @@ Recording seen_until(const Recording& recording, TraceTime time, const Withheld&
       if (auto* sent = std::get_if<diagrams::Sent>(&record.what))
         sent->label = without_ranks(sent->label, seen.header.rank->letter);
   seen.records.push_back({0, time, {}, {}, diagrams::RunEnded{}});
-  return diagrams::recording_of(std::move(seen));
+  Recording excerpt = diagrams::recording_of(std::move(seen));
+  excerpt.model.is_excerpt = recording.model.is_excerpt || time < recording.model.end || withheld.states;
+  return excerpt;
 }
 
 std::string file_on_sheet(const std::string& path) {
@@ -302,15 +298,17 @@ std::string file_on_sheet(const std::string& path) {
 
 QuestionFigures draw_question(const Recording& recording, const QuestionPicture& picture, TraceTime asked,
                               bool is_about_now, double most_height) {
-  QuestionFigures drawn = draw_with_messages(recording, picture, asked, is_about_now, kMessagesBefore);
-  if (!is_space_time(*picture.drawing.view)) return drawn;
-  const bool is_slide = picture.drawing.options.above > 0;  // which is never too high, but may be crowded
-  for (std::size_t messages = kMessagesBefore - 2;
-       messages >= kFewestMessages &&
-       (is_slide ? drawn.figures.front().crowding() > 0 : drawn.figures.front().height > most_height);
+  if (!is_space_time(*picture.drawing.view))
+    return draw_with_messages(recording, picture, asked, is_about_now, kMessagesBefore);
+  QuestionPicture sized = picture;
+  if (const bool is_on_paper = picture.drawing.options.above == 0; is_on_paper)
+    sized.drawing.options.page = {kMessagesPage.width,
+                                  std::clamp(most_height, kMessagesHeightMin, kMessagesPage.height)};
+  QuestionFigures drawn = draw_with_messages(recording, sized, asked, is_about_now, kMessagesBefore);
+  for (std::size_t messages = kMessagesBefore - 2; messages >= kFewestMessages && drawn.figures.front().crowding > 0;
        messages -= 2) {
-    QuestionFigures fewer = draw_with_messages(recording, picture, asked, is_about_now, messages);
-    if (!is_slide || fewer.figures.front().crowding() < drawn.figures.front().crowding()) drawn = std::move(fewer);
+    QuestionFigures fewer = draw_with_messages(recording, sized, asked, is_about_now, messages);
+    if (fewer.figures.front().crowding < drawn.figures.front().crowding) drawn = std::move(fewer);
   }
   return drawn;
 }
@@ -318,7 +316,7 @@ QuestionFigures draw_question(const Recording& recording, const QuestionPicture&
 std::vector<Figure> draw_known(const Recording& recording, const QuestionPicture& picture, TraceTime asked) {
   if (!is_space_time(*picture.drawing.view)) return {};
   const Recording seen = run_up_to(recording, asked);
-  return picture.drawing.view->draw(seen, options_until(seen, picture.drawing, asked, kMessagesBefore));
+  return diagrams::draw_view(*picture.drawing.view, seen, options_until(seen, picture.drawing, asked, kMessagesBefore));
 }
 
 std::vector<Figure> draw_answer(const Recording& recording, const QuestionPicture& picture, TraceTime asked,
@@ -326,18 +324,19 @@ std::vector<Figure> draw_answer(const Recording& recording, const QuestionPictur
   const diagrams::View& view = *picture.drawing.view;
   // A little of what follows, too: the answer is often seen best in its consequences.
   const TraceTime more = is_of_moment(view) ? 0 : std::max<TraceTime>((judged - asked) / 4, kLeastAfter);
-  const TraceTime end = std::min(recording.story.end, judged + more);
+  const TraceTime end = std::min(recording.model.end, judged + more);
   Recording known = titled(seen_until(recording, end),
                            is_space_time(view) ? fmt::format("What happened after {}", diagrams::time_text(asked))
                                                : fmt::format("The run up to {}", diagrams::time_text(end)));
   ViewOptions options = options_until(known, picture.drawing, end, kMessagesAfter);
   if (view.name == "ring") return draw_ring_answer(recording, std::move(known), picture, options, asked);
+  if (is_empty_graph(view, known, options)) return {};
   if (is_space_time(view)) options.from = std::max(asked, *options.from);
   if (options.above > 0 && is_space_time(view)) {  // all that came of it, or else its end on one slide
     if (options.from == asked)
       options.pages = kSlidesOfAnswer;
     else
-      options.from = start_with(known.story, options, end, kMessagesBefore);
+      options.from = start_with(known.model, options, end, kMessagesBefore);
   }
   return draw_or_lines(recording, known, picture, options);
 }

@@ -17,8 +17,8 @@ struct QuestionFigures {
 };
 
 /// Draws the run up to a question. `is_about_now`: the nodes' state would reveal the answer, so it is hidden; if the
-/// view would then be empty, the servers get blank timelines. A message diagram shows fewer messages if it would be
-/// taller than `most_height` points. Throws std::invalid_argument.
+/// view would then be empty, the servers get blank timelines. On paper, a message diagram is at most `most_height`
+/// points high if that is legible. Throws std::invalid_argument.
 [[nodiscard]] QuestionFigures draw_question(const diagrams::Recording& recording, const QuestionPicture& picture,
                                             diagrams::TraceTime asked, bool is_about_now, double most_height);
 
@@ -33,7 +33,7 @@ struct QuestionFigures {
 [[nodiscard]] std::vector<diagrams::Figure> draw_known(const diagrams::Recording& recording,
                                                        const QuestionPicture& picture, diagrams::TraceTime asked);
 
-/// What happened after the question, up to shortly after its answer.
+/// What happened after the question, up to shortly after its answer. Empty if there is nothing to show.
 [[nodiscard]] std::vector<diagrams::Figure> draw_answer(const diagrams::Recording& recording,
                                                         const QuestionPicture& picture, diagrams::TraceTime asked,
                                                         diagrams::TraceTime judged);

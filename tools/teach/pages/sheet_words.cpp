@@ -21,11 +21,11 @@ QuestionPicture picture_of(const scenario::Scenario& scenario, const JsonValue& 
   if (view == nullptr) {
     Drawing own = drawing_of(&scenario, {});
     // A view that aggregates or compares runs cannot show the single run that the questions are about.
-    if (own.view->draw == nullptr) own = {&diagrams::views().front(), {}};
+    if (own.view->scenes == nullptr) own = {&diagrams::views().front(), {}};
     return {std::move(own), false};
   }
   const std::string place = fmt::format("{}: ask[{}].view", scenario.file, number);
-  if (view_called(place, view->text)->draw == nullptr)
+  if (view_called(place, view->text)->scenes == nullptr)
     throw BadInput(fmt::format("{}: expected a view of one run, found \"{}\"", place, view->text));
   DrawingWords words;
   words.view = view->text;

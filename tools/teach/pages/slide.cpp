@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "sim/trace/json_value.hpp"
-#include "tools/render/diagrams/page.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
+#include "tools/render/diagrams/output/figure.hpp"
+#include "tools/render/diagrams/output/text_metrics.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -1,4 +1,5 @@
 runners += {'testing': [files(
+  'citations_test.cpp',
   'generated_test.cpp',
   'nodes_test.cpp',
   'properties_test.cpp',

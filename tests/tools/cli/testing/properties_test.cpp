@@ -41,7 +41,7 @@ TEST_CASE_FIXTURE(Fixture, "a failure has its seed, steps and diagram, and stays
   REQUIRE_MESSAGE(report.violated == "is unique", report);
   CHECK(text_of(report) == Contains("minimized"));
   CHECK(text_of(report) == Contains("server crashes"));
-  CHECK(text_of(report) == Contains("client receives Answer value=1 from server"));
+  CHECK(text_of(report) == Contains("client receives `Answer value=1` from server"));
   CHECK(std::filesystem::exists(report.diagram));
   CHECK(buggy.run(report.seed.value()).violated == "is unique");
   CHECK_FALSE(buggy.recheck(report.file));
@@ -120,8 +120,8 @@ TEST_CASE_FIXTURE(Fixture, "the report of a long run shows its early faults and 
   });
   test.scenario(R"({"faults+": [{"at": "0s", "isolate": "server", "for": "20ms"}]})");
   const Report report = test.always("unfinished", [](Seen) { return false; }).run();
-  CHECK(text_of(report) == Contains("Ask value=0 from client to server is lost"));
-  CHECK(text_of(report) == Contains("healed: isolate server"));
+  CHECK(text_of(report) == Contains("`Ask value=0` from client to server is lost"));
+  CHECK(text_of(report) == Contains("server is reachable again"));
   CHECK(text_of(report) == Contains(" steps omitted"));
   CHECK(text_of(report) != Contains("value=50"));
   CHECK(tools::read_file(folder.at("sample/steps.txt")).value_or("").find("value=50") != std::string::npos);

@@ -1,5 +1,5 @@
 // Who could know of what: small runs whose clocks are written down here, and the trace of an election.
-#include "tools/render/diagrams/causality.hpp"
+#include "tools/render/events/causality.hpp"
 
 #include <algorithm>
 #include <stdexcept>
@@ -38,8 +38,8 @@ TraceFile chain() {
 
 TEST_CASE("the past of an event is what it was told of, directly or not") {
   const TraceFile trace = chain();
-  const Story story = tell_story(trace);
-  const Cone cone = cone_of(trace, story, 4);
+  const RunModel model = model_of(trace);
+  const Cone cone = cone_of(trace, model, 4);
   CHECK(cone.node == 2);
   CHECK(cone.time == 40);
   CHECK(cone.known_until == std::vector<TraceTime>{20, 30, 40, -1});
@@ -49,7 +49,7 @@ TEST_CASE("the past of an event is what it was told of, directly or not") {
 
 TEST_CASE("the future of an event is whoever heard of it") {
   const TraceFile trace = chain();
-  const Cone cone = cone_of(trace, tell_story(trace), 2);
+  const Cone cone = cone_of(trace, model_of(trace), 2);
   CHECK(cone.node == 0);
   CHECK(cone.touched_from == std::vector<TraceTime>{20, 30, 40, kNever});
   CHECK(cone.future == std::vector<bool>{false, true, true});
@@ -57,27 +57,27 @@ TEST_CASE("the future of an event is whoever heard of it") {
 
 TEST_CASE("an event that is at no node, or before a node did anything, has no cone") {
   const TraceFile trace = chain();
-  const Story story = tell_story(trace);
-  CHECK_THROWS_AS((void)cone_of(trace, story, 99), std::invalid_argument);
-  CHECK_THROWS_AS((void)cone_of(trace, story, 2, 3), std::invalid_argument);
+  const RunModel model = model_of(trace);
+  CHECK_THROWS_AS((void)cone_of(trace, model, 99), std::invalid_argument);
+  CHECK_THROWS_AS((void)cone_of(trace, model, 2, 3), std::invalid_argument);
 }
 
 TEST_CASE("every message of a past was delivered before its event") {
   const TraceFile trace = tests::trace("election.jsonl");
-  const Story story = tell_story(trace);
-  REQUIRE(story.violations.size() == 1);
-  const ViolationMark& mark = story.violations.front();
-  const Cone cone = cone_of(trace, story, mark.event, *mark.node);
+  const RunModel model = model_of(trace);
+  REQUIRE(model.violations.size() == 1);
+  const ViolationMark& mark = model.violations.front();
+  const Cone cone = cone_of(trace, model, mark.event, *mark.node);
   std::size_t causes = 0;
-  for (std::size_t i = 0; i < story.flights.size(); ++i) {
+  for (std::size_t i = 0; i < model.flights.size(); ++i) {
     if (!cone.past[i]) continue;
     ++causes;
-    CHECK(story.flights[i].fate == Fate::delivered);
-    CHECK(story.flights[i].ended <= mark.time);
-    CHECK(story.flights[i].sent <= cone.known_until[story.flights[i].from]);
+    CHECK(model.flights[i].fate == Fate::delivered);
+    CHECK(model.flights[i].ended <= mark.time);
+    CHECK(model.flights[i].sent <= cone.known_until[model.flights[i].from]);
   }
   CHECK(causes > 5);
-  CHECK(causes < story.flights.size());
+  CHECK(causes < model.flights.size());
 }
 
 }  // namespace

@@ -9,9 +9,8 @@
 #include <doctest/doctest.h>
 
 #include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/cdf_axis.hpp"
-#include "tools/render/diagrams/geometry.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/scene/statistics.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
 namespace orrery::diagrams::cdf_test {
@@ -45,7 +44,7 @@ SweepResults results(std::int64_t factor) {
 }
 
 Figure plot(const SweepResults& of, const ViewOptions& options = {}) {
-  return find_view("cdf")->plot(of, options).front();
+  return diagrams::plot_view(*find_view("cdf"), of, options).front();
 }
 TEST_CASE("a quantile is the smallest sample that so many do not exceed") {
   const std::vector<std::int64_t> samples{1, 2, 3, 4, 5, 6, 7, 8, 9, 10};
@@ -58,17 +57,17 @@ TEST_CASE("a quantile is the smallest sample that so many do not exceed") {
 
 TEST_CASE("an axis is to scale while the curves lie near each other, and goes by powers of ten when they do not") {
   const SweepResults near = results(2);
-  const CdfAxis even(near.statistics[0], 0, 100);
-  CHECK_FALSE(even.by_powers());
+  const SampleScale even(near.statistics[0]);
+  CHECK_FALSE(even.is_logarithmic);
   CHECK(even.at(300 * kMs) - even.at(200 * kMs) == doctest::Approx(even.at(200 * kMs) - even.at(100 * kMs)));
   const SweepResults far = results(100);
-  const CdfAxis powers(far.statistics[0], 0, 100);
-  CHECK(powers.by_powers());
+  const SampleScale powers(far.statistics[0]);
+  CHECK(powers.is_logarithmic);
   CHECK(powers.at(10'000 * kMs) - powers.at(1000 * kMs) ==
         doctest::Approx(powers.at(1000 * kMs) - powers.at(100 * kMs)));
-  for (const CdfAxis& axis : {even, powers}) {
-    CHECK(axis.at(axis.ticks().front()) == 0);
-    CHECK(axis.at(axis.ticks().back()) == 100);
+  for (const SampleScale& axis : {even, powers}) {
+    CHECK(axis.at(axis.ticks.front()) == 0);
+    CHECK(axis.at(axis.ticks.back()) == 1);
     CHECK(axis.at(0) == 0);  // what is beyond an end is there
   }
 }
@@ -80,10 +79,10 @@ TEST_CASE("an axis has room for samples that are all alike, for one sample, and 
     of.paths.clear();
     of.points = {{}};
     of.statistics[0].distributions = {{samples, {}}};
-    const CdfAxis axis(of.statistics[0], 0, 100);
-    CHECK(axis.ticks().size() >= 2);
-    CHECK(axis.ticks().front() <= samples.front());
-    CHECK(axis.ticks().back() >= samples.back());
+    const SampleScale axis(of.statistics[0]);
+    CHECK(axis.ticks.size() >= 2);
+    CHECK(axis.ticks.front() <= samples.front());
+    CHECK(axis.ticks.back() >= samples.back());
     CHECK(has(plot(of).alt, "The distribution of raft.leaderless over 1000 runs of \"How long\". median"));
   }
 }

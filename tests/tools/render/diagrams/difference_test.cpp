@@ -1,5 +1,5 @@
 // Where two runs part is found at the right node, event and field, however the rest of the run has shifted.
-#include "tools/render/diagrams/difference.hpp"
+#include "tools/render/events/difference.hpp"
 
 #include <cstdlib>
 #include <fstream>
@@ -120,7 +120,7 @@ TEST_CASE("two runs side by side are drawn as kept") {
     return record.time > 80'000'000 && std::holds_alternative<FactObserved>(record.what);
   });
   other.header.variant = "other";
-  const std::string dot = find_view("divergence")->compare(a, recording_of(other), {}).front().dot;
+  const std::string dot = draw_both(*find_view("divergence"), a, recording_of(other), {}).front().dot;
   const auto path = tests::trace_path("views/election-divergence.dot");
   if (std::getenv("ORRERY_UPDATE_GOLDENS") != nullptr) std::ofstream(path, std::ios::binary) << dot;
   CHECK_MESSAGE(dot == tests::text_of(path), "the divergence view differs from ", path.string());
@@ -134,11 +134,11 @@ TEST_CASE("two runs are drawn side by side, or refused if they are the same") {
       if (auto* face = std::get_if<FaceChanged>(&record.what)) face->role = "follower";
   const Recording b = recording_of(other);
   const View* view = find_view("divergence");
-  const Figure figure = view->compare(a, b, {}).front();
-  CHECK(figure.dot.find("FIRST DIFFERENCE") != std::string::npos);
-  CHECK(figure.alt.find("They first differ at") != std::string::npos);
-  CHECK(figure.dot == view->compare(a, b, {}).front().dot);
-  CHECK_THROWS_AS((void)view->compare(a, a, {}), std::invalid_argument);
+  const Figure figure = draw_both(*view, a, b, {}).front();
+  CHECK(figure.dot.find("first difference") != std::string::npos);
+  CHECK(figure.alt.find("The first difference is at") != std::string::npos);
+  CHECK(figure.dot == draw_both(*view, a, b, {}).front().dot);
+  CHECK_THROWS_AS((void)draw_both(*view, a, a, {}), std::invalid_argument);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // Making a run fit: what is drawn of it, on how many pages and slides, and how time runs.
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <stdexcept>
 #include <string>
@@ -7,50 +8,42 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/selection.hpp"
-#include "tools/render/diagrams/thinning.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
-#include "tools/render/diagrams/visible_flights.hpp"
+#include "tests/tools/render/diagrams/space_time_marks.hpp"
+#include "tools/render/diagrams/scene/message_marks.hpp"
 
 namespace orrery::diagrams::fitting_test {
 namespace {
 
 using tests::has;
+using tests::lane_panels;
+using tests::marks_starting;
 
 constexpr TraceTime kMs = 1'000'000;
 
-TEST_CASE("linear time is never cut, and moments of events stand equally far apart") {
-  const std::vector<TimeSpan> busy{{0, 10 * kMs}, {990 * kMs, 1'000 * kMs}};
-  const TimeAxis linear({0, 1'000 * kMs}, busy, {0, 500, 1.0, TimeMode::linear});
-  CHECK(linear.breaks().empty());
-  CHECK(linear.at(500 * kMs) == doctest::Approx(250));
-  const TimeAxis events({0, 1'000 * kMs}, busy, {0, 90, 1.0, TimeMode::events});
-  CHECK(events.breaks().empty());
-  CHECK(events.at(0) == doctest::Approx(0));
-  CHECK(events.at(10 * kMs) == doctest::Approx(22.5));
-  CHECK(events.at(990 * kMs) == doctest::Approx(45));
-  CHECK(events.at(1'000 * kMs) == doctest::Approx(67.5));
-  CHECK(events.ticks().size() == 4);
+TEST_CASE("time runs as it is asked to") {
+  const TraceFile trace = tests::heartbeats(2, 200 * kMs, true);
+  for (const TimeMode mode : {TimeMode::linear, TimeMode::events, TimeMode::compressed})
+    CHECK(lane_panels(trace, {.time = mode}).front().axis == mode);
 }
 
 TEST_CASE("pages hold all of the part asked for, each message on one of them") {
-  const Story story = tell_story(tests::heartbeats(4, 3'000 * kMs, true));
+  const TraceFile trace = tests::heartbeats(4, 3'000 * kMs, true);
+  const RunModel model = model_of(trace);
   ViewOptions options{.from = 0, .to = 3'000 * kMs, .pages = 100};
-  const std::vector<Selection> pages = select_pages(story, options);
+  const std::vector<LanePanel> pages = lane_panels(trace, options);
   CHECK(pages.size() > 3);
-  CHECK(pages.front().from == 0);
-  CHECK(pages.back().to == story.end);  // which is before the end that was asked for
-  std::set<std::size_t> drawn;
+  CHECK(pages.front().window.from == 0);
+  CHECK(pages.back().window.to == model.end);  // which is before the end that was asked for
+  std::set<Index> drawn;
   for (std::size_t i = 0; i < pages.size(); ++i) {
-    CHECK(pages[i].flights.size() <= 70);
-    CHECK(pages[i].page == i + 1);
-    CHECK(pages[i].pages == pages.size());
-    if (i > 0) CHECK(pages[i].from == pages[i - 1].to + 1);
-    drawn.insert(pages[i].flights.begin(), pages[i].flights.end());
+    CHECK(pages[i].arrows.size() <= 60);
+    if (i > 0) CHECK(pages[i].window.from == pages[i - 1].window.to + 1);
+    for (const ArrowMark& arrow : pages[i].arrows) {
+      CHECK(drawn.insert(arrow.sent.record).second);
+      CHECK(pages[i].window.contains(arrow.sent.time));
+    }
   }
-  CHECK(drawn.size() == story.flights.size());
-  CHECK(pages.back().unpaged == 0);
+  CHECK(drawn.size() == model.flights.size());
 
   options.pages = 2;
   const std::vector<Figure> figures = tests::pages("space-time", tests::heartbeats(4, 3'000 * kMs, true), options);
@@ -66,17 +59,20 @@ TEST_CASE("slides of a build have one frame and show more and more") {
   REQUIRE(slides.size() == 4);
   CHECK(slides.back().dot == whole.dot);
   CHECK(slides.back().alt == whole.alt);
+  const std::vector<DrawnText> all = whole.canvas.texts();
   std::size_t before = 0;
   for (const Figure& slide : slides) {
     CHECK(slide.width == whole.width);
     CHECK(slide.height == whole.height);
     CHECK(slide.dot.size() > before);
     before = slide.dot.size();
-    REQUIRE(slide.labels.size() == whole.labels.size());
-    for (std::size_t i = 0; i < whole.labels.size(); ++i) CHECK(slide.labels[i].rect.left == whole.labels[i].rect.left);
+    for (const DrawnText& text : slide.canvas.texts())
+      CHECK(std::ranges::any_of(all, [&](const DrawnText& each) {
+        return each.text == text.text && each.rect.left == text.rect.left && each.rect.top == text.rect.top;
+      }));
   }
-  CHECK_FALSE(has(slides.front().dot, "tooltip=\"violated: raft.log_matching\""));
-  CHECK(has(slides.back().dot, "tooltip=\"violated: raft.log_matching\""));
+  CHECK_FALSE(has(slides.front().dot, "VIOLATED"));
+  CHECK(has(slides.back().dot, "VIOLATED"));
 }
 
 TEST_CASE("what is to be guessed is not drawn, and blanks are left for what is to be filled in") {
@@ -88,76 +84,58 @@ TEST_CASE("what is to be guessed is not drawn, and blanks are left for what is t
   options.blank = true;
   const std::string blank = tests::dot_of("space-time", tests::trace("election.jsonl"), options);
   CHECK_FALSE(has(blank, "candidate T2</B>"));
-  CHECK(has(blank, "candidate"));  // in the legend
 }
 
 TEST_CASE("only some kinds of things are drawn") {
-  const auto dot = [](std::vector<std::string> only) {
-    ViewOptions options{.only = std::move(only)};
-    return tests::dot_of("space-time", tests::trace("election.jsonl"), options);
+  const auto panel = [](std::vector<std::string> only) {
+    return lane_panels(tests::trace("election.jsonl"), {.only = std::move(only)}).front();
   };
-  const std::string votes = dot({"RequestVote*"});
-  CHECK(has(votes, "only RequestVote*"));
-  CHECK(has(votes, "edgetooltip=\"RequestVote T2"));
-  CHECK_FALSE(has(votes, "edgetooltip=\"AppendEntries"));
-  CHECK(has(votes, "candidate T2</B>"));
-  const std::string roles = dot({"roles", "losses"});
-  CHECK(has(roles, ", lost ("));
-  CHECK_FALSE(has(roles, ", arrived "));
-  CHECK_FALSE(has(roles, "\xE2\x9C\x93"));
-  CHECK(has(roles, "tooltip=\"violated: raft.log_matching\""));
-  CHECK_THROWS_AS((void)dot({"RequestVot"}), std::invalid_argument);
+  CHECK(has(tests::dot_of("space-time", tests::trace("election.jsonl"), {.only = {"RequestVote*"}}),
+            "only RequestVote*"));
+  const LanePanel votes = panel({"RequestVote*"});
+  CHECK(marks_starting(votes.arrows, "RequestVote T2") > 0);
+  CHECK(marks_starting(votes.arrows, "AppendEntries") == 0);
+  CHECK(marks_starting(votes.points, "candidate T2") > 0);
+  const LanePanel roles = panel({"roles", "losses"});
+  CHECK(tests::lost_arrows(roles) > 0);
+  CHECK(tests::lost_arrows(roles) == std::ssize(roles.arrows));
+  for (const PointMark& point : roles.points) CHECK(point.mark.style.tone != Tone::operation);
+  CHECK(std::ranges::count(roles.points, Symbol::stop, &PointMark::symbol) == 1);
+  CHECK_THROWS_AS((void)panel({"RequestVot"}), std::invalid_argument);
 }
 
 TEST_CASE("clients stay where they say most of what is said") {
   TraceFile trace = tests::heartbeats(4, 3'000 * kMs, true);
   for (std::size_t node = 1; node < 4; ++node) trace.header.nodes[node].kind = "client";
-  const Selection selection = select(tell_story(trace), {});
-  CHECK(selection.hidden_clients == 0);
-  CHECK(selection.flights.size() > 10);
-  CHECK(selection.flights.size() <= 60);
+  const LanePanel panel = lane_panels(trace).front();
+  CHECK(panel.lanes.size() == 4);
+  CHECK(panel.arrows.size() > 10);
+  CHECK(panel.arrows.size() <= 60);
 }
 
 TEST_CASE("a client that neither says nor asks anything has no lane, unless it is named") {
   TraceFile trace = tests::heartbeats(3, 200 * kMs, true);
   trace.header.nodes.push_back({"idle", "client"});
   ViewOptions options;
-  CHECK(select(tell_story(trace), options).lanes.size() == 3);
+  CHECK(lane_panels(trace, options).front().lanes.size() == 3);
   options.nodes = {"node0", "idle"};
-  CHECK(select(tell_story(trace), options).lanes.size() == 2);
+  CHECK(lane_panels(trace, options).front().lanes.size() == 2);
 }
 
 TEST_CASE("pages without a window begin where a single page would") {
-  const Story story = tell_story(tests::heartbeats(4, 60'000 * kMs, true, 30'000 * kMs));
-  ViewOptions options;
-  const TraceTime from = select(story, options).from;
-  options.pages = 2;
-  CHECK(select_pages(story, options).front().from == from);
+  const TraceFile trace = tests::heartbeats(4, 60'000 * kMs, true, 30'000 * kMs);
+  CHECK(lane_panels(trace, {.pages = 2}).front().window.from == lane_panels(trace).front().window.from);
 }
 
-TEST_CASE("flights are found by time as a look at each would find them") {
-  const Story story = tell_story(tests::heartbeats(3, 500 * kMs, true, 200 * kMs));
-  const VisibleFlights visible(story, {0, 1, 2}, Filter(story, {}));
-  for (TraceTime from = 0; from < 500 * kMs; from += 7 * kMs) {
-    const TraceTime to = from + 30 * kMs;
-    std::vector<std::size_t> expected;
-    std::size_t under_way = 0;
-    for (std::size_t i = 0; i < story.flights.size(); ++i) {
-      const Flight& flight = story.flights[i];
-      const TraceTime ended = flight.fate == Fate::in_flight ? flight.sent : flight.ended;
-      if (flight.sent <= to && ended >= from) expected.push_back(i);
-      under_way += flight.sent <= from && ended > from ? 1U : 0U;
-    }
-    CHECK(visible.in(from, to) == expected);
-    CHECK(visible.under_way(from) == under_way);
+TEST_CASE("thinning takes as many of the first or last flights as fit") {
+  for (const bool news : {true, false}) {
+    const RunModel model = model_of(tests::heartbeats(3, 2'000 * kMs, news));
+    Flights all(model.flights.size());
+    std::iota(all.begin(), all.end(), 0);
+    CHECK(thin(model, all).drawn.size() == (news ? all.size() : 4));
+    CHECK(first_flights(model, all, 10).size() == (news ? 10 : all.size()));
+    CHECK(last_flights(model, all, 10).size() == (news ? 10 : all.size()));
   }
-}
-
-TEST_CASE("thinning may stop early") {
-  const Story story = tell_story(tests::heartbeats(3, 2'000 * kMs, true));
-  const VisibleFlights visible(story, {0, 1, 2}, Filter(story, {}));
-  CHECK(thin(story, visible.all()).drawn.size() == story.flights.size());
-  CHECK(thin(story, visible.all(), 10).drawn.size() == 11);
 }
 
 TEST_CASE("a past holds nothing that came after its event, and says what it leaves out") {
@@ -176,10 +154,13 @@ TEST_CASE("a past holds nothing that came after its event, and says what it leav
   }
   ViewOptions options{.event = 1'500};
   const Figure figure = tests::pages("past", long_run, options).front();
-  CHECK(has(figure.dot, "earlier causes not shown"));
+  const Recording recording = recording_of(long_run);
+  const auto omitted_by = [&](const char* view) {
+    return find_view(view)->scenes(ViewInput(recording, options)).front().caption.back();
+  };
+  CHECK(has(omitted_by("past"), "earlier causes"));
   CHECK(has(figure.dot, "event #1500"));
-  const Figure cone = tests::pages("cone", long_run, options).front();
-  CHECK(has(cone.dot, "later effects not shown"));
+  CHECK(has(omitted_by("cone"), "later effects"));
   CHECK_THROWS_AS((void)tests::pages("past", long_run), std::invalid_argument);
   CHECK_THROWS_AS((void)tests::pages("cone", long_run), std::invalid_argument);
 }

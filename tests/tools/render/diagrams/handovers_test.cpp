@@ -1,6 +1,7 @@
-// A hand-over told by facts: who was lost and when, which phase took how long, and what the picture says of it.
-#include "tools/render/diagrams/handovers.hpp"
+// Failovers as facts report them: which node was lost and when, how long each phase took, and what the view shows.
+#include "tools/render/events/handovers.hpp"
 
+#include <algorithm>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -10,8 +11,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/view.hpp"
-#include "tools/render/diagrams/views/all_views.hpp"
+#include "tests/tools/render/diagrams/lane_scenes.hpp"
+#include "tests/tools/render/diagrams/traces.hpp"
 
 namespace orrery::diagrams::handovers_test {
 namespace {
@@ -85,7 +86,8 @@ class Tale {
 };
 
 std::string words(const Handover& handover) {
-  std::string text = fmt::format("{} at {}{}:", handover.lost, handover.begins / kMs, handover.heard ? " (heard)" : "");
+  std::string text =
+      fmt::format("{} at {}{}:", handover.lost, handover.begins / kMs, handover.is_last_seen ? " (heard)" : "");
   for (const Handover::Part& part : handover.parts)
     text += fmt::format(" {} {}-{}", part.name, part.time.from / kMs, part.time.to / kMs);
   return text + (handover.ends ? fmt::format(", ends {}", *handover.ends / kMs) : ", does not end");
@@ -123,22 +125,36 @@ TEST_CASE("the loss of a node that did not serve passes nothing on, and each los
   CHECK(words(found[0]) == "0 at 10: detect 10-30 take over 30-40, does not end");
 }
 
-TEST_CASE("the picture tells the budget in words too") {
+TEST_CASE("the view shows the beliefs, the fence, the new primary, the phases and the lost requests") {
   Tale tale;
-  tale.message(2, 3, 0, "Ask", true).message(12, 3, 0, "Ask", false).crash();
-  const std::vector<Figure> figures = find_view("failover")->draw(tale.recording(), {});
-  CHECK(figures.at(0).alt ==
-        "Failover in \"Tale\", the whole run of 45 ms. a is lost at 10 ms. detect: 20 ms. fence: 6 ms. "
-        "take over: 4 ms. reroute: 5 ms. Total: 35 ms.");
-  const std::string& dot = figures[0].dot;
-  for (const char* part : {"believes a dead", "a: 1 requests in 1 ms, 1 lost", "fenced at 36", "b is serving"})
-    CHECK_MESSAGE(dot.find(part) != std::string::npos, part);
+  tale.message(2, 3, 0, "Ask", true).message(9, 3, 0, "Ask", false).crash();
+  const LanePanel panel = tests::lane_panel_of("failover", tale.recording().trace);
+  CHECK(tests::lane_names_of(panel) == "a|w|w sees a as|fence|b|c sends to|downtime|requests to a");
+  CHECK(tests::bars_on(panel, "w sees a as") == "alive 0-30, dead 30-45");
+  CHECK(tests::bars_on(panel, "fence") == "fencing 30-36");
+  const auto is_result = [](const PointMark& point) {
+    return point.mark.text == "fenced" && point.at.time == 36 * kMs;
+  };
+  CHECK(std::ranges::count_if(panel.points, is_result) == 1);
+  CHECK(tests::bars_on(panel, "b") == "standby 0-40, serving 40-");
+  const Figure figure = tests::pages("failover", tale.recording().trace).at(0);
+  for (const std::string text :
+       {"Phases: detect 20 ms, fence 6 ms, take over 4 ms, reroute 5 ms", "35 ms total", "requests lost"})
+    CHECK_MESSAGE(tests::written(figure, text) == 1, text);
 }
 
-TEST_CASE("a system without a hand-over has no such picture") {
+TEST_CASE("the downtime of a failover that gets stuck runs to the end") {
+  Tale tale;
+  tale.status(10, 0, NodeStatus::crashed).fact(30, 2, "Agreed", "", "a").fact(60, 2, "Missed", "", "a");
+  const LanePanel panel = tests::lane_panel_of("failover", tale.recording().trace);
+  CHECK(tests::bars_on(panel, "downtime") == "detect 20 ms 10-30, stuck at \"fence\": no serving for 50 ms 30-");
+  CHECK(tests::bars_on(panel, "b") == "standby 0-");
+}
+
+TEST_CASE("a system without failovers has no such view") {
   TraceFile trace;
   trace.header.nodes = {{"n1", "server"}};
-  CHECK_THROWS_AS((void)find_view("failover")->draw(recording_of(std::move(trace)), {}), std::invalid_argument);
+  CHECK_THROWS_AS((void)tests::pages("failover", std::move(trace)), std::invalid_argument);
 }
 
 }  // namespace

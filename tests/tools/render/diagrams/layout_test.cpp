@@ -4,10 +4,11 @@
 
 #include <doctest/doctest.h>
 
-#include "tools/render/diagrams/canvas.hpp"
-#include "tools/render/diagrams/label_space.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/diagrams/layout/label_space.hpp"
+#include "tools/render/diagrams/layout/time_axis.hpp"
+#include "tools/render/diagrams/output/canvas.hpp"
+#include "tools/render/diagrams/output/text_metrics.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams::layout_test {
 namespace {
@@ -32,7 +33,6 @@ TEST_CASE("a label of megabytes is measured and cut like a short one") {
   const std::string value(3'000'000, 'W');
   CHECK(text_width(value, 10) == doctest::Approx(28'320'000));
   CHECK(fit_text(value, 40, 10) == "WWW\xE2\x80\xA6");
-  CHECK(brief_text("AppendEntries " + value) == "AE " + value);
 }
 
 TEST_CASE("lines are broken between words and at newlines") {
@@ -67,6 +67,14 @@ TEST_CASE("a long idle gap is cut, the rest grows, and time never runs backwards
   }
 }
 
+TEST_CASE("an axis with many idle gaps keeps its length") {
+  std::vector<TimeSpan> active;
+  for (TraceTime t = 0; t < 1'000 * kMs; t += 100 * kMs) active.push_back({t, t + kMs});
+  const TimeAxis axis({0, 1'000 * kMs}, active, {0, 450, 1.0});
+  CHECK(!axis.breaks().empty());
+  CHECK(axis.end() <= 451);
+}
+
 TEST_CASE("times are printed exactly and in the unit that suits them") {
   CHECK(time_text(0) == "0 ns");
   CHECK(time_text(1'310'000'000) == "1.31 s");
@@ -78,26 +86,26 @@ TEST_CASE("a label takes the first free place, and gives way to lines") {
   LabelSpace space({0, 0, 100, 100});
   const Rect left{10, 10, 40, 20};
   const Rect right{50, 10, 80, 20};
-  CHECK(space.place({left, right}, "a", true)->left == 10);
-  CHECK(space.place({left, right}, "b", true)->left == 50);
-  CHECK_FALSE(space.place({left, right}, "c", true).has_value());
-  CHECK_FALSE(space.place({{90, 90, 110, 100}}, "off the page", true).has_value());
+  CHECK(space.place({left, right}, true)->left == 10);
+  CHECK(space.place({left, right}, true)->left == 50);
+  CHECK_FALSE(space.place({left, right}, true).has_value());
+  CHECK_FALSE(space.place({{90, 90, 110, 100}}, true).has_value());
 
   LabelSpace busy({0, 0, 100, 100});
   busy.line({0, 15}, {45, 15});
-  CHECK(busy.place({left, right}, "d", true)->left == 50);
+  CHECK(busy.place({left, right}, true)->left == 50);
   busy.wall({0, 0, 100, 100});
-  CHECK_FALSE(busy.place({left}, "e", false).has_value());
-  CHECK(busy.place({left}, "e", true).has_value());
+  CHECK_FALSE(busy.place({left}, false).has_value());
+  CHECK(busy.place({left}, true).has_value());
 }
 
 TEST_CASE("a label hides neither the end of a line nor most of it, unless it must") {
   LabelSpace space({0, 0, 100, 100});
   space.line({0, 15}, {60, 15});
-  CHECK_FALSE(space.place({{50, 10, 70, 20}}, "head", false).has_value());
-  CHECK_FALSE(space.place({{5, 10, 45, 20}}, "most", false).has_value());
-  CHECK(space.place({{5, 10, 25, 20}}, "a third", false).has_value());
-  CHECK(space.place({{50, 10, 70, 20}}, "must", true).has_value());
+  CHECK_FALSE(space.place({{50, 10, 70, 20}}, false).has_value());
+  CHECK_FALSE(space.place({{5, 10, 45, 20}}, false).has_value());
+  CHECK(space.place({{5, 10, 25, 20}}, false).has_value());
+  CHECK(space.place({{50, 10, 70, 20}}, true).has_value());
 }
 
 TEST_CASE("no tick stands beside a break") {
@@ -107,14 +115,6 @@ TEST_CASE("no tick stands beside a break") {
   for (const Tick& tick : axis.ticks()) {
     CHECK((tick.at <= axis.breaks()[0].begin - 7 || tick.at >= axis.breaks()[0].end + 7));
   }
-}
-
-TEST_CASE("labels are abbreviated by their words, not by their numbers") {
-  CHECK(brief_text("AppendEntries T4 [3:noop]") == "AE T4 [3]");
-  CHECK(brief_text("RequestVote T4") == "RV T4");
-  CHECK(brief_text("AppendEntries T1 [4:put k2 5.1, 5:noop]") == "AE T1 [4, 5]");
-  CHECK(brief_text("heartbeat T1") == "heartbeat T1");
-  CHECK(brief_text("Reply") == "Reply");
 }
 
 TEST_CASE("the hidden length of a line is what lies in the rectangle") {

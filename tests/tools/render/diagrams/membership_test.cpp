@@ -1,4 +1,4 @@
-// Who doubted whom: only stretches that are declared as doubts are drawn, each once, below the member that it is about.
+// The membership view draws each interval that is declared as a suspicion once, below the member that it is about.
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -7,8 +7,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "tests/tools/render/diagrams/lane_scenes.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/view.hpp"
 
 namespace orrery::diagrams::membership_test {
 namespace {
@@ -41,35 +41,36 @@ TraceFile doubts() {
   return trace;
 }
 
-bool says(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
-
-TEST_CASE("each doubt is a bar, and what is no doubt is none") {
-  const Figure figure = tests::pages("membership", doubts()).front();
-  CHECK(says(figure.alt, "n1 suspects n3 2 to 4 s"));
-  CHECK(says(figure.alt, "n1 buries n3 4 to 10 s"));
-  CHECK(says(figure.alt, "n2 suspects n3 3 to 5 s"));
-  CHECK(!says(figure.alt, "holds"));
-  CHECK(says(figure.dot, "suspected by n1"));
-  CHECK(says(figure.dot, "declared dead by"));
-  CHECK(!says(figure.dot, "holds"));
-  CHECK(!says(figure.dot, "admin"));
+TEST_CASE("each suspicion is a bar, and no other interval is") {
+  const LanePanel panel = tests::lane_panel_of("membership", doubts());
+  CHECK(tests::lane_names_of(panel) == "n1|n2|n3|n3 is seen as");
+  CHECK(tests::bars_on(panel, "n3 is seen as") ==
+        "suspected by n1 2000-4000, suspected by n2 3000-5000, declared dead by n1 4000-10000");
 }
 
-TEST_CASE("a doubt outside the window is not drawn") {
-  ViewOptions options{.from = 6 * kSecond, .to = 9 * kSecond};
-  const std::string alt = tests::pages("membership", doubts(), options).front().alt;
-  CHECK(!says(alt, "n2 suspects n3"));
-  CHECK(says(alt, "n1 buries n3"));
+TEST_CASE("a suspicion outside the window is not drawn") {
+  const LanePanel panel = tests::lane_panel_of("membership", doubts(), {.from = 6 * kSecond, .to = 9 * kSecond});
+  CHECK(tests::bars_on(panel, "n3 is seen as") == "declared dead by n1 4000-10000");
 }
 
-TEST_CASE("a doubt of the last moment is a bar that can be seen, with its name inside the picture") {
+TEST_CASE("a suspicion that begins as the run ends has its label inside the page") {
   TraceFile trace = doubts();
   trace.records.erase(trace.records.begin() + 5, trace.records.end());  // the last is that n1 suspects n3
   trace.header.duration = 2 * kSecond;
   const Figure figure = tests::pages("membership", std::move(trace)).front();
-  CHECK(says(figure.alt, "n1 suspects n3"));
-  CHECK(says(figure.dot, "suspected by n1"));
-  CHECK(!says(figure.dot, "declared dead by"));
+  CHECK(tests::written(figure, "suspected by n1") == 1);
+  CHECK(tests::overlaps(figure).empty());
+  CHECK_FALSE(tests::has(figure.dot, "declared dead by"));
+}
+
+TEST_CASE("a paused member is not shown as running") {
+  TraceFile trace = doubts();
+  trace.records.insert(trace.records.end() - 1, {{6, 6 * kSecond, 2, {}, StatusChanged{NodeStatus::paused, ""}},
+                                                 {6, 8 * kSecond, 2, {}, StatusChanged{NodeStatus::up, ""}}});
+  std::vector<std::pair<TraceTime, TraceTime>> running;
+  for (const SpanMark& span : tests::lane_panel_of("membership", std::move(trace)).spans)
+    if (span.lane == 2 && span.mark.legend == "running") running.emplace_back(span.from.time, span.to.time);
+  CHECK(running == decltype(running){{0, 6 * kSecond}, {8 * kSecond, 10 * kSecond}});
 }
 
 TEST_CASE("a system without doubts has no such picture") {

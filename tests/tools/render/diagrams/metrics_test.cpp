@@ -1,13 +1,13 @@
-// Metrics told by facts: whose rows there are, which metric has none, and where its words stand.
+// The metrics view: which metrics get a plot, which nodes get a line, and which get a lane for their states.
+#include <algorithm>
 #include <stdexcept>
 #include <string>
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/records.hpp"
-#include "tools/render/diagrams/view.hpp"
-#include "tools/render/diagrams/views/all_views.hpp"
+#include "tests/tools/render/diagrams/lane_scenes.hpp"
+#include "tests/tools/render/diagrams/traces.hpp"
 
 namespace orrery::diagrams::metrics_test {
 namespace {
@@ -31,7 +31,10 @@ class Readings {
     return tell("Judged", fmt::format(R"({{"of": "{}", "seems": "{}"}})", of, seems));
   }
   [[nodiscard]] Figure drawn(const ViewOptions& options = {}) const {
-    return find_view("metrics")->draw(recording_of(trace_), options).at(0);
+    return tests::pages("metrics", trace_, options).at(0);
+  }
+  [[nodiscard]] LanePanel panel(const ViewOptions& options = {}) const {
+    return tests::lane_panel_of("metrics", trace_, options);
   }
 
  private:
@@ -45,37 +48,33 @@ class Readings {
   TraceFile trace_;
 };
 
-bool says(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
-
 TEST_CASE("each node that was measured has a line for each metric that was ever above 0") {
   Readings readings;
   readings.read("a", 0.2).read("b", 0.1).judge("a", "good").read("a", 0.95).read("b", 0.1).judge("a", "poor");
-  const Figure figure = readings.drawn();
-  CHECK(figure.alt ==
-        "Metrics of \"Readings\", the whole run of 600 ms. a: heat at most 0.95, noise at most 0; good from 300 ms; "
-        "poor from 600 "
-        "ms. b: heat at most 0.1, noise at most 0.");
-  for (const char* part : {"a heat", "b heat", "max 0.95", "max 0.1", "not shown: noise, always 0"})
-    CHECK_MESSAGE(says(figure.dot, part), part);
-  CHECK_FALSE(says(figure.dot, "a noise"));
-  CHECK_FALSE(says(figure.dot, "w heat"));
-  ViewOptions only_a{.nodes = {"a"}};
-  CHECK_FALSE(says(readings.drawn(only_a).dot, "b heat"));
+  const LanePanel panel = readings.panel();
+  CHECK(tests::lane_names_of(panel) == "heat|a state");
+  CHECK(tests::bars_on(panel, "a state") == "good 300-600, poor 600-");
+  REQUIRE(panel.series.size() == 2);
+  CHECK(panel.series[0].mark.text == "a, max 0.95");
+  CHECK(panel.series[1].mark.text == "b, max 0.1");
+  CHECK(tests::has(readings.drawn().dot, "not shown: noise, always 0"));
+  CHECK(readings.panel({.nodes = {"a"}}).series.size() == 1);
 }
 
-TEST_CASE("a peak between samples that are drawn is drawn, too") {
+TEST_CASE("a long line is thinned, but keeps its peak") {
   Readings readings;
   for (int i = 0; i < 5'000; ++i) readings.read("a", i == 3'333 ? 1.5 : 0.1);
-  const Figure figure = readings.drawn();
-  CHECK(says(figure.dot, "max 1.5"));
-  CHECK(says(figure.alt, "heat at most 1.5"));
+  const SeriesMark line = readings.panel().series.at(0);
+  CHECK(line.mark.text == "a, max 1.5");
+  CHECK(line.samples.size() <= 400);
+  CHECK(std::ranges::any_of(line.samples, [](const SeriesMark::Sample& sample) { return sample.value > 1.4; }));
 }
 
-TEST_CASE("a state that is not the best gives its node a row, and the legend names it") {
+TEST_CASE("only a state that is not the best gives its node a lane") {
   Readings readings;
-  readings.read("a", 0.2).judge("a", "gone").read("a", 0.2).judge("a", "good").read("a", 0.2);
-  CHECK(says(readings.drawn().dot, "gone"));
-  CHECK_FALSE(says(readings.drawn().dot, "poor"));
+  readings.read("a", 0.2).judge("a", "gone").read("b", 0.2).judge("a", "good").judge("b", "good");
+  CHECK(tests::lane_names_of(readings.panel()) == "heat|a state");
+  CHECK(tests::bars_on(readings.panel(), "a state") == "gone 200-400, good 400-");
 }
 
 TEST_CASE("nothing to show is told") {
@@ -84,7 +83,7 @@ TEST_CASE("nothing to show is told") {
                        std::invalid_argument);
   TraceFile trace;
   trace.header.nodes = {{"n1", "server"}};
-  CHECK_THROWS_AS((void)find_view("metrics")->draw(recording_of(trace), {}), std::invalid_argument);
+  CHECK_THROWS_AS((void)tests::pages("metrics", trace), std::invalid_argument);
 }
 
 }  // namespace

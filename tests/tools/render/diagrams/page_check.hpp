@@ -1,5 +1,5 @@
-// Finds layout defects in a page: text that overlaps, is clipped, is too small, is placed at the wrong time, is taller
-// than its bar, or is crossed by an arrow.
+// Finds layout defects in a page: text that overlaps, is clipped, is too small, is taller than its bar, or is crossed
+// by an arrow.
 #pragma once
 
 #include <cmath>
@@ -12,8 +12,8 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/page.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/pages.hpp"
 
 namespace orrery::diagrams::tests {
 
@@ -93,13 +93,6 @@ struct DrawnPart {
     for (std::size_t k = 0; k < i; ++k)
       if (overlap(letters_of(text), letters_of(texts[k])))
         faults.push_back(fmt::format("\"{}\" lies over \"{}\"", text.text, texts[k].text));
-  }
-  for (const PlacedLabel& label : figure.labels) {
-    if (!label.moment) continue;
-    const double middle = label.rect.center().y;
-    for (const auto& [begin, end] : figure.breaks)
-      if ((middle < begin && *label.moment >= end) || (middle > end && *label.moment <= begin))
-        faults.push_back(fmt::format("\"{}\" stands beyond a cut of time", label.text));
   }
   return faults;
 }

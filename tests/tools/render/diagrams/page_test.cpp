@@ -7,7 +7,7 @@
 
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/build_steps.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams::page_test {
 namespace {
@@ -49,25 +49,19 @@ TEST_CASE("text on A4 is at least 8 points, in portrait or landscape") {
   CHECK(print_scale(1190, 842) == doctest::Approx(0.7076).epsilon(0.001));
 }
 
-TEST_CASE("nodes that do not fit on a page are omitted, and the page lists them") {
-  ViewOptions options{.size = PageSize::slide};
-  const Figure slide = tests::pages("timeline", tests::heartbeats(30, 400 * kMs, true, 200 * kMs), options).front();
-  CHECK(has(slide.dot, "omitted for lack of space: "));
-  CHECK(has(slide.dot, "node29 is") == false);
-  CHECK(has(slide.alt, "node29: down"));  // whatever else there is: it crashed
-  CHECK(slide.height == doctest::Approx(306));
-}
-
-TEST_CASE("many omitted nodes are shown as a count, and the slide keeps its font size") {
-  ViewOptions options{.size = PageSize::slide};
-  for (const char* view : {"space-time", "timeline"}) {
-    const Figure slide = tests::pages(view, tests::heartbeats(60, 400 * kMs, true, 200 * kMs), options).front();
-    CHECK_MESSAGE(has(slide.dot, "omitted for lack of space: "), view);
-    CHECK_MESSAGE(!has(slide.dot, "node50, node51"), view);
-    CHECK_MESSAGE(slide.width == doctest::Approx(544), view);
-    const std::vector<std::string> faults = tests::faults_of_page(slide, PageSize::slide);
-    CHECK_MESSAGE(faults.empty(), view, ": ", faults.empty() ? "" : faults.front());
-  }
+TEST_CASE("with more nodes than a slide holds, the text keeps its size and the node that crashed is shown") {
+  for (const std::size_t nodes : {30U, 60U})
+    for (const char* view : {"space-time", "timeline"}) {
+      INFO(std::string(view), " of ", nodes);
+      std::ptrdiff_t crashed = 0;
+      for (const Figure& slide :
+           tests::pages(view, tests::heartbeats(nodes, 400 * kMs, true, 200 * kMs), {.size = PageSize::slide})) {
+        crashed += tests::written(slide, fmt::format("node{}", nodes - 1));
+        CHECK(slide.width == doctest::Approx(544));
+        CHECK(joined(tests::faults_of_page(slide, PageSize::slide)) == "");
+      }
+      CHECK(crashed == 1);
+    }
 }
 
 TEST_CASE("a long title keeps the variant name that distinguishes the diagrams") {
@@ -86,6 +80,10 @@ TEST_CASE("file and seed are in the footer, which can be turned off") {
   CHECK_FALSE(has(tests::dot_of("space-time", trace, options), "seed "));
 }
 
+Figure page_with(const Canvas& canvas) {
+  return {.dot = canvas.dot("g", 100, 100, "#FFFFFF"), .canvas = canvas, .width = 100, .height = 100};
+}
+
 // Roles change at 0 and 60 ms, a fault comes at 100 ms, a note at 150 ms.
 TraceFile told() {
   TraceFile trace = tests::heartbeats(3, 300 * kMs, false);
@@ -101,48 +99,39 @@ TraceFile told() {
   return trace;
 }
 
-TEST_CASE("a slide sequence stops at notes, faults and role changes") {
-  const Story story = tell_story(told());
-  CHECK(build_steps(story, {0, 300 * kMs}, 4) == std::vector<TraceTime>{60 * kMs, 100 * kMs, 150 * kMs, kNever});
-  CHECK(build_steps(story, {0, 300 * kMs}, 1) == std::vector<TraceTime>{kNever});
-  CHECK(build_steps(story, {0, 300 * kMs}, 8).size() == 8);
-  ViewOptions options{.build = 4};
+TEST_CASE("a build stops at key events, and keeps its frame") {
+  CHECK(tests::pages("timeline", told(), {.build = 8}).size() == 8);
+  ViewOptions options{.build = 3};
   const std::vector<Figure> figures = tests::pages("timeline", told(), options);
-  REQUIRE(figures.size() == 4);
+  REQUIRE(figures.size() == 3);
   CHECK_FALSE(has(figures[0].dot, "slow node2"));
   CHECK(has(figures[1].dot, "slow node2"));
   CHECK_FALSE(has(figures[1].dot, "Now somebody listens"));
-  CHECK(has(figures[3].dot, "Now somebody listens"));
+  CHECK(has(figures[2].dot, "Now somebody listens"));
   for (const Figure& figure : figures) CHECK(figure.height == figures[0].height);
 }
 
-TEST_CASE("a scenario's note is a heading, and a fixed random choice is not shown as a fault") {
+TEST_CASE("a scenario's note is shown, and a fixed random choice is not shown as a fault") {
   for (const char* view : {"space-time", "timeline"}) {
     const std::string dot = tests::dot_of(view, told());
-    CHECK_MESSAGE(has(dot, "<B>Now somebody listens</B>"), view);
+    CHECK_MESSAGE(has(dot, "Now somebody listens"), view);
     CHECK_MESSAGE(!has(dot, "pin node2.luck"), view);
   }
 }
 
-TEST_CASE("an arrow is interrupted by text and has only one head") {
+TEST_CASE("an arrow through a text is a layout defect") {
   Canvas canvas;
   canvas.text({50, 50}, "lease over", {10, "#000000"});
   canvas.line({{40, 10}, {60, 90}}, {"#000000", 1, "solid", "normal"});
-  const auto page = [&] { return page_of(canvas, "g", {100, 100}, theme(ThemeName::light), ""); };
-  CHECK(tests::faults_of_page(page(), PageSize::a4) ==
+  CHECK(tests::faults_of_page(page_with(canvas), PageSize::a4) ==
         std::vector<std::string>{"an arrow goes through \"lease over\""});
-  canvas.part_lines_for_words();
-  CHECK(tests::faults_of_page(page(), PageSize::a4).empty());
-  CHECK(tests::occurrences(page().dot, "arrowhead=none") == 1);
-  CHECK(tests::occurrences(page().dot, "arrowhead=normal") == 1);
-  CHECK(has(page().dot, "e,60.00,-90.00 "));
 }
 
 TEST_CASE("text taller than its bar is a layout defect") {
   Canvas canvas;
   canvas.box({0, 46.5, 100, 53.5}, {"#556677", ""});
   canvas.text({50, 50}, "follower", {8.5, "#FFFFFF"});
-  CHECK(tests::faults_of_page(page_of(canvas, "g", {100, 100}, theme(ThemeName::light), ""), PageSize::a4) ==
+  CHECK(tests::faults_of_page(page_with(canvas), PageSize::a4) ==
         std::vector<std::string>{"\"follower\" is higher than its bar"});
 }
 
@@ -170,7 +159,7 @@ TEST_CASE("a causal history shows the other node in a violation, even if it sent
                    {2, 50 * kMs, 1, {}, ClaimViolated{"one_leader", "n2 leads, and so does n1"}}};
   const Figure past = tests::pages("past", trace, {.time = TimeMode::linear}).front();
   CHECK(tests::written(past, "n1") == 1);
-  CHECK(tests::written(past, "leader") == 3);  // at each of them, and in the legend
+  CHECK(tests::written(past, "leader") == 2);
 }
 
 TEST_CASE("text fully hidden by a later box is ignored, and partly hidden text is a layout defect") {

@@ -1,5 +1,5 @@
 // Files appear whole or not at all, and what Graphviz leaves out is an error even when it exits with 0.
-#include "tools/render/diagrams/render.hpp"
+#include "tools/render/diagrams/output/render.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -13,8 +13,8 @@
 
 #include "tests/support/needs.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/canvas.hpp"
-#include "tools/render/diagrams/combine.hpp"
+#include "tools/render/diagrams/output/canvas.hpp"
+#include "tools/render/diagrams/output/combine.hpp"
 
 namespace orrery::diagrams::render_test {
 namespace {
@@ -65,7 +65,7 @@ TEST_CASE("several figures are numbered files, and an SVG says what is to be see
   NEEDS(need::program("neato"));
   const Folder folder;
   Figure figure = tests::pages("space-time", tests::trace("election.jsonl")).front();
-  CHECK(figure.alt.find("n1 stops") != std::string::npos);
+  CHECK(figure.alt.find("n1: crashes") != std::string::npos);
   figure.alt = "a < b & c";
   const std::vector<std::string> paths = render_all({figure, figure}, folder.file("a.b.svg"));
   CHECK(paths == std::vector<std::string>{folder.file("a.b-1.svg"), folder.file("a.b-2.svg"), folder.file("a.b.svg")});
@@ -78,7 +78,7 @@ std::vector<Figure> numbered_pages(int count) {
   for (int page = 1; page <= count; ++page) {
     Canvas canvas;
     canvas.text({50, 50}, "page " + std::to_string(page), {.color = "#000000"});
-    figures.push_back(page_of(canvas, "g", {300, 150}, theme(ThemeName::light), ""));
+    figures.push_back({canvas.dot("g", 300, 150, "#ffffff"), canvas, "#ffffff", 300, 150});
   }
   return figures;
 }
@@ -157,21 +157,34 @@ TEST_CASE("a line of any length is drawn, and so is any text") {
   CHECK(svg.find(std::string(20'000, '\\') + R"( C:\new \N &quot;end&quot;")") != std::string::npos);
 }
 
-TEST_CASE("a missing neato is named, with the package that has it") {
-  const Folder folder;
+// The message of the RenderError that the action throws if only this directory is searched for programs.
+std::string error_without_programs(const Folder& folder, const auto& action) {
   const char* path = std::getenv("PATH");
   const std::string before = path == nullptr ? "" : path;
   setenv("PATH", folder.path.c_str(), 1);
   std::string said;
   try {
-    render("digraph g {}", folder.file("a.svg"));
+    action();
   } catch (const RenderError& error) {
     said = error.what();
   }
   setenv("PATH", before.c_str(), 1);
+  return said;
+}
+
+TEST_CASE("a missing neato is named, with the package that has it") {
+  const Folder folder;
+  const std::string said = error_without_programs(folder, [&] { render("digraph g {}", folder.file("a.svg")); });
   CHECK(said.find("cannot run `neato`") != std::string::npos);
   CHECK(said.find("apt install graphviz") != std::string::npos);
   CHECK(folder.files() == 0);
+}
+
+TEST_CASE("a graph cannot be laid out without dot, and the error names its package") {
+  const std::string said =
+      error_without_programs(Folder(), [] { (void)tests::pages("states", tests::trace("election.jsonl")); });
+  CHECK(tests::has(said, "cannot run `dot`"));
+  CHECK(tests::has(said, "apt install graphviz"));
 }
 
 TEST_CASE("pictures that are drawn together are what each would be alone") {

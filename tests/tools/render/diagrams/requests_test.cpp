@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "tests/tools/render/traffic/wire.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/requests/identifiers.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
@@ -53,7 +54,7 @@ HandmadeRun deposits(const std::string& evidence, Mishap mishap = Mishap::retry)
 }
 
 Figure requests_figure(const HandmadeRun& run, const ViewOptions& options = {}, std::string_view view = "requests") {
-  return find_view(view)->draw(recording_of(run.trace()), options).front();
+  return diagrams::draw_view(*find_view(view), recording_of(run.trace()), options).front();
 }
 
 std::ptrdiff_t texts_with(const Figure& figure, std::string_view part) {
@@ -86,8 +87,8 @@ TEST_CASE("a request says if its connection has an open transaction or an overdu
   send(40, 7, "SAVE", 2);
   send(500, 8, "TIME", 2);
   const std::string text = requests_figure(run, {.from = 0}).alt;
-  for (const std::string part : {"EXEC  [connection 1, in the transaction begun at 10 ms]", "SAVE  [connection 1]",
-                                 "TIME  [connection 2, where a reply is still due]"})
+  for (const std::string part : {"EXEC [connection 1, in the transaction begun at 10 ms]", "SAVE [connection 1]",
+                                 "TIME [connection 2, where a reply is still due]"})
     CHECK_MESSAGE(text.find(part) != std::string::npos, part, " in ", text);
   CHECK(texts_with(requests_figure(deposits("d-17 counts twice")), "[connection") == 0);
 }
@@ -97,9 +98,9 @@ TEST_CASE("an identifier in the evidence selects its requests, their fault and t
   CHECK(texts_with(figure, "POST /deposits/") == 2);    // and the last call before the violation
   CHECK(texts_with(figure, "RPUSH ledger d-17") == 3);  // sent, read after the pause, and sent again
   CHECK(texts_with(figure, "waits: db is paused") == 1);
-  CHECK(texts_with(figure, "api gives up on db after 298 ms") == 1);
+  CHECK(texts_with(figure, "gives up on db after 298 ms") == 1);
   CHECK(texts_with(figure, "pause db, for") == 1);
-  CHECK(texts_with(figure, "api logs: retrying d-17") == 1);
+  CHECK(texts_with(figure, "logs: retrying d-17") == 1);
   CHECK(texts_with(figure, "each deposit counts once") == 1);
   CHECK(texts_with(figure, R"("count": 2} at audit.py:12)") == 1);
   CHECK(texts_with(figure, "served 100 requests") == 1);
@@ -112,6 +113,31 @@ TEST_CASE("without an identifier, the request that a fault hit and that was repe
   CHECK(texts_with(figure, "POST /deposits/d-99") == 1);
   CHECK(texts_with(figure, "POST /deposits/d-50") == 0);
   check_legible(figure);
+}
+
+TEST_CASE("the keys that a violation cites take precedence over its text") {
+  TraceFile trace = deposits("unlike d-50").trace();
+  std::get<ClaimViolated>(trace.records.back().what).keys = {"d-17", "2"};
+  const Figure figure = draw_view(*find_view("requests"), recording_of(trace), {}).front();
+  CHECK(texts_with(figure, "the requests that mention d-17") == 1);
+  CHECK(texts_with(figure, "POST /deposits/d-50") == 0);
+}
+
+TEST_CASE("an error is not too late if the client closes the connection after reading its status") {
+  const auto text_if_closed_at = [](TraceTime close) {
+    HandmadeRun run;
+    const HandmadeRun::Connection connection{HandmadeRun::client, HandmadeRun::api, 1};
+    run.data(0, connection, true, traffic::tests::http_post("/a"));
+    run.data(10 * ms, connection, false, "HTTP/1.1 503 X\r\ncontent-length: 4\r\n\r\n");
+    run.close(close, connection, true);
+    run.data(13 * ms, connection, false, "busy");
+    run.segment(15 * ms, connection, true, {{"kind", "reset"}});
+    return requests_figure(run).alt;
+  };
+  for (const char* const words : {"too late", "gives up"}) {
+    CHECK(text_if_closed_at(5 * ms).find(words) != std::string::npos);
+    CHECK(text_if_closed_at(12 * ms).find(words) == std::string::npos);
+  }
 }
 
 TEST_CASE("a request that skipped a step is shown next to a normal one") {
@@ -164,8 +190,7 @@ TEST_CASE("long payloads are wrapped or shortened, and keep their identifiers") 
   run.print(2 * ms, HandmadeRun::db, padding);
   run.violate(9 * ms, padding, "order-7 " + padding);
   const Figure figure = requests_figure(run);
-  CHECK(
-      std::ranges::any_of(figure.labels, [](const PlacedLabel& each) { return mentions_any(each.text, {"order-7"}); }));
+  CHECK(texts_with(figure, "order-7") >= 3);  // in the caption, the request and the evidence
   check_legible(figure);
   check_legible(requests_figure(HandmadeRun()));
 }

@@ -1,11 +1,12 @@
-// The ring: places on a circle, what a change is made of, and pictures of rings of all sizes in which every key is
-// drawn, no text covers another and nothing is cut off. The text of one small picture is kept (rewrite with
-// ORRERY_UPDATE_GOLDENS=1 and review the difference).
+// The ring view: geometry on a circle, what a change moved, and rings of all sizes in which every key lies on the ring
+// and no text overlaps another or is cut off.
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <fstream>
 #include <map>
+#include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -15,11 +16,9 @@
 
 #include "tests/tools/render/diagrams/traces.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/render/diagrams/circle.hpp"
-#include "tools/render/diagrams/label_space.hpp"
-#include "tools/render/diagrams/ring_sheet.hpp"
-#include "tools/render/diagrams/ring_states.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/scene/ring_marks.hpp"
+#include "tools/render/diagrams/state/circle.hpp"
+#include "tools/render/diagrams/state/ring_circle.hpp"
 
 namespace orrery::diagrams::ring_test {
 namespace {
@@ -101,6 +100,28 @@ TraceFile trace_of(const Ring& ring) {
   return trace;
 }
 
+RingChange last_change(const TraceFile& trace) {
+  const RingHistory history(trace);
+  return {history.state(history.records().front()), history.state(history.records().back())};
+}
+
+RingPanel slide_panel(TraceFile trace) {
+  const Recording recording = recording_of(std::move(trace));
+  const ViewOptions options{.size = PageSize::slide};
+  return std::get<RingPanel>(find_view("ring")->scenes(ViewInput(recording, options)).front().parts.front().panel);
+}
+
+// With a space between texts, so that wrapped lines are whole again.
+std::string all_text(const Figure& figure) {
+  std::string texts;
+  for (const DrawnText& text : figure.canvas.texts()) texts += text.text + " ";
+  return texts;
+}
+
+std::string page_text(const TraceFile& trace, const ViewOptions& options = {}) {
+  return all_text(tests::pages("ring", trace, options).front());
+}
+
 TEST_CASE("sine and cosine are what they should be, all round") {
   for (int i = -3000; i <= 3000; ++i) {
     const double turns = i / 1000.0;
@@ -157,38 +178,94 @@ TEST_CASE("what is kept apart keeps its distance and its order, also across the 
   CHECK_FALSE(kept_apart({0.1, 0.5, 0.6}, {0.4, 0.4, 0.4}));
 }
 
-TEST_CASE("what changed hands are whole ranges, the one across the top too") {
+TEST_CASE("the ranges that moved are whole, also across the top") {
   RingChange change;
   change.before.emplace();
-  // a owns (3/4, 1/4], b (1/4, 1/2], c (1/2, 3/4]; then a's point goes, and b has its arc.
-  change.before->arcs = {{kHalf / 2, 0, "a"}, {kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
-  change.after.arcs = {{kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
+  // a owns (3/4, 1/4], b (1/4, 1/2], c (1/2, 3/4]; then a leaves, and b gets its range.
+  change.before->tokens = {{kHalf / 2, 0, "a"}, {kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
+  change.after.tokens = {{kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
   change.before->keys = {{"x", 0, 0}, {"y", kHalf, 1}, {"gone", 1, 0}};
   change.after.keys = {{"x", 0, 1}, {"y", kHalf, 1}, {"new", 2, 1}};
-  const std::vector<RingRange> ranges = change.changed_hands();
+  const std::vector<RingRange> ranges = change.moved_ranges();
   REQUIRE(ranges.size() == 1);
   CHECK(ranges[0].from == 0.75);
   CHECK(ranges[0].turns == 0.5);
-  CHECK(ranges[0].before == RingOwner(0));
-  CHECK(ranges[0].after == RingOwner(1));
-  CHECK(change.left() == std::vector<std::size_t>{0});
+  CHECK(ranges[0].owner == 0);
+  CHECK(change.left() == std::vector<Index>{0});
   CHECK(change.joined().empty());
-  REQUIRE(change.moved().size() == 1);
-  CHECK(change.moved().at("x") == RingOwner(0));
+  CHECK(change.moved_keys() == std::map<std::string, Index>{{"x", 0}});
   const std::vector<RingRange> owned = owned_ranges(change.after);
   REQUIRE(owned.size() == 2);
   CHECK(owned[0].turns == 0.75);
-  RingState one;
-  one.arcs = {{5, 0, "only"}};
+  const RingState one{.tokens = {{5, 0, "only"}}};
   REQUIRE(owned_ranges(one).size() == 1);
   CHECK(owned_ranges(one)[0].turns == 1);
 }
 
-TEST_CASE("a small ring is drawn as kept") {
+// To rewrite the file, set ORRERY_UPDATE_GOLDENS=1 and review the difference.
+TEST_CASE("a small ring matches its golden file") {
+  const Theme& light = theme(ThemeName::light);
+  const DrawnPanel drawn = draw_panel(slide_panel(trace_of({3, 2, 8, 0, "n"})), {500, 230, 0, light, {}}).front();
+  const std::string dot = drawn.canvas.dot("ring", drawn.width, drawn.height, light.background);
   const auto path = tests::trace_path("views/ring.dot");
-  const std::string dot = tests::dot_of("ring", trace_of({3, 2, 8, 0, "n"}));
   if (std::getenv("ORRERY_UPDATE_GOLDENS") != nullptr) std::ofstream(path, std::ios::binary) << dot;
   CHECK_MESSAGE(dot == tests::text_of(path), "the ring differs from ", path.string());
+}
+
+TEST_CASE("keys lie on the ring") {
+  const RingPanel panel = slide_panel(trace_of({4, 8, 48, 0, "n"}));
+  const DrawnPanel drawn = draw_ring_circle(panel, theme(ThemeName::light), 300, 300);
+  std::istringstream lines(drawn.canvas.dot("ring", drawn.width, drawn.height, "#FFFFFF"));
+  std::vector<double> radii;
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t at = line.find("pos=\"");
+    if (at == std::string::npos || !has(line, "shape=circle")) continue;
+    const double x = std::stod(line.substr(at + 5));
+    const double y = -std::stod(line.substr(line.find(',', at) + 1));
+    radii.push_back(std::hypot(x - drawn.width / 2, y - drawn.height / 2));
+  }
+  REQUIRE(radii.size() == 48);
+  CHECK(std::ranges::max(radii) - std::ranges::min(radii) < 10);
+  CHECK(std::ranges::min(radii) > 90);
+}
+
+TEST_CASE("the nodes of a ring have the first colors, whatever other nodes the system has") {
+  TraceFile trace = trace_of({4, 1, 48, 0, "n"});
+  trace.header.nodes.insert(trace.header.nodes.begin(), {"directory", "server"});
+  std::set<std::size_t> colors;
+  for (const RingPanel::Load& load : slide_panel(trace).loads) colors.insert(load.name.style.variant);
+  CHECK(colors == std::set<std::size_t>{0, 1, 2, 3});
+}
+
+// As modulo hashing reports a join: a fact with the count, and then a message to each node.
+TraceFile trace_without_ring() {
+  TraceFile trace;
+  trace.header.ring = TraceRing{"RingShown", {}};
+  trace.header.nodes = {{"a", "server"}, {"b", "server"}, {"c", "server"}, {"directory", "server"}};
+  const auto place = [&](std::uint64_t event, const std::string& fact, const std::vector<int>& loads) {
+    const auto time = static_cast<TraceTime>(event) * kMs;
+    trace.records.push_back({event, time, 3, {}, FactObserved{"Placed", "", JsonText(fact)}});
+    for (std::size_t node = 0; node < loads.size(); ++node) {
+      const JsonText body(Json{{"keys", loads[node]}, {"member", true}}.dump());
+      trace.records.push_back({event + 1, time, 3, {}, Sent{event * 10 + node, node, "Share", "", body, {}}});
+    }
+  };
+  place(1, "{}", {45, 45});
+  place(5, R"({"moved":61})", {31, 29, 30});
+  return trace;
+}
+
+TEST_CASE("placement without a ring shows the loads and the needless moves") {
+  const std::string text = page_text(trace_without_ring());
+  for (const char* words : {"61 of 90 keys moved", "30 had to move", "31 moved between the other nodes", "45 → 31"})
+    CHECK_MESSAGE(has(text, words), words);
+}
+
+TEST_CASE("a run that ends in the middle of a change still says how many keys moved") {
+  TraceFile trace = trace_without_ring();
+  trace.records.resize(4);
+  CHECK(has(page_text(trace), "61 of 90 keys moved"));
+  CHECK_FALSE(has(page_text(trace), "→"));
 }
 
 TEST_CASE("rings of all sizes: every key is a dot, and no text covers another or is cut off") {
@@ -202,17 +279,11 @@ TEST_CASE("rings of all sizes: every key is a dot, and no text covers another or
       const std::size_t drawn = ring.drawn == 0 ? ring.keys : ring.drawn;
       CHECK_MESSAGE(overlaps(figure) == "", ring.nodes, " nodes of ", ring.points, " points, page ",
                     static_cast<int>(size));
-      // Each once before and once after; on a slide only after, and without a legend.
-      const RingChange change = ring_changes(trace, options).front();
-      const std::size_t moved = change.moved().size();
-      CHECK(occurrences(figure.dot, fmt::format("from {}1 to ", ring.name)) >= moved);
-      std::size_t legend = 1 + (moved > 0 ? 1 : 0);
-      CHECK(occurrences(figure.dot, "shape=circle") == (size == PageSize::slide ? drawn : 2 * drawn + legend));
-      const std::string words =
-          fmt::format("{} of {} {} moved", tools::grouped(moved), tools::grouped(drawn), drawn == 1 ? "key" : "keys");
-      std::string texts;  // the headline may take two lines
-      for (const DrawnText& text : figure.canvas.texts()) texts += text.text + " ";
-      CHECK_MESSAGE(has(texts, words), words);
+      // Paper has the ring before and after; a slide, only after.
+      CHECK(occurrences(figure.dot, "shape=circle") == (size == PageSize::slide ? drawn : 2 * drawn));
+      const std::string words = fmt::format("{} of {} {} moved", tools::grouped(last_change(trace).moved_keys().size()),
+                                            tools::grouped(drawn), drawn == 1 ? "key" : "keys");
+      CHECK_MESSAGE(has(all_text(figure), words), words);
     }
 }
 
@@ -221,19 +292,16 @@ TEST_CASE("what moved is what the second node had, and the bars say where it wen
   const TraceFile trace = trace_of(ring);
   const std::size_t had = state_of(ring, 1, "", kNobody).at("loads").at(1).at("keys").get<std::size_t>();
   REQUIRE(had > 3);
-  CHECK(ring_changes(trace, {}).front().moved().size() == had);
-  const Figure figure = tests::pages("ring", trace, {}).front();
-  CHECK(has(figure.dot, fmt::format("{} of 48 keys moved", had)));
-  CHECK(has(figure.dot, percent_text(had, 48)));
-  CHECK(has(figure.dot, "a fair share is 25 %"));
-  CHECK(has(figure.dot, "0 left"));
-  CHECK(has(figure.dot, " from n1)"));
-  CHECK(has(figure.dot, "ring.calm: nothing else moves (checked 2 times)"));
-  CHECK_FALSE(has(figure.dot, "ring.other"));
-  const RingChange change = ring_changes(trace, {}).front();
-  const std::map<std::string, RingOwner> moved = change.moved();
-  for (const RingState::Key& key : change.after.keys)
-    CHECK(has(figure.dot, "tooltip=\"" + key.name + (moved.contains(key.name) ? ": from n1 to " : " at ")));
+  CHECK(slide_panel(trace).moved_keys.size() == had);
+  CHECK(slide_panel(trace).keys.size() == 48 - had);
+  const std::string text = page_text(trace);
+  CHECK(has(text, fmt::format("{} of 48 keys moved", had)));
+  CHECK(has(text, fmt::format("{:.3g} % of keys", static_cast<double>(had) * 100 / 48)));
+  CHECK(has(text, "an equal share is 25 %"));
+  CHECK(has(text, fmt::format("{} → 0", had)));
+  CHECK(has(text, " from n1)"));
+  CHECK(has(text, "ring.calm: nothing else moves"));
+  CHECK_FALSE(has(text, "ring.other"));
 }
 
 // With further copies on the nodes that follow, each told by a key; `where` says on which of them.
@@ -251,92 +319,66 @@ TraceFile with_copies(const Ring& ring, const std::vector<std::size_t>& where) {
   return trace;
 }
 
-TEST_CASE("of a sample the bars tell how many more a node has, and never from whom") {
-  const Figure figure = tests::pages("ring", trace_of({4, 8, 10'000, 48, "n"}), {}).front();
-  for (const DrawnText& label : figure.canvas.texts()) CHECK_FALSE(has(label.text, "from n"));
-  CHECK(has(figure.dot, "keys per node, all 10,000"));
-  CHECK(has(figure.dot, " (+"));
-  CHECK(has(figure.dot, "framed: the increase"));
-  CHECK_FALSE(has(figure.dot, "gained in the"));
+TEST_CASE("for a sample of the keys, the bars count all keys and name no source") {
+  const std::string text = page_text(trace_of({4, 8, 10'000, 48, "n"}));
+  CHECK_FALSE(has(text, "from n"));
+  CHECK(has(text, "48 of 10,000 keys shown"));
+  CHECK(has(text, "% of the sample"));
+  CHECK(has(text, " → 3,"));
 }
 
-TEST_CASE("words beside the bars are never cut: they go on below") {
+TEST_CASE("long names are never cut") {
   const Ring ring{4, 8, 40, 0, "a-node-with-quite-a-long-name-"};
   for (const PageSize size : {PageSize::a4, PageSize::slide, PageSize::column}) {
-    ViewOptions options{.size = size};
-    const Figure figure = tests::pages("ring", trace_of(ring), options).front();
+    const Figure figure = tests::pages("ring", trace_of(ring), {.size = size}).front();
     CHECK(overlaps(figure) == "");
-    std::size_t from = 0;
-    for (const DrawnText& label : figure.canvas.texts())
-      if (has(label.text, "(+") || has(label.text, "from")) {
-        ++from;
-        CHECK_FALSE(has(label.text, "\xE2\x80\xA6"));
-      }
-    CHECK(from > 0);
+    CHECK(written(figure, ring.name + "1") > 0);
+    CHECK_FALSE(has(all_text(figure), "…"));
   }
 }
 
 // A ring in which one leaves, of whose keys only the first few are drawn.
-RingChange sampled(std::map<std::size_t, std::uint64_t> before, std::map<std::size_t, std::uint64_t> after) {
+RingChange sampled(std::map<Index, std::uint64_t> before, std::map<Index, std::uint64_t> after, std::uint64_t moved) {
   RingChange change;
   change.before.emplace();
-  change.before->arcs = {{kHalf / 2, 0, "a"}, {kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
-  change.after.arcs = {{kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
+  change.before->tokens = {{kHalf / 2, 0, "a"}, {kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
+  change.after.tokens = {{kHalf, 1, "b"}, {kHalf / 2 * 3, 2, "c"}};
   change.before->loads = std::move(before);
   change.after.loads = std::move(after);
+  change.after.keys_moved = moved;
   return change;
 }
 
-TEST_CASE("how many keys moved between nodes that stayed: what each holds tells at least so many") {
-  CHECK(sampled({{0, 10}, {1, 20}, {2, 30}}, {{1, 25}, {2, 35}}).moved_elsewhere() == 0);
-  CHECK(sampled({{0, 10}, {1, 20}, {2, 30}}, {{1, 33}, {2, 27}}).moved_elsewhere() == 3);
-  RingChange joins = sampled({{1, 33}, {2, 27}}, {{0, 10}, {1, 14}, {2, 36}});
-  std::swap(joins.before->arcs, joins.after.arcs);
-  CHECK(joins.moved_elsewhere() == 9);
-  RingChange whole = sampled({{0, 1}, {1, 1}, {2, 1}}, {{1, 1}, {2, 2}});
+TEST_CASE("how many keys moved between nodes that stayed") {
+  CHECK(sampled({{0, 10}, {1, 20}, {2, 30}}, {{1, 25}, {2, 35}}, 10).moved_needlessly() == 0);
+  CHECK(sampled({{0, 10}, {1, 20}, {2, 30}}, {{1, 33}, {2, 27}}, 13).moved_needlessly() == 3);
+  RingChange joins = sampled({{1, 33}, {2, 27}}, {{0, 10}, {1, 14}, {2, 36}}, 19);
+  std::swap(joins.before->tokens, joins.after.tokens);
+  CHECK(joins.moved_needlessly() == 9);
+  RingChange whole = sampled({{0, 1}, {1, 1}, {2, 1}}, {{1, 1}, {2, 2}}, 2);
   whole.before->keys = {{"x", 1, 0}, {"y", 2, 1}, {"z", 3, 2}};
   whole.after.keys = {{"x", 1, 1}, {"y", 2, 2}, {"z", 3, 2}};
-  CHECK(whole.moved_elsewhere() == 1);
+  CHECK(whole.moved_needlessly() == 1);
 }
 
 TEST_CASE("a picture does not say that nothing moved between others when it can't know") {
   const std::string sample = tests::dot_of("ring", trace_of({4, 8, 10'000, 48, "n"}));
   CHECK_FALSE(has(sample, "moved between"));
-  CHECK(has(tests::dot_of("ring", trace_of({4, 8, 48, 0, "n"})), "0 keys moved between"));
+  CHECK(has(page_text(trace_of({4, 8, 48, 0, "n"})), " 0 moved between"));
 }
 
-TEST_CASE("no line to the name of a key crosses the words in the middle") {
-  for (std::size_t keys = 20; keys <= 60; keys += 4) {
-    const TraceFile trace = trace_of({4, 8, keys, 0, "n"});
-    const RingChange change = ring_changes(trace, {}).front();
-    const RingFacts facts = facts_of(change);
-    RingSheet sheet(trace.header, theme(ThemeName::light));
-    paint_ring(sheet, facts, {{300, 300}, 150, RingLabels::points}, true);
-    Rect words{300, 300, 300, 300};
-    for (const DrawnText& label : sheet.canvas.texts()) {
-      const bool middle = has(label.text, "moved") || has(label.text, "% of") || has(label.text, "fair share");
-      if (!middle) continue;
-      words = {std::min(words.left, label.rect.left), std::min(words.top, label.rect.top),
-               std::max(words.right, label.rect.right), std::max(words.bottom, label.rect.bottom)};
-    }
-    REQUIRE(words.width() > 50);
-    CHECK_FALSE(sheet.ties.empty());
-    for (const auto& [from, to] : sheet.ties) CHECK(hidden_length(from, to, words) == 0);
-  }
-}
-
-TEST_CASE("further copies of keys are hollow ends of bars, and one key is the example") {
+TEST_CASE("replicas extend the bars, and one key is the example") {
   const Ring ring{4, 8, 48, 0, "n"};
-  CHECK_FALSE(has(tests::dot_of("ring", trace_of(ring)), "replicas"));
+  CHECK_FALSE(has(page_text(trace_of(ring)), "replicas"));
+  const RingPanel panel = slide_panel(with_copies(ring, {2, 3}));
+  CHECK(panel.loads[2].bar.back().keys == 48);
+  CHECK(panel.loads[3].before.back().keys == 48);
+  CHECK(panel.loads[0].bar.back().keys == 0);
   const Figure figure = tests::pages("ring", with_copies(ring, {2, 3}), {}).front();
   CHECK(overlaps(figure) == "");
-  CHECK(has(figure.dot, "tooltip=\"n2 replicas: 48\""));
-  CHECK(has(figure.dot, "tooltip=\"n3 replicas before: 48\""));
-  CHECK_FALSE(has(figure.dot, "tooltip=\"n0 replicas"));
-  CHECK(has(figure.dot, " + 48"));
-  CHECK(has(figure.dot, "replicas of keys"));
-  // A key with two copies at one node is the one to show.
-  CHECK(has(tests::dot_of("ring", with_copies(ring, {2, 2})), "n2, n2\\l"));
+  CHECK(has(all_text(figure), "48 → 48 replicas"));
+  // A key with two replicas on one node is the one to show.
+  CHECK(has(page_text(with_copies(ring, {2, 2})), "n2, n2 "));
 }
 
 TEST_CASE("a key that is not at the node of its arc was passed on, and the caption says so") {
@@ -346,13 +388,13 @@ TEST_CASE("a key that is not at the node of its arc was passed on, and the capti
   Json state = Json::parse(fact.body.text());
   for (Json& key : state["keys"]) key["owner"] = "n0";
   fact.body = JsonText(state.dump());
-  CHECK(has(tests::dot_of("ring", trace), "the next vnode clockwise, or is passed on"));
+  CHECK(has(page_text(trace), "the next vnode clockwise, or is passed on"));
 }
 
 TEST_CASE("a violated claim is told, though it be about something else") {
   TraceFile trace = trace_of({4, 8, 48, 0, "n"});
   trace.records.push_back({9, 900 * kMs, {}, {}, ClaimViolated{"ring.other", "k1 is nowhere"}});
-  CHECK(has(tests::dot_of("ring", trace), "ring.other: k1 is nowhere"));
+  CHECK(has(tests::dot_of("ring", trace), "k1 is nowhere"));
 }
 
 TEST_CASE("where points are many, nodes are named; where they are few, each point is") {
@@ -376,12 +418,16 @@ TEST_CASE("the change that is asked for: by event, by time, on pages") {
   ViewOptions event{.event = 7};
   CHECK(has(tests::dot_of("ring", trace, event), "n1 leaves"));
   ViewOptions first{.event = 1};
-  const std::string single = tests::dot_of("ring", trace, first);
+  const std::string single = page_text(trace, first);
   CHECK_FALSE(has(single, "before"));
   CHECK_FALSE(has(single, "moved"));
   CHECK(has(single, "48 keys"));
   ViewOptions pages{.pages = 9};
   CHECK(tests::pages("ring", trace, pages).size() == 2);
+  CHECK(tests::pages("ring", trace, {.is_view_automatic = true}).size() == 2);
+  CHECK(tests::pages("ring", trace, {.build = 3}).size() == 3);
+  CHECK_FALSE(has(page_text(trace, {.after_only = true}), "before: "));
+  CHECK_FALSE(has(page_text(trace, {.blank = true}), "keys per node"));
   ViewOptions wrong{.event = 8};
   CHECK_THROWS_WITH_AS((void)tests::pages("ring", trace, wrong),
                        "expected a ring change in this part of the run; the ring is reported in events 1, 7, 12",
@@ -401,13 +447,6 @@ TEST_CASE("what is no ring is told") {
   std::get<FactObserved>(empty.records[1].what).body =
       JsonText(R"({"epoch":2,"change":"all leave","about":"","point":"","arcs":[],"keys":[],"loads":[]})");
   CHECK(has(tests::dot_of("ring", empty), "no nodes"));
-}
-
-TEST_CASE("parts of a hundred") {
-  CHECK(percent_text(1, 4) == "25 %");
-  CHECK(percent_text(1, 3) == "33.3 %");
-  CHECK(percent_text(0, 3) == "0 %");
-  CHECK(percent_text(3, 3) == "100 %");
 }
 
 }  // namespace

@@ -6,10 +6,10 @@
 #include <doctest/doctest.h>
 
 #include "tests/support/needs.hpp"
-#include "tools/render/diagrams/fonts.hpp"
+#include "tools/render/diagrams/output/fonts.hpp"
+#include "tools/render/diagrams/output/text_metrics.hpp"
+#include "tools/render/diagrams/output/unicode.hpp"
 #include "tools/render/diagrams/renaming.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
-#include "tools/render/diagrams/unicode.hpp"
 
 namespace orrery::diagrams::scripts_test {
 

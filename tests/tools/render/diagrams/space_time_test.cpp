@@ -8,15 +8,14 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/geometry.hpp"
-#include "tools/render/diagrams/selection.hpp"
-#include "tools/render/diagrams/story.hpp"
+#include "tests/tools/render/diagrams/space_time_marks.hpp"
+#include "tools/render/events/run_model.hpp"
 
 namespace orrery::diagrams::space_time_test {
 namespace {
 
-using tests::occurrences;
+using tests::marks_starting;
+using Names = std::vector<std::string>;
 
 constexpr TraceTime kMs = 1'000'000;
 
@@ -24,7 +23,7 @@ void check_golden(const std::string& name, const std::string& view = "space-time
   const std::string dot = tests::dot_of(view, tests::trace(name + ".jsonl"), options);
   const auto path = tests::trace_path(name + (view == "space-time" ? "" : "-" + view) + ".dot");
   if (std::getenv("ORRERY_UPDATE_GOLDENS") != nullptr) std::ofstream(path, std::ios::binary) << dot;
-  CHECK_MESSAGE(dot == tests::text_of(path),
+  CHECK_MESSAGE((dot == tests::text_of(path)),
                 "the " << view << " of " << name << ".jsonl is not the one kept in " << path.filename());
 }
 
@@ -57,14 +56,8 @@ TEST_CASE("no two labels overlap, and none leaves the page") {
       for (const std::size_t messages : {20U, 60U, 200U}) {
         ViewOptions options{.size = size, .max_messages = messages};
         const Figure figure = tests::pages("space-time", trace, options).front();
-        REQUIRE(figure.labels.size() >= 4);
-        for (std::size_t i = 0; i < figure.labels.size(); ++i) {
-          CHECK(contains({0, 0, figure.width, figure.height}, figure.labels[i].rect));
-          for (std::size_t j = i + 1; j < figure.labels.size(); ++j) {
-            CHECK_MESSAGE(!overlap(figure.labels[i].rect, figure.labels[j].rect),
-                          figure.labels[i].text << " overlaps " << figure.labels[j].text);
-          }
-        }
+        REQUIRE(figure.canvas.texts().size() >= 4);
+        CHECK(tests::overlaps(figure) == "");
       }
     }
   }
@@ -72,46 +65,42 @@ TEST_CASE("no two labels overlap, and none leaves the page") {
 
 TEST_CASE("every loss, crash and partition of the window is drawn") {
   const TraceFile trace = tests::trace("election.jsonl");
-  ViewOptions options{.from = 0, .to = 182 * kMs, .max_messages = 200};
-  const std::string dot = tests::dot_of("space-time", trace, options);
-  std::size_t losses = 0;
-  for (const TraceRecord& record : trace.records) losses += std::holds_alternative<Lost>(record.what) ? 1U : 0U;
-  CHECK(losses == 13);
-  CHECK(occurrences(dot, ", lost (") == losses);
-  CHECK(occurrences(dot, "tooltip=\"n1 down\"") == 1);
-  CHECK(occurrences(dot, "edgetooltip=\"partition n2 | rest\"") == 1);  // one line cuts the reordered lanes
-  CHECK(occurrences(dot, "<B>CRASH</B>") == 1);
-  CHECK(occurrences(dot, "<B>healed</B>") == 1);
-  CHECK(occurrences(dot, "tooltip=\"violated: raft.log_matching\"") == 1);
+  const LanePanel panel = tests::lane_panels(trace, {.from = 0, .to = 182 * kMs, .max_messages = 200}).front();
+  CHECK(std::ranges::count(model_of(trace).flights, Fate::lost, &Flight::fate) == 13);
+  CHECK(tests::lost_arrows(panel) == 13);
+  CHECK(marks_starting(panel.spans, "down") == 1);
+  CHECK(marks_starting(panel.points, "crashes") == 1);
+  CHECK(marks_starting(panel.points, "partition n2 | rest") == 1);
+  CHECK(marks_starting(panel.points, "healed") == 1);
+  CHECK(std::ranges::count(panel.points, Symbol::stop, &PointMark::symbol) == 1);
 }
 
 TEST_CASE("a partition's groups become neighbours, and other lanes keep their order") {
-  const Story story = tell_story(tests::trace("election.jsonl"));
-  CHECK(order_lanes(story, {0, 1, 2, 3, 4}, 0, 200 * kMs) == std::vector<std::size_t>{1, 0, 2, 3, 4});
-  CHECK(order_lanes(story, {0, 1, 2, 3, 4}, 0, 50 * kMs) == std::vector<std::size_t>{0, 1, 2, 3, 4});
+  const auto lanes_until = [](TraceTime to) {
+    const ViewOptions options{.from = 0, .to = to, .nodes = {"n1", "n2", "n3"}, .max_messages = 200};
+    return tests::lane_names(tests::lane_panels(tests::trace("election.jsonl"), options).front());
+  };
+  CHECK(lanes_until(200 * kMs) == Names{"n1", "n3", "n2"});
+  CHECK(lanes_until(50 * kMs) == Names{"n1", "n2", "n3"});
 }
 
 TEST_CASE("a long run is cut down to what a page can show, and the caption says so") {
   const TraceFile trace = tests::heartbeats(5, 60'000 * kMs, true, 30'000 * kMs);
-  const Story story = tell_story(trace);
-  const Selection selection = select(story, {});
-  CHECK(selection.flights.size() <= 60);
-  CHECK(selection.flights.size() >= 20);
-  CHECK(selection.shows(30'000 * kMs));
+  const LanePanel panel = tests::lane_panels(trace).front();
+  CHECK(panel.arrows.size() <= 60);
+  CHECK(panel.arrows.size() >= 20);
+  CHECK(panel.window.contains(30'000 * kMs));
   const std::string dot = tests::dot_of("space-time", trace);
   CHECK(dot.find("showing 29.9") != std::string::npos);
-  CHECK(dot.find(" s of 60 s") != std::string::npos);
+  CHECK(dot.find(" s of 59.9") != std::string::npos);
 }
 
 TEST_CASE("rounds that repeat are left out, but not the first of what they lost") {
   const TraceFile trace = tests::heartbeats(5, 3'000 * kMs, false, 1'000 * kMs);
-  const Story story = tell_story(trace);
-  ViewOptions options{.from = 0, .to = 3'000 * kMs};
-  const Selection selection = select(story, options);
-  CHECK(selection.repeated.size() > 100);
-  std::size_t lost = 0;
-  for (const std::size_t i : selection.flights) lost += story.flights[i].fate == Fate::lost ? 1U : 0U;
-  CHECK(lost == 1);
+  const ViewOptions options{.from = 0, .to = 3'000 * kMs};
+  const LanePanel panel = tests::lane_panels(trace, options).front();
+  CHECK(model_of(trace).flights.size() - panel.arrows.size() > 100);
+  CHECK(tests::lost_arrows(panel) == 1);
   CHECK(tests::dot_of("space-time", trace, options).find("repeated messages, 39 of them lost") != std::string::npos);
 }
 
@@ -141,7 +130,8 @@ TEST_CASE("words of a trace cannot break out of the DOT text") {
   trace.header.nodes[0].name = "x\"];evil";
   const std::string dot = tests::dot_of("space-time", trace);
   CHECK(dot.find("a &lt;b&gt; &amp; \"c\" \\\\ d") != std::string::npos);
-  CHECK(dot.find("x\\\"];evil") != std::string::npos);
+  CHECK(dot.find("<B>x\"];evil</B>") != std::string::npos);
+  CHECK(tests::occurrences(dot, "x\"];evil") == tests::occurrences(dot, ">x\"];evil<"));
 }
 
 }  // namespace

@@ -1,12 +1,14 @@
-// Tests that views correctly show who holds a lock, what a collapsed log contains, and how loads compare.
+// Tests that views correctly show who holds a lock, how loads compare, and where a node is.
+#include <algorithm>
 #include <string>
 #include <vector>
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "tests/tools/render/diagrams/lane_scenes.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/intervals.hpp"
+#include "tools/render/events/intervals.hpp"
 
 namespace orrery::diagrams::story_views_test {
 namespace {
@@ -75,33 +77,14 @@ TEST_CASE("a request to several servers is shown once, and its retries are not s
   ViewOptions all{.nodes = {"s1", "s2", "c"}};
   const std::string dot = tests::dot_of("lock", trace, all);
   CHECK(occurrences(dot, "label=\"take L") == 1);
-  CHECK(has(dot,
-            "take L \xC3\x97"
-            "2"));
+  const std::vector<ArrowMark> arrows = tests::lane_panel_of("lock", trace, all).arrows;
+  CHECK(std::ranges::count_if(arrows, [](const ArrowMark& arrow) { return arrow.mark.text == "take L"; }) == 2);
   all.only = {"Given"};
   CHECK_FALSE(has(tests::dot_of("lock", trace, all), "take L"));
 }
 
-TEST_CASE("a collapsed log column shows each node's entry count and whether the entries match") {
-  TraceFile trace;
-  trace.header.scenario = "Logs";
-  trace.header.nodes = {{"a", "server"}, {"b", "server"}, {"c", "server"}};
-  trace.header.log = TraceLog{"committed", "term", "T"};
-  std::vector<TraceLogCell> cells(60, {1, "x"});
-  trace.records.push_back({1, 10 * kMs, 0, {}, LogChanged{1, 0, 1, cells}});
-  cells[1].rank = 2;
-  trace.records.push_back({1, 10 * kMs, 1, {}, LogChanged{1, 0, 1, cells}});
-  trace.records.push_back({2, 10 * kMs, 2, {}, LogChanged{1, 0, 1, {{1, "x"}, {1, "x"}, {1, "x"}, {1, "x"}}}});
-  const std::string dot = tests::dot_of("log", trace);
-  // Index 2 differs and is drawn by itself; what lies behind it is folded up to the last ones.
-  const std::size_t folded = dot.find("tooltip=\"3 to ");
-  REQUIRE(folded != std::string::npos);
-  CHECK(has(dot, ": 2 of "));
-  CHECK(has(dot, "entry count"));
-}
-
 TEST_CASE("the same load has the same shade in every diagram") {
-  const auto dot_with = [](std::size_t requests) {
+  const auto style_with = [](std::size_t requests) {
     TraceFile trace;
     trace.header.scenario = "Load";
     trace.header.nodes = {{"front", "server"}, {"quiet", "server"}, {"busy", "server"}};
@@ -115,12 +98,10 @@ TEST_CASE("the same load has the same shade in every diagram") {
     ask(1);
     for (std::size_t i = 0; i < requests; ++i) ask(2);
     trace.records.push_back({999, 100 * kMs, {}, {}, RunEnded{}});
-    const std::string dot = tests::dot_of("load", trace);
-    const std::size_t row = dot.find("// load of quiet");
-    const std::size_t color = dot.find("fillcolor=\"", row);
-    return dot.substr(color, 22);
+    const LanePanel panel = tests::lane_panel_of("load", trace);
+    return std::ranges::find(panel.spans, panel.lane_of(1), &SpanMark::lane)->mark.style;
   };
-  CHECK(dot_with(1) == dot_with(30));
+  CHECK(style_with(1) == style_with(30));
 }
 
 TEST_CASE("a membership diagram shows the violated property") {
@@ -129,7 +110,7 @@ TEST_CASE("a membership diagram shows the violated property") {
   trace.records.push_back({900, 100 * kMs, 1, {}, ClaimViolated{"swim.some", "node1 buries the living"}});
   const std::string dot = tests::dot_of("membership", trace);
   CHECK(has(dot, "node1 buries the living"));
-  CHECK(has(dot, "label=\"violation\\l\""));
+  CHECK(has(dot, "VIOLATED"));
 }
 
 TEST_CASE("a ring says in which zone a node is and whether it is down") {

@@ -1,6 +1,7 @@
 // The chart of a sweep: where its values stand, that each line, bar and value is there and can be read, and what is
 // refused.
 #include <algorithm>
+#include <cmath>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -9,16 +10,14 @@
 #include <fmt/format.h>
 
 #include "tests/tools/render/diagrams/traces.hpp"
-#include "tools/render/diagrams/geometry.hpp"
-#include "tools/render/diagrams/sweep_panel.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/layout/panel_area.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
 namespace orrery::diagrams::sweep_test {
 namespace {
 
 using tests::has;
-using tests::occurrences;
 using tests::overlaps;
 using tests::written;
 
@@ -49,7 +48,7 @@ SweepResults results() {
 }
 
 std::vector<Figure> plot(const SweepResults& of, const ViewOptions& options = {}) {
-  return find_view("sweep")->plot(of, options);
+  return diagrams::plot_view(*find_view("sweep"), of, options);
 }
 // A sweep over names: how ten algorithms do, with figures that lie close to each other and have spread.
 SweepResults over_names(std::size_t others) {
@@ -107,19 +106,19 @@ TEST_CASE("names have bars, each is written, and no line joins them") {
   CHECK(written(plot(missing).front(), "not measured") == 1);
 }
 
-TEST_CASE("no figure stands on a whisker") {
-  const auto check = [](const SweepResults& of, const auto& paint) {
-    const SweepAxes axes = sweep_axes(of, {});
-    const Rect area{20, 20, 320, 20 + (axes.named ? bars_height(axes, false) : 300)};
-    Canvas canvas;
-    const PanelNotes notes = paint(canvas, PanelFrame{of, axes, theme(ThemeName::light)}, of.statistics[0], area);
-    CHECK_FALSE(notes.whiskers.empty());
-    CHECK(notes.left_out == 0);
-    for (const Rect& whisker : notes.whiskers)
-      for (const DrawnText& label : canvas.texts()) CHECK_MESSAGE(!overlap(whisker, label.rect), label.text);
-  };
-  check(results(), paint_curves);
-  check(over_names(2), paint_bars);
+TEST_CASE("no value stands on a whisker") {
+  for (const bool has_bars : {false, true}) {
+    const ChartPoint point{0.5, 0.3, {"value"}, ChartPoint::Whisker{0.6, 0.9}};
+    const ChartPanel chart{has_bars, {{{0.5, {"x"}}}}, {{{0.3, {"mean"}}, {0.9, {"max"}}}}, {{.points = {point}}}};
+    const DrawnPanel drawn = draw_panel(chart, {300, 300, 0, theme(ThemeName::light), {}}).front();
+    const std::vector<DrawnText> texts = drawn.canvas.texts();
+    const auto rect_of = [&](const char* text) { return std::ranges::find(texts, text, &DrawnText::text)->rect; };
+    REQUIRE(std::ranges::count(texts, "value", &DrawnText::text) == 1);
+    if (has_bars)
+      CHECK(rect_of("value").left > rect_of("max").center().x);
+    else
+      CHECK(std::abs(rect_of("value").center().x - rect_of("x").center().x) > rect_of("value").width() / 2 + 4);
+  }
 }
 
 TEST_CASE("values that have no room beside each other stand in rows, all of them") {
@@ -144,7 +143,7 @@ TEST_CASE("another path goes along the page when it is asked for, words in the o
   const Figure figure = plot(results(), options).front();
   CHECK(has(figure.alt, "Bars for each system.algorithm"));
   CHECK(has(figure.alt, "points 256: 1.125 at ring, nothing at mod."));
-  CHECK(occurrences(figure.dot, "points 8\\l") == 1);  // in the legend
+  CHECK(written(figure, "points 8") == 1);  // in the legend
 }
 
 TEST_CASE("numbers that lie evenly are to scale, and a single line needs no legend") {

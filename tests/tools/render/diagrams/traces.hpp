@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "tools/base/input/trace_file.hpp"
-#include "tools/render/diagrams/records.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/events/records.hpp"
 
 namespace orrery::diagrams::tests {
 
@@ -116,7 +116,7 @@ namespace orrery::diagrams::tests {
                                                const ViewOptions& options = {}) {
   const View* found = find_view(view);
   if (found == nullptr) throw std::runtime_error("no such view");
-  return found->draw(recording_of(std::move(trace)), options);
+  return draw_view(*found, recording_of(std::move(trace)), options);
 }
 
 // The DOT text of the first.

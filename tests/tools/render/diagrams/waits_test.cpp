@@ -1,5 +1,4 @@
-// Who has what and who waits for it, from facts that two servers tell: each counts once, and whoever asks last closes
-// the cycle.
+// The wait-for graph, from facts that two servers report: each counts once, and the last request closes the cycle.
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -8,9 +7,10 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/view.hpp"
-#include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/render/diagrams/wait_states.hpp"
+#include "tests/support/needs.hpp"
+#include "tests/tools/render/diagrams/page_check.hpp"
+#include "tests/tools/render/diagrams/traces.hpp"
+#include "tools/render/diagrams/scene/view_input.hpp"
 
 namespace orrery::diagrams::waits_test {
 namespace {
@@ -47,41 +47,58 @@ class Facts {
 const std::string kA = R"("who": "a")";
 const std::string kB = R"("who": "b")";
 
-TEST_CASE("a node that tells late what was told before changes nothing") {
+using Edges = std::vector<std::string>;
+
+// Each as "FROM LABEL TO", with a "!" after those on the cycle.
+Edges edges_of(const Facts& facts, const ViewOptions& options) {
+  const Recording recording = recording_of(facts.trace());
+  const Scene scene = find_view("waits")->scenes(ViewInput(recording, options)).at(0);
+  const auto& graph = std::get<GraphPanel>(scene.parts.at(0).panel);
+  Edges edges;
+  for (const GraphPanel::Edge& edge : graph.edges)
+    edges.push_back(fmt::format("{} {} {}{}", graph.nodes[edge.from].name.text, edge.mark.text,
+                                graph.nodes[edge.to].name.text, edge.mark.style.tone == Tone::harm ? "!" : ""));
+  return edges;
+}
+
+TEST_CASE("a replica that reports an old change late changes nothing") {
   Facts facts;
   facts.tell(0, "Given", 1, "X", kA).tell(0, "Queued", 2, "X", kB).tell(0, "Freed", 3, "X", kA);
   facts.tell(0, "Given", 3, "X", kB);
   facts.tell(1, "Given", 1, "X", kA).tell(1, "Queued", 2, "X", kB).tell(1, "Freed", 3, "X", kA);
-  const WaitGraph graph = wait_graph_of(facts.trace(), 100 * kStep, {});
-  CHECK(graph.edges == std::vector<WaitEdge>{{3, "X", true}});
-  CHECK(graph.cycle.empty());
-  CHECK(wait_graph_of(facts.trace(), 2 * kStep, {}).edges == std::vector<WaitEdge>{{2, "X", true}, {3, "X", false}});
+  CHECK(edges_of(facts, {.to = 100 * kStep}) == Edges{"lock X is held by b"});
+  const Edges queued{"lock X is held by a", "b waits for lock X"};
+  CHECK(edges_of(facts, {.to = 2 * kStep}) == queued);
+  CHECK(edges_of(facts, {}) == queued);  // when the most clients wait
 }
 
-TEST_CASE("who asks last closes the cycle, and is on it though it was refused") {
+TEST_CASE("the last request closes the cycle, and is on it although it was rejected") {
+  NEEDS(need::program("dot"));
   Facts facts;
   facts.tell(0, "Given", 1, "X", kA).tell(0, "Given", 2, "Y", kB).tell(0, "Queued", 3, "Y", kA);
   facts.tell(0, "Stuck", 4, "X", R"("cycle": ["b", "a"])").tell(0, "Freed", 5, "X", kA);
-  const WaitGraph graph = wait_graph_of(facts.trace(), 100 * kStep, {});
-  CHECK(graph.event == 4);
-  CHECK(graph.time == 4 * kStep);
-  REQUIRE(graph.cycle.size() == 2);
-  CHECK(graph.cycle[0].node == 3);
-  CHECK(graph.cycle[0].of == "X");
-  CHECK(graph.cycle[1].node == 2);
-  CHECK(graph.cycle[1].of == "Y");
-  CHECK(graph.edges.size() == 4);
-  for (const WaitEdge& edge : graph.edges) CHECK(graph.is_in_cycle(edge));
-  const std::vector<Figure> figures = find_view("waits")->draw(recording_of(facts.trace()), {});
-  CHECK(figures.at(0).alt ==
-        "Who waits for whom in \"Facts\", at 4 ms. a has X. b has Y. a waits for Y. b waits for X. A cycle: "
-        "b \xE2\x86\x92 X \xE2\x86\x92 a \xE2\x86\x92 Y \xE2\x86\x92 b.");
+  CHECK(edges_of(facts, {}) ==
+        Edges{"lock X is held by a!", "b waits for lock X!", "lock Y is held by b!", "a waits for lock Y!"});
+  CHECK(edges_of(facts, {.event = 4}) == edges_of(facts, {}));
+  for (const PageSize size : {PageSize::slide, PageSize::a4, PageSize::column}) {
+    const Figure figure = tests::pages("waits", facts.trace(), {.size = size}).at(0);
+    CHECK(tests::has(figure.alt, "At 4 ms, b waits for X, which would deadlock"));
+    CHECK(tests::faults_of_page(figure, size).empty());
+  }
 }
 
-TEST_CASE("a system of which nobody waits has no such picture") {
+TEST_CASE("the name of a lock is drawn as it is, whatever it would mean to Graphviz") {
+  NEEDS(need::program("dot"));
+  Facts facts;
+  facts.tell(0, "Given", 1, R"(<a> \"}; #1)", kA);
+  CHECK(tests::written(tests::pages("waits", facts.trace()).at(0), R"(lock <a> "}; #1)") == 1);
+}
+
+TEST_CASE("a system that reports no waiting has no wait-for graph") {
   TraceFile trace;
   trace.header.nodes = {{"n1", "server"}};
-  CHECK_THROWS_AS((void)find_view("waits")->draw(recording_of(std::move(trace)), {}), std::invalid_argument);
+  CHECK_THROWS_AS((void)diagrams::draw_view(*find_view("waits"), recording_of(std::move(trace)), {}),
+                  std::invalid_argument);
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/trace/trace_reader.hpp"
-#include "tools/render/diagrams/records.hpp"
+#include "tools/render/events/records.hpp"
 
 namespace orrery::exports::tests {
 

@@ -55,7 +55,7 @@ class NamesTest(ScenarioTest):
                  faults=[{"pin": "北京.election_timeout#1", "to": "150ms"},
                          {"when": "北京.term >= 1 and 北京 is leader", "cut": "北京<->南方 & !深圳", "for": "5ms"}],
                  steps=[{"at": "300ms", "op": "put x 1", "client": "Zoë"}])
-        self.assertRegex(self.orrery("run", "test.json"), "cut 北京")
+        self.assertRegex(self.orrery("run", "test.json"), "the link between 北京 and 上海 is cut")
         self.assertIn("Zoë", self.draw("--as", "shiviz"))
 
     def test_the_loader_and_the_schema_agree_on_names(self):

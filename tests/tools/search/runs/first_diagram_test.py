@@ -44,6 +44,9 @@ class DiagramTest(unittest.TestCase):
         self.orrery("draw", file, "--size", "slide", "-o", "slides.svg", *options)
         return labels_in(self.directory / "slides.svg")
 
+    def description(self):
+        return re.search(r"<desc>(.*?)</desc>", (self.directory / "slides.svg").read_text(encoding="utf-8"), re.S)[1]
+
     def statistic(self, file, name):
         return int(re.search(rf'"{name}": *(\d+)', self.orrery("run", file, "--json"))[1])
 
@@ -60,7 +63,7 @@ class Lessons(DiagramTest):
         self.assertNotIn("vote", text)
 
     def test_a_read_repair_shows_both_versions(self):
-        self.assert_shows(LESSONS / "read-repair.json", "|x=1 v1|x=2 v2|repairs x|write x=2 v2")
+        self.assert_shows(LESSONS / "read-repair.json", "|x=1 v1|", "|x=2 v2|", "|repairs x|", "|write x=2 v2")
 
     def test_modulo_shows_the_needless_moves(self):
         self.assert_shows(LESSONS / "modulo-join.json", "moved between the other nodes")
@@ -69,7 +72,7 @@ class Lessons(DiagramTest):
         self.assert_shows(LESSONS / "bounded-loads.json", "load bound 110 %")
 
     def test_two_holders_get_the_lock_view_with_the_lease_and_its_early_end(self):
-        self.assert_shows(LESSONS / "redlock-clock-jump.json", "granted to ann, lease 10s", "n3: lease of L expired")
+        self.assert_shows(LESSONS / "redlock-clock-jump.json", "granted to ann, lease 10s", "lease of L expired")
 
     def test_a_grant_says_why_it_ended(self):
         self.assert_shows(LESSONS / "dead-waiter.json", "session expired (bob)")
@@ -82,7 +85,7 @@ class Lessons(DiagramTest):
 
     def test_a_backend_that_fails_without_a_fault_is_named(self):
         file = LESSONS / "failing-backend.json"
-        self.assert_shows(file, f'b2 replies "error", first of {self.statistic(file, "web.ops.fail")}|')
+        self.assert_shows(file, "|b2|", f'|replies "error", first of {self.statistic(file, "web.ops.fail")}|')
 
     def test_a_retry_storm_shows_the_load(self):
         self.assert_shows(LESSONS / "retry-storm.json", "load web 250/s", "load with retries")
@@ -94,21 +97,22 @@ class Lessons(DiagramTest):
                                   for phase, name in phases.items()))
 
     def test_failed_attempts_are_no_part_of_a_later_phase(self):
-        text = self.assert_shows(LESSONS / "fencing-retries.json", "failed attempts 2.", "until 3.9 s")
+        text = self.assert_shows(LESSONS / "fencing-retries.json", "failed attempts 2.", "fence failed")
         self.assertRegex(text, r"agree \d+ ms")
 
     def test_each_of_two_failovers_has_its_rows(self):
-        self.assert_shows(LESSONS / "two-failovers.json", "sees n1 as", "sees n2 as")
+        self.assert_shows(LESSONS / "two-failovers.json", " n1 as|", " n2 as|")
 
     def test_two_primaries_are_no_downtime(self):
         file = LESSONS / "split-brain.json"
         lost = self.statistic(file, "failover.lost_writes")
-        text = self.assert_shows(file, "both primary", "c1 sends to", "c2 sends to", f"{lost} acknowledged writes lost")
+        text = self.assert_shows(file, "both primary", "c1 sends to", "c2 sends to",
+                                 f"discards {lost} acknowledged writes")
         self.assertNotIn("downtime", text)
 
     def test_a_crash_of_monitors_is_no_downtime(self):
         file = LESSONS / "late-quorum.json"
-        self.assert_shows(file, "a quorum agrees", "|crash n1|",
+        self.assert_shows(file, "detect 3.4 s", "|crash n1|",
                           f'{self.statistic(file, "failover.write_downtime.max_ns") / 1e9:.3f} s total')
 
     def test_scripted_writes_matter_more_than_the_ring(self):
@@ -119,10 +123,10 @@ class Lessons(DiagramTest):
 
     def test_a_lease_that_the_server_forgot_does_not_come_back(self):
         self.assert_shows(LESSONS / "lock-server-restart.json", "grants nothing")
-        self.assertEqual((self.directory / "slides.svg").read_text(encoding="utf-8").count("ann holds L"), 1)
+        self.assertEqual(self.description().count("L granted to ann"), 1)
 
     def test_a_rare_decision_is_not_crowded_out(self):
-        self.assert_shows(LESSONS / "flapping-backend.json", "suppressed", "used again", "share of requests")
+        self.assert_shows(LESSONS / "flapping-backend.json", "|suppressed|", "share of requests")
 
     def test_an_operator_s_commands_are_marked_and_not_counted(self):
         file = LESSONS / "drained-backend.json"
@@ -138,23 +142,47 @@ class Lessons(DiagramTest):
         self.assert_shows(LESSONS / "leave-and-crash.json", "(no member)")
 
     def test_redirected_requests_are_no_share_of_the_work(self):
-        self.assertNotIn("share", self.assert_shows(LESSONS / "stalled-by-replica.json", "in-sync set now has 2"))
+        self.assertNotIn("share", self.assert_shows(LESSONS / "stalled-by-replica.json", "in-sync set is now 2"))
 
     def test_a_lost_reply_comes_with_its_request(self):
-        self.assert_shows(LESSONS / "deaf-leader.json", "|heartbeat T1|ack 1")
+        self.assert_shows(LESSONS / "deaf-leader.json", "|heartbeat T1|", "|ack 1 (lost)|")
 
     def test_the_points_of_a_renamed_node_are_renamed(self):
         self.assertIn("|Cache.0|", self.slides(LESSONS / "ring-leave.json", "--rename", "A=Cache"))
 
     def test_a_replicated_lease_passes_to_the_new_primary(self):
         self.slides(TESTS.parent / "scenarios/locking/lease-failover.json#waits-for-the-replica")
-        self.assertEqual((self.directory / "slides.svg").read_text(encoding="utf-8").count("c1 holds L"), 2)
+        self.assertEqual(self.description().count("L granted to c1"), 2)
 
     def test_a_failover_has_only_the_phases_of_its_own_shard(self):
         self.assert_shows(LESSONS / "two-shards-fail.json", "fence 404 ms")
 
+    def test_a_failback_is_downtime_too(self):
+        self.assert_shows(LESSONS / "failback.json", "|853 ms total|", "|14 ms|")
+
+    def test_a_weighted_ring_is_described_by_what_is_drawn(self):
+        text = self.assert_shows(LESSONS / "weight-change.json", "3 nodes with 12 vnodes", "|ash3 (new)|", "|ash2|")
+        self.assertNotIn("x 3 vnodes", text)
+
+    def test_readers_that_share_a_lock_do_not_just_believe_it(self):
+        text = self.assert_shows(LESSONS / "shared-lock.json", "holds L")
+        self.assertNotIn("believes", text)
+        self.assertNotIn("not shown", text)
+
+    def test_a_redirected_request_points_at_the_server_that_answered(self):
+        self.slides(LESSONS / "redirected-read.json")
+        self.assertIn("bob to n3: get x", self.description())
+
+    def test_the_summary_says_why_a_follower_needs_a_snapshot(self):
+        self.assertIn("a snapshot replaces the log", self.orrery("run", LESSONS / "snapshot-for-follower.json"))
+
+    def test_the_summary_spells_an_operation_as_the_scenario_does(self):
+        self.assertIn("`weight ash 2`", self.orrery("run", LESSONS / "weight-change.json"))
+
     def test_a_count_is_not_taken_for_a_log_index(self):
-        self.assert_shows(LESSONS / "two-writes-lost.json", "2 acknowledged writes lost")
+        file = LESSONS / "two-writes-lost.json"
+        self.assert_shows(file, "entries 2 to 3 (put x 1, put x 2)")
+        self.assertIn("discards 2 acknowledged writes", self.orrery("run", file))
 
 
 class Failures(DiagramTest):
@@ -168,10 +196,10 @@ class Failures(DiagramTest):
     def test_both_of_two_conflicting_facts_are_shown(self):
         self.orrery("draw", FAILURES / "failover.epoch_reused.json", "--size", "slide", "-o", "a.svg")
         description = (self.directory / "a.svg").read_text(encoding="utf-8")
-        self.assertRegex(description, r"(?s)m1: [^.]*voted \(m2\).*m1: [^.]*voted: ")
+        self.assertRegex(description, r"(?s)m1: [^.]*voted \(m2\).*m1: [^.]*voted[.:]")
 
     def test_a_checker_names_an_event_by_its_time(self):
-        self.assert_shows(FAILURES / "failover.one_round_shipped.json", "at 203ms", "|0.203|", "ship timer")
+        self.assert_shows(FAILURES / "failover.one_round_shipped.json", "at 203ms", "|0.203|", "beat timer")
 
     def test_a_checker_names_an_event_by_its_number(self):
         self.orrery("run", FAILURES / "cluster.refusal_leaks_server.json", "--trace", "t.jsonl")

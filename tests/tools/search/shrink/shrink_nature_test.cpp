@@ -27,11 +27,18 @@ TEST_CASE("liveness failures are distinguished by their cause, not by the node")
   const std::string nobody_leads = R"("system": {"kind": "raft", "election_timeout": "40s..50s", "nodes": )";
   const Nature three = nature_in(nobody_leads + "3}");
   const Nature five = nature_in(nobody_leads + "5}");
-  CHECK_FALSE(three.reasons.empty());
+  CHECK_FALSE(three.reason.empty());
   CHECK(is_alike("raft.progress", three, five));
-  // Of "n2 leads in term 3, and n1 knows of no commit in it".
-  const Nature never_committed{three.trail, {"commit", "know", "lead", "term"}, false};
+  Nature never_committed = three;
+  never_committed.reason = "no_commit";
   CHECK_FALSE(is_alike("raft.progress", three, never_committed));
+}
+
+TEST_CASE("liveness failures that cite no reason are distinguished by the words of their explanation") {
+  const Nature no_leader{{"at the end"}, {"leader", "there"}, false};
+  const Nature no_commit{{"at the end"}, {"commit", "know", "lead", "term"}, false};
+  CHECK(is_alike("progress", no_leader, no_leader));
+  CHECK_FALSE(is_alike("progress", no_leader, no_commit));
 }
 
 TEST_CASE("a violation during a fault differs from a violation without one") {

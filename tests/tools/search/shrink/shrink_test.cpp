@@ -378,8 +378,9 @@ TEST_CASE("links stay ordered in what is shrunk, whatever else is left out of th
 TEST_CASE("a story in the system's own words, and where it came from") {
   const Json file = Json::parse(shrink_chaos("proposed_term_regress").text);
   CHECK(file["about"] ==
-        "n1 is candidate in term 1. n1 is leader in term 1. n2 is candidate in term 2. n2 is follower in "
+        "n1 is leader in term 1. n2 is candidate in term 2, and is not elected. n2 is follower in "
         "term 1. Then raft.monotonic_term is violated at n2: the server's term decreased to 1 from 2.");
+  CHECK(file["origin"]["key_events"].back().get<std::string>().ends_with("raft.monotonic_term is violated at n2"));
   CHECK(file["origin"]["scenario"] == small_chaos + "#proposed_term_regress");
   CHECK(file["origin"]["actions"]["after"] == file["steps"].size());
   CHECK(file["origin"]["events"]["before"] > file["origin"]["events"]["after"]);

@@ -68,7 +68,8 @@ TEST_CASE("a student's sheet stops at the question, and the answer sheet continu
     CHECK(has(page, "Will n1 have heard a word by 150 ms?"));
     CHECK(has(page, "it won't"));
     CHECK(has(page, "<img src=\"data:image/svg+xml;base64,"));
-    CHECK(has(page, "alt=\"Space-time diagram of"));
+    CHECK(has(page, "alt=\"The run up to 100 ms"));
+    CHECK(has(page, "c1 to n1: "));  // a space-time diagram has arrows
   }
   CHECK_FALSE(has(student, "(correct)"));
   // What the scenario is called and teaches may be an answer.
@@ -112,7 +113,8 @@ TEST_CASE("a question names its diagram, and an unknown view is rejected with th
     return orrery({"draw", asks(view) + "#right", "--sheet", "student", "-o", folder.at("s.html")});
   };
   CHECK(sheet("timeline").status == 0);
-  CHECK(has(*read_file(folder.at("s.html")), "alt=\"Timeline of"));
+  CHECK(has(*read_file(folder.at("s.html")), "alt=\"The run up to 100 ms."));
+  CHECK_FALSE(has(*read_file(folder.at("s.html")), "c1 to n1: "));  // a timeline has no arrows
   const Ran unknown = sheet("timelin");
   CHECK(unknown.status == 2);
   CHECK(has(unknown.err, "asks.json: ask[0].view: expected one of space-time, "));
@@ -279,7 +281,8 @@ TEST_CASE("a sweep that requests a chart has it on its page, with all runs") {
   CHECK_FALSE(files.contains("figures/plain-run-sweep.svg"));
   CHECK(has(files.at("figures/swept-run-sweep.svg"), "3 runs"));
   const std::string& page = files.at("swept.html");
-  const std::size_t sweep = page.find("src=\"figures/swept-run-sweep.svg\" alt=\"Curves over network.loss");
+  const std::size_t sweep = page.find("src=\"figures/swept-run-sweep.svg\" alt=\"");
+  CHECK(page.find("network.loss", sweep) < page.find('>', sweep));
   CHECK(sweep < page.find("<details>"));
   CHECK(has(page, "All 2 points of the sweep ended as expected"));
   CHECK_FALSE(has(files.at("plain.html"), "sweep"));

@@ -32,9 +32,9 @@ diagrams::Recording run_of_labels() {
 
 TEST_CASE("where students fill in states, no label reveals a term") {
   const diagrams::Recording blank = seen_until(run_of_labels(), 20, {.states = true});
-  CHECK(blank.story.flights[0].label == "AppendEntries T_ [4:put T1x]");
-  CHECK(blank.story.flights[1].label == "TELL T_");
-  CHECK(seen_until(run_of_labels(), 20).story.flights[1].label == "TELL T2");
+  CHECK(blank.model.flights[0].label == "AppendEntries T_ [4:put T1x]");
+  CHECK(blank.model.flights[1].label == "TELL T_");
+  CHECK(seen_until(run_of_labels(), 20).model.flights[1].label == "TELL T2");
 }
 
 // Two servers, one of which becomes leader at 10 ms, and questions about them. A question that is evaluated when it is
@@ -101,9 +101,23 @@ TEST_CASE("a question about future events is drawn in the scenario's view, up to
   const diagrams::Recording run = run_with_questions({{20, 30}});
   const Page student = page_of(run, SheetKind::student, "timeline");
   CHECK(has(student.drawn, "leader"));
-  CHECK(has(student.drawn, "the whole run of 20 ms"));
+  CHECK(has(student.drawn, "showing 0 to 20 ms"));
+  CHECK_FALSE(has(student.drawn, "the whole run"));
   CHECK_FALSE(has(student.html, "The timelines are blank"));
   CHECK_FALSE(has(page_of(run_with_questions({{8, 30}}), SheetKind::student, "timeline").drawn, "leader"));
+}
+
+TEST_CASE("no view's question diagram depends on what happens after the question") {
+  const diagrams::Recording run = run_with_questions({{8, 30}});
+  diagrams::TraceFile other = run.trace;
+  std::erase_if(other.records, [](const diagrams::TraceRecord& record) { return record.time == 10'000'000; });
+  for (const diagrams::View& view : diagrams::views()) {
+    if (view.scenes == nullptr) continue;
+    const std::string name(view.name);
+    CHECK_MESSAGE(page_of(run, SheetKind::student, name).drawn ==
+                      page_of(diagrams::recording_of(other), SheetKind::student, name).drawn,
+                  name);
+  }
 }
 
 TEST_CASE("questions asked at the same time share a diagram that answers none of them") {
@@ -193,7 +207,7 @@ TEST_CASE("no text in a printed diagram is smaller than eight points") {
   CHECK_FALSE(printed_size(small, 330).on_its_side);
 }
 
-TEST_CASE("a diagram shows fewer messages so that its question fits on the same page") {
+TEST_CASE("a diagram gets shorter so that its question fits on the same page") {
   constexpr std::int64_t ms = 1'000'000;
   diagrams::TraceFile trace;
   trace.header.nodes = {{"a", "server"}, {"b", "server"}};

@@ -1,7 +1,6 @@
 // Tests the parts of the site generator: compact diagrams, runs in bounded memory, and conversion of text to HTML.
 #include <algorithm>
 #include <cmath>
-#include <cstdlib>
 #include <string>
 #include <variant>
 #include <vector>
@@ -11,7 +10,8 @@
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/load.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/draw.hpp"
+#include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/search/runs/tracing.hpp"
 #include "tools/teach/pages/bounded_run.hpp"
@@ -71,15 +71,19 @@ TEST_CASE("a compact diagram keeps exactly what is visible") {
   CHECK(light_svg(bent) == bent);
 }
 
-/// The numbers in a text, in their order.
-std::vector<double> numbers_in(const std::string& text) {
-  std::vector<double> numbers;
-  for (std::size_t at = text.find_first_of("0123456789"); at != std::string::npos;) {
-    const std::size_t end = std::min(text.find_first_not_of("0123456789.", at), text.size());
-    numbers.push_back(std::strtod(text.substr(at, end - at).c_str(), nullptr));
-    at = text.find_first_of("0123456789", end);
-  }
-  return numbers;
+/// For each lane of the load view, the peak that its name gives and its mean shade.
+std::vector<double> loads_in(const trace::TraceFile& trace) {
+  const diagrams::Recording recording = diagrams::recording_of(trace);
+  const diagrams::ViewOptions options;
+  const diagrams::Scene scene = diagrams::find_view("load")->scenes(diagrams::ViewInput(recording, options)).at(0);
+  const auto& panel = std::get<diagrams::LanePanel>(scene.parts.at(0).panel);
+  std::vector<double> loads(panel.lanes.size());
+  for (const diagrams::SpanMark& span : panel.spans)
+    if (span.mark.style.tone == diagrams::Tone::heat)
+      loads[span.lane] += static_cast<double>(span.mark.style.variant) *
+                          static_cast<double>(span.to.time - span.from.time) / static_cast<double>(panel.window.to);
+  for (const auto& lane : panel.lanes) loads.push_back(std::stod(lane.name.text.substr(lane.name.text.rfind(' '))));
+  return loads;
 }
 
 TEST_CASE("a filtered run shows the same load in a fraction of the lines") {
@@ -93,14 +97,12 @@ TEST_CASE("a filtered run shows the same load in a fraction of the lines") {
   LoadSieve sieve(few.header, few.records);
   for (const trace::TraceRecord& record : trace.records) sieve.add(record);
   CHECK(few.records.size() * 4 < trace.records.size());
-  const diagrams::View& load = *diagrams::find_view("load");
-  const std::string whole = load.draw(diagrams::recording_of(trace), {}).front().alt;
-  const std::string sieved = load.draw(diagrams::recording_of(few), {}).front().alt;
-  const std::vector<double> expected = numbers_in(whole);
-  const std::vector<double> found = numbers_in(sieved);
-  REQUIRE_MESSAGE(expected.size() == found.size(), whole, "\n", sieved);
+  const std::vector<double> expected = loads_in(trace);
+  const std::vector<double> found = loads_in(few);
+  REQUIRE(expected.size() == 10);
+  REQUIRE(found.size() == expected.size());
   for (std::size_t i = 0; i < expected.size(); ++i)
-    CHECK_MESSAGE(std::abs(expected[i] - found[i]) <= 1 + expected[i] * 0.05, whole, "\n", sieved);
+    CHECK_MESSAGE(std::abs(expected[i] - found[i]) <= 1 + expected[i] * 0.05, i, ": ", expected[i], " and ", found[i]);
 }
 
 TEST_CASE("with less memory a run drops its clocks, then its end; a load diagram keeps what it needs") {
@@ -123,13 +125,13 @@ TEST_CASE("with less memory a run drops its clocks, then its end; a load diagram
   const BoundedRun half = bounded_run(plan, own, records * 110);
   CHECK(half.kept == KeptOfRun::beginning);
   CHECK(half.recording.trace.records.size() == records / 2 + 1);
-  CHECK(half.recording.story.end < all.recording.story.end);
+  CHECK(half.recording.model.end < all.recording.model.end);
   CHECK(half.result.digest == all.result.digest);
 
   const BoundedRun load = bounded_run(plan, {diagrams::find_view("load"), {}}, records * 110);
   CHECK(load.kept == KeptOfRun::load);
   CHECK(load.recording.trace.records.size() < records);
-  CHECK(load.recording.story.end == all.recording.story.end);
+  CHECK(load.recording.model.end == all.recording.model.end);
 }
 
 TEST_CASE("a run whose messages carry too much data is kept to its end, without them") {
@@ -150,8 +152,8 @@ TEST_CASE("a run whose messages carry too much data is kept to its end, without 
   CHECK(!less.has_messages);
   CHECK(sends(less) == 0);
   CHECK(less.kept == KeptOfRun::without_clocks);
-  CHECK(less.recording.story.end == all.recording.story.end);
-  CHECK(has(diagrams::find_view("timeline")->draw(less.recording, {}).at(0).dot, "crash n1"));
+  CHECK(less.recording.model.end == all.recording.model.end);
+  CHECK(has(diagrams::draw_view(*diagrams::find_view("timeline"), less.recording, {}).at(0).dot, "crash n1"));
 }
 
 TEST_CASE("the text beside a script becomes a list of who did what, under the script's own notes") {

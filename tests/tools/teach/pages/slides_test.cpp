@@ -14,6 +14,7 @@
 #include "tools/teach/pages/bounded_run.hpp"
 #include "tools/teach/pages/courses.hpp"
 #include "tools/teach/pages/lesson_slides.hpp"
+#include "tools/teach/pages/sheet_pictures.hpp"
 
 namespace orrery::tools::slides_test {
 namespace {
@@ -25,16 +26,23 @@ std::vector<scenario::Scenario> loaded(const std::string& target) {
   return load_all({{target}, {}, {}}, console);
 }
 
+/// As on the lesson's page, in the automatic view if the scenario names none.
+std::vector<diagrams::Figure> story_of(const diagrams::Recording& recording, Drawing own) {
+  own.view = &view_for(own, recording);
+  own.options.is_view_automatic = !own.is_view_named;
+  return story_figures(recording, own);
+}
+
 std::vector<diagrams::Figure> story_of(const std::string& target) {
   const scenario::Scenario scenario = loaded(target).front();
   const Drawing own = drawing_of(&scenario, {});
-  return story_figures(bounded_run(scenario.plan, own).recording, own);
+  return story_of(bounded_run(scenario.plan, own).recording, own);
 }
 
 /// Questions, answers and the story.
 std::vector<diagrams::Figure> all_figures_of(const scenario::Scenario& scenario, const Drawing& own) {
   const diagrams::Recording recording = bounded_run(scenario.plan, own).recording;
-  std::vector<diagrams::Figure> all = story_figures(recording, own);
+  std::vector<diagrams::Figure> all = story_of(recording, own);
   const PlaceFigures keep = [&](const std::string& name, const std::vector<diagrams::Figure>& figures) {
     all.insert(all.end(), figures.begin(), figures.end());
     return std::vector<std::string>(figures.size(), name);
@@ -63,7 +71,7 @@ TEST_CASE("no slide of a course has words that are too small, over others, highe
     for (const CourseStep& step : course_called(book, name, "").steps) {
       const scenario::Scenario scenario = loaded(step.file).front();
       const Drawing own = drawing_of(&scenario, {});
-      if (own.view->draw == nullptr || own.view->name == "load" || scenario.plan.runs > 1) continue;  // long runs
+      if (own.view->scenes == nullptr || own.view->name == "load" || scenario.plan.runs > 1) continue;  // long runs
       for (const diagrams::Figure& figure : all_figures_of(scenario, own)) {
         ++slides;
         const std::vector<std::string> faults = diagrams::tests::faults_of_page(figure, diagrams::PageSize::slide);
@@ -79,14 +87,15 @@ TEST_CASE("one slide tells all stages of figure 8, each with the logs that it le
   REQUIRE(slides.size() == 1);
   for (const char* stage : {"Setup:", "(a)", "(b)", "(c)", "(d)"}) CHECK(times_on(slides[0], stage) == 1);
   const std::string& alt = slides[0].alt;
-  const auto says = [&](const char* stage, const char* words) {
-    const std::size_t at = alt.find(stage);
-    return at != std::string::npos && alt.find(words, at) < alt.find("committed.", at);
+  // A row is described as "n2 (follower T2): T1, T2."
+  const auto log_of = [&](const char* stage, const std::string& node) {
+    const std::size_t from = alt.find("): ", alt.find(node + " (", alt.find(stage))) + 3;
+    return alt.substr(from, alt.find('.', from) - from);
   };
-  CHECK(says("(a)", "n2 has 2 entries, the last in T2"));
-  CHECK(says("(b)", "n5 has 2 entries, the last in T3"));
-  CHECK(says("(c)", "n3 has 2 entries, the last in T2"));
-  CHECK(says("(d)", "n3 has 3 entries, the last in T5"));
+  CHECK(log_of("(a)", "n2") == "T1, T2");
+  CHECK(log_of("(b)", "n5") == "T1, T3");
+  CHECK(log_of("(c)", "n3") == "T1, T2");
+  CHECK(log_of("(d)", "n3") == "T1, T3, T5");
 }
 
 TEST_CASE("the answer to one question does not reveal what the next one asks") {
@@ -111,15 +120,37 @@ TEST_CASE("an answer does not show the steps of the next note under the previous
   const std::vector<std::string> words = words_on(first_answer);
   const auto stage = std::ranges::find_if(words, [](const std::string& text) { return text.starts_with("(c)"); });
   // The first row is n1, which still leads term 4. Only n5, in the last row, is down.
-  CHECK((std::find(stage, words.end(), "T4") < std::find(stage, words.end(), "down")));
+  CHECK((std::find(stage, words.end(), "leader T4") < std::find(stage, words.end(), "down")));
 }
 
-TEST_CASE("each election of a split vote has a slide of its own") {
+TEST_CASE("one slide shows both elections of a split vote") {
   const std::vector<diagrams::Figure> slides = story_of("scenarios/raft/split-vote.json");
-  REQUIRE(slides.size() >= 2);
-  CHECK(times_on(slides[0], "RequestVote T1") > 0);
-  CHECK(times_on(slides[0], "RequestVote T2") == 0);
-  CHECK(times_on(slides[1], "RequestVote T2") > 0);
+  REQUIRE(slides.size() == 1);
+  for (const char* label : {"RequestVote T1", "RequestVote T2", "leader T2"}) CHECK(times_on(slides[0], label) > 0);
+}
+
+TEST_CASE("a question about logs fits on one slide, and its small diagram has only the current logs") {
+  const scenario::Scenario scenario = loaded("scenarios/raft/figure-8.json#correct").front();
+  const Drawing own = drawing_of(&scenario, {});
+  const diagrams::Recording recording = bounded_run(scenario.plan, own).recording;
+  const PlaceFigures check = [&](const std::string& name, const std::vector<diagrams::Figure>& figures) {
+    CHECK_MESSAGE(figures.size() == 1, name);
+    return std::vector<std::string>(figures.size(), name);
+  };
+  CHECK_FALSE(question_slides(recording, SheetKind::student, sheet_words(scenario), check).empty());
+  CHECK(times_on(draw_question_small(recording, {own, false}, 936'000'000, false), "index") == 1);
+}
+
+TEST_CASE("an answer has no diagram if its wait-for graph is empty") {
+  const scenario::Scenario scenario = loaded("scenarios/locking/herd.json#queue").front();
+  const PlaceFigures keep = [](const std::string& name, const std::vector<diagrams::Figure>& figures) {
+    return std::vector<std::string>(figures.size(), name);
+  };
+  const std::vector<Slide> slides = question_slides(bounded_run(scenario.plan, drawing_of(&scenario, {})).recording,
+                                                    SheetKind::answers, sheet_words(scenario), keep);
+  CHECK(slides.at(1).image == "slide-question-1");
+  CHECK(slides.back().heading.starts_with("Answer 1"));
+  CHECK(std::ranges::count(slides, "slide-answer-1", &Slide::image) == 0);
 }
 
 TEST_CASE("a slide of a broken lock keeps both clients, one of a ring the loads of ten nodes") {

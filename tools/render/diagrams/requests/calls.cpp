@@ -9,7 +9,6 @@
 namespace orrery::diagrams::requests {
 namespace {
 
-using traffic::Instant;
 using MessageKind = traffic::Message::Kind;
 
 /// A reply takes at most this long, in nanoseconds. Later parts belong to a stream, and start calls of their own.
@@ -20,16 +19,16 @@ constexpr std::size_t listed_identifiers_max = 12;
 /// A request without any reply counts as being handled for this long, in nanoseconds.
 constexpr TraceTime unanswered_time_max = 2'000'000'000;
 
-Instant readable_at(const Story& story, const traffic::Message& message) {
+traffic::Instant readable_at(const RunModel& model, const traffic::Message& message) {
   const auto covers = [&](NodeStatus status, TraceTime time) {
-    return std::ranges::find_if(story.statuses, [&](const StatusSpan& span) {
+    return std::ranges::find_if(model.statuses, [&](const StatusSpan& span) {
       return span.node == message.to && span.status == status && span.from <= time && time < span.to;
     });
   };
   const auto pause = covers(NodeStatus::paused, message.arrived.time);
-  if (pause == story.statuses.end()) return message.arrived;
-  const bool ends_in_crash = covers(NodeStatus::crashed, pause->to) != story.statuses.end();
-  return ends_in_crash ? Instant() : Instant{pause->to, message.arrived.event};
+  if (pause == model.statuses.end()) return message.arrived;
+  const bool ends_in_crash = covers(NodeStatus::crashed, pause->to) != model.statuses.end();
+  return ends_in_crash ? traffic::Instant() : traffic::Instant{pause->to, message.arrived.event};
 }
 
 TraceTime median_latency(const std::vector<traffic::Message>& messages) {
@@ -88,7 +87,7 @@ class CallGrouper {
     }
     call_of_.push_back(*call);
     Call& own = calls_[*call];
-    const Instant readable = activity_.readable[index];
+    const traffic::Instant readable = activity_.readable[index];
     own.messages.push_back(index);
     if (message.kind != MessageKind::reset)
       own.to = std::max(own.to, readable.happens() && !message.is_unread ? readable.time : message.sent.time);
@@ -151,7 +150,7 @@ bool Activity::is_held_up(std::size_t message) const {
 Activity activity_of(const Recording& recording) {
   Activity activity{&recording, traffic::messages_of(traffic::packets_of(recording.trace)), {}, {}, {}};
   for (const traffic::Message& message : activity.messages)
-    activity.readable.push_back(readable_at(recording.story, message));
+    activity.readable.push_back(readable_at(recording.model, message));
   activity.usual_latency = median_latency(activity.messages);
   activity.calls = CallGrouper(activity).group();
   activity.output = output_of(recording.trace);

@@ -9,7 +9,7 @@
 
 #include "tools/render/diagrams/requests/identifiers.hpp"
 #include "tools/render/diagrams/requests/output.hpp"
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/scene/view.hpp"
 #include "tools/render/traffic/messages.hpp"
 
 namespace orrery::diagrams::requests {

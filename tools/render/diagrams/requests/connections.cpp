@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/time_axis.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams::requests {
 namespace {

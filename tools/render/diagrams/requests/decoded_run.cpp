@@ -52,9 +52,8 @@ std::optional<Recording> decoded_run(const Recording& recording, const ViewOptio
       std::tie(sent->type, sent->label) = shown.at(sent->message);
   }
   Recording decoded = recording_of(std::move(trace));
-  decoded.story.goes_on = recording.story.goes_on;
-  decoded.story.keeps_order = recording.story.keeps_order;
-  decoded.story.end = recording.story.end;
+  decoded.model.goes_on = recording.model.goes_on;
+  decoded.model.end = recording.model.end;
   return decoded;
 }
 

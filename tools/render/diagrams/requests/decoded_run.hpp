@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "tools/render/diagrams/view.hpp"
+#include "tools/render/diagrams/scene/view.hpp"
 
 namespace orrery::diagrams::requests {
 

@@ -13,8 +13,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "tools/render/diagrams/asked.hpp"
 #include "tools/render/diagrams/requests/suspicion.hpp"
+#include "tools/render/diagrams/scene/asked.hpp"
 
 namespace orrery::diagrams::requests {
 namespace {
@@ -27,16 +27,16 @@ class FocusChooser {
  public:
   FocusChooser(const Activity& activity, const ViewOptions& options)
       : activity_(activity),
-        story_(activity.recording->story),
+        model_(activity.recording->model),
         calls_(activity.calls),
         options_(options),
-        nodes_(nodes_asked_for(story_, options)),
+        nodes_(nodes_asked_for(model_, options)),
         suspicion_(suspicion_of(activity)) {
     focus_.identifiers = suspicion_.identifiers;
   }
 
   Focus choose() {
-    if (options_.from || options_.to) return choose_window(asked_window(options_, story_.end));
+    if (options_.from || options_.to) return choose_window(asked_window(options_, model_.end));
     if (suspicion_.final_call) add(*suspicion_.final_call);
     const Indices mentioning = calls_where([&](std::size_t i) { return suspicion_.calls[i].match > 0; });
     const Indices kept = without_retries(mentioning);
@@ -135,9 +135,9 @@ class FocusChooser {
       if (room() == 0) break;
       focus_.messages.insert(i);
     }
-    for (std::size_t i = 0; i < story_.fault_spans.size(); ++i)
-      if (story_.fault_spans[i].from <= window.to && story_.fault_spans[i].to >= window.from) focus_.faults.insert(i);
-    focus_.reason = window_text(window, story_);
+    for (std::size_t i = 0; i < model_.fault_spans.size(); ++i)
+      if (model_.fault_spans[i].from <= window.to && model_.fault_spans[i].to >= window.from) focus_.faults.insert(i);
+    focus_.reason = window_text(window, model_);
     return std::move(focus_);
   }
 
@@ -191,7 +191,7 @@ class FocusChooser {
     Indices ranked = calls_where([&](std::size_t i) { return score(i) > 0 && i != suspicion_.final_call; });
     std::ranges::stable_sort(ranked, std::greater(), score);
     const Indices all = calls_where([](std::size_t) { return true; });
-    const bool has_violation = !story_.violations.empty();
+    const bool has_violation = !model_.violations.empty();
     if (!ranked.empty()) add_cause(ranked.front());
     if (has_violation) add_ending(all);
     for (const std::size_t call : ranked) {
@@ -253,15 +253,15 @@ class FocusChooser {
       if (const auto& fault = suspicion_.calls[call].fault; fault && suspicion_.calls[call].is_hit)
         focus_.faults.insert(*fault);
     std::vector<std::pair<TraceTime, std::size_t>> by_distance;
-    for (std::size_t i = 0; i < story_.fault_spans.size(); ++i) {
-      const FaultSpan& fault = story_.fault_spans[i];
+    for (std::size_t i = 0; i < model_.fault_spans.size(); ++i) {
+      const FaultSpan& fault = model_.fault_spans[i];
       const TraceTime distance = distance_to_causes(fault);
-      const bool is_lasting = fault.moment || crash_in(story_, fault) != nullptr;
+      const bool is_lasting = fault.moment || crash_in(model_, fault) != nullptr;
       // Few faults usually means a minimized scenario, in which each of them matters.
-      if (distance == 0 || story_.fault_spans.size() <= few_faults)
+      if (distance == 0 || model_.fault_spans.size() <= few_faults)
         focus_.faults.insert(i);
       else if (causes_.empty() || (is_lasting && distance != kNever))
-        by_distance.emplace_back(causes_.empty() ? story_.end - fault.from : distance, i);
+        by_distance.emplace_back(causes_.empty() ? model_.end - fault.from : distance, i);
     }
     std::ranges::sort(by_distance);
     for (const auto& [distance, fault] : by_distance)
@@ -270,7 +270,7 @@ class FocusChooser {
   }
 
   const Activity& activity_;
-  const Story& story_;
+  const RunModel& model_;
   const std::vector<Call>& calls_;
   const ViewOptions& options_;
   Indices nodes_;

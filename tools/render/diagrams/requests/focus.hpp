@@ -19,7 +19,7 @@ namespace orrery::diagrams::requests {
 struct Focus {
   std::set<std::size_t> messages;    ///< indices into Activity::messages
   std::set<std::size_t> comparison;  ///< those of them that belong to a normal call, which is shown for contrast
-  std::set<std::size_t> faults;      ///< indices into Story::fault_spans
+  std::set<std::size_t> faults;      ///< indices into RunModel::fault_spans
   Words identifiers;                 ///< from the evidence, if any call mentions them
   std::string reason;                ///< what was chosen, for the caption
 };

@@ -13,7 +13,8 @@ namespace orrery::diagrams::requests {
 std::vector<OutputLine> output_of(const TraceFile& trace) {
   std::vector<OutputLine> lines;
   std::string_view parsed_as;  // the fact that would show that the last line was meant for Orrery
-  for (const TraceRecord& record : trace.records) {
+  for (Index index = 0; index < trace.records.size(); ++index) {
+    const TraceRecord& record = trace.records[index];
     const auto* const fact = std::get_if<FactObserved>(&record.what);
     if (fact == nullptr || !record.node) continue;
     if (const std::string_view type = std::exchange(parsed_as, {}); !type.empty() && fact->type == type)
@@ -22,7 +23,7 @@ std::vector<OutputLine> output_of(const TraceFile& trace) {
     std::string line = fact->body.member("line").value_or("");
     std::ranges::replace(line, '\t', ' ');
     if (line.find_first_not_of(" \r") == std::string::npos) continue;
-    lines.push_back({*record.node, {record.time, record.event}, traffic::escaped(line)});
+    lines.push_back({*record.node, {record.time, record.event}, traffic::escaped(line), index});
     parsed_as = line.find("ssert") == std::string::npos ? "Operated" : "Asserted";
   }
   return lines;

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/render/diagrams/records.hpp"
+#include "tools/render/events/records.hpp"
 #include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams::requests {
@@ -14,6 +14,7 @@ struct OutputLine {
   std::size_t node = 0;
   traffic::Instant at;
   std::string text;  ///< printable UTF-8
+  Index record = none;
 };
 
 /// In the order of the run. Omits blank lines, and the JSON lines that report assertions and operations to Orrery.

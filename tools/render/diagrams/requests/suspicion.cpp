@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 namespace orrery::diagrams::requests {
 namespace {
@@ -20,9 +21,14 @@ constexpr double hit_weight = 4;
 constexpr double adjacent_weight = 3;
 constexpr double lateness_weight = 1;
 
-/// The evidence, and what the node printed as it failed, without the frames of a stack trace.
-std::string evidence_with_output(const Activity& activity, const ViolationMark& violation) {
-  std::string text = violation.evidence;
+/// The keys that the violation cites. If it cites none, the text with which the program failed has to do, without the
+/// frames of a stack trace.
+std::string identifying_text(const Activity& activity, const ViolationMark& violation) {
+  std::string text;
+  for (const std::string& key : std::get<ClaimViolated>(activity.recording->trace.records[violation.record].what).keys)
+    text += key.find_first_not_of("0123456789.") == std::string::npos ? key + ' ' : '"' + key + "\" ";
+  if (!text.empty()) return text;
+  text = violation.evidence;
   for (const OutputLine& line : activity.output)
     if (line.node == violation.node && line.at.event == violation.shown && !line.text.starts_with(' '))
       text += "\n" + line.text;
@@ -52,7 +58,7 @@ void match_identifiers(const Activity& activity, const ViolationMark& violation,
   std::vector<std::size_t> all(activity.calls.size());
   std::iota(all.begin(), all.end(), 0);
   const std::size_t total = distinct_requests(activity, all);
-  for (const Words& candidates : identifier_candidates(evidence_with_output(activity, violation))) {
+  for (const Words& candidates : identifier_candidates(identifying_text(activity, violation))) {
     std::map<std::string, std::vector<std::size_t>> mentions;
     for (const std::size_t call : all)
       for (const std::string& word : activity.calls[call].words)
@@ -62,7 +68,7 @@ void match_identifiers(const Activity& activity, const ViolationMark& violation,
     const std::size_t limit = std::max(few_requests, fewest <= few_requests ? total / 4 : total / 2);
     for (const auto& [word, calls] : mentions) {
       const std::size_t count = distinct_requests(activity, calls);
-      if (count > limit || node_called(activity.recording->story.nodes, word)) continue;
+      if (count > limit || node_called(activity.recording->model.nodes, word)) continue;
       suspicion.identifiers.insert(word);
       for (const std::size_t call : calls) suspicion.calls[call].match += 1 / std::sqrt(static_cast<double>(count));
     }
@@ -79,7 +85,7 @@ bool went_wrong(const Activity& activity, const Call& call) {
 
 void match_faults(const Activity& activity, Suspicion& suspicion) {
   constexpr TraceTime aftermath = 500'000'000;  // a restart or a reconnection takes a while
-  const std::vector<FaultSpan>& faults = activity.recording->story.fault_spans;
+  const std::vector<FaultSpan>& faults = activity.recording->model.fault_spans;
   const std::vector<Call>& calls = activity.calls;
   for (std::size_t f = 0; f < faults.size(); ++f) {
     const FaultSpan& fault = faults[f];
@@ -130,17 +136,17 @@ bool affects(const Activity& activity, const FaultSpan& fault, const Call& call)
          });
 }
 
-const StatusSpan* crash_in(const Story& story, const FaultSpan& fault) {
-  const auto found = std::ranges::find_if(story.statuses, [&](const StatusSpan& span) {
+const StatusSpan* crash_in(const RunModel& model, const FaultSpan& fault) {
+  const auto found = std::ranges::find_if(model.statuses, [&](const StatusSpan& span) {
     return span.status == NodeStatus::crashed && span.from == fault.from &&
            std::ranges::count(fault.nodes, span.node) > 0;
   });
-  return found == story.statuses.end() ? nullptr : &*found;
+  return found == model.statuses.end() ? nullptr : &*found;
 }
 
 Suspicion suspicion_of(const Activity& activity) {
   Suspicion suspicion{{}, {}, std::vector<CallSuspicion>(activity.calls.size())};
-  const std::vector<ViolationMark>& violations = activity.recording->story.violations;
+  const std::vector<ViolationMark>& violations = activity.recording->model.violations;
   if (!violations.empty()) {
     suspicion.final_call = last_call_of(activity, violations.front());
     match_identifiers(activity, violations.front(), suspicion);
@@ -157,10 +163,10 @@ Suspicion suspicion_of(const Activity& activity) {
     const traffic::Message& first = activity.messages[activity.calls[i].messages.front()];
     if (first.kind != traffic::Message::Kind::request) call.score /= 2;  // a part of a stream, or a failed connection
     // The first call that a fault hits is the one that it caught halfway, so those of one fault are rated alike.
-    const Story& story = activity.recording->story;
-    const TraceTime time = call.fault ? story.fault_spans[*call.fault].from : activity.calls[i].from;
+    const RunModel& model = activity.recording->model;
+    const TraceTime time = call.fault ? model.fault_spans[*call.fault].from : activity.calls[i].from;
     if (call.score > 0 && !violations.empty())
-      call.score += lateness_weight * static_cast<double>(time) / static_cast<double>(story.end + 1);
+      call.score += lateness_weight * static_cast<double>(time) / static_cast<double>(model.end + 1);
   }
   return suspicion;
 }

@@ -30,6 +30,6 @@ struct Suspicion {
 [[nodiscard]] bool affects(const Activity& activity, const FaultSpan& fault, const Call& call);
 
 /// The crash that the fault causes, or null.
-[[nodiscard]] const StatusSpan* crash_in(const Story& story, const FaultSpan& fault);
+[[nodiscard]] const StatusSpan* crash_in(const RunModel& model, const FaultSpan& fault);
 
 }  // namespace orrery::diagrams::requests

@@ -1,209 +1,176 @@
-// Two views of cause and effect. The messages that carried knowledge are drawn, the last ones before the event and the
-// first ones after it; the rest of the run is left out, and counted.
+// Two views of cause and effect, `past` and `cone`. They draw the messages that carried knowledge: the last ones before
+// an event, and for a cone the first ones after it. The rest of the run is only counted.
 #include <algorithm>
-#include <optional>
+#include <set>
 #include <stdexcept>
-#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/causality.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/lane_figure.hpp"
-#include "tools/render/diagrams/longest.hpp"
-#include "tools/render/diagrams/thinning.hpp"
-#include "tools/render/diagrams/views/views.hpp"
-#include "tools/render/diagrams/visible_flights.hpp"
+#include "tools/render/diagrams/scene/asked.hpp"
+#include "tools/render/diagrams/scene/lane_marks.hpp"
+#include "tools/render/diagrams/scene/message_marks.hpp"
+#include "tools/render/events/causality.hpp"
 
 namespace orrery::diagrams {
+
+extern const View sequence_view;
+
 namespace {
 
-constexpr std::size_t kFutureShare = 3;  // of the messages that are drawn, one in so many is an effect
-
-struct Chosen {
-  std::vector<std::size_t> drawn, repeated;
-  std::size_t earlier = 0, later = 0;  // not drawn: farther away from the event
+struct ConeFlights {
+  Thinned shown;
+  std::size_t earlier = 0, later = 0;  ///< too far from the event to be drawn
 };
 
-// The last of the causes and the first of the effects, as many as a page holds.
-Chosen nearest(const Story& story, const VisibleFlights& visible, const Cone& cone, bool effects, std::size_t most) {
-  std::vector<std::size_t> past, future;
-  for (const std::size_t i : visible.all()) {
-    if (cone.past[i]) past.push_back(i);
-    if (effects && cone.future[i] && !cone.past[i]) future.push_back(i);
+ConeFlights nearest_flights(const ViewInput& input, const Cone& cone) {
+  constexpr std::size_t messages_per_effect = 3;
+  Flights past;
+  Flights future;
+  for (const std::size_t flight : flights_among(input, input.nodes, input.window))
+    if (cone.past[flight] || cone.future[flight]) (cone.past[flight] ? past : future).push_back(flight);
+  const std::size_t limit = messages_per_page(input.options);
+  const std::size_t effects = std::min(future.size(), limit / messages_per_effect);
+  ConeFlights nearest{last_flights(input.model, past, limit - effects), 0, future.size() - effects};
+  nearest.earlier = past.size() - nearest.shown.size();
+  future.resize(effects);
+  nearest.shown.drawn.insert(nearest.shown.drawn.end(), future.begin(), future.end());
+  std::ranges::sort(nearest.shown.drawn);
+  return nearest;
+}
+
+bool is_in_cone(const Cone& cone, Index node, TraceTime time) {
+  return node == none || time <= cone.known_until[node] || time >= cone.touched_from[node];
+}
+
+/// Tints what each lane contributes to the cone, and removes the points outside it.
+void shade_cone(LanePanel& panel, const Cone& cone) {
+  std::erase_if(panel.points,
+                [&](const PointMark& point) { return !is_in_cone(cone, point.mark.node, point.at.time); });
+  for (Index lane = 0; lane < panel.lanes.size(); ++lane) {
+    const auto tint = [&](TimeSpan span, Tone tone, const char* legend) {
+      if (span.from < span.to && panel.window.meets(span))
+        panel.spans.push_back(
+            {{.style = {tone}, .legend = legend}, lane, {span.from}, {span.to}, SpanMark::Form::tint});
+    };
+    const Index node = panel.lanes[lane].name.node;
+    tint({0, cone.known_until[node]}, Tone::warning, "its causal past");
+    tint({cone.touched_from[node], kNever}, Tone::good, "its causal future");
   }
-  const std::size_t future_most = std::min(future.size(), most / kFutureShare);
-  Chosen out;
-  out.later = future.size() - future_most;
-  future.resize(future_most);
-  // Rounds that repeat are said once, so more of the past fits than messages on a page.
-  const std::size_t past_most = most - future_most;
-  const auto last_of_past = [&](std::size_t count) {
-    return thin(story, {past.end() - static_cast<std::ptrdiff_t>(count), past.end()}, past_most);
-  };
-  const std::size_t taken =
-      longest(past.size(), [&](std::size_t count) { return last_of_past(count).drawn.size() <= past_most; });
-  Thinned thinned = last_of_past(taken);
-  out.earlier = past.size() - taken;
-  out.drawn = std::move(thinned.drawn);
-  out.repeated = std::move(thinned.repeated);
-  out.drawn.insert(out.drawn.end(), future.begin(), future.end());
-  return out;
 }
 
-TraceTime first_moment(const Story& story, const Chosen& chosen, const Cone& cone) {
-  TraceTime first = cone.time;
-  for (const std::size_t i : chosen.drawn) first = std::min(first, story.flights[i].sent);
-  return first;
-}
-
-TraceTime last_moment(const Story& story, const Chosen& chosen, const Cone& cone) {
-  TraceTime last = cone.time;
-  for (const std::size_t i : chosen.drawn) {
-    const Flight& flight = story.flights[i];
-    last = std::max(last, flight.fate == Fate::in_flight ? flight.sent : flight.ended);
-  }
-  return last;
-}
-
-// Who else is needed to see that a claim is broken.
-struct Witness {
-  std::size_t node = 0;
-  std::uint64_t event = 0;
-  TraceTime time = 0;
-  std::string text;  // what it did then: "it said commit 2"
-};
-
-// The number that the evidence gives to an index; empty: none.
-std::string index_named(const std::string& evidence) {
-  static constexpr std::string_view kWord = "index ";
-  const std::size_t at = evidence.find(kWord);
-  if (at == std::string::npos) return {};
-  const std::size_t begin = at + kWord.size();
-  return evidence.substr(begin, evidence.find_first_not_of("0123456789", begin) - begin);
-}
-
-// The other nodes that the evidence names, when they last changed their role; and whoever first observed a fact about
-// the index that it names. Those of which the cone knows already are none.
-std::vector<Witness> witnesses_of(const Story& story, const ViolationMark& mark, const Cone& cone) {
-  std::vector<Witness> out;
-  for (std::size_t node = 0; node < story.nodes.size(); ++node) {
-    if (node == cone.node || !has_word(mark.evidence, story.nodes[node].name)) continue;
-    const FaceMark* last = nullptr;
-    for (const FaceMark& face : story.faces)
-      if (face.node == node && face.time <= mark.time && face.role_changed && face.event > 0) last = &face;
-    if (last != nullptr && last->time > cone.known_until[node])
-      out.push_back(
-          {node, last->event, last->time, "it became " + last->role + (last->rank.empty() ? "" : " " + last->rank)});
-  }
-  const std::string index = index_named(mark.evidence);
-  const auto fact = std::find_if(story.facts.begin(), story.facts.end(), [&](const FactMark& seen) {
-    return !index.empty() && seen.time <= mark.time && has_word(seen.text, index);
+/// `apex` labels the event; it is empty for a violation, which has a mark of its own.
+Scene cone_scene(const ViewInput& input, const Cone& cone, const std::string& apex, const std::string& subject) {
+  const RunModel& model = input.model;
+  const ConeFlights flights = nearest_flights(input, cone);
+  TimeSpan extent = extent_of(model, flights.shown.drawn, cone.time);
+  for (const KeyEvent& key : input.key_events)
+    if (apex.empty() && key.is_cited && flights.earlier == 0) extent.from = std::min(extent.from, key.at.time);
+  const TraceTime margin = usual_latency(model) / 2;
+  const TimeSpan window{input.options.from.value_or(std::max<TraceTime>(0, extent.from - margin)),
+                        input.options.to ? input.window.to : std::min(model.end, extent.to + margin)};
+  if (window.from > window.to) throw std::invalid_argument("the start of the time window must not be after its end");
+  std::set<std::size_t> nodes{cone.node};
+  for (const KeyEvent& key : input.key_events)  // it may have told nobody
+    if (apex.empty() && key.is_cited && key.node != none) nodes.insert(key.node);
+  for (const std::size_t flight : flights.shown.drawn)
+    nodes.insert({model.flights[flight].from, model.flights[flight].to});
+  std::vector<KeyEvent> key_events = input.key_events;
+  std::erase_if(key_events, [&](const KeyEvent& key) {
+    const bool is_message = input.graph.is(key.event, Event::Kind::message);
+    return is_message || key.kind == KeyEvent::Kind::unresolved || !is_in_cone(cone, key.node, key.at.time);
   });
-  if (fact != story.facts.end() && fact->time > cone.known_until[fact->node])
-    out.push_back({fact->node, fact->event, fact->time, "it reported " + fact->text});
-  return out;
+
+  LanePanel panel = space_time_panel(input, {nodes.begin(), nodes.end()}, window, flights.shown.drawn);
+  shade_cone(panel, cone);
+  if (!apex.empty() && window.contains(cone.time))
+    panel.points.push_back({{.text = apex, .style = {Tone::strong}, .detail = required, .is_highlighted = true},
+                            panel.lane_of(cone.node),
+                            {cone.time},
+                            Symbol::circle});
+  Scene scene = lane_scene(input, std::move(panel), key_events);
+  std::erase_if(std::get<LanePanel>(scene.parts.front().panel).spans, [](const SpanMark& span) {
+    return span.form == SpanMark::Form::tint && span.mark.style.tone == Tone::fault;  // it would hide the cone
+  });
+  scene.caption = {subject, window_text(window, model)};
+  std::vector<std::string> omitted;
+  if (flights.earlier > 0) omitted.push_back(counted(flights.earlier, "earlier cause"));
+  if (flights.later > 0) omitted.push_back(counted(flights.later, "later effect"));
+  if (!flights.shown.repeated.empty()) omitted.push_back(repeats_text(model, flights.shown.repeated));
+  if (const std::size_t all = flights_among(input, input.nodes, window).size(); all > flights.shown.size())
+    omitted.push_back(counted(all - flights.shown.size(), "other message"));
+  if (!omitted.empty()) scene.caption.push_back("not shown: " + joined(omitted, "; "));
+  return scene;
 }
 
-std::vector<std::size_t> lanes_of(const Story& story, const Chosen& chosen, const Cone& cone,
-                                  const std::vector<Witness>& witnesses) {
-  std::vector<std::size_t> nodes{cone.node};
-  for (const Witness& witness : witnesses) nodes.push_back(witness.node);  // it may have told nobody
-  for (const std::size_t i : chosen.drawn) {
-    nodes.push_back(story.flights[i].from);
-    nodes.push_back(story.flights[i].to);
+Cone without_future(Cone cone) {
+  std::ranges::fill(cone.touched_from, kNever);
+  cone.future.assign(cone.future.size(), false);
+  return cone;
+}
+
+/// What the node of the violation knew, and what the nodes of the cited events knew then.
+Cone past_of_violation(const ViewInput& input, const ViolationMark& violation) {
+  const TraceFile& trace = input.run.trace;
+  Cone cone = violation.node ? cone_of(trace, input.model, violation.shown, *violation.node)
+                             : cone_of(trace, input.model, violation.event);
+  cone.time = std::max(cone.time, violation.time);
+  cone.known_until[cone.node] = std::max(cone.known_until[cone.node], violation.time);
+  for (const KeyEvent& key : input.key_events) {
+    if (!key.is_cited || key.at.record == none) continue;
+    const TraceRecord& record = trace.records[key.at.record];
+    const auto is_earlier_step = [&](const TraceRecord& each) {
+      return each.event <= record.event && each.node == record.node && !each.clock.empty();
+    };
+    if (record.node && std::ranges::any_of(trace.records, is_earlier_step))
+      add_past(cone, cone_of(trace, input.model, record.event, *record.node));
   }
-  std::sort(nodes.begin(), nodes.end());
-  nodes.erase(std::unique(nodes.begin(), nodes.end()), nodes.end());
-  return nodes;
+  return without_future(std::move(cone));
 }
 
-std::vector<Figure> draw(const Recording& recording, const ViewOptions& options, const Cone& cone, bool effects,
-                         const std::string& view, const std::string& about, const std::optional<Apex>& apex,
-                         const std::vector<Witness>& witnesses = {}) {
-  const Story& story = recording.story;
-  const Filter filter(story, options.only);
-  const VisibleFlights visible(story, nodes_asked_for(story, options), filter);
-  const std::vector<TraceTime> touched =
-      effects ? cone.touched_from : std::vector<TraceTime>(cone.touched_from.size(), kNever);
-  Chosen chosen = nearest(story, visible, cone, effects, options.message_limit());
-  const TraceTime air = median_flight(story) / 2;
-  TraceTime first = first_moment(story, chosen, cone);
-  if (chosen.earlier == 0)
-    for (const Witness& witness : witnesses) first = std::min(first, witness.time);
-  const TraceTime from = options.from.value_or(std::max<TraceTime>(0, first - air));
-  const TraceTime to =
-      std::min(std::max(story.end, cone.time), options.to.value_or(last_moment(story, chosen, cone) + air));
-  if (from > to) throw std::invalid_argument("the start of the time window must not be after its end");
-  std::erase_if(chosen.drawn,
-                [&](std::size_t i) { return story.flights[i].ended < from || story.flights[i].sent > to; });
-  std::vector<std::size_t> lanes = order_lanes(story, lanes_of(story, chosen, cone, witnesses), from, to);
-  const std::size_t drawn = chosen.drawn.size();
-  const std::size_t in_window = visible.in(from, to).size();
-  const Selection selection{.from = from,
-                            .to = to,
-                            .lanes = std::move(lanes),
-                            .flights = std::move(chosen.drawn),
-                            .repeated = chosen.repeated,
-                            .filter = filter,
-                            .known_until = cone.known_until,
-                            .touched_from = touched};
-  std::vector<std::string> parts{window_text(recording, selection)};
-  if (chosen.earlier > 0) parts.push_back(counted(chosen.earlier, "earlier cause") + " not shown");
-  if (chosen.later > 0) parts.push_back(counted(chosen.later, "later effect") + " not shown");
-  if (!chosen.repeated.empty()) parts.push_back(counted(chosen.repeated.size(), "repeated message") + " not shown");
-  const std::size_t others = in_window - std::min(in_window, drawn + chosen.repeated.size());
-  if (others > 0)
-    parts.push_back(counted(others, "message") +
-                    " in between omitted: " + (effects ? "neither cause nor effect" : "not among its causes"));
-  return draw_lanes(recording, options, selection, view, {about, joined(parts, kSeparator)}, apex);
+std::vector<Scene> past_scenes(const ViewInput& input) {
+  const ViewOptions& options = input.options;
+  if (const std::optional<std::uint64_t> event = options.event) {
+    const Cone cone = without_future(cone_of(input.run.trace, input.model, *event));
+    return {cone_scene(input, cone, fmt::format("event #{}", *event),
+                       fmt::format("only the events that event #{} at {} depends on", *event, input.name(cone.node)))};
+  }
+  if (input.model.violations.empty())
+    throw std::invalid_argument("this run has no violation; use --event N to draw the causal past of any event");
+  // What a violation is about need not be in the causal past of any node that it cites: a lost write never is.
+  const bool wants_time_axis =
+      options.max_messages || options.time != TimeMode::compressed || options.packets || !options.only.empty();
+  if (!wants_time_axis) return sequence_view.scenes(input);
+  const Cone cone = past_of_violation(input, input.model.violations.front());
+  return {
+      cone_scene(input, cone, "",
+                 fmt::format("what {} knew at the violation, and what led to its evidence", input.name(cone.node)))};
+}
+
+std::vector<Scene> cone_scenes(const ViewInput& input) {
+  const std::optional<std::uint64_t> event = input.options.event;
+  if (!event) throw std::invalid_argument("expected --event N, the number of the event to draw");
+  const Cone cone = cone_of(input.run.trace, input.model, *event);
+  return {cone_scene(
+      input, cone, fmt::format("event #{}", *event),
+      fmt::format("what event #{} at {} depends on, and what depends on it", *event, input.name(cone.node)))};
 }
 
 }  // namespace
 
-std::vector<Figure> draw_past(const Recording& recording, const ViewOptions& options) {
-  const Story& story = recording.story;
-  if (!options.event && story.violations.empty())
-    throw std::invalid_argument("this run has no violation; use --event N to draw the causal past of any event");
-  if (options.event) {
-    const Cone cone = cone_of(recording.trace, story, *options.event);
-    const Apex apex{cone.node, cone.time, fmt::format("event #{}", *options.event)};
-    return draw(
-        recording, options, cone, false, "past",
-        fmt::format("only the events that event #{} at {} depends on", *options.event, story.nodes[cone.node].name),
-        apex);
-  }
-  const ViolationMark& mark = story.violations.front();
-  Cone cone =
-      mark.node ? cone_of(recording.trace, story, mark.shown, *mark.node) : cone_of(recording.trace, story, mark.event);
-  cone.time = std::max(cone.time, mark.time);
-  if (mark.shown == mark.event) cone.known_until[cone.node] = std::max(cone.known_until[cone.node], mark.time);
-  // A claim about the whole run is broken by what its node may know nothing of.
-  std::string about = fmt::format("what {} knew at the violation", story.nodes[cone.node].name);
-  std::vector<Witness> witnesses = witnesses_of(story, mark, cone);
-  std::erase_if(witnesses, [&](const Witness& witness) {  // a job that has only booted has no causal past
-    return std::ranges::none_of(recording.trace.records, [&](const TraceRecord& record) {
-      return record.event <= witness.event && record.node == witness.node && !record.clock.empty();
-    });
-  });
-  for (const Witness& witness : witnesses) {
-    Cone seen = cone_of(recording.trace, story, witness.event, witness.node);
-    seen.known_until[witness.node] = std::max(seen.known_until[witness.node], witness.time);
-    add_past(cone, seen);
-    about += fmt::format(", and what {} did when {}", story.nodes[witness.node].name, witness.text);
-  }
-  return draw(recording, options, cone, false, "past", about + "; nothing else", std::nullopt, witnesses);
-}
+extern const View past_view{
+    .name = "past",
+    .help = "the events that led to a violation, or the causal past of the event given by --event",
+    .takes = " from to time event messages build nodes only packets ",
+    .scenes = past_scenes,
+    .needs_clocks = true,
+    .decodes_packets = true};
 
-std::vector<Figure> draw_cone(const Recording& recording, const ViewOptions& options) {
-  if (!options.event) throw std::invalid_argument("expected --event N, the number of the event to draw");
-  const Cone cone = cone_of(recording.trace, recording.story, *options.event);
-  const std::string& name = recording.story.nodes[cone.node].name;
-  const Apex apex{cone.node, cone.time, fmt::format("event #{}", *options.event)};
-  return draw(recording, options, cone, true, "cone",
-              fmt::format("what event #{} at {} depends on, and what depends on it", *options.event, name), apex);
-}
+extern const View cone_view{.name = "cone",
+                            .help = "the causal past and future of one event",
+                            .takes = " from to time event messages build nodes only packets ",
+                            .scenes = cone_scenes,
+                            .needs_clocks = true,
+                            .decodes_packets = true};
 
 }  // namespace orrery::diagrams

@@ -1,226 +1,122 @@
-// Two runs side by side on one axis of time, around the moment at which they part: what came before is the same in both
-// and stands back, the event that differs is ringed in both.
+// Two runs side by side, around their first difference. What comes before it is the same in both, and is gray.
 #include <algorithm>
-#include <optional>
 #include <stdexcept>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/difference.hpp"
-#include "tools/render/diagrams/frame.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/label_space.hpp"
-#include "tools/render/diagrams/lane_figure.hpp"
-#include "tools/render/diagrams/paint.hpp"
-#include "tools/render/diagrams/selection.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
-#include "tools/render/diagrams/thinning.hpp"
-#include "tools/render/diagrams/views/views.hpp"
-#include "tools/render/diagrams/visible_flights.hpp"
+#include "tools/render/diagrams/scene/lane_marks.hpp"
+#include "tools/render/diagrams/scene/message_marks.hpp"
+#include "tools/render/events/difference.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
+
 namespace {
 
-constexpr std::size_t kBefore = 10;         // messages of one run before the difference
-constexpr std::size_t kAfter = 26;          // and after it
-constexpr double kPanelHeadersHeight = 46;  // below the words of the run
-constexpr double kBelow = 150;              // the explanation and the legend
-constexpr double kPanelGap = 10;
-constexpr double kPaleMargin = 46;  // words beside the first lane
-constexpr double kDifferenceSize = 9.5;
-constexpr double kDifferenceLine = 13;
+/// One of the two runs.
+class DivergingRun {
+ public:
+  DivergingRun(std::string name, const ViewInput& input, const Difference& difference, const Difference::Side& side)
+      : name_(std::move(name)),
+        input_(input),
+        side_(side),
+        node_(node_called(input.model.nodes, difference.node)),
+        time_(std::min(difference.a.time, difference.b.time)),
+        nodes_(input.nodes) {
+    const auto is_other_client = [&](std::size_t node) { return input.model.is_client(node) && node != node_; };
+    if (input.options.nodes.empty() && !std::ranges::all_of(nodes_, is_other_client))
+      std::erase_if(nodes_, is_other_client);
+  }
 
-// Without names: the servers, and the client at which the runs part, if they do at one.
-std::vector<std::size_t> lanes_asked_for(const Story& story, const ViewOptions& options, const std::string& parted) {
-  std::vector<std::size_t> nodes = nodes_asked_for(story, options);
-  if (!options.nodes.empty()) return nodes;
-  std::vector<std::size_t> servers = nodes;
-  std::erase_if(servers, [&](std::size_t node) { return story.is_client(node) && story.nodes[node].name != parted; });
-  return servers.empty() ? nodes : servers;
-}
+  /// A few messages before the difference, and more after it.
+  [[nodiscard]] TimeSpan window() const {
+    const RunModel& model = input_.model;
+    const Flights flights = flights_among(input_, nodes_, {0, kNever});
+    const auto sent = [&](std::size_t flight) { return model.flights[flight].sent; };
+    const auto here = std::ranges::lower_bound(flights, time_, {}, sent);
+    const auto share = static_cast<std::ptrdiff_t>(messages_per_page(input_.options) / 6);
+    const auto first = here - std::min(share, here - flights.begin());
+    const TraceTime latency = usual_latency(model);
+    const TraceTime to = flights.end() - here > 2 * share ? sent(here[2 * share]) : model.end;
+    return {std::max<TraceTime>(0, (first == here ? time_ : sent(*first)) - latency / 2),
+            std::max(to, side_.present ? side_.time : time_) + latency};
+  }
 
-// A window that holds a few messages before the moment and more after it.
-TimeSpan window_around(const Story& story, const VisibleFlights& visible, TraceTime moment) {
-  std::vector<TraceTime> sent;
-  for (const std::size_t i : visible.all()) sent.push_back(story.flights[i].sent);
-  const auto here = static_cast<std::size_t>(std::lower_bound(sent.begin(), sent.end(), moment) - sent.begin());
-  const TraceTime air = median_flight(story);
-  const std::size_t first = here - std::min(here, kBefore);
-  const TraceTime from = first < here ? std::max<TraceTime>(0, sent[first] - air / 2) : moment;
-  const TraceTime to = here + kAfter < sent.size() ? sent[here + kAfter] : story.end;
-  return {std::min(from, moment), std::max(to, moment + air)};
-}
+  [[nodiscard]] Part part(TimeSpan window) const {
+    const Flights flights = flights_among(input_, nodes_, window);
+    const Thinned shown = first_flights(input_.model, flights, messages_per_page(input_.options));
+    LanePanel panel = space_time_panel(input_, nodes_, window, shown.drawn);
+    for (ArrowMark& arrow : panel.arrows)
+      if (arrow.ended.time < time_) arrow.mark.style = {Tone::muted};
+    if (const Index lane = panel.lane_of(node_.value_or(none));
+        side_.present && lane != none && window.contains(side_.time))
+      panel.points.push_back(
+          {{.text = "first difference", .style = {Tone::harm}, .detail = required, .is_highlighted = true},
+           lane,
+           {side_.time},
+           Symbol::circle});
+    Part part = std::move(lane_scene(input_, std::move(panel), {}).parts.front());
+    part.title = name_ + ": " + run_caption(input_.header);
+    part.width = 0.5;
+    return part;
+  }
 
-Selection selection_of(const Story& story, const std::vector<std::size_t>& lanes, const ViewOptions& options,
-                       TimeSpan window) {
-  const Filter filter(story, options.only);
-  const VisibleFlights visible(story, lanes, filter);
-  Thinned thinned{visible.in(window.from, window.to), {}};
-  if (thinned.drawn.size() > options.message_limit()) thinned = thin(story, thinned.drawn);
-  return {.from = window.from,
-          .to = window.to,
-          .lanes = order_lanes(story, lanes, window.from, window.to),
-          .flights = std::move(thinned.drawn),
-          .repeated = std::move(thinned.repeated),
-          .filter = filter};
-}
+  /// "A, at 1.2 s (event #80: ack 3 from n2 arrives): observes commit 2".
+  [[nodiscard]] std::string difference_text(const DivergingRun& other) const {
+    if (!side_.present) return fmt::format("{}: {}", name_, side_.what);
+    return fmt::format(
+        "{}, at {} (event #{}: {}): {}", name_, time_text(side_.time), side_.event, side_.what,
+        side_.deeds.empty() ? "does nothing that " + other.name_ + " does not do" : joined(side_.deeds, "; "));
+  }
 
-struct Panel {
-  const Recording& recording;
-  Selection selection;
-  const Difference::Side& side;
-  std::string name;                // "A"
-  std::vector<std::string> words;  // which run it is, line by line
+  void add_violation(std::vector<std::string>& remarks) const {
+    if (input_.model.violations.empty()) return;
+    const ViolationMark& mark = input_.model.violations.front();
+    remarks.push_back(
+        fmt::format("{} goes on to violate {} at {}: {}", name_, mark.claim, time_text(mark.time), mark.evidence));
+  }
+
+ private:
+  std::string name_;
+  const ViewInput& input_;
+  const Difference::Side& side_;
+  std::optional<std::size_t> node_;
+  TraceTime time_;
+  std::vector<std::size_t> nodes_;
 };
 
-std::vector<std::string> words_of_run(const std::string& name, const TraceHeader& header, double width) {
-  return wrap_text(name + ": " + run_caption(header), width, kDifferenceSize + 0.5);
-}
+std::vector<Scene> divergence_scenes(const ViewInput& first, const ViewInput& second) {
+  const std::optional<Difference> difference = first_difference(first.run.trace, second.run.trace);
+  if (!difference) throw std::invalid_argument("the two runs are identical, so no diagram was drawn");
+  const DivergingRun a("A", first, *difference, difference->a);
+  const DivergingRun b("B", second, *difference, difference->b);
+  const TimeSpan around_a = a.window();
+  const TimeSpan around_b = b.window();
+  const TimeSpan window{first.options.from.value_or(std::min(around_a.from, around_b.from)),
+                        std::min(first.options.to.value_or(std::max(around_a.to, around_b.to)),
+                                 std::max(first.model.end, second.model.end))};
+  if (window.from > window.to) throw std::invalid_argument("the start of the time window must not be after its end");
 
-// What is the same in both runs stands back.
-void fade(Canvas& canvas, const Frame& frame, TraceTime until) {
-  const double bottom = frame.axis.at(until);
-  const double top = frame.plot.top;
-  if (bottom > top)
-    canvas.box({frame.plot.left - kPaleMargin, top, frame.plot.right, bottom}, {frame.theme.background + "8C", "", 0});
-}
-
-void paint_panel(Canvas& canvas, const Frame& frame, const Panel& panel, const Difference& difference, TraceTime parted,
-                 std::vector<PlacedLabel>& labels, std::vector<LegendEntry>& legend) {
-  const std::vector<Arrow> arrows = make_arrows(frame);
-  paint_scene(canvas, frame);
-  paint_messages(canvas, frame, arrows);
-  LabelSpace space({frame.plot.left - 52, frame.plot.top - 6, frame.plot.right + 10, frame.plot.bottom + 8});
-  const Story& story = panel.recording.story;
-  std::optional<Apex> apex;
-  for (std::size_t node = 0; node < story.nodes.size(); ++node)
-    if (story.nodes[node].name == difference.node && panel.side.present && frame.has(node))
-      apex = Apex{node, panel.side.time, fmt::format("event #{}", panel.side.event)};
-  // The ring has its place before all words, but is drawn over what is pale.
-  LabelSpace before_words = space;
-  if (apex) {
-    const Canvas::Mute mute(canvas, true);
-    paint_apex(canvas, frame, *apex, space);
-  }
-  paint_labels(canvas, frame, arrows, space);
-  canvas.section("the same in both");
-  fade(canvas, frame, parted);
-  if (apex) paint_apex(canvas, frame, *apex, before_words);
-  paint_headers(canvas, frame);
-  canvas.section("violations");
-  for (const ViolationMark& mark : story.violations)
-    if (frame.shows(mark.time)) paint_octagon(canvas, frame, mark);
-  double y = frame.plot.top - kPanelHeadersHeight + 8 - kDifferenceLine * static_cast<double>(panel.words.size());
-  for (const std::string& line : panel.words) {
-    y += kDifferenceLine;
-    canvas.text({frame.plot.left - 40, y}, line, {kDifferenceSize, frame.theme.ink, true, Align::left});
-  }
-  labels.insert(labels.end(), space.labels().begin(), space.labels().end());
-  for (LegendEntry& entry : legend_of(frame, arrows)) {
-    const bool known =
-        std::any_of(legend.begin(), legend.end(), [&](const LegendEntry& other) { return other.name == entry.name; });
-    if (!known) legend.push_back(std::move(entry));
-  }
-}
-
-// "A, at 1.2 s (event #80: ack 3 from n2 arrives): observes commit 2; B does not".
-std::string side_text(const char* name, const char* other, const Difference::Side& side) {
-  if (!side.present) return fmt::format("{}: {}", name, side.what);
-  const std::string deeds =
-      side.deeds.empty() ? "does nothing that " + std::string(other) + " does not do" : joined(side.deeds, "; ");
-  return fmt::format("{}, at {} (event #{}: {}): {}", name, time_text(side.time), side.event, side.what, deeds);
-}
-
-std::string violation_text(const char* name, const Story& story) {
-  if (story.violations.empty()) return {};
-  const ViolationMark& mark = story.violations.front();
-  return fmt::format("{} goes on to violate {} at {}: {}", name, mark.claim, time_text(mark.time), mark.evidence);
-}
-
-double paint_explanation(Canvas& canvas, const Theme& theme, const Difference& difference,
-                         const std::vector<std::string>& sentences, double left, double right, double top) {
-  const double width = right - left - 22;
-  std::vector<std::string> lines;
-  for (const std::string& text : sentences)
-    for (std::string& line : wrap_text(text, width, kDifferenceSize)) lines.push_back(std::move(line));
-  const Rect box{left, top, right, top + 26 + kDifferenceLine * static_cast<double>(lines.size())};
-  canvas.section("the difference");
-  canvas.box(box, {theme.violation_fill, theme.violation, 1.6, true});
-  const std::string title =
-      fmt::format("FIRST DIFFERENCE   at {}, in its event {}", difference.node, difference.ordinal);
-  canvas.text({left + 11, top + 13}, fit_text(title, width, 10.5, true), {10.5, theme.violation, true, Align::left});
-  double y = top + 28;
-  for (const std::string& line : lines) {
-    canvas.text({left + 11, y}, line, {kDifferenceSize, theme.ink, false, Align::left});
-    y += kDifferenceLine;
-  }
-  return box.bottom;
+  Scene scene{.title = first.header.scenario,
+              .caption = {"two runs, " + time_range_text(window), "gray messages are the same in both"},
+              .parts = {a.part(window), b.part(window)},
+              .is_wide = true};
+  if (second.header.scenario != scene.title) scene.title += " / " + second.header.scenario;
+  scene.remarks = {
+      fmt::format("The first difference is at {}, in its event {}. They differ in {}: {} / {}", difference->node,
+                  difference->ordinal, difference->field, difference->a.value, difference->b.value),
+      a.difference_text(b), b.difference_text(a)};
+  a.add_violation(scene.remarks);
+  b.add_violation(scene.remarks);
+  return {std::move(scene)};
 }
 
 }  // namespace
 
-std::vector<Figure> draw_divergence(const Recording& a, const Recording& b, const ViewOptions& options) {
-  const auto difference = first_difference(a.trace, b.trace);
-  if (!difference) throw std::invalid_argument("the two runs are identical, so no diagram was drawn");
-  const TraceTime parted = std::min(difference->a.time, difference->b.time);
-  const std::vector<std::size_t> lanes_a = lanes_asked_for(a.story, options, difference->node);
-  const std::vector<std::size_t> lanes_b = lanes_asked_for(b.story, options, difference->node);
-  const TimeSpan around_a =
-      window_around(a.story, VisibleFlights(a.story, lanes_a, Filter(a.story, options.only)), parted);
-  const TimeSpan around_b =
-      window_around(b.story, VisibleFlights(b.story, lanes_b, Filter(b.story, options.only)), parted);
-  const TimeSpan window{
-      options.from.value_or(std::min(around_a.from, around_b.from)),
-      std::min(options.to.value_or(std::min(around_a.to, around_b.to)), std::max(a.story.end, b.story.end))};
-  if (window.from > window.to) throw std::invalid_argument("the start of the time window must not be after its end");
-  const Theme& look = theme(options.theme);
-  const PageShape page = wide_page(options);
-  const double words_width = page.width / 2 - kPanelGap - 24;
-  const Panel panels[]{{a, selection_of(a.story, lanes_a, options, window), difference->a, "A",
-                        words_of_run("A", a.trace.header, words_width)},
-                       {b, selection_of(b.story, lanes_b, options, window), difference->b, "B",
-                        words_of_run("B", b.trace.header, words_width)}};
-  const double headers = kPanelHeadersHeight + kDifferenceLine * static_cast<double>(std::max(panels[0].words.size(),
-                                                                                              panels[1].words.size()));
-  Heading heading = make_heading(
-      a.trace.header, scale_text(options.time),
-      {fmt::format("two runs, {}; pale parts are the same in both", time_range_text({window.from, window.to}))},
-      page.width);
-  if (a.trace.header.scenario != b.trace.header.scenario) heading.title += " / " + b.trace.header.scenario;
-  const FrameArea area{0, page.width / 2 - kPanelGap / 2, heading.height() + headers,
-                       std::max(200.0, page.height - heading.height() - headers - kBelow)};
-  const TraceTime flight_time = median_flight(a.story);
-  std::vector<TimeSpan> busy = busy_spans(a.story, panels[0].selection, flight_time);
-  for (const TimeSpan& span : busy_spans(b.story, panels[1].selection, flight_time)) busy.push_back(span);
-  const TimeAxis axis(window, busy, {area.top, area.height, points_per_ns_max(flight_time), options.time});
-  Frame left = make_frame(a.story, panels[0].selection, look, area, options.time, &axis);
-  const double middle = left.plot.right + kPanelGap;
-  Frame right = make_frame(b.story, panels[1].selection, look, {middle, middle + area.right, area.top, area.height},
-                           options.time, &axis);
-  const double width = right.plot.right + 16;
-  left.brief = right.brief = std::min(left.gap, right.gap) < kBriefGap;
-  std::vector<std::string> sentences{
-      side_text("A", "B", difference->a), side_text("B", "A", difference->b),
-      fmt::format("they differ in {}: {} / {}", difference->field, difference->a.value, difference->b.value)};
-  for (const std::string& text : {violation_text("A", a.story), violation_text("B", b.story)})
-    if (!text.empty()) sentences.push_back(text);
-
-  Canvas canvas;
-  Figure figure;
-  std::vector<LegendEntry> legend;
-  paint_heading(canvas, heading, look, width);
-  paint_panel(canvas, left, panels[0], *difference, parted, figure.labels, legend);
-  paint_panel(canvas, right, panels[1], *difference, parted, figure.labels, legend);
-  double bottom =
-      paint_explanation(canvas, look, *difference, sentences, left.plot.left, right.plot.right, axis.end() + 18);
-  bottom = paint_legend(canvas, look, legend, left.plot.left, right.plot.right, bottom + 14);
-  put_on_page(figure, std::move(canvas), "divergence", width, bottom + 12, look);
-  figure.alt = fmt::format("Two runs of \"{}\" side by side. They first differ at {}, event {}, in {}. {}. {}.",
-                           a.trace.header.scenario, difference->node, difference->ordinal, difference->field,
-                           side_text("A", "B", difference->a), side_text("B", "A", difference->b));
-  return {std::move(figure)};
-}
+extern const View divergence_view{.name = "divergence",
+                                  .help = "two runs side by side, at the point where they diverge",
+                                  .takes = " from to time messages nodes only ",
+                                  .compare = divergence_scenes};
 
 }  // namespace orrery::diagrams

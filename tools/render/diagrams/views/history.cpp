@@ -1,141 +1,80 @@
-// The client history: each operation with its invocation, response and result, and faults as bands across all clients.
-// A long run is cut to the operations around the first violation or the first fault.
+// The client history: a bar for each operation from its invocation to its result. A long run is cut to the operations
+// around the first violation or the first fault.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <stdexcept>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/operation_lanes.hpp"
-#include "tools/render/diagrams/strip_picture.hpp"
-#include "tools/render/diagrams/views/views.hpp"
+#include "tools/render/diagrams/views/bars.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
+
 namespace {
 
-constexpr std::size_t kOperationsOfClient = 12;  // per page, unless a window was requested
-
-// The moment that a short window should show: the first violation, else the first fault that is not there from the
-// start, else the beginning.
-TraceTime focus_of(const Story& story) {
-  if (!story.violations.empty()) return story.violations.front().time;
-  for (const FaultSpan& fault : story.fault_spans)
-    if (fault.from > 0) return fault.from;
-  return 0;
+/// Two brief steps of a script that follow each other at once, and return nothing, share a label.
+void join_brief_steps(LanePanel& panel, const std::vector<const Operation*>& operations) {
+  std::map<Index, SpanMark*> unpaired;  // by lane
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    const Operation& step = *operations[i];
+    SpanMark& bar = panel.spans[i];
+    SpanMark* const previous = std::exchange(unpaired[bar.lane], nullptr);
+    if (!step.scripted || step.outcome != OperationPhase::ok || !step.result.empty() ||
+        !is_brief(panel, {step.from, step.to}))
+      continue;
+    if (previous != nullptr && previous->to.time == step.from)
+      previous->mark.text += ", " + std::exchange(bar.mark.text, "");
+    else
+      unpaired[bar.lane] = &bar;
+  }
 }
 
-// A third of the operations before the focus, the rest after it; all if they fit.
-TimeSpan choose_window(const Story& story, const ViewOptions& options, std::size_t operations_max) {
-  TimeSpan window = asked_window(options, story.end);
-  if (options.from && options.to) return window;
-  std::vector<TraceTime> begins;
-  for (const Operation& operation : story.operations)
-    if (operation.from >= window.from && operation.from <= window.to) begins.push_back(operation.from);
-  if (begins.size() <= operations_max) return window;
-  std::sort(begins.begin(), begins.end());
-  if (options.from || options.to) {
-    if (options.from) window.to = begins[operations_max - 1];
-    if (options.to) window.from = begins[begins.size() - operations_max];
-    return window;
+std::vector<Scene> history_scenes(const ViewInput& input) {
+  const std::vector<Operation>& operations = input.model.operations;
+  std::set<std::size_t> clients;
+  std::vector<TraceTime> starts;
+  for (const Operation& operation : operations) {
+    if (!std::ranges::binary_search(input.nodes, operation.node)) continue;
+    clients.insert(operation.node);
+    starts.push_back(operation.from);
   }
-  const auto focus =
-      static_cast<std::size_t>(std::lower_bound(begins.begin(), begins.end(), focus_of(story)) - begins.begin());
-  const bool violated = !story.violations.empty();
-  const std::size_t before = violated ? operations_max - operations_max / 6 : operations_max / 3;
-  const std::size_t first = std::min(focus - std::min(focus, before), begins.size() - operations_max);
-  window.from = begins[first];
-  window.to = first + operations_max < begins.size() ? begins[first + operations_max] : story.end;
-  return window;
+  if (clients.empty()) throw std::invalid_argument("expected client operations, found none in this run");
+
+  const std::size_t labels_per_lane = input.options.size == PageSize::a4 ? 12 : 8;
+  const std::size_t limit = std::min(input.options.message_limit(), labels_per_lane * clients.size());
+  LanePanel panel{.window = limited_window(input, std::move(starts), input.options.max_messages.value_or(limit))};
+  for (const std::size_t client : clients) add_required_lane(panel, input.name(client), client);
+  std::vector<const Operation*> drawn;  // one for each bar
+  for (const Operation& operation : operations) {
+    if (!panel.window.meets(operation) || !clients.contains(operation.node)) continue;
+    panel.spans.push_back(operation_bar(operation, panel.lane_of(operation.node)));
+    drawn.push_back(&operation);
+  }
+
+  const auto is_too_short = [&](const SpanMark& bar) {
+    return bar.to.time - bar.from.time < (panel.window.to - panel.window.from) / 200;
+  };
+  if (2 * std::ranges::count_if(panel.spans, is_too_short) > std::ssize(panel.spans))
+    panel.axis = TimeMode::compressed;
+  else
+    join_brief_steps(panel, drawn);
+
+  std::string count = counted(panel.spans.size(), "operation");
+  if (panel.spans.size() < operations.size()) count += fmt::format(" of {}", operations.size());
+  Scene scene = bar_scene(input, std::move(panel));
+  scene.caption.push_back(count);
+  return {std::move(scene)};
 }
-
-// The times at which an operation is in progress, a fault begins or ends, or a property is violated.
-std::vector<TimeSpan> active_spans(const Story& story, const std::vector<std::size_t>& clients, TimeSpan window) {
-  std::vector<TimeSpan> out;
-  for (const Operation& operation : story.operations) {
-    if (std::find(clients.begin(), clients.end(), operation.node) == clients.end()) continue;
-    out.push_back({operation.from, operation.from});
-    if (operation.to != kNever) out.push_back({operation.from, operation.to});
-  }
-  for (const FaultSpan& fault : story.fault_spans) {
-    out.push_back({fault.from, fault.from});
-    if (fault.to != kNever) out.push_back({fault.to, fault.to});
-  }
-  for (const ViolationMark& mark : story.violations) out.push_back({mark.time, mark.time});
-  std::erase_if(out, [&](const TimeSpan& span) { return span.to < window.from || span.from > window.to; });
-  return out;
-}
-
-class ClientHistory : StripPicture {
- public:
-  ClientHistory(const Recording& recording, const ViewOptions& options) : StripPicture(recording, options) {
-    for (const std::size_t node : nodes_asked_for(story_, options))
-      if (std::any_of(story_.operations.begin(), story_.operations.end(),
-                      [&](const Operation& operation) { return operation.node == node; }))
-        clients_.push_back(node);
-    if (clients_.empty()) throw std::invalid_argument("expected client operations, found none in this run");
-    // Limit the number of operations so that their labels fit.
-    window_ = choose_window(story_, options, std::min(options.message_limit(), kOperationsOfClient * clients_.size()));
-  }
-
-  Figure draw() {
-    std::vector<StripRow> rows;
-    std::vector<OperationLanes> lanes;
-    std::size_t drawn = 0;
-    const std::vector<TimeSpan> active = active_spans(story_, clients_, window_);
-    for (const std::size_t client : clients_) {
-      lanes.push_back(operation_lanes(story_, client, window_));
-      drawn += lanes.back().operations.size();
-      for (std::size_t i = 0; i < std::max<std::size_t>(lanes.back().count, 1); ++i)
-        rows.push_back({i == 0 ? name(client) : "", kOperationRow + 12, true, i > 0, kOperationRow + 9});
-    }
-    std::string caption = counted(drawn, "operation");
-    if (drawn < story_.operations.size()) caption += fmt::format(" of {}", story_.operations.size());
-    // Where operations follow each other closely, a client gets a second line of labels, unless the page is tight.
-    const Strip trial = make_strip(story_, window_, rows, page_, 0, &active);
-    auto next_row = rows.begin();
-    for (const OperationLanes& each : lanes) {
-      const double more = needs_labels_below(trial, story_, each) ? kOperationLabel : 0;
-      for (std::size_t i = 0; i < std::max<std::size_t>(each.count, 1); ++i) (next_row++)->height += more;
-    }
-    lay_out({caption}, rows, &active);
-    paint_frame();
-    paint_violations();
-    std::size_t row = 0;
-    for (const OperationLanes& each : lanes) {
-      paint_operation_lanes(canvas_, strip_, theme_, story_, each, row, true);
-      row += std::max<std::size_t>(each.count, 1);
-    }
-    has_faults_ = !strip_.faults.empty();
-    return finished("history", paint_below(operation_entries(story_, clients_, window_)), alt());
-  }
-
- private:
-  [[nodiscard]] std::string alt() const {
-    std::string text = alt_title("Client history of");
-    for (const std::size_t client : clients_) {
-      std::map<OperationPhase, std::size_t> outcomes;
-      for (const Operation& operation : story_.operations)
-        if (operation.node == client && meets(operation)) ++outcomes[operation.outcome];
-      text += fmt::format(" {}: {} done, {} failed, {} unknown, {} pending.", name(client),
-                          outcomes[OperationPhase::ok], outcomes[OperationPhase::fail],
-                          outcomes[OperationPhase::unknown], outcomes[OperationPhase::invoke]);
-    }
-    for (const FaultSpan& fault : story_.fault_spans)
-      if (meets(fault))
-        text += fmt::format(" {}: {}.", time_range_text({fault.from, std::min(fault.to, story_.end)}), fault.text);
-    return text;
-  }
-
-  std::vector<std::size_t> clients_;
-};
 
 }  // namespace
 
-std::vector<Figure> draw_history(const Recording& recording, const ViewOptions& options) {
-  return {ClientHistory(recording, options).draw()};
-}
+extern const View history_view{.name = "history",
+                               .help = "the clients' operations and their outcomes, faults as bands",
+                               .takes = " from to messages nodes ",
+                               .scenes = history_scenes,
+                               .shows_consequences = true};
 
 }  // namespace orrery::diagrams

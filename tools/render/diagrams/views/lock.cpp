@@ -1,516 +1,352 @@
-// The lock view compares belief with actual state, with time running to the right. A client's lane shows the locks that
-// it believes it holds, and the granting node's lane shows what was actually granted. Slanted arrows are messages. A
-// resource's lane shows what it accepted and rejected. A belief that outlasts the grant is stale, and its bar turns
-// pale.
+// Belief against actual state. A client's lane shows the locks that it believes it holds, a server's lane what it
+// granted, and a resource's lane what it accepted and rejected. A belief that outlasts its grant is stale.
 #include <algorithm>
-#include <cmath>
-#include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
-#include <string>
-#include <tuple>
+#include <stdexcept>
 #include <utility>
-#include <vector>
+#include <variant>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/handovers.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/intervals.hpp"
-#include "tools/render/diagrams/label_space.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
-#include "tools/render/diagrams/views/lock_content.hpp"
-#include "tools/render/diagrams/views/views.hpp"
+#include "tools/render/diagrams/views/lock_arrows.hpp"
+#include "tools/render/events/handovers.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
+
 namespace {
 
-constexpr double kLane = 62;
-constexpr double kLaneLeast = 31;
-constexpr double kLanePressed = 16;  // only the bars, in preference to omitting lanes
-constexpr double kStateRow = 17;
-constexpr double kBar = 15;
-constexpr double kBarGap = 3;
-constexpr double kWords = 8.5;
-constexpr double kMark = 15;
-constexpr std::size_t kArrowsFew = 20;
-constexpr std::size_t kRepeatsMost = 6;  // of one remark in a lane
-constexpr std::size_t kBarsFew = 16;
-constexpr TraceTime kShortBarStep = 100'000;
-constexpr double kArrowHead = 6;
-constexpr double kTogether = 14;  // in points: arrows that begin this close together share a label
-
-class LockPicture : LockContent {
+class LockLanes {
  public:
-  LockPicture(const Recording& recording, const ViewOptions& options, LockArrows level)
-      : LockContent(recording, options, level) {}
+  explicit LockLanes(const ViewInput& input) : input_(input), intervals_(kept_intervals(input.run)) {
+    choose_window();
+    for (const Interval& grant : input.header.rank ? intervals_of(input.run.trace) : intervals_)
+      if (is_grant(grant)) grants_[{grant.node, grant.of}].push_back({grant.from, grant.to});
+    std::erase_if(intervals_, [&](const Interval& each) { return !panel_.window.meets(each); });
+    for (const Interval& interval : intervals_) {
+      if (is_value(interval)) resources_.insert(interval.by);
+      if (!kind(interval).truth && !is_value(interval) && !kind(interval).wants)
+        do_beliefs_conflict_ |=
+            std::ranges::count(input.model.violations, interval.from_event, &ViolationMark::event) > 0 &&
+            is_second_holder(interval);
+      if (!is_grant(interval)) continue;
+      locks_.insert(interval.of);
+      for (const auto& [field, value] : terms_of(interval)) term_values_[field].insert(value);
+    }
+    for (Index index = 0; index < input.run.trace.records.size(); ++index) {
+      const FactObserved* const fact = fact_at(index);
+      if (fact != nullptr && panel_.window.contains(record(index).time) &&
+          std::ranges::count(input.header.refusals, fact->type) > 0)
+        refusals_[record(index).node.value()].push_back(index);
+    }
+  }
 
-  [[nodiscard]] LockArrows level() const { return level_; }
-
-  Figure draw() {
-    std::vector<StripRow> rows;
-    for (const std::size_t node : lanes_)
-      rows.push_back({twins_.contains(node) ? names_of(twins_.at(node)) : name(node), kLane + stack(node) - kBar,
-                      story_.is_client(node), false, kLaneLeast + stack(node) - kBar,
-                      (kLanePressed + stack(node) - kBar) / (kLaneLeast + stack(node) - kBar), true});
-    for (const auto& state : states_) rows.push_back({state.second, kStateRow});
-    fill_slide();
-    lay_out(not_shown(omitted_), rows);
-    paint_frame();
-    space_ = LabelSpace({strip_.plot.left, strip_.plot.top - 4, page_.width - 4, strip_.plot.bottom + 4});
-    for (const ViolationMark& mark : story_.violations)
-      if (shows(mark.time))
-        space_.block({strip_.x(mark.time) - 2, strip_.plot.top, strip_.x(mark.time) + 2, strip_.plot.bottom});
-    for (std::size_t row = 0; row < lanes_.size(); ++row) paint_statuses(row);
-    for (std::size_t row = 0; row < lanes_.size(); ++row) paint_lane(row);
-    for (std::size_t i = 0; i < states_.size(); ++i) paint_state(lanes_.size() + i, states_[i]);
-    paint_quarantines();
-    paint_refusals();
-    paint_arrows();
-    paint_remarks();
-    label_arrows();
-    label_short_bars();
-    paint_violations();
-    const double bottom = paint_below(legend());
-    canvas_.drop_half_hidden();  // of bars that overlap: a lock that several hold
-    Figure figure = finished("lock", bottom, alt());
-    figure.labels = space_.labels();
-    return figure;
+  Scene take_scene() {
+    add_node_lanes(choose_nodes());
+    add_value_lanes();
+    add_violations();
+    const std::size_t messages = add_lock_arrows(panel_, input_, lanes_, resources_);
+    const std::set<std::size_t> involved = involved_nodes();
+    std::vector<std::size_t> hidden = input_.nodes;
+    std::erase_if(hidden, [&](std::size_t node) { return lanes_.contains(node) || !involved.contains(node); });
+    std::vector<std::string> omitted;
+    if (!hidden.empty()) omitted.push_back(node_list_text(input_, hidden));
+    if (messages > 0 && !input_.options.only.empty()) omitted.push_back(counted(messages, "selected message"));
+    Scene scene = bar_scene(input_, std::move(panel_), omitted);
+    // A violation cites most bars. What went wrong is a message or the end of a grant, so only those stand out.
+    for (SpanMark& bar : std::get<LanePanel>(scene.parts.front().panel).spans) bar.mark.is_highlighted = false;
+    return scene;
   }
 
  private:
-  [[nodiscard]] const OwnerLook& look(std::size_t client) const {
-    const auto rank = rank_.find(client);
-    return theme_.owner(rank == rank_.end() ? 0 : rank->second);
-  }
-  [[nodiscard]] double lane_y(std::size_t row) const { return strip_.rows[row].center().y; }
-  // How many stacked bars a lane has, and their total height.
-  [[nodiscard]] double stack(std::size_t node) const {
-    const auto things = things_.find(node);
-    const std::size_t count = things == things_.end() ? 1 : std::max<std::size_t>(things->second.size(), 1);
-    return static_cast<double>(count) * (kBar + kBarGap) - kBarGap;
-  }
-  [[nodiscard]] Rect bar(std::size_t row, TraceTime from, TraceTime to, const std::string& of = "") const {
-    double y = lane_y(row);
-    if (const auto things = things_.find(lanes_[row]); things != things_.end()) {
-      const auto at = std::find(things->second.begin(), things->second.end(), of);
-      if (at != things->second.end())
-        y += kBar / 2 - stack(lanes_[row]) / 2 + static_cast<double>(at - things->second.begin()) * (kBar + kBarGap);
-    }
-    const double left = strip_.x(from);
-    return {left, y - kBar / 2, std::max(left + 1, strip_.x(to)), y + kBar / 2};
-  }
-  // Returns false if the bar is too short for a label.
-  bool paint_bar(const Rect& rect, const std::vector<std::string>& words, const Color& fill) {
-    canvas_.box(rect, {fill, theme_.operation, 0.6}, words.front());
-    space_.block(rect);
-    return label_inside(rect, words, readable_on(fill, theme_), true);
+  [[nodiscard]] const TraceInterval& kind(const Interval& each) const { return input_.header.intervals[each.kind]; }
+  /// Whether it is the content of a resource.
+  [[nodiscard]] bool is_value(const Interval& each) const { return kind(each).ends.empty(); }
+  [[nodiscard]] bool is_grant(const Interval& each) const { return kind(each).truth && !is_value(each); }
+  [[nodiscard]] const TraceRecord& record(Index index) const { return input_.run.trace.records[index]; }
+  [[nodiscard]] const FactObserved* fact_at(Index index) const {
+    return index == none ? nullptr : std::get_if<FactObserved>(&record(index).what);
   }
 
-  // Painted behind everything else, because labels of the lane above may extend here.
-  void paint_statuses(std::size_t row) {
-    const std::size_t node = lanes_[row];
-    canvas_.section(name(node));
-    const double y = lane_y(row);
-    canvas_.line({{strip_.plot.left, y}, {strip_.plot.right, y}}, {theme_.muted, 1});
-    space_.line({strip_.plot.left, y}, {strip_.plot.right, y});
-    for (const StatusSpan& span : story_.statuses) {
-      if (span.node != node || !meets(span)) continue;
-      Rect box = bar(row, span.from, span.to);
-      const double above = std::min(13.0, strip_.rows[row].height() - kBar);
-      box.top -= above;
-      box.bottom += std::min(2.0, above / 2);
-      canvas_.box(box, status_style(span));
-      for (const double edge : {box.top, box.bottom}) space_.line({box.left, edge}, {box.right, edge});
-      const std::string words = span.status == NodeStatus::paused ? "paused" : "down";
-      if (text_width(words, kWords) + 4 < box.width()) {  // in a low row where a bar may hide it
-        const Point at{box.center().x, above > kWords + 1 ? box.top + above / 2 - 0.5 : y};
-        canvas_.text(at, words, {kWords, theme_.muted});
-        space_.block(around(at, text_width(words, kWords), kWords));
+  void choose_window() {
+    const std::size_t changes_max = input_.options.size == PageSize::slide ? 60 : 120;
+    std::vector<TraceTime> changes = times_of_changes(intervals_);
+    if (changes.size() > 4 * changes_max) {
+      panel_.window = limited_window(input_, std::move(changes), changes_max);
+      return;
+    }
+    for (const Operation& each : input_.model.operations) changes.insert(changes.end(), {each.from, each.to});
+    panel_.window = focused_window(input_, std::move(changes));
+  }
+
+  /// Those that hold, grant, refuse or fail, and the serving nodes that clients ask.
+  [[nodiscard]] std::set<std::size_t> involved_nodes() const {
+    std::set<std::size_t> nodes;
+    for (const Interval& interval : intervals_) nodes.insert({interval.by, interval.node});
+    for (const auto& entry : refusals_) nodes.insert(entry.first);
+    for (const StatusSpan& status : input_.model.statuses)
+      if (panel_.window.meets(status)) nodes.insert(status.node);
+    std::set<std::size_t> serving;
+    for (const FaceMark& face : input_.model.faces)
+      if (face.style == RoleStyle::active) serving.insert(face.node);
+    for (const Flight& flight : input_.model.flights)
+      if (input_.model.is_client(flight.from) && serving.contains(flight.to) && panel_.window.contains(flight.sent))
+        nodes.insert({flight.from, flight.to});
+    return nodes;
+  }
+
+  /// From top to bottom: half of the clients, the servers, the other clients and the resources. That keeps arrows
+  /// short.
+  [[nodiscard]] std::vector<std::size_t> choose_nodes() const {
+    constexpr std::size_t clients_max = 6;
+    const std::set<std::size_t> involved = involved_nodes();
+    const bool are_named = !input_.options.nodes.empty();
+    std::vector<std::size_t> clients;
+    std::vector<std::size_t> servers;
+    std::vector<std::size_t> resources;
+    for (const std::size_t node : input_.nodes)
+      if (are_named || involved.contains(node))
+        (input_.model.is_client(node) ? clients : resources_.contains(node) ? resources : servers).push_back(node);
+    if (!are_named) clients.resize(std::min(clients.size(), clients_max));
+    clients.insert(clients.begin() + (std::ssize(clients) + 1) / 2, servers.begin(), servers.end());
+    clients.insert(clients.end(), resources.begin(), resources.end());
+    return clients;
+  }
+
+  /// On a crowded slide, servers with equal bars share a lane.
+  void add_node_lanes(const std::vector<std::size_t>& nodes) {
+    constexpr std::size_t lanes_on_slide = 6;
+    const bool is_crowded =
+        input_.options.size == PageSize::slide && input_.options.nodes.empty() && nodes.size() > lanes_on_slide;
+    std::map<Index, std::vector<std::size_t>> sharing;
+    Index first_server = none;
+    for (const std::size_t node : nodes) {
+      Index lane = add_required_lane(panel_, input_.name(node), node);
+      fill_lane(lane, node);
+      if (is_crowded && !input_.model.is_client(node) && !resources_.contains(node)) {
+        first_server = std::min(first_server, lane);
+        lane = merge_last_lane(panel_, first_server);
       }
+      lanes_[node] = lane;
+      sharing[lane].push_back(node);
+      panel_.lanes[lane].name.text = node_list_text(input_, sharing[lane]);
     }
   }
 
-  void paint_lane(std::size_t row) {
-    const std::size_t node = lanes_[row];
-    canvas_.section(name(node));
+  void fill_lane(Index lane, std::size_t node) {
     for (const Interval& interval : intervals_) {
-      if (!meets(interval) || is_state(interval)) continue;
-      if (spec(interval).truth && interval.by == node) {
-        const std::string whom = name(interval.node);
-        const Rect rect = bar(row, interval.from, interval.to, line_of(interval));
-        const std::string whole = fmt::format("{} granted to {}", interval.of, whom);
-        const std::string brief = fmt::format("{}: {}", interval.of, whom);
-        const std::string terms = interval.words.empty() ? "" : ", " + interval.words;
-        paint_bar(rect, {whole + terms, brief + terms, whom + terms, whole, brief, whom}, look(interval.node).fill);
-        if (!interval.last_words.empty() && interval.to <= window_.to) paint_end(row, interval);
-      } else if (spec(interval).wants && interval.node == node) {
-        paint_wait(bar(row, interval.from, interval.to, line_of(interval)), interval.of);
-      } else if (!spec(interval).truth && interval.node == node) {
-        paint_belief(row, interval);
-      }
-    }
-  }
-
-  // A server without a log may grant nothing for a while after it restarts.
-  void paint_quarantines() {
-    if (trace_.header.log) return;
-    for (const RoleSpan& span : role_spans(story_)) {
-      const auto ends_here = [&](const StatusSpan& down) { return down.node == span.node && down.to == span.from; };
-      if (span.style != RoleStyle::idle || !meets(span) || !row_of_.contains(span.node) ||
-          std::ranges::none_of(story_.statuses, ends_here) ||
-          std::ranges::any_of(intervals_,
-                              [&](const Interval& each) {
-                                return each.by == span.node && each.from < span.to && span.from < each.to;
-                              }) ||
-          span.role == std::ranges::find(story_.faces, span.node, &FaceMark::node)->role)
-        continue;
-      paint_bar(bar(row_of_.at(span.node), span.from, span.to), {span.role + ": grants nothing", span.role},
-                theme_.grid);
-    }
-  }
-
-  void label_short_bars() {
-    for (const auto& [box, words] : short_bars_) {
-      const TextStyle style{kWords, theme_.ink, false, Align::left};
-      const Point at{box.right + kBarGap, box.center().y};
-      for (const std::string& text : {words, words.substr(0, words.rfind(','))}) {
-        if (!space_.place({text_rect(at, text, style)}, text, true)) continue;
-        canvas_.text(at, text, style);
-        break;
-      }
-    }
-  }
-
-  void paint_wait(const Rect& rect, const std::string& lock) {
-    waits_ = true;
-    canvas_.box(rect, {theme_.background, theme_.operation, 0.8, false, true}, "waits for " + lock);
-    for (const std::string& words : {"waits for " + lock, std::string("waits")}) {
-      if (text_width(words, kWords) + 6 > rect.width()) continue;
-      canvas_.text(rect.center(), words, {kWords, theme_.muted});
-      space_.block(around(rect.center(), text_width(words, kWords), kWords));
-      return;
-    }
-  }
-
-  // Marks a grant that ends by itself with a stroke and the reason.
-  void paint_end(std::size_t row, const Interval& interval) {
-    const double x = strip_.x(interval.to);
-    const double y = bar(row, interval.from, interval.to, line_of(interval)).center().y;
-    canvas_.line({{x, y - kBar}, {x, y + kBar}}, {theme_.violation, 1.6});
-    space_.line({x, y - kBar}, {x, y + kBar});
-    remarks_.push_back({interval.last_words, {x + 3, y + kBar / 2 + 7}, true, x});
-  }
-
-  void paint_belief(std::size_t row, const Interval& belief) {
-    const OwnerLook& owner = look(belief.node);
-    // The last time at which the belief was still true.
-    TraceTime right_until = belief.from;
-    bool known = false;
-    for (const Interval& truth : truths_)
-      if (spec(truth).truth && truth.node == belief.node && truth.of == belief.of && truth.from <= belief.to &&
-          truth.to >= belief.from) {
-        right_until = std::max(right_until, std::min(truth.to, belief.to));
-        known = true;
-      }
-    if (!known) right_until = belief.to;
-    const Rect held = bar(row, belief.from, right_until, belief.of);
-    const std::string brief = belief.words.substr(belief.words.find(' ') + 1);  // without its verb
-    if (!paint_bar(held, {"believes: " + belief.words, belief.words, brief, "holds " + belief.of, belief.of},
-                   owner.fill) &&
-        belief.ended && intervals_.size() <= kBarsFew)
-      short_bars_.emplace_back(held, fmt::format("{}, for {}", belief.words,
-                                                 time_text((belief.to - belief.from) / kShortBarStep * kShortBarStep)));
-    if (right_until < belief.to && right_until < window_.to) {
-      wrong_ = true;
-      const Rect rest = bar(row, right_until, belief.to, belief.of);
-      canvas_.box(rest, {theme_.background, "", 0});
-      canvas_.box(rest, {owner.fill + "55", theme_.operation, 0.6});
-      space_.block(rest);
-      label_inside(rest, {"still believes it: stale", "stale"}, theme_.ink, true);
-    }
-    if (!belief.last_words.empty() && belief.to <= window_.to)
-      remarks_.push_back(
-          {belief.last_words, {strip_.x(belief.to) + 3, lane_y(row) - kBar / 2 - 6}, false, strip_.x(belief.to)});
-  }
-
-  void paint_state(std::size_t row, const std::pair<std::size_t, std::string>& state) {
-    canvas_.section(state.second);
-    const auto paint = [&](TraceTime from, TraceTime to, const std::string& words, const Color& fill) {
-      if (to < window_.from || from > window_.to) return;
-      const Rect rect = strip_.bar(row, from, to, 1);
-      canvas_.box(rect, {fill, theme_.background, 0.8}, words);
-      label_inside(rect, {words}, theme_.ink);
-    };
-    TraceTime first = story_.end;
-    for (const Interval& interval : intervals_)
-      if (interval.kind == state.first && interval.of == state.second) first = std::min(first, interval.from);
-    paint(0, first, "nothing yet", theme_.grid);
-    for (const Interval& interval : intervals_)
-      if (interval.kind == state.first && interval.of == state.second)
-        paint(interval.from, interval.to, interval.words, theme_.header_fill);
-  }
-
-  void paint_refusals() {
-    for (const FactRefused& refusal : refusals_) {
-      const auto row = row_of_.find(refusal.node);
-      if (row == row_of_.end()) continue;
-      const Point at{strip_.x(refusal.time), lane_y(row->second)};
-      canvas_.shape("octagon", at, kMark, {theme_.violation, theme_.violation, 1}, "x",
-                    {kWords, theme_.background, true}, refusal.words);
-      space_.block(around(at, kMark, kMark));
-      remarks_.push_back({refusal.words, {at.x + kMark / 2 + 3, at.y - 1}, true, at.x});
-      refused_.insert(refusal.event);
-    }
-  }
-
-  // Arrows that share one label.
-  struct Told {
-    std::string words;
-    std::vector<std::pair<Point, Point>> arrows;
-  };
-  // Messages between a client and several nodes at about the same time get one label. A repeat of an earlier request,
-  // or of the last reply, gets none.
-  [[nodiscard]] std::vector<Told> told() const {
-    struct Last {
-      std::string words;
-      std::size_t told = 0;
-      double x = 0;
-    };
-    std::map<std::tuple<std::size_t, bool, std::string>, Last> lasts;  // by client, whether it is the sender, and label
-    std::vector<Told> all;
-    for (const Flight* flight : arrows_) {
-      if (flight->label.empty()) continue;
-      const bool speaks = story_.is_client(flight->from);
-      const std::size_t client = speaks ? flight->from : flight->to;
-      const std::string label = flight->label + (flight->fate == Fate::lost ? " (lost)" : "");
-      Last& last = lasts[{client, speaks, speaks ? label : std::string()}];
-      const auto arrow = ends(*flight, end_of(*flight));
-      if (last.words != label) {
-        last = {label, all.size(), arrow.first.x};
-        all.push_back({label, {}});
-      }
-      if (arrow.first.x - last.x <= kTogether) all[last.told].arrows.push_back(arrow);
-    }
-    return all;
-  }
-  [[nodiscard]] TraceTime end_of(const Flight& flight) const {
-    return std::min(flight.ended == kNever ? window_.to : flight.ended, window_.to);
-  }
-
-  void paint_arrows() {
-    canvas_.section("messages");
-    std::vector<std::pair<const Flight*, Color>> drawn;
-    for (const Flight* flight : arrows_)
-      drawn.emplace_back(flight, look(story_.is_client(flight->from) ? flight->from : flight->to).fill);
-    for (const auto& [flight, color] : drawn) {
-      const bool no = refused_.count(flight->event) != 0 && !story_.is_client(flight->from);
-      const bool lost = flight->fate == Fate::lost;
-      const auto [a, b] = ends(*flight, end_of(*flight));
-      const Color line = no ? theme_.violation : color;
-      const bool under_way = !lost && share_of(*flight) < 1;
-      canvas_.line({a, b},
-                   {line, 1.3,
-                    under_way    ? "dotted"
-                    : no || lost ? "dashed"
-                                 : "solid",
-                    under_way ? "none"
-                    : lost    ? "tee"
-                              : "normal",
-                    0.55},
-                   flight->label);
-      under_way_ |= under_way;
-      space_.line(a, b);
-      lost_ |= lost;
-    }
-  }
-
-  void label_arrows() {
-    std::vector<Told> unplaced;
-    for (const Told& each : told()) {
-      const std::string words =
-          each.arrows.size() > 1 ? fmt::format("{} \xC3\x97{}", each.words, each.arrows.size()) : each.words;
-      const double width = text_width(words, kWords);
-      std::vector<Rect> candidates;
-      for (const double part : {0.5, 0.35, 0.65, 0.2, 0.8, 0.12, 0.88, 0.27, 0.73, 0.0, 1.0})
-        for (const auto& [a, b] : each.arrows) {
-          const Point at{a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part};
-          // The flatter an arrow, the farther its label must be moved to clear it.
-          const double aside = 3 + 5 * std::min(std::abs(b.x - a.x) / std::max(std::abs(b.y - a.y), 1.0), 3.0);
-          candidates.push_back({at.x + aside, at.y - 5, at.x + aside + width, at.y + 5});
-          candidates.push_back({at.x - aside - width, at.y - 5, at.x - aside, at.y + 5});
-        }
-      // Among many arrows a label that cuts one makes both harder to follow.
-      std::erase_if(candidates,
-                    [&](const Rect& rect) { return arrows_through(rect) > (arrows_.size() > kArrowsFew ? 0U : 1U); });
-      if (const auto placed = space_.place(candidates, words, false, costs_by_order(candidates)))
-        canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.ink, false, Align::left},
-                     each.arrows.front().second.x);
+      if (interval.by != node || is_value(interval)) continue;
+      if (is_grant(interval))
+        add_grant(lane, interval);
+      else if (kind(interval).wants)
+        add_wait(lane, interval);
       else
-        unplaced.push_back({words, each.arrows});
+        add_belief(lane, interval);
     }
-    for (const Told& each : unplaced) call_out(each);
+    if (!input_.model.is_client(node) && !input_.header.log) add_quarantines(lane, node);
+    const std::size_t first_overlay = panel_.spans.size();
+    add_status_overlays(panel_, input_.model, lane);
+    // That a node is down explains the messages that it does not get.
+    for (SpanMark& overlay : std::span(panel_.spans).subspan(first_overlay))
+      sum_up(overlay.mark, input_, [&](const KeyEvent& key) {
+        if (!input_.graph.is(key.event, Event::Kind::message)) return false;
+        const Flight& flight = input_.graph.flight(key.event);
+        return flight.to == node && flight.fate == Fate::lost && flight.where == LossPlace::receiver;
+      });
+    for (const Index refusal : refusals_[node])
+      panel_.points.push_back(
+          {{fact_at(refusal)->label, {Tone::harm}, {refusal}}, lane, {record(refusal).time, refusal}, Symbol::stop});
   }
 
-  // Where the lanes' bars almost touch, a callout would land in another lane and seem to belong to it.
-  std::optional<LabelSpace::Callout> place_callout(const std::vector<Point>& anchors, const std::string& text,
-                                                   bool bold) {
-    if (lanes_.empty() || strip_.rows.front().height() - stack(lanes_.front()) < kBarGap + 1) return std::nullopt;
-    return space_.place_callout(anchors, text_width(text, kWords, bold) + 4, 10, text, 0);
+  void add_state_changes(Mark& mark, TraceTime time, std::uint64_t event) const {
+    for (const Index index : records_of_event(input_, time, event))
+      if (std::holds_alternative<FaceChanged>(record(index).what)) mark.records.push_back(index);
   }
 
-  void call_out(const Told& label) {
-    std::vector<Point> anchors;
-    for (const double part : {0.5, 0.35, 0.65, 0.2, 0.8})
-      for (const auto& [a, b] : label.arrows) anchors.push_back({std::lerp(a.x, b.x, part), std::lerp(a.y, b.y, part)});
-    const auto callout = place_callout(anchors, label.words, false);
-    if (!callout) {
-      ++unlabeled_;
-      return;
+  /// The text fields of the grant's fact, other than its lock and its holder.
+  [[nodiscard]] std::map<std::string, std::string> terms_of(const Interval& grant) const {
+    std::map<std::string, std::string> terms;
+    const FactObserved* const fact = fact_at(opening_fact(input_, grant));
+    const nlohmann::ordered_json body = fact == nullptr ? nlohmann::ordered_json() : fact->body.parse();
+    for (const auto& [field, value] : body.items())
+      if (value.is_string() && field != kind(grant).of && field != kind(grant).whom)
+        terms[field] = value.get<std::string>();
+    return terms;
+  }
+
+  /// Its text adds durations, and what distinguishes it from other grants: "L granted to c1, shared, lease 10s". On a
+  /// lane with many grants, all say only "c1, shared".
+  void add_grant(Index lane, const Interval& grant) {
+    std::string holder = input_.name(grant.node);
+    std::string durations;
+    for (const auto& [field, value] : terms_of(grant)) {
+      if (value.find_first_of("0123456789") == 0)
+        durations += fmt::format(", {} {}", field, value);
+      else if (!value.empty() && term_values_[field].size() > 1)
+        holder += ", " + value;
     }
-    canvas_.line({callout->anchor, callout->end}, {theme_.muted, 0.6});
-    canvas_.text({callout->rect.left + 2, callout->rect.center().y}, label.words,
-                 {kWords, theme_.ink, false, Align::left}, label.arrows.front().second.x);
+    // A name inside a short bar is clearer than a sentence beside it, where it may seem to belong to its neighbor.
+    const Mark mark{.text = fmt::format("{} granted to {}{}", grant.of, holder, durations),
+                    .style = client_style(input_.model, grant.node),
+                    .short_text = (locks_.size() > 1 ? grant.of + ": " : "to ") + holder};
+    Mark& bar = panel_.spans.emplace_back(interval_bar(input_, grant, lane, mark)).mark;
+    // A bar that ends with a crash already says what the server's state lacks after its restart.
+    for (const StatusSpan& down : input_.model.statuses)
+      if (down.node == grant.by && down.from == grant.to)
+        sum_up(bar, input_, [&](const KeyEvent& key) {
+          return key.node == grant.by && input_.graph.is(key.event, Event::Kind::state) && down.to <= key.at.time &&
+                 is_brief(panel_, {down.to, key.at.time});
+        });
+    if (const Index end = closing_fact(input_, grant); end != none && panel_.window.contains(grant.to))
+      if (Mark reason = reason_for_end(grant, end); !reason.text.empty())
+        panel_.points.push_back({std::move(reason), lane, {grant.to, end}, Symbol::tick});
   }
 
-  [[nodiscard]] std::size_t arrows_through(const Rect& rect) const {
-    return static_cast<std::size_t>(std::count_if(arrows_.begin(), arrows_.end(), [&](const Flight* flight) {
-      const auto [a, b] = ends(*flight, end_of(*flight));
-      return part_within(a, b, rect).has_value();
-    }));
+  /// Its text is empty if the holder released the lock.
+  [[nodiscard]] Mark reason_for_end(const Interval& grant, Index end) const {
+    Mark mark{grant.last_words, {Tone::harm}, {end}};
+    if (!mark.text.empty()) return mark;
+    const std::string& holder = input_.name(grant.node);
+    for (const Index index : records_of_event(input_, grant.to, grant.to_event)) {
+      const FactObserved* const fact = fact_at(index);
+      if (fact != nullptr && !fact->label.empty() && fact->type != kind(grant).begins &&
+          fact->body.member(kind(grant).whom) == holder)
+        return {fmt::format("{} ({})", fact->label, holder), mark.style, {index, end}};
+    }
+    return mark;
   }
 
-  // An arrow's shaft can be broken for a label, but its head cannot.
-  [[nodiscard]] bool has_head(const Rect& rect) const {
-    return std::any_of(arrows_.begin(), arrows_.end(), [&](const Flight* flight) {
-      const auto [a, b] = ends(*flight, end_of(*flight));
-      const auto part = part_within(a, b, rect);
-      return part && (1 - part->second) * std::hypot(b.x - a.x, b.y - a.y) < kArrowHead;
+  /// The bar also stands for the client's changes of role, and for the operations on its lock that begin during it.
+  void add_client_bar(Index lane, const Interval& interval, Mark mark) {
+    SpanMark& bar = panel_.spans.emplace_back(interval_bar(input_, interval, lane, std::move(mark)));
+    add_state_changes(bar.mark, interval.from, interval.from_event);
+    add_state_changes(bar.mark, interval.to, interval.to_event);
+    const std::vector<Operation>& all = input_.model.operations;
+    for (auto each = std::ranges::lower_bound(all, interval.from, {}, &Operation::from);
+         each != all.end() && each->from <= interval.to; ++each) {
+      const bool is_after_loss = each->from == interval.to && !interval.last_words.empty();
+      if (each->node == interval.node && !is_after_loss &&
+          std::get<OperationStep>(record(each->record).what).key == interval.of)
+        bar.mark.records.push_back(each->record);
+    }
+    if (const Index end = bar.to.record;
+        end != none && !kind(interval).wants && !interval.last_words.empty() && panel_.window.contains(interval.to))
+      panel_.points.push_back({{interval.last_words, {Tone::harm}, {end}}, lane, bar.to, Symbol::text});
+  }
+
+  void add_wait(Index lane, const Interval& wait) {
+    Mark mark{.text = "waits for " + wait.of, .style = {Tone::pending}, .short_text = "waits"};
+    if (is_brief(panel_, {wait.from, wait.to})) mark = {.style = mark.style};
+    add_client_bar(lane, wait, std::move(mark));
+  }
+
+  /// A bar says "believes" where that is not the truth: after its grant, or if two beliefs violate a property.
+  void add_belief(Index lane, const Interval& belief) {
+    std::optional<TraceTime> granted_until;
+    for (const TimeSpan& grant : grants_[{belief.node, belief.of}])
+      if (grant.meets(belief)) granted_until = std::max(granted_until.value_or(0), grant.to);
+    const std::string words = belief.words.empty() ? "holds " + belief.of : belief.words;
+    add_client_bar(lane, belief,
+                   {.text = (do_beliefs_conflict_ ? "believes: " : "") + words,
+                    .style = client_style(input_.model, belief.node),
+                    .short_text = "holds"});
+    if (!granted_until || *granted_until >= std::min(belief.to, panel_.window.to)) return;
+    const Instant end = std::exchange(panel_.spans.back().to, {*granted_until});
+    const Mark stale{.text = "still believes it: stale", .style = {Tone::bad}, .short_text = "stale"};
+    panel_.spans.push_back({stale, lane, {*granted_until}, end});
+  }
+
+  /// A server without a log may grant nothing for a while after it restarts.
+  void add_quarantines(Index lane, std::size_t node) {
+    const auto first = std::ranges::find(input_.model.faces, node, &FaceMark::node);
+    for (const RoleSpan& span : role_spans(input_.model)) {
+      const FaceMark& face = *span.face;
+      const auto restarts = [&](const StatusSpan& down) { return down.node == node && down.to == span.from; };
+      const auto is_during = [&](const Interval& each) {
+        return each.by == node && each.from < span.to && span.from < each.to;
+      };
+      if (face.node != node || face.style != RoleStyle::idle || face.role == first->role ||
+          !panel_.window.meets(span) || std::ranges::none_of(input_.model.statuses, restarts) ||
+          std::ranges::any_of(intervals_, is_during))
+        continue;
+      const Mark mark{face.role + ": grants nothing", {Tone::muted}, {face.record}, 1, face.role};
+      panel_.spans.push_back({mark, lane, {span.from, face.record}, {span.to}});
+    }
+  }
+
+  /// Whether another node has the same kind of bar for the same lock when this one begins.
+  [[nodiscard]] bool is_second_holder(const Interval& bar) const {
+    return !kind(bar).wants && std::ranges::any_of(intervals_, [&](const Interval& other) {
+      return other.kind == bar.kind && other.of == bar.of && other.node != bar.node && other.from <= bar.from &&
+             (!other.ended || other.to > bar.from);
     });
   }
 
-  // The fraction of its path that a message has covered at the end of the window; half if its arrival is unknown.
-  [[nodiscard]] double share_of(const Flight& flight) const {
-    if (flight.ended == kNever) return 0.5;
-    if (flight.ended <= window_.to || flight.ended <= flight.sent) return 1;
-    return static_cast<double>(window_.to - flight.sent) / static_cast<double>(flight.ended - flight.sent);
-  }
-  // From the edge of one lane's bars to that of the other's. A lost message ends halfway, and one still in flight at
-  // the end of the window ends where it is then.
-  [[nodiscard]] std::pair<Point, Point> ends(const Flight& flight, TraceTime end) const {
-    const double from = lane_y(row_of_.at(flight.from));
-    const double to = lane_y(row_of_.at(flight.to));
-    const double way = to > from ? 0.5 : -0.5;
-    const double begin = from + way * stack(flight.from);
-    const double until = flight.fate == Fate::lost ? (from + to) / 2 : to - way * stack(flight.to);
-    const double share = flight.fate == Fate::lost ? 1 : share_of(flight);
-    return {{strip_.x(flight.sent), begin}, {strip_.x(end), begin + (until - begin) * share}};
+  [[nodiscard]] bool notifies_several_clients(std::uint64_t event) const {
+    return std::ranges::count_if(input_.model.flights, [&](const Flight& flight) {
+             return record(flight.record).event == event && input_.model.is_client(flight.to);
+           }) > 1;
   }
 
-  // A label that says why a bar ends or what was rejected. It is placed after the arrows.
-  struct Remark {
-    std::string words;
-    Point left;  // its preferred start
-    bool bold = false;
-    double moment = 0;  // the x of the time that it refers to
-  };
-  // A remark that a lane would repeat many times is written once, with its count.
-  void paint_remarks() {
-    std::map<std::pair<std::string, double>, std::size_t> repeats;  // by text and y
-    for (const Remark& remark : remarks_) ++repeats[{remark.words, remark.left.y}];
-    for (Remark remark : remarks_) {
-      std::size_t& count = repeats[{remark.words, remark.left.y}];
-      if (count == 0 ||
-          std::ranges::any_of(reactions_, [&](const NoteMark& above) { return above.text.ends_with(remark.words); }) ||
-          remark.words.empty())
-        continue;
-      if (count > kRepeatsMost) remark.words += fmt::format(" (first of {})", std::exchange(count, 0));
-      paint_remark(remark);
-    }
-  }
-  void paint_remark(const Remark& remark) {
-    const auto& [words, left, bold, moment] = remark;
-    if (words.empty()) return;
-    const double width = text_width(words, kWords, bold);
-    std::vector<Rect> candidates{{left.x, left.y - 5, left.x + width, left.y + 5},
-                                 {left.x - width - 6, left.y - 5, left.x - 6, left.y + 5},
-                                 {left.x, left.y + 7, left.x + width, left.y + 17},
-                                 {left.x - width / 2, left.y - 19, left.x + width / 2, left.y - 9},
-                                 {left.x - width - 24, left.y - 19, left.x - 24, left.y - 9},
-                                 {left.x + 3, left.y - 19, left.x + 3 + width, left.y - 9},
-                                 {left.x - width - 24, left.y - 5, left.x - 24, left.y + 5}};
-    const double in_lane = left.y + (bold ? -kBar : kBar);  // after the end of the bar
-    candidates.push_back({left.x, in_lane - 5, left.x + width, in_lane + 5});
-    std::erase_if(candidates, [&](const Rect& rect) { return has_head(rect); });
-    if (const auto placed = space_.place(candidates, words, true, costs_by_order(candidates))) {
-      canvas_.text({placed->left, placed->center().y}, words, {kWords, theme_.violation, bold, Align::left}, moment);
-      space_.block(
-          around(placed->center(), width + 6, placed->height()));  // so that other labels do not seem to continue it
-    } else if (const auto callout = place_callout({{moment, left.y}}, words, bold)) {
-      canvas_.line({callout->anchor, callout->end}, {theme_.violation, 0.6});
-      canvas_.text({callout->rect.left + 2, callout->rect.center().y}, words,
-                   {kWords, theme_.violation, bold, Align::left}, moment);
-    } else {
-      ++unlabeled_;
+  /// The bars explain a violation that occurs as a second holder or a write begins.
+  void add_violations() {
+    for (const ViolationMark& violation : input_.model.violations) {
+      const auto bar = std::ranges::find_if(intervals_, [&](const Interval& each) {
+        return each.from_event == violation.event && (is_value(each) || is_second_holder(each));
+      });
+      if (bar == intervals_.end() && input_.options.is_view_automatic && notifies_several_clients(violation.event))
+        throw std::invalid_argument("the violation is about messages, which bars do not show");
+      if (bar == intervals_.end() || !lanes_.contains(bar->by)) continue;
+      const Mark mark{.style = {Tone::harm}, .records = {violation.record}};
+      panel_.points.push_back({mark, lanes_.at(bar->by), {violation.time, violation.record}, Symbol::stop});
     }
   }
 
-  [[nodiscard]] std::vector<LegendEntry> legend() const {
-    const Color& fill = look(lanes_.empty() ? 0 : lanes_.front()).fill;
-    std::vector<LegendEntry> entries{box_entry(
-        "client's lane: what it believes; other lanes: actual state (color = client)", {fill, theme_.operation, 0.6})};
-    if (wrong_) entries.push_back(box_entry("believed, but no longer true", {fill + "55", theme_.operation, 0.6}));
-    if (waits_) entries.push_back(box_entry("waiting for a lock", {"", theme_.operation, 0.8, false, true}));
-    explain_statuses(entries);
-    if (!refused_.empty())
-      entries.push_back({"refused", [](Canvas& canvas, const Theme& look, Point at) {
-                           canvas.shape("octagon", {at.x + kSampleWidth / 2, at.y}, 11,
-                                        {look.violation, look.violation, 1}, "x", {7, look.background, true});
-                         }});
-    if (lost_) entries.push_back(line_entry("message lost", {fill, 1.3, "dashed", "tee"}));
-    if (under_way_) entries.push_back(leaving_entry());
-    return entries;
-  }
-
-  [[nodiscard]] std::string alt() const {
-    std::string text = alt_title("Locks of");
-    for (const Interval& interval : intervals_) {
-      if (!meets(interval) || is_state(interval)) continue;
-      text += fmt::format(" {} {} {}, {}.", name(interval.node), spec(interval).name, interval.of,
-                          time_range_text({interval.from, interval.to}));
+  void add_value_lanes() {
+    std::map<std::pair<std::size_t, std::string>, Index> lanes;  // by kind and resource
+    for (const Interval& value : intervals_) {
+      if (!is_value(value) || !lanes_.contains(value.by)) continue;
+      const auto [lane, is_new] = lanes.try_emplace({value.kind, value.of});
+      if (is_new) lane->second = add_required_lane(panel_, value.of.empty() ? kind(value).name : value.of);
+      if (is_new && !is_brief(panel_, {panel_.window.from, value.from}))
+        panel_.spans.push_back(
+            {{.text = "nothing yet", .style = {Tone::muted}, .detail = 2}, lane->second, {0}, {value.from}});
+      panel_.spans.push_back(interval_bar(input_, value, lane->second, {value.words}));
     }
-    for (const FactRefused& refusal : refusals_)
-      text += fmt::format(" At {} {} {}.", time_text(refusal.time), name(refusal.node), refusal.words);
-    return text + alt_violations();
   }
 
-  std::vector<std::pair<Rect, std::string>> short_bars_;
-  LabelSpace space_{{}};
-  std::set<std::uint64_t> refused_;  // events
-  std::vector<Remark> remarks_;
-  bool wrong_ = false, waits_ = false, lost_ = false, under_way_ = false;
+  const ViewInput& input_;
+  std::vector<Interval> intervals_;                                              // those in the window
+  std::map<std::pair<std::size_t, std::string>, std::vector<TimeSpan>> grants_;  // by holder and lock, at any server
+  std::map<std::string, std::set<std::string>> term_values_;                     // by field
+  std::map<std::size_t, std::vector<Index>> refusals_;                           // by node
+  std::set<std::string> locks_;
+  std::set<std::size_t> resources_;
+  std::map<std::size_t, Index> lanes_;  // by node
+  bool do_beliefs_conflict_ = false;
+  LanePanel panel_;
 };
+
+std::vector<Scene> lock_scenes(const ViewInput& input) {
+  const auto is_held_by_belief = [](const TraceInterval& kind) {
+    return !kind.truth && !kind.doubt && !kind.ends.empty();
+  };
+  if (input.header.intervals.empty() ||
+      (input.options.is_view_automatic && std::ranges::none_of(input.header.intervals, is_held_by_belief)))
+    throw std::invalid_argument("this view needs a system that reports locks or leases, and this one does not");
+  return {LockLanes(input).take_scene()};
+}
 
 }  // namespace
 
-std::vector<Figure> draw_lock(const Recording& recording, const ViewOptions& options) {
-  if (recording.trace.header.intervals.empty())
-    throw std::invalid_argument("this view needs a system that reports locks or leases, and this one does not");
-  ViewOptions own = options;
-  if (options.size == PageSize::slide && !options.from)
-    if (const TraceTime start = start_on_slide(recording, asked_window(options, recording.story.end).to); start > 0)
-      own.from = start;
-  LockPicture first(recording, own, LockArrows::distinct);
-  Figure figure = first.draw();
-  for (const LockArrows level : {LockArrows::essential, LockArrows::unusual, LockArrows::resource, LockArrows::no}) {
-    if (figure.left_out == 0 || !options.only.empty()) break;
-    if (level <= first.level()) continue;
-    Figure sparser = LockPicture(recording, own, level).draw();
-    if (sparser.left_out < figure.left_out) figure = std::move(sparser);
-  }
-  return {std::move(figure)};
-}
+extern const View lock_view{
+    .name = "lock",
+    .help = "who believes it holds a lock, who really holds it, and which requests a resource accepted or rejected",
+    .takes = " from to build nodes only ",
+    .scenes = lock_scenes,
+    .is_automatic = true,
+    .shows_consequences = true};
 
 }  // namespace orrery::diagrams

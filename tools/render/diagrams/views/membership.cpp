@@ -1,229 +1,182 @@
-// The failure detector view. Each member has a row with its actual status (up, paused or down), and below it a line for
-// each node that suspected it or declared it dead. A bar under a running member is a false positive; a member that is
-// down with no bar under it has not been detected yet. If that takes too many lines, the observers of a member share
-// one line for each level of suspicion, and members to which nothing happened are omitted.
+// The failure detector view. Each member has a lane with its actual status, and below it one with the suspicions about
+// it. A bar under a running member is a false positive, and a member that is down without a bar under it has not been
+// detected yet. If space is short, the observers of a member share their bars, and unaffected members are omitted.
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <set>
 #include <stdexcept>
 #include <utility>
-#include <vector>
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/handovers.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/intervals.hpp"
-#include "tools/render/diagrams/strip_picture.hpp"
-#include "tools/render/diagrams/views/views.hpp"
+#include "tools/render/diagrams/views/bars.hpp"
+#include "tools/render/events/handovers.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
+
 namespace {
 
-constexpr double kMemberRow = 17;
-constexpr double kObserverRow = 14;
-constexpr std::size_t kMemberLinesOnSlide = 11;
-constexpr std::size_t kMemberLinesOnPage = 40;
-constexpr double kShortest = 2.5;
-constexpr std::size_t kLossesMost = 12;  // more are not marked
-constexpr double kLossMark = 6;
+struct WatchedMember {
+  std::size_t node = 0;
+  bool has_failed = false;  ///< it was down, paused or no member
+  std::vector<const Interval*> suspicions{};
 
-/// The fill for a running node; paler if it would look like one that was declared dead.
-Color runs_fill(const Theme& theme) {
-  const Color& active = theme.role(RoleStyle::active).pill_fill;
-  return active == theme.ink ? theme.role(RoleStyle::idle).fill : active;
+  [[nodiscard]] std::size_t observers() const {
+    std::set<std::size_t> nodes;
+    for (const Interval* suspicion : suspicions) nodes.insert(suspicion->node);
+    return nodes.size();
+  }
+};
+
+/// The times before a node joins and after it has left.
+std::vector<RoleSpan> absences_of(const RunModel& model) {
+  std::set<std::size_t> members;
+  for (const FaceMark& face : model.faces)
+    if (face.style == RoleStyle::active) members.insert(face.node);
+  std::vector<RoleSpan> spans = role_spans(model);
+  std::erase_if(spans, [&](const RoleSpan& span) {
+    return span.face->role.empty() || span.face->style != RoleStyle::idle || !members.contains(span.face->node);
+  });
+  return spans;
 }
 
-// A time throughout which at least one of the observers had this kind of suspicion.
-struct Suspicion {
-  TimeSpan time;
-  std::size_t kind = 0;
-  std::set<std::size_t> observers;
-};
-
-struct MemberLines {
-  std::size_t node = 0;
-  bool failed = false;                                    // it was down, paused or no member
-  std::map<std::size_t, std::vector<Suspicion>> lines{};  // by observer or, if merged, by kind
-};
-
-class MembershipFigure : StripPicture {
- public:
-  MembershipFigure(const Recording& recording, const ViewOptions& options)
-      : StripPicture(recording, options), intervals_(intervals_of(recording.trace)) {
-    std::erase_if(intervals_, [&](const Interval& each) { return !trace_.header.intervals[each.kind].doubt; });
-    for (std::size_t kind = 0; kind < trace_.header.intervals.size(); ++kind)
-      if (trace_.header.intervals[kind].doubt) kinds_.push_back(kind);
-    std::vector<TraceTime> changes;
-    for (const Interval& each : intervals_)
-      changes.insert(changes.end(), {each.from, each.ended ? each.to : each.from});
-    absences_ = role_spans(story_);
-    std::erase_if(absences_, [&](const RoleSpan& span) {
-      return span.role.empty() || span.style != RoleStyle::idle || !ever_active(span.node);
-    });
-    for (const RoleSpan& span : absences_) changes.push_back(span.from > 0 ? span.from : span.to);
-    for (const Flight& flight : story_.flights)
-      if (flight.fate == Fate::lost && flight.where != LossPlace::receiver) losses_.push_back(&flight);
-    if (losses_.size() > kLossesMost) losses_.clear();
-    focus_on(std::move(changes), options);
-    choose_members(options);
+void add_member_lane(LanePanel& panel, const ViewInput& input, std::size_t node,
+                     const std::vector<RoleSpan>& absences) {
+  const Index lane = add_required_lane(panel, input.name(node), node);
+  std::map<TraceTime, TraceTime> gaps{{input.model.end, input.model.end}};  // the end of each, by its start
+  for (const StatusSpan& status : input.model.statuses)
+    if (status.node == node) gaps[status.from] = status.to;
+  for (const auto& [face, start, end] : absences) {
+    if (face->node != node) continue;
+    const Mark mark{face->role + " (no member)", {Tone::muted}, {face->record}, 1, face->role};
+    panel.spans.push_back({mark, lane, {start, face->record}, {end}});
+    gaps[start] = std::max(gaps[start], end);
   }
+  TraceTime from = 0;
+  for (const auto& [start, end] : gaps) {
+    if (from < start) panel.spans.push_back({{.style = {Tone::good}, .legend = "running"}, lane, {from}, {start}});
+    from = std::max(from, end);
+  }
+  add_status_overlays(panel, input.model, lane);
+}
 
-  Figure draw() {
-    std::vector<StripRow> rows;
-    for (const MemberLines& member : members_) {
-      rows.push_back({name(member.node), kMemberRow});
-      for (const auto& line : member.lines)
-        rows.push_back({merged_ ? doubt_name(line.first) : "", kObserverRow, false, true});
+/// If `is_shared`, a bar lasts as long as any observer has that kind of suspicion.
+void add_suspicion_lane(LanePanel& panel, const ViewInput& input, const WatchedMember& member, bool is_shared) {
+  struct Group {
+    SpanMark bar;
+    std::set<std::size_t> observers{};
+  };
+  std::map<std::size_t, std::vector<Group>> by_kind;
+  const Index lane = add_required_lane(panel, input.name(member.node) + " is seen as");
+  for (const Interval* suspicion : member.suspicions) {
+    std::vector<Group>& groups = by_kind[suspicion->kind];
+    const SpanMark bar = interval_bar(input, *suspicion, lane, {.node = static_cast<Index>(member.node)});
+    if (!is_shared || groups.empty() || groups.back().bar.to < bar.from) {
+      groups.push_back({bar});
+    } else {
+      groups.back().bar.to = std::max(groups.back().bar.to, bar.to);
+      std::ranges::copy(bar.mark.records, std::back_inserter(groups.back().bar.mark.records));
     }
-    lay_out(not_shown(omitted_), rows);
-    paint_frame();
-    std::size_t row = 0;
-    for (const MemberLines& member : members_) {
-      paint_member(row++, member.node);
-      for (const auto& line : member.lines) paint_doubts(row++, line.second);
-    }
-    paint_violations();
-    return finished("membership", paint_below(legend()), alt());
+    groups.back().observers.insert(suspicion->node);
   }
-
- private:
-  [[nodiscard]] bool ever_active(std::size_t node) const {
-    return std::ranges::any_of(
-        story_.faces, [&](const FaceMark& mark) { return mark.node == node && mark.style == RoleStyle::active; });
-  }
-
-  [[nodiscard]] BoxStyle loss_style() const { return {theme_.violation, theme_.background, 1}; }
-
-  [[nodiscard]] MemberLines lines_of(std::size_t node, bool merged) const {
-    const auto is_own = [&](const auto& span) { return span.node == node && meets(span); };
-    MemberLines member{node, std::ranges::any_of(story_.statuses, is_own) || std::ranges::any_of(absences_, is_own)};
-    for (const Interval& each : intervals_) {
-      if (each.of != name(node) || !meets(each)) continue;
-      std::vector<Suspicion>& line = member.lines[merged ? each.kind : each.node];
-      if (line.empty() || line.back().kind != each.kind || line.back().time.to < each.from)
-        line.push_back({{each.from, each.to}, each.kind, {}});
-      line.back().time.to = std::max(line.back().time.to, each.to);
-      line.back().observers.insert(each.node);
-    }
-    return member;
-  }
-
-  [[nodiscard]] bool has_room() const {
-    std::size_t lines = 0;
-    for (const MemberLines& member : members_) lines += 1 + member.lines.size();
-    return lines <= (is_slide_high(page_) ? kMemberLinesOnSlide : kMemberLinesOnPage);
-  }
-
-  void choose_members(const ViewOptions& options) {
-    for (const std::size_t node : nodes_asked_for(story_, options))
-      if (!story_.is_client(node)) members_.push_back(lines_of(node, false));
-    if (!has_room() && options.nodes.empty()) omit_healthy();
-    if (has_room()) return;
-    merged_ = true;
-    for (MemberLines& member : members_) member = lines_of(member.node, true);
-    if (has_room() || !options.nodes.empty()) return;
-    std::ranges::stable_sort(members_, std::greater(),
-                             [](const MemberLines& member) { return std::pair(member.failed, member.lines.size()); });
-    const std::size_t all = members_.size();
-    while (!has_room()) members_.pop_back();
-    omitted_.push_back(counted(all - members_.size(), "other node"));
-    std::ranges::sort(members_, {}, &MemberLines::node);
-  }
-
-  void omit_healthy() {
-    const auto is_healthy = [](const MemberLines& member) { return !member.failed && member.lines.empty(); };
-    if (std::ranges::all_of(members_, is_healthy)) return;
-    if (const std::size_t count = std::erase_if(members_, is_healthy); count > 0)
-      omitted_.push_back(counted(count, "running node") + " that nobody suspected");
-  }
-
-  void paint_member(std::size_t row, std::size_t member) {
-    canvas_.section(name(member));
-    canvas_.box(strip_.bar(row, window_.from, std::min(window_.to, story_.end), 2), {runs_fill(theme_), "", 0});
-    for (const RoleSpan& span : absences_) {
-      if (span.node != member || !meets(span)) continue;
-      canvas_.box(strip_.bar(row, span.from, span.to, 2), {theme_.grid, "", 0});
-      label_inside(strip_.bar(row, span.from, span.to, 2), {span.role + " (no member)", span.role}, theme_.ink);
-    }
-    for (const Flight* lost : losses_)
-      if (lost->from == member && shows(lost->sent))
-        canvas_.box(around({strip_.x(lost->sent), strip_.rows[row].center().y}, kLossMark, kLossMark), loss_style());
-    for (const StatusSpan& span : story_.statuses) {
-      if (span.node != member || !meets(span)) continue;
-      const Rect box = strip_.bar(row, span.from, span.to, 2);
-      canvas_.box(box, {theme_.background, "", 0});
-      paint_status(box, span);
+  for (auto& [kind, groups] : by_kind) {
+    const auto& kinds = input.header.intervals;
+    const bool is_mildest = &kinds[kind] == &*std::ranges::find_if(kinds, &TraceInterval::doubt);
+    for (auto& [bar, observers] : groups) {
+      bar.mark.style = is_mildest ? style_of(RoleStyle::contending) : Style{Tone::strong};
+      bar.mark.legend = is_mildest ? "suspected" : "declared dead";
+      bar.mark.short_text = "by " + node_list_text(input, {observers.begin(), observers.end()});
+      bar.mark.text = bar.mark.legend + " " + bar.mark.short_text;
+      panel.spans.push_back(std::move(bar));
     }
   }
+}
 
-  // The first level of suspicion is light, and later ones are dark: suspected, dead.
-  [[nodiscard]] BoxStyle doubt_style(std::size_t kind) const {
-    if (kind == kinds_.front()) return {theme_.role(RoleStyle::contending).pill_fill, theme_.background, 0.9};
-    return {theme_.ink, theme_.background, 0.9};
+/// Single losses explain a suspicion. Many of them are noise.
+void add_lost_message_points(LanePanel& panel, const ViewInput& input) {
+  constexpr std::size_t losses_max = 12;
+  std::vector<PointMark> points;
+  for (const Flight& flight : input.model.flights) {
+    if (flight.fate != Fate::lost || flight.where == LossPlace::receiver || !panel.window.contains(flight.sent))
+      continue;
+    if (points.size() == losses_max) return;
+    const Mark mark{
+        .style = {Tone::harm}, .records = {flight.record, flight.end_record}, .legend = "its message is lost"};
+    if (const Index lane = panel.lane_of(flight.from); lane != none)
+      points.push_back({mark, lane, {flight.sent, flight.record}, Symbol::cross});
   }
-  [[nodiscard]] Color doubt_ink(std::size_t kind) const {
-    return kind == kinds_.front() ? theme_.role(RoleStyle::contending).pill_text : theme_.background;
-  }
+  std::ranges::move(points, std::back_inserter(panel.points));
+}
 
-  [[nodiscard]] std::string doubt_name(std::size_t kind) const {
-    return kind == kinds_.front() ? "suspected" : "declared dead";
-  }
+std::vector<WatchedMember> watched_members(const ViewInput& input, TimeSpan window,
+                                           const std::vector<Interval>& suspicions,
+                                           const std::vector<RoleSpan>& absences) {
+  std::map<std::string, WatchedMember> by_name;
+  for (const Interval& suspicion : suspicions)
+    if (window.meets(suspicion)) by_name[suspicion.of].suspicions.push_back(&suspicion);
+  for (const StatusSpan& status : input.model.statuses)
+    by_name[input.name(status.node)].has_failed |= window.meets(status);
+  for (const RoleSpan& span : absences) by_name[input.name(span.face->node)].has_failed |= window.meets(span);
+  std::vector<WatchedMember> members;
+  for (const std::size_t node : input.nodes)
+    if (!input.model.is_client(node)) members.emplace_back(std::move(by_name[input.name(node)])).node = node;
+  return members;
+}
 
-  void paint_doubts(std::size_t row, const std::vector<Suspicion>& line) {
-    std::vector<LabeledBar> bars;
-    for (const Suspicion& each : line) {
-      Rect bar = strip_.bar(row, each.time.from, each.time.to, 1);
-      // Keep a bar visible even if it began as the run ended.
-      if (bar.width() < kShortest) bar.left = bar.right - kShortest;
-      drawn_.insert(each.kind);
-      const std::string who = names_of({each.observers.begin(), each.observers.end()});
-      const std::string words = fmt::format("{} by {}", doubt_name(each.kind), who);
-      canvas_.box(bar, doubt_style(each.kind), fmt::format("{}, {}", words, time_range_text(each.time)));
-      bars.push_back(
-          {bar, {words, (each.kind == kinds_.front() ? "by " : "dead to ") + who, who}, doubt_ink(each.kind)});
-    }
-    const std::size_t unlabeled = label_bars(bars);
-    if (!merged_) unlabeled_ += unlabeled;  // a merged line has a name, and stands for all observers
-  }
+/// Keeps the members that failed, and then those with most suspicions. Returns how many were dropped.
+std::size_t keep_affected_members(std::vector<WatchedMember>& members, std::size_t rows) {
+  std::ranges::stable_sort(members, std::greater(), [](const WatchedMember& member) {
+    return std::pair(member.has_failed, member.suspicions.size());
+  });
+  const auto is_affected = [](const WatchedMember& member) { return member.has_failed || !member.suspicions.empty(); };
+  const auto affected = static_cast<std::size_t>(std::ranges::count_if(members, is_affected));
+  const std::size_t all = members.size();
+  members.resize(affected == 0 ? std::min(all, rows) : std::min(affected, rows / 3));
+  std::ranges::sort(members, {}, &WatchedMember::node);
+  return all - members.size();
+}
 
-  [[nodiscard]] std::vector<LegendEntry> legend() const {
-    std::vector<LegendEntry> entries{box_entry("running", {runs_fill(theme_), "", 0})};
-    explain_statuses(entries);
-    if (!losses_.empty()) entries.push_back(box_entry("its message is lost", loss_style()));
-    for (const std::size_t kind : drawn_) entries.push_back(box_entry(doubt_name(kind), doubt_style(kind)));
-    return entries;
-  }
+std::vector<Scene> membership_scenes(const ViewInput& input) {
+  if (std::ranges::none_of(input.header.intervals, &TraceInterval::doubt))
+    throw std::invalid_argument(
+        "this view needs a system whose nodes suspect each other of failure, and this one declares no such intervals");
+  std::vector<Interval> suspicions = intervals_of(input.run.trace);
+  std::erase_if(suspicions, [&](const Interval& each) { return !input.header.intervals[each.kind].doubt; });
+  if (suspicions.empty() && input.options.is_view_automatic) throw std::invalid_argument("no node was suspected");
+  const std::vector<RoleSpan> absences = absences_of(input.model);
+  std::vector<TraceTime> changes = times_of_changes(suspicions);
+  for (const RoleSpan& span : absences) changes.push_back(span.from > 0 ? span.from : span.to);
+  LanePanel panel{.window = focused_window(input, std::move(changes))};
 
-  [[nodiscard]] std::string alt() const {
-    std::string text = alt_title("Failure suspicions in");
-    for (const Interval& each : intervals_)
-      if (meets(each))
-        text += fmt::format(" {} {} {} {}.", name(each.node), spec(each).name, each.of,
-                            time_range_text({each.from, each.to}));
-    return text + alt_violations();
+  std::vector<WatchedMember> members = watched_members(input, panel.window, suspicions, absences);
+  const std::size_t rows_max = input.options.size == PageSize::slide ? 9 : 27;
+  const auto is_crowded = [&] {
+    std::size_t rows = 0;
+    for (const WatchedMember& member : members) rows += 1 + member.observers();
+    return rows > rows_max;
+  };
+  std::vector<std::string> omitted;
+  if (is_crowded() && input.options.nodes.empty())
+    if (const std::size_t count = keep_affected_members(members, rows_max); count > 0)
+      omitted.push_back(counted(count, "other node"));
+  const bool is_shared = is_crowded();
+  for (const WatchedMember& member : members) {
+    add_member_lane(panel, input, member.node, absences);
+    if (!member.suspicions.empty()) add_suspicion_lane(panel, input, member, is_shared);
   }
-
-  std::vector<Interval> intervals_;
-  std::vector<std::size_t> kinds_;  // the kinds of interval that are suspicions
-  std::set<std::size_t> drawn_;     // of these
-  std::vector<MemberLines> members_;
-  bool merged_ = false;
-  std::vector<RoleSpan> absences_;  // before a node joins, or after it has left
-  std::vector<const Flight*> losses_;
-  std::vector<std::string> omitted_;  // for the caption
-};
+  add_lost_message_points(panel, input);
+  return {bar_scene(input, std::move(panel), omitted)};
+}
 
 }  // namespace
 
-std::vector<Figure> draw_membership(const Recording& recording, const ViewOptions& options) {
-  const auto& intervals = recording.trace.header.intervals;
-  if (std::none_of(intervals.begin(), intervals.end(), [](const TraceInterval& each) { return each.doubt; }))
-    throw std::invalid_argument(
-        "this view needs a system whose nodes suspect each other of failure, and this one declares no such intervals");
-  return {MembershipFigure(recording, options).draw()};
-}
+extern const View membership_view{
+    .name = "membership",
+    .help = "which nodes suspected others or declared them dead, below their actual status",
+    .takes = " from to build nodes ",
+    .scenes = membership_scenes,
+    .is_automatic = true,
+    .shows_consequences = true};
 
 }  // namespace orrery::diagrams

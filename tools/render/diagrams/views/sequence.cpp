@@ -1,109 +1,131 @@
-// The sequence diagram of a run's subject (sequence/subject.hpp), with a heading and the evidence of its violation.
+// The sequence diagram: the key events and their explanations (scene/sequence_events.hpp) in rows.
 #include <algorithm>
+#include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/page.hpp"
-#include "tools/render/diagrams/sequence/fitting.hpp"
-#include "tools/render/diagrams/sequence/painter.hpp"
-#include "tools/render/diagrams/views/views.hpp"
-#include "tools/render/diagrams/violation_words.hpp"
+#include "tools/render/diagrams/scene/hidden_fields.hpp"
+#include "tools/render/diagrams/scene/lane_marks.hpp"
+#include "tools/render/diagrams/scene/message_marks.hpp"
+#include "tools/render/diagrams/scene/sequence_events.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
+
 namespace {
 
-/// "12 of 480 messages, 3 of 9 faults", of those in the window.
-std::string coverage_text(const sequence::EventGraph& graph, const sequence::Scene& scene, TimeSpan window) {
-  using Kind = sequence::Event::Kind;
-  sequence::EventSet drawn;
-  for (const sequence::Item& item : scene.items) drawn.insert(item.events.begin(), item.events.end());
-  std::vector<std::string> parts;
-  for (const auto& [kind, noun] :
-       {std::pair(Kind::message, "message"), {Kind::invoke, "operation"}, {Kind::fault, "fault"}}) {
-    std::size_t all = 0;
-    std::size_t shown = 0;
-    for (sequence::Index event = 0; event < graph.events.size(); ++event) {
-      const auto* const fault = std::get_if<FaultPhase>(&graph.record(event).what);
-      if (!graph.is(event, kind) || (fault != nullptr && !fault->start)) continue;
-      if (graph.time(event) < window.from || graph.time(event) > window.to) continue;
-      ++all;
-      shown += drawn.count(event);
-    }
-    if (kind == Kind::message) all += graph.story().messages_dropped.value_or(0);
-    if (shown < all) parts.push_back(fmt::format("{} of {}", shown, counted(all, noun)));
+/// In a small cluster, a reader counts the servers to see what a majority is. Empty for a large one.
+std::set<std::size_t> servers_to_keep(const ViewInput& input, const SequenceEvents& chosen) {
+  constexpr std::size_t servers_max = 6;
+  std::set<std::size_t> servers;
+  for (const std::size_t node : input.nodes)
+    if (!input.model.is_client(node) && !chosen.bystanders.contains(static_cast<Index>(node))) servers.insert(node);
+  return servers.size() <= servers_max ? servers : std::set<std::size_t>();
+}
+
+std::vector<std::size_t> sequence_nodes(const ViewInput& input, const EventSet& events, std::set<std::size_t> nodes) {
+  for (const KeyEvent& key : input.key_events) nodes.insert(key.node);
+  for (const Index event : events) {
+    nodes.insert(input.graph.events[event].node);
+    if (input.graph.is(event, Event::Kind::message)) nodes.insert(input.graph.flight(event).to);
+    if (const auto* const fault = std::get_if<FaultPhase>(&input.graph.record(event).what))
+      nodes.insert(fault->nodes.begin(), fault->nodes.end());
   }
-  return joined(parts);
+  std::vector<std::size_t> shown = input.nodes;
+  if (!events.empty()) std::erase_if(shown, [&](std::size_t node) { return !nodes.contains(node); });
+  return shown;
 }
 
-/// Marks these words wherever they occur, and the whole label of a message whose type is among them.
-void highlight_in(sequence::Scene& scene, const sequence::EventGraph& graph, const std::vector<std::string>& words) {
-  scene.marked_words = words;
-  const auto is_named = [&](sequence::Index event) {
-    return graph.is(event, sequence::Event::Kind::message) &&
-           std::ranges::count(words, graph.story().types[graph.flight(event).type].type) > 0;
+/// For a failure, what the labels of these events omit.
+std::map<Index, std::string> failure_fields(const ViewInput& input, const EventSet& events) {
+  EventSet cited;
+  for (const KeyEvent& key : input.key_events)
+    if (key.event != none && (key.is_cited || key.kind == KeyEvent::Kind::violation)) cited.insert(key.event);
+  return cited.empty() ? std::map<Index, std::string>() : hidden_fields(input.graph, events, cited);
+}
+
+/// Generated operations are not drawn, so a last line says how they fared after the last key event.
+void add_workload_outcome(LanePanel& panel, const ViewInput& input) {
+  if (input.options.to || !input.model.violations.empty() || input.key_events_omitted > 0) return;
+  TraceTime since = 0;
+  for (const KeyEvent& key : input.key_events)
+    if (key.kind != KeyEvent::Kind::unresolved) since = key.at.time;
+  std::size_t ended = 0;
+  std::size_t succeeded = 0;
+  for (const Operation& operation : input.model.operations) {
+    if (operation.scripted || operation.from <= since || operation.outcome == OperationPhase::invoke) continue;
+    ++ended;
+    if (operation.outcome == OperationPhase::ok) ++succeeded;
+  }
+  if (ended == 0 || !Filter(input.model, input.options.only).operations()) return;
+  const std::string text = fmt::format("from {}: {} of {} succeeded", time_range_text({since, input.model.end}),
+                                       succeeded, counted(ended, "operation"));
+  panel.points.push_back(
+      {{.text = text, .style = {Tone::muted}, .detail = required}, none, {input.model.end}, Symbol::text});
+}
+
+LanePanel sequence_panel(const ViewInput& input, const SequenceEvents& chosen) {
+  constexpr TraceTime latencies_until_late = 6;
+  EventSet events;
+  for (const auto& entry : chosen.details) events.insert(entry.first);
+  const std::set<std::size_t> servers = servers_to_keep(input, chosen);
+  LanePanel panel = node_lanes(input, sequence_nodes(input, events, servers), input.window);
+  for (const std::size_t server : servers) panel.lanes[panel.lane_of(server)].name.detail = required;
+  panel.direction = input.options.direction.value_or(Direction::down);
+  panel.axis = std::nullopt;
+  panel.pages = chosen.pages;
+  const std::map<Index, std::string> fields = failure_fields(input, events);
+  const auto add = [&](Index event, std::size_t detail) {
+    Mark& mark = add_event(panel, input.graph, event);
+    mark.detail = detail;
+    const auto key = std::ranges::find(input.key_events, event, &KeyEvent::event);
+    const bool is_lost = input.graph.is(event, Event::Kind::message) && input.graph.flight(event).fate == Fate::lost;
+    if (key != input.key_events.end() && key->kind != KeyEvent::Kind::workload && !is_lost && !mark.text.empty())
+      mark.text = key->label;
+    if (fields.contains(event)) mark.text += " (" + fields.at(event) + ")";
+    if (chosen.unlabeled.contains(event)) mark.text.clear();
+    if (chosen.absorbed.contains(event)) mark.records.push_back(input.graph.events[chosen.absorbed.at(event)].record);
   };
-  for (sequence::Item& item : scene.items)
-    if (std::ranges::any_of(item.events, is_named)) item.emphasis = sequence::Emphasis::highlighted;
+  for (const auto& [event, details] : chosen.details)
+    for (const std::size_t detail : details)
+      if (detail == required || !details.contains(required)) add(event, detail);
+  const TraceTime late = latencies_until_late * usual_latency(input.model);
+  for (ArrowMark& arrow : panel.arrows)
+    arrow.is_late = arrow.fate == Fate::delivered && arrow.ended.time - arrow.sent.time > late;
+  add_workload_outcome(panel, input);
+  return panel;
 }
 
-sequence::Area sequence_area(const Story& story, const ViewOptions& options, const ViolationMark* violation) {
-  constexpr double top = 36;
-  constexpr double below_on_slide = 30;  // for the caption and the footer
-  constexpr double below_on_paper = 56;
-  constexpr double wide_height_max = 400;
-  const Direction direction = options.direction.value_or(Direction::down);
-  PageShape page = direction == Direction::down ? tall_page(options) : wide_page(options);
-  if (direction == Direction::right) page.height = std::min(page.height, wide_height_max);
-  const double below = options.size == PageSize::slide ? below_on_slide : below_on_paper;
-  sequence::Area area{{kPageMargin, top, page.width - kPageMargin, page.height - below - sequence::label_padding},
-                      direction};
-  if (violation != nullptr)
-    area.reserved = violation_words(story, *violation, area.rect.width()).height() + sequence::label_padding;
-  return area;
+std::vector<Scene> sequence_scenes(const ViewInput& input) {
+  const SequenceEvents chosen = sequence_events(input);
+  LanePanel panel = sequence_panel(input, chosen);
+  const std::size_t sent = input.model.flights.size() + input.model.messages_dropped.value_or(0);
+  const auto is_required = [](const ArrowMark& arrow) { return arrow.mark.detail == required; };
+  const bool is_selection = std::cmp_less(std::ranges::count_if(panel.arrows, is_required), sent);
+  const auto is_message = [&](const auto& entry) { return input.graph.is(entry.first, Event::Kind::message); };
+  const bool omits_some = std::cmp_less(std::ranges::count_if(chosen.details, is_message), sent) &&
+                          !input.options.from && !input.options.to;
+  std::vector<KeyEvent> story = input.key_events;
+  std::erase_if(story, [&](const KeyEvent& key) {
+    const auto details = chosen.details.find(key.event);
+    return key.kind == KeyEvent::Kind::decision && details != chosen.details.end() &&
+           !details->second.contains(required);
+  });
+  Scene scene = lane_scene(input, std::move(panel), story);
+  if (is_selection) scene.footer.front() += kSeparator + "from a run of " + counted(sent, "message");
+  if (omits_some && scene.note.empty()) scene.note = "the key events; --view space-time shows other messages";
+  return {std::move(scene)};
 }
 
 }  // namespace
 
-std::vector<Figure> draw_sequence(const Recording& recording, const ViewOptions& options) {
-  const Story& story = recording.story;
-  const Theme& look = theme(options.theme);
-  const sequence::EventGraph graph = sequence::graph_of(recording);
-  const sequence::Subject subject = sequence::subject_of(graph, options);
-  const ViolationMark* const violation = subject.evidence.events.empty() ? nullptr : &story.violations.front();
-  const sequence::Area area = sequence_area(story, options, violation);
-  // A frame holds about half as many events if it is a slide, or if time runs to the right.
-  const auto frames = static_cast<std::size_t>(options.size == PageSize::slide ? 2 : 1) * (area.is_down() ? 1 : 2);
-  sequence::Scene scene = sequence::fitted_scene(graph, subject, area, std::max(options.pages, frames));
-  highlight_in(scene, graph, options.highlight);
-  const sequence::Layout layout = sequence::lay_out(scene, area);
-  const std::string coverage = coverage_text(graph, scene, asked_window(options, story.end));
-  const double width = area.rect.right + kPageMargin;
-
-  std::vector<Figure> figures;
-  for (const sequence::SceneFrame& frame : layout.frames) {
-    Figure& figure = figures.emplace_back();
-    Canvas canvas;
-    Heading heading = make_heading(recording.trace.header, "simulated time, not to scale", {}, width);
-    if (layout.frames.size() > 1)
-      heading.title += fmt::format("{}{} of {}", kSeparator, figures.size(), layout.frames.size());
-    paint_heading(canvas, heading, look, width);
-    figure.labels = sequence::paint_frame(canvas, look, scene, layout, frame);
-    figure.alt = fmt::format("Sequence diagram of {}.{}", heading.title, sequence::frame_text(scene, frame));
-    double bottom = area.is_down() ? frame.end : layout.high;
-    if (violation != nullptr && &frame == &layout.frames.back()) {
-      bottom = paint_violation_words(canvas, look, story, *violation, width, bottom);
-      figure.alt += fmt::format(" Violated: {}. {}", violation->title, violation->evidence);
-    }
-    put_on_page(figure, std::move(canvas), "sequence", width, bottom + 4, look);
-    if (!coverage.empty() && !options.from && !options.to) figure.note = coverage + "; --view space-time shows others";
-    finish_page(figure, options,
-                fmt::format("{}arrows are drawn on arrival{}", coverage.empty() ? "" : coverage + kSeparator,
-                            violation == nullptr ? "" : kSeparator + "highlighted: evidence"));
-  }
-  return figures;
-}
+extern const View sequence_view{
+    .name = "sequence",
+    .help = "the key events of a run, or the evidence of its violation, with the messages that explain them",
+    .takes = " from to pages nodes only highlight direction ",
+    .scenes = sequence_scenes,
+    .decodes_packets = true};
 
 }  // namespace orrery::diagrams

@@ -1,260 +1,390 @@
-// A storyboard: the cluster at each key event of a run, one page each. A page has a sentence at the top, the nodes and
-// their messages on the left, their data on the right, and at the bottom the time and whatever is not drawn.
+// A storyboard steps through the key events of a run. Each frame has their sentences, the cluster just after them with
+// the messages that explain them, and beside it the data that the cluster manages.
 #include <algorithm>
-#include <span>
-#include <string>
-#include <utility>
-#include <vector>
+#include <stdexcept>
 
 #include <fmt/format.h>
 
-#include "tools/render/diagrams/asked.hpp"
-#include "tools/render/diagrams/combine.hpp"
-#include "tools/render/diagrams/heading.hpp"
-#include "tools/render/diagrams/page.hpp"
-#include "tools/render/diagrams/storyboard/messages.hpp"
-#include "tools/render/diagrams/storyboard/panel.hpp"
-#include "tools/render/diagrams/text_metrics.hpp"
-#include "tools/render/diagrams/views/views.hpp"
+#include "tools/render/diagrams/scene/cluster_marks.hpp"
+#include "tools/render/diagrams/scene/log_marks.hpp"
+#include "tools/render/diagrams/scene/ring_marks.hpp"
+#include "tools/render/events/causes.hpp"
+#include "tools/render/events/text.hpp"
+#include "tools/render/events/wording.hpp"
 
 namespace orrery::diagrams {
-namespace storyboard {
 namespace {
 
-constexpr double kSentenceSize = 12.5, kLongSentenceSize = 9.5;
-constexpr double kLineSpacing = 1.2;
-constexpr std::size_t kSentenceLinesMax = 4;
-constexpr double kStageTop = kAboveCaption + 32;
-constexpr double kPaperFrameHeight = 350;
-constexpr double kSlideFooterHeight = 16;
-constexpr double kPanelShare = 0.33;  // of the width between the margins
-constexpr double kPanelGap = 12;
-constexpr double kRowDistanceRoomy = 95;
-constexpr std::size_t kStageNodesMax = 12, kStageNodesMin = 4;
-constexpr std::size_t kStageNodesRoomy = 6;  // beyond these, idle auxiliary nodes are omitted
-constexpr std::size_t kNamedFaultsMax = 2;
-constexpr std::size_t kCaptionsMax = 4, kCaptionsMin = 3;  // of one node
+constexpr std::size_t frames_by_default = 16;
 
-// The last caption that a node keeps counts those that it loses.
-std::vector<Snapshot> with_captions_limited(std::vector<Snapshot> frames, std::size_t limit) {
-  for (Snapshot& frame : frames)
-    for (std::vector<std::string>& captions : frame.captions) {
-      if (captions.size() <= limit) continue;
-      captions[limit - 1] = fmt::format("and {} more", captions.size() - limit + 1);
-      captions.resize(limit);
-    }
+struct StoryFrame {
+  Instant begin{};  ///< of its event, or of the delivery that caused it
+  ClusterMoment moment{};
+  std::vector<std::string> sentences{};
+  std::vector<Index> records{};  ///< of its key events
+  std::vector<Index> nodes{};    ///< likewise
+  KeyEvent::Kind kind = KeyEvent::Kind::setup;
+  Index outcome = none;  ///< the event that ends it, if that has no frame of its own
+  bool is_implied = false;
+  std::size_t priority = none;  ///< frames with lower numbers are kept first
+};
+
+Instant instant_of_record(const ViewInput& input, Index record) {
+  return {input.run.trace.records[record].time, record};
+}
+
+/// The last record up to this time, or the first record of all.
+Instant last_instant_until(const ViewInput& input, TraceTime time) {
+  const std::vector<TraceRecord>& records = input.run.trace.records;
+  const auto count = std::ranges::upper_bound(records, time, {}, &TraceRecord::time) - records.begin();
+  return {time, static_cast<Index>(std::max<std::ptrdiff_t>(count, 1) - 1)};
+}
+
+/// The last record before the next trigger. A restart is no trigger, so a node is never shown before its recovery.
+Instant end_of_handler(const ViewInput& input, Index record) {
+  const std::vector<TraceRecord>& records = input.run.trace.records;
+  const auto is_trigger = [](const TraceRecord& next) {
+    const auto* const step = std::get_if<OperationStep>(&next.what);
+    return std::holds_alternative<Delivered>(next.what) || std::holds_alternative<TimerFired>(next.what) ||
+           std::holds_alternative<FaultPhase>(next.what) || std::holds_alternative<NoteSaid>(next.what) ||
+           (step != nullptr && step->phase == OperationPhase::invoke);
+  };
+  while (record + 1 < records.size() && records[record + 1].time == records[record].time &&
+         !is_trigger(records[record + 1]))
+    ++record;
+  return instant_of_record(input, record);
+}
+
+/// The round that led to the event, or else the one that it began.
+EventSet frame_messages(const EventGraph& graph, Index event) {
+  const Event& own = graph.events[event];
+  if (own.kind == Event::Kind::message) return round_of(graph, own.request == none ? event : own.request);
+  const auto messages_in = [&](EventSet events) {
+    std::erase_if(events, [&](Index each) { return !graph.is(each, Event::Kind::message); });
+    return events;
+  };
+  const EventSet messages = messages_in(brief_explanation(graph, event));
+  return messages.empty() ? messages_in(effects_of(graph, own.handler == none ? own.step : own.handler, 1)) : messages;
+}
+
+StoryFrame frame_at(const ViewInput& input, Instant at, std::string sentence, Index event = none) {
+  const EventGraph& graph = input.graph;
+  if (event != none) at = instant_of_record(input, graph.events[event].record);
+  if (at.record == none) at = last_instant_until(input, at.time);
+  StoryFrame frame{at, {std::max(at, end_of_handler(input, at.record))}, {std::move(sentence)}};
+  if (event == none) return frame;
+  frame.moment.messages = frame_messages(graph, event);
+  if (graph.is(event, Event::Kind::message)) frame.moment.messages.insert(event);
+  if (graph.is(graph.cause(event), Event::Kind::message) && !graph.is(event, Event::Kind::message))
+    frame.begin = std::min(at, instant_of_record(input, graph.events[graph.cause(event)].record));
+  return frame;
+}
+
+/// For each key event, the smallest number of leading events that includes it.
+std::vector<std::size_t> key_priorities(const std::vector<KeyEvent>& keys, std::size_t count) {
+  std::vector<std::size_t> priorities(keys.size(), count);
+  for (std::vector<KeyEvent> kept = keys; count > 1 && keys.size() > 1;) {
+    count = std::min(count - 1, kept.size());
+    kept = leading_events(std::move(kept), count);
+    for (std::size_t i = 0, next = 0; i < keys.size() && next < kept.size(); ++i)
+      if (keys[i].at == kept[next].at && keys[i].sentence == kept[next].sentence) {
+        priorities[i] = count;
+        ++next;
+      }
+  }
+  return priorities;
+}
+
+/// The key event as a storyboard words it. An operation's sentence gives its result, so if `next` comes before that
+/// result, the two are told apart. The box of a violation names its property.
+KeyEvent reworded_key(const ViewInput& input, KeyEvent key, Instant next) {
+  if (key.kind == KeyEvent::Kind::violation) key.sentence = "A property is violated";
+  if (key.kind != KeyEvent::Kind::operation || !input.graph.is(key.event, Event::Kind::invoke) || key.end == none)
+    return key;
+  const Operation& operation = input.graph.operation(key.event);
+  if (operation.outcome != OperationPhase::ok || Instant{operation.to, operation.end_record} <= next) return key;
+  key.sentence = fmt::format("{} invokes `{}`", input.name(operation.node), operation.label);
+  key.end_sentence = fmt::format("{}'s `{}` completes{}", input.name(operation.node), operation.label,
+                                 text_of(input.graph, key.end).substr(operation.label.size()));
+  return key;
+}
+
+/// A frame for each key event and for its end, in the order of the run.
+std::vector<StoryFrame> key_frames(const ViewInput& input, const std::vector<KeyEvent>& keys, std::size_t count) {
+  const std::vector<std::size_t> priorities =
+      2 * keys.size() + 2 > count ? key_priorities(keys, count) : std::vector<std::size_t>(keys.size());
+  std::vector<StoryFrame> frames;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    const KeyEvent key = reworded_key(input, keys[i], i + 1 < keys.size() ? keys[i + 1].at : Instant{input.window.to});
+    if (key.kind == KeyEvent::Kind::setup) continue;  // the opening frame shows it
+    const auto add = [&](StoryFrame frame) {
+      frame.records = input.records_of(key);
+      frame.nodes = {key.node};
+      frame.kind = key.kind;
+      frame.outcome = key.kind == KeyEvent::Kind::operation && key.end_sentence.empty() ? key.end : none;
+      frame.is_implied = key.is_implied;
+      frame.priority = key.kind == KeyEvent::Kind::violation ? 0 : priorities[i];
+      if (frame.moment.at.time <= input.window.to) frames.push_back(std::move(frame));
+    };
+    add(key.kind == KeyEvent::Kind::unresolved ? frame_at(input, {key.at.time}, key.sentence)
+                                               : frame_at(input, key.at, key.sentence, key.event));
+    if (key.end != none && !key.end_sentence.empty()) add(frame_at(input, {}, key.end_sentence, key.end));
+  }
+  std::ranges::stable_sort(frames, {}, [](const StoryFrame& frame) { return frame.moment.at; });
   return frames;
 }
 
-class StoryboardPages {
- public:
-  StoryboardPages(const Recording& recording, const ViewOptions& options)
-      : story_(recording.story),
-        header_(recording.trace.header),
-        options_(options),
-        theme_(theme(options.theme)),
-        board_(storyboard_of(recording, options)),
-        panel_(panel_for(header_, board_.frames)),
-        page_{page_shape(options.size).width, kPaperFrameHeight} {
-    if (options.size == PageSize::slide)
-      page_.height = slide_page(options).height - (options.footer ? kSlideFooterHeight : 0);
-    stage_width_ = page_.width - 2 * kPageMargin;
-    if (panel_ != Panel::none) stage_width_ -= stage_width_ * kPanelShare + kPanelGap;
-    for (const Snapshot& frame : board_.frames)
-      for (const auto& [node, left] : frame.timers) timer_max_ = std::max(timer_max_, left);
-  }
-
-  // On a slide, omits nodes until the captions of the others fit. If that is not enough, also omits captions.
-  std::vector<Figure> draw() {
-    const std::vector<Snapshot> whole = std::move(board_.frames);
-    for (std::size_t captions = kCaptionsMax;; --captions) {
-      board_.frames = with_captions_limited(whole, captions);
-      std::vector<Figure> figures = draw_nodes_that_fit();
-      if (captions == kCaptionsMin || all_fit(figures)) return figures;
+/// In a scenario of steps, a note announces what the steps up to the next note do, so its frame shows their outcome.
+/// If they end with faults, it shows the state before those, since a crash would hide the role of its node.
+void defer_notes(const ViewInput& input, std::vector<StoryFrame>& frames) {
+  Instant end = last_instant_until(input, input.window.to);
+  Instant before_faults = end;
+  for (auto frame = frames.rbegin(); frame != frames.rend(); ++frame) {
+    const Instant before = instant_of_record(input, std::max<Index>(frame->begin.record, 1) - 1);
+    if (frame->kind == KeyEvent::Kind::note) {
+      const bool has_only_faults = before_faults <= frame->moment.at;
+      frame->begin = frame->moment.at = std::max(has_only_faults ? end : before_faults, frame->moment.at);
+      end = before_faults = before;
+    } else if (frame->kind == KeyEvent::Kind::fault && frame->moment.at >= before_faults) {
+      before_faults = before;
     }
   }
+  std::ranges::stable_sort(frames, {}, [](const StoryFrame& frame) { return frame.moment.at; });
+}
 
- private:
-  [[nodiscard]] bool all_fit(const std::vector<Figure>& figures) const {
-    return options_.size != PageSize::slide ||
-           std::ranges::all_of(figures, [&](const Figure& figure) { return figure.height <= page_.height + 0.5; });
-  }
-
-  std::vector<Figure> draw_nodes_that_fit() {
-    for (std::size_t count = std::min(kStageNodesMax, 2 * columns_max());; count = nodes_.size() - 1) {
-      choose_nodes(count);
-      std::vector<Figure> figures;
-      figures.reserve(board_.frames.size());
-      for (std::size_t i = 0; i < board_.frames.size(); ++i) figures.push_back(draw_frame(i));
-      if (nodes_.size() <= kStageNodesMin || all_fit(figures)) return figures;
+/// Simultaneous events share a frame, as long as its headline stays short.
+std::vector<StoryFrame> merged_frames(const ViewInput& input, std::vector<StoryFrame> frames) {
+  constexpr std::size_t headline_max = 130;  // characters
+  std::vector<StoryFrame> merged;
+  for (StoryFrame& frame : frames) {
+    StoryFrame* const last = merged.empty() ? nullptr : &merged.back();
+    // In a scenario of steps, time does not pass between one step and the next.
+    const bool is_simultaneous =
+        last != nullptr && last->moment.at.time == frame.moment.at.time &&
+        (input.header.duration > 0 || last->moment.at == frame.moment.at || last->kind == frame.kind);
+    if (!is_simultaneous || joined(last->sentences).size() + frame.sentences.front().size() > headline_max) {
+      merged.push_back(std::move(frame));
+      continue;
     }
+    last->moment.at = frame.moment.at;
+    last->moment.messages.merge(frame.moment.messages);
+    if (last->is_implied && !frame.is_implied) last->sentences.clear();
+    if (last->is_implied || !frame.is_implied) last->sentences.push_back(frame.sentences.front());
+    last->is_implied = last->is_implied && frame.is_implied;
+    last->kind = std::max(last->kind, frame.kind);
+    last->outcome = frame.outcome;
+    last->records.insert(last->records.end(), frame.records.begin(), frame.records.end());
+    last->nodes.push_back(frame.nodes.front());
+    last->priority = std::min(last->priority, frame.priority);
   }
+  return merged;
+}
 
-  [[nodiscard]] std::size_t columns_max() const { return static_cast<std::size_t>(stage_width_ / kColumnWidthMin); }
-
-  // How much each node matters to the frames. The members of a group share its weight, so a minority comes first.
-  [[nodiscard]] std::vector<double> node_weights() const {
-    std::vector<double> weights(story_.nodes.size());
-    const auto share = [&](Topic topic, const std::vector<std::size_t>& nodes) {
-      for (const std::size_t node : nodes)
-        weights[node] += static_cast<double>(topic) / static_cast<double>(nodes.size());
+/// A frame follows its messages until the next frame begins. If that one is about the same round, it only shows the
+/// first messages on their way, which a node may send only after it has waited for its disk.
+void complete_rounds(const ViewInput& input, std::vector<StoryFrame>& frames) {
+  for (std::size_t i = 0; i < frames.size(); ++i) {
+    const Instant limit = i + 1 < frames.size() ? frames[i + 1].begin : Instant{input.window.to};
+    ClusterMoment& moment = frames[i].moment;
+    const auto extend_to = [&](Index record) {
+      const Instant end = end_of_handler(input, record);
+      if (end <= limit) moment.at = std::max(moment.at, end);
+      return end <= limit;
     };
-    for (const Snapshot& frame : board_.frames) {
-      for (const Clause& clause : frame.event.clauses) share(frame.event.topic, clause.nodes);
-      for (const FaultPhase* fault : frame.cluster.faults())
-        for (const auto& group : fault->groups) share(Topic::fault, group);
-      for (const auto& [route, transfers] : frame.messages) ++weights[route.first], ++weights[route.second];
-      std::vector<std::size_t> active;
-      for (std::size_t node = 0; node < weights.size(); ++node)
-        if (frame.cluster.node(node).role.style == RoleStyle::active) active.push_back(node);
-      share(Topic::role, active);
+    if (const Index outcome = frames[i].outcome; outcome != none && extend_to(input.graph.events[outcome].record))
+      moment.messages.merge(frame_messages(input.graph, outcome));
+    if (moment.messages.empty()) continue;
+    extend_to(input.graph.events[*moment.messages.begin()].origin);
+    const auto is_in_next = [&](Index message) { return frames[i + 1].moment.messages.contains(message); };
+    if (i + 1 < frames.size() && std::ranges::any_of(moment.messages, is_in_next)) continue;
+    for (const Index message : moment.messages) extend_to(input.graph.events[message].record);
+  }
+}
+
+/// The last of the records with which the nodes report their initial state.
+Instant end_of_boot(const ViewInput& input) {
+  Index last = 0;
+  for (const Event& event : input.graph.events)
+    if (event.kind == Event::Kind::role && event.is_repeat && input.run.trace.records[event.record].time == 0)
+      last = event.record;
+  return {0, last};
+}
+
+StoryFrame plain_frame(const ViewInput& input, Instant at) {
+  return frame_at(input, at, at.time == 0 ? "The cluster starts" : "The cluster at " + rounded_time_text(at.time));
+}
+
+/// The frame for `--event`: that of its key event, if it has one.
+StoryFrame numbered_frame(const ViewInput& input, std::uint64_t number) {
+  const std::vector<TraceRecord>& records = input.run.trace.records;
+  if (number > records.back().event)
+    throw std::invalid_argument(
+        fmt::format("--event {}: expected a number from 0 to {}", number, records.back().event));
+  for (const KeyEvent& key : key_events_of(input.graph))
+    if (key.event != none && input.graph.record(key.event).event == number)
+      return frame_at(input, key.at, key.sentence, key.event);
+  const auto after =
+      std::find_if(records.begin() + 1, records.end(), [&](const auto& each) { return each.event > number; });
+  const Instant at = instant_of_record(input, static_cast<Index>(after - records.begin() - 1));
+  StoryFrame frame = plain_frame(input, at);
+  for (Index event = 0; event < input.graph.events.size(); ++event)
+    if (input.graph.is(event, Event::Kind::message) &&
+        (input.graph.record(event).event == number || records[input.graph.events[event].origin].event == number))
+      frame.moment.messages.insert(event);
+  return frame;
+}
+
+/// The frames of the key events between an opening and a closing one. `omitted` counts those that are left out.
+std::vector<StoryFrame> story_frames(const ViewInput& input, std::size_t& omitted) {
+  const ViewOptions& options = input.options;
+  if (options.event) return {numbered_frame(input, *options.event)};
+  const TraceTime until = std::clamp(options.reveal.value_or(kNever), input.window.from, input.window.to);
+  if (until == input.window.from) return {plain_frame(input, {until})};
+  std::size_t count = std::max(options.pages, options.build);
+  if (count == 1) count = std::max(frames_by_default, input.model.notes.size() + input.model.violations.size());
+
+  std::vector<KeyEvent> keys = input.key_events;
+  omitted = input.key_events_omitted;
+  if (omitted > 0 && count > keys.size()) {
+    keys = key_events_of(input.graph, input.window);
+    std::erase_if(
+        keys, [&](const KeyEvent& key) { return key.node != none && std::ranges::count(input.nodes, key.node) == 0; });
+    omitted = keys.size();
+    keys = leading_events(std::move(keys), count);
+    omitted -= keys.size();
+  }
+  std::vector<StoryFrame> frames = key_frames(input, keys, count);
+  if (input.header.duration == 0) defer_notes(input, frames);
+  frames = merged_frames(input, std::move(frames));
+  complete_rounds(input, frames);
+  std::erase_if(frames, [&](const StoryFrame& frame) { return frame.moment.at.time > until; });
+
+  StoryFrame opening = plain_frame(input, input.window.from == 0 ? end_of_boot(input) : Instant{input.window.from});
+  opening.priority = count / 2;
+  if (frames.empty() || opening.moment.at < frames.front().moment.at) frames.insert(frames.begin(), opening);
+  if (frames.back().kind != KeyEvent::Kind::violation && frames.back().moment.at.time < until)
+    frames.push_back(plain_frame(input, {until}));
+  if (options.after_only) return {frames.back()};
+  for (; frames.size() > count; ++omitted)  // of equally important frames, the last goes first
+    frames.erase(std::ranges::max_element(frames.rbegin(), frames.rend(), {}, &StoryFrame::priority).base() - 1);
+  return frames;
+}
+
+/// Up to `count` nodes: first those of the key events and those that take an active role, and then those of the most
+/// messages. Each side of a partition shares one weight, so a minority comes first. In a large cluster, auxiliary nodes
+/// without a part are omitted.
+std::vector<std::size_t> story_nodes(const ViewInput& input, const std::vector<StoryFrame>& frames, std::size_t count) {
+  constexpr double key_weight = 100;
+  std::vector<double> weights(input.model.nodes.size());
+  for (const FaceMark& face : input.model.faces)
+    if (face.style == RoleStyle::active && face.time <= input.window.to) weights[face.node] = key_weight;
+  for (const StoryFrame& frame : frames) {
+    for (const Index node : frame.nodes)
+      if (node != none) weights[node] += key_weight;
+    for (const Index message : frame.moment.messages) {
+      ++weights[input.graph.flight(message).from];
+      ++weights[input.graph.flight(message).to];
     }
-    for (const ViolationMark& violation : story_.violations)
-      if (violation.node) share(Topic::violation, {*violation.node});
-    return weights;
+    for (const Index record : frame.records)
+      if (const auto* const fault = std::get_if<FaultPhase>(&input.run.trace.records[record].what))
+        for (const std::vector<std::size_t>& group : fault->groups)
+          for (const std::size_t node : group) weights[node] += key_weight / static_cast<double>(group.size());
   }
+  std::vector<std::size_t> nodes = input.nodes;
+  std::ranges::stable_sort(nodes, std::greater{}, [&](std::size_t node) { return weights[node]; });
+  constexpr std::size_t small_cluster = 6;
+  if (nodes.size() > small_cluster && input.options.nodes.empty())
+    std::erase_if(nodes, [&](std::size_t node) {
+      return weights[node] == 0 && input.model.nodes[node].kind != "server" && !input.model.is_client(node);
+    });
+  nodes.resize(std::min(count, nodes.size()));
+  std::ranges::sort(nodes);
+  return nodes;
+}
 
-  void choose_nodes(std::size_t count) {
-    const std::vector<double> weights = node_weights();
-    nodes_ = nodes_asked_for(story_, options_);
-    std::ranges::stable_sort(nodes_, [&](std::size_t a, std::size_t b) { return weights[a] > weights[b]; });
-    const auto is_bystander = [&](std::size_t node) {
-      return options_.nodes.empty() && weights[node] == 0 && story_.nodes[node].kind != "server" &&
-             !story_.is_client(node);
-    };
-    while (count > kStageNodesRoomy && (count > nodes_.size() || is_bystander(nodes_[count - 1]))) --count;
-    const auto end = nodes_.begin() + static_cast<std::ptrdiff_t>(std::min(count, nodes_.size()));
-    omitted_.assign(end, nodes_.end());
-    nodes_.erase(end, nodes_.end());
-    std::ranges::sort(nodes_, {}, [&](std::size_t node) { return std::pair(story_.is_client(node), node); });
-  }
-
-  [[nodiscard]] Sides sides_in(std::size_t index) const {
-    const Sides sides = sides_of(story_, board_.frames[index].cluster, nodes_);
-    return columns_of(sides) <= columns_max() + 1 ? sides : Sides{nodes_};
-  }
-
-  // Nodes stand as in the latest partition, or else the next one, so that they need not move when a wall appears.
-  [[nodiscard]] Stage stage_for(std::size_t index, const Rect& area) const {
-    Sides sides = sides_in(index);
-    const bool has_walls = sides.size() > 1;
-    for (std::size_t i = index; sides.size() < 2 && i-- > 0;) sides = sides_in(i);
-    for (std::size_t i = index; sides.size() < 2 && i < board_.frames.size(); ++i) sides = sides_in(i);
-    Stage stage = lay_out_stage(story_, sides, board_.frames, area);
-    if (stage.lower - stage.upper < kRowDistanceRoomy)
-      stage = lay_out_stage(story_, sides, std::span(board_.frames).subspan(index, 1), area);
-    if (!has_walls) stage.walls.clear();
-    return stage;
-  }
-
-  // The active faults that the stage does not show.
-  [[nodiscard]] std::vector<std::string> fault_remarks(std::size_t index) const {
-    std::vector<std::string> remarks;
-    for (const FaultPhase* fault : board_.frames[index].cluster.faults()) {
-      if (fault->groups.size() >= 2 && sides_in(index).size() > 1) {
-        std::vector<std::size_t> exempt = nodes_;
-        std::erase_if(exempt, [&](std::size_t node) { return groups_with(*fault, node).size() == 1; });
-        if (!exempt.empty()) remarks.push_back(node_list(header_, exempt) + " can reach both sides");
-      } else if (!changes_status(*fault)) {
-        remarks.push_back("fault: " + fault_name(*fault));
-      }
+/// The ring, the locks or the logs, for each instant; empty if the run has none of them.
+std::vector<Part> data_parts(const ViewInput& input, const std::vector<std::size_t>& nodes,
+                             const std::vector<Instant>& instants, const std::vector<ClusterSnapshot>& snapshots) {
+  constexpr std::size_t log_columns = 12;
+  std::vector<Part> parts;
+  const auto rings = input.header.ring ? ring_panels(input, instants) : std::vector<std::optional<RingPanel>>{};
+  if (!rings.empty() && rings.back()) {
+    for (const std::optional<RingPanel>& each : rings) {
+      RingPanel ring = each.value_or(RingPanel{});
+      ring.summary.resize(std::min<std::size_t>(ring.summary.size(), 1));
+      ring.total.clear();
+      parts.push_back({std::move(ring)});
     }
-    if (remarks.size() > kNamedFaultsMax) return {remarks.back(), counted(remarks.size() - 1, "more fault")};
-    return remarks;
-  }
-
-  [[nodiscard]] std::vector<std::string> status_lines(std::size_t index, std::size_t messages_omitted) const {
-    std::vector<std::string> parts = fault_remarks(index);
-    parts.insert(parts.begin(), "at " + rounded_time(board_.frames[index].event.time));
-    if (board_.frames.size() > 1)
-      parts.insert(parts.begin(), fmt::format("Frame {} of {}", index + 1, board_.frames.size()));
-    std::vector<std::string> omissions;
-    if (!omitted_.empty())
-      omissions.push_back(fmt::format("{} ({})", counted(omitted_.size(), "node"), node_list(header_, omitted_)));
-    if (messages_omitted > 0) omissions.push_back(counted(messages_omitted, "message"));
-    if (!omissions.empty()) parts.push_back("not drawn: " + joined(omissions));
-    return wrapped(joined(parts, kSeparator), kTextLeast);
-  }
-
-  [[nodiscard]] std::vector<std::string> wrapped(const std::string& text, double size) const {
-    return wrap_text(text, page_.width - 2 * kPageMargin, size);
-  }
-
-  // Returns the y below the lines.
-  static double paint_lines(Canvas& canvas, const std::vector<std::string>& lines, double top, double size,
-                            const Color& color) {
-    for (const std::string& line : lines) {
-      canvas.text({kPageMargin, top + size * kLineSpacing / 2}, line, {size, color, false, Align::left});
-      top += size * kLineSpacing;
+  } else if (!snapshots.back().locks.rows.empty()) {
+    for (const ClusterSnapshot& snapshot : snapshots) parts.push_back({snapshot.locks, "Locks, as granted"});
+  } else if (input.header.log) {
+    for (GridPanel& logs : log_panels(input, instants, log_columns)) {
+      std::erase_if(logs.rows, [&](const GridRow& row) { return std::ranges::count(nodes, row.name.node) == 0; });
+      for (GridRow& row : logs.rows) row.state = {};
+      parts.push_back({std::move(logs), fmt::format("Logs, filled if known to be {}", input.header.log->settled)});
     }
-    return top;
   }
+  return parts;
+}
 
-  // Returns the y at which the stage begins.
-  double paint_sentence(Canvas& canvas, const KeyEvent& event) const {
-    if (options_.above > 0 && event.topic == Topic::boundary) return kAboveCaption;  // the slide's own text replaces it
-    const std::string text = event.note.empty() ? event.sentence(header_) : event.note;
-    const double size = wrapped(text, kSentenceSize).size() > 2 ? kLongSentenceSize : kSentenceSize;
-    std::vector<std::string> lines = wrapped(text, size);
-    if (lines.size() > kSentenceLinesMax && event.topic == Topic::violation) {
-      lines.resize(kSentenceLinesMax);
-      lines.back() += "…";
-    }
-    double bottom = paint_lines(canvas, lines, kAboveCaption + 1, size,
-                                event.topic == Topic::violation ? theme_.violation : theme_.ink);
-    if (!event.note.empty() && lines.size() == 1)
-      bottom = paint_lines(canvas, wrapped(event.sentence(header_), kTextLeast), bottom + 1, kTextLeast, theme_.muted);
-    return std::max(kStageTop, bottom + 1);
+/// Replaces backticks by quotation marks. Only "the" is capitalized, as any other first word may be a name.
+std::string frame_headline(std::vector<std::string> sentences) {
+  for (std::string& sentence : sentences) {
+    if (sentence.starts_with("the ")) sentence[0] = 'T';
+    for (std::size_t at = 0, count = 0; (at = sentence.find('`', at)) != std::string::npos; ++count)
+      sentence.replace(at, 1, count % 2 == 0 ? "“" : "”");
   }
+  return joined(sentences, ". ");
+}
 
-  [[nodiscard]] Figure draw_frame(std::size_t index) const {
-    const Snapshot& frame = board_.frames[index];
-    Canvas canvas;
-    paint_heading(canvas, make_heading(header_, "simulated time", {}, page_.width), theme_, page_.width);
-    const double top = paint_sentence(canvas, frame.event);
-    const double status_height =
-        kTextLine * static_cast<double>(status_lines(index, story_.flights.size()).size() + 1) - 2;
-    const Stage stage = stage_for(index, {kPageMargin, top, kPageMargin + stage_width_, page_.height - status_height});
-    paint_nodes(canvas, theme_, story_, stage, frame, timer_max_);
-    const std::size_t messages_omitted = paint_transfers(canvas, theme_, story_, stage, frame);
-    paint_panel(canvas, theme_, header_, panel_, frame, nodes_,
-                {stage.area.right + kPanelGap, top, page_.width - kPageMargin, stage.area.bottom});
-    paint_lines(canvas, status_lines(index, messages_omitted), stage.area.bottom + 3, kTextLeast, theme_.muted);
-    Figure figure = page_of(std::move(canvas), kStoryboardGraph, {page_.width, stage.area.bottom + status_height},
-                            theme_, description(frame));
-    if (board_.events_omitted > 0)
-      figure.note = fmt::format("{} omitted; --pages all draws every one", counted(board_.events_omitted, "event"));
-    return figure;
+std::vector<Scene> storyboard_scenes(const ViewInput& input) {
+  constexpr double data_width = 0.34;
+  if (input.run.trace.records.empty())
+    throw std::invalid_argument("expected a run with at least one event, found none");
+  std::size_t omitted = 0;
+  const std::vector<StoryFrame> frames = story_frames(input, omitted);
+  std::vector<ClusterMoment> moments(frames.size());
+  std::ranges::transform(frames, moments.begin(), &StoryFrame::moment);
+  std::vector<Instant> instants(frames.size());
+  std::ranges::transform(moments, instants.begin(), &ClusterMoment::at);
+
+  const bool has_data = input.header.ring || input.header.log || input.header.waits;
+  const std::vector<std::size_t> nodes = story_nodes(input, frames, has_data ? 10 : 12);
+  std::vector<std::size_t> absent;
+  std::ranges::set_difference(input.nodes, nodes, std::back_inserter(absent));
+  std::vector<ClusterSnapshot> snapshots = cluster_snapshots(input, nodes, moments);
+  std::vector<Part> data = data_parts(input, nodes, instants, snapshots);
+
+  std::vector<Scene> scenes;
+  for (std::size_t i = 0; i < frames.size(); ++i) {
+    Scene& scene = scenes.emplace_back(scene_for(input, input.window));
+    scene.is_frame = true;
+    if (frames[i].kind != KeyEvent::Kind::violation) scene.violation.reset();
+    scene.headline = frame_headline(frames[i].sentences);
+    if (frames.size() > 1) scene.caption.push_back(fmt::format("frame {} of {}", i + 1, frames.size()));
+    if (instants[i].time > 0) scene.caption.push_back("at " + rounded_time_text(instants[i].time));
+    const std::vector<std::string>& faults = snapshots[i].faults;
+    if (!faults.empty()) scene.caption.push_back("fault: " + faults.back());
+    if (faults.size() > 1) scene.caption.push_back(counted(faults.size() - 1, "more fault"));
+    if (!absent.empty())
+      scene.caption.push_back(
+          fmt::format("not drawn: {} ({})", counted(absent.size(), "node"), node_names(input, absent)));
+    if (omitted > 0) scene.note = fmt::format("{} omitted; --pages all draws every one", counted(omitted, "event"));
+    scene.parts.push_back({.panel = std::move(snapshots[i].cluster), .width = data.empty() ? 1 : 1 - data_width});
+    if (!data.empty()) scene.parts.emplace_back(std::move(data[i])).width = data_width;
+    scene.visit_marks([](Mark& mark) { mark.legend.clear(); });  // a legend in only some frames would move the nodes
   }
-
-  [[nodiscard]] std::string description(const Snapshot& frame) const {
-    std::string text = fmt::format("At {}: {}", rounded_time(frame.event.time),
-                                   joined({frame.event.note, frame.event.sentence(header_)}, " "));
-    for (const std::size_t node : nodes_)
-      if (const std::string state = joined(frame.captions[node]); !state.empty())
-        text += fmt::format(" {}: {}.", header_.nodes[node].name, state);
-    return text;
-  }
-
-  const Story& story_;
-  const TraceHeader& header_;
-  const ViewOptions& options_;
-  const Theme& theme_;
-  Storyboard board_;
-  Panel panel_;
-  PageShape page_;  // without the footer
-  double stage_width_ = 0;
-  TraceTime timer_max_ = 1;
-  std::vector<std::size_t> nodes_, omitted_;
-};
+  return scenes;
+}
 
 }  // namespace
-}  // namespace storyboard
 
-std::vector<Figure> draw_storyboard(const Recording& recording, const ViewOptions& options) {
-  std::vector<Figure> figures = storyboard::StoryboardPages(recording, options).draw();
-  for (Figure& figure : figures) finish_page(figure, options);
-  return figures;
-}
+extern const View storyboard_view{
+    .name = "storyboard",
+    .help =
+        "the cluster at each key event, one frame each: roles, votes, messages, partitions, logs, locks and the ring",
+    .takes = " from to event pages build nodes packets ",
+    .scenes = storyboard_scenes,
+    .decodes_packets = true};
 
 }  // namespace orrery::diagrams

@@ -14,6 +14,7 @@ struct Failure {
   std::string claim;
   std::string evidence;  ///< may contain arbitrary output of the submission
   std::string hint{};
+  std::vector<std::string> key_events{};
 };
 
 struct StageGrade {

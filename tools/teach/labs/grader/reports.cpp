@@ -40,8 +40,10 @@ std::string story_of(const Grade& grade, const StageGrade& stage) {
   if (stage.passed) return fmt::format("{} passed", tools::counted(stage.seeds, "seed"));
   if (!stage.failure) return indented(grade.trouble, "");
   const Failure& failure = *stage.failure;
-  return fmt::format("{}: {}\n{}\n{}", visible(place_of(failure)), visible(failure.claim), visible(failure.evidence),
-                     failure.hint.empty() ? "" : fmt::format("hint: {}\n", visible(failure.hint)));
+  std::string events = failure.key_events.empty() ? "" : "key events:\n";
+  for (const std::string& line : failure.key_events) events += indented(line, "  ");
+  return fmt::format("{}: {}\n{}\n{}{}", visible(place_of(failure)), visible(failure.claim), visible(failure.evidence),
+                     events, failure.hint.empty() ? "" : fmt::format("hint: {}\n", visible(failure.hint)));
 }
 
 std::string name_of_case(const StageGrade& stage) { return fmt::format("{} {}", stage.number, stage.title); }
@@ -50,11 +52,8 @@ Json json_of(const StageGrade& stage) {
   Json json{{"number", stage.number}, {"name", stage.name},   {"title", stage.title},   {"points", stage.points()},
             {"worth", stage.worth},   {"seeds", stage.seeds}, {"passed", stage.passed}, {"files", stage.files}};
   if (const std::optional<Failure>& failure = stage.failure)
-    json["failure"] = {{"test", failure->test},
-                       {"seed", failure->seed},
-                       {"claim", failure->claim},
-                       {"evidence", failure->evidence},
-                       {"hint", failure->hint}};
+    json["failure"] = {{"test", failure->test},         {"seed", failure->seed}, {"claim", failure->claim},
+                       {"evidence", failure->evidence}, {"hint", failure->hint}, {"key_events", failure->key_events}};
   return json;
 }
 
@@ -192,8 +191,8 @@ StageGrade stage_from(std::string_view text) {
                    json.at("worth"),  json.at("seeds"), json.at("passed")};
   json.at("files").get_to(stage.files);
   if (const auto failure = json.find("failure"); failure != json.end())
-    stage.failure = {failure->at("test"), failure->at("seed"), failure->at("claim"), failure->at("evidence"),
-                     failure->at("hint")};
+    stage.failure = {failure->at("test"),     failure->at("seed"), failure->at("claim"),
+                     failure->at("evidence"), failure->at("hint"), failure->at("key_events")};
   return stage;
 }
 

@@ -7,7 +7,9 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "sim/language/words.hpp"
 #include "sim/run/run.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
@@ -15,6 +17,7 @@
 #include "tools/search/campaign/run_seed.hpp"
 #include "tools/search/executor/run_here.hpp"
 #include "tools/search/executor/worker_pool.hpp"
+#include "tools/search/shrink/story.hpp"
 
 namespace orrery::labs {
 namespace {
@@ -23,11 +26,25 @@ constexpr const char* limits_claim = "lab.within_limits";
 constexpr std::uint64_t most_events = 1'000'000;
 constexpr std::chrono::seconds time_for_a_run{60};  // of the simulator's own processor time
 
-/// Returns the violated property, a space and the evidence, or an empty string if the run passed.
-std::string verdict_on(const scenario::Scenario& test, std::uint64_t seed) {
+constexpr std::string_view key_events_job = "events ";  // a prefix of the seed
+
+tools::RunSpec limited_spec(const scenario::Scenario& test, std::uint64_t seed) {
   tools::RunSpec spec = tools::spec_of(test.plan, seed);
   spec.limits.events = most_events;
-  const sim::RunResult result = tools::run_here(campaign::campaign_plan(test, seed), spec).result;
+  return spec;
+}
+
+/// Repeats a failing run. Returns one key event to a line.
+std::string key_events_in(const scenario::Scenario& test, std::uint64_t seed) {
+  sim::TrialProgress progress;
+  const tools::SummarizedRun run =
+      tools::run_with_summary(campaign::campaign_plan(test, seed), limited_spec(test, seed), {}, progress);
+  return fmt::format("{}", fmt::join(run.summary.key_events, "\n"));
+}
+
+/// Returns the violated property, a space and the evidence, or an empty string if the run passed.
+std::string verdict_on(const scenario::Scenario& test, std::uint64_t seed) {
+  const sim::RunResult result = tools::run_here(campaign::campaign_plan(test, seed), limited_spec(test, seed)).result;
   if (result.violation)
     return fmt::format("{} at {}: {}", result.violation->claim, print_duration(tools::round_ms(result.violation->at)),
                        result.violation->evidence);
@@ -58,8 +75,9 @@ std::optional<Failure> first_failure(const Tests& tests, const campaign::Seeds& 
   limits.time = time_for_a_run;
   limits.second_chance = false;
   tools::WorkerPool pool(limits, [&tests](std::string_view job) {
-    const std::uint64_t seed = std::stoull(std::string(job));
-    return verdict_on(test_of(tests, seed), seed);
+    const bool wants_events = job.starts_with(key_events_job);
+    const std::uint64_t seed = std::stoull(std::string(job.substr(wants_events ? key_events_job.size() : 0)));
+    return (wants_events ? key_events_in : verdict_on)(test_of(tests, seed), seed);
   });
   std::uint64_t next = 0;  // position of a seed, and number of its job
   std::optional<std::pair<std::uint64_t, std::string>> first;
@@ -74,8 +92,13 @@ std::optional<Failure> first_failure(const Tests& tests, const campaign::Seeds& 
   if (!first) return std::nullopt;
   const std::uint64_t seed = seeds.at(first->first).value_or(0);
   const std::size_t blank = first->second.find(' ');
-  return Failure{test_of(tests, seed).document.variant, seed, first->second.substr(0, blank),
-                 first->second.substr(blank + 1)};
+  Failure failure{test_of(tests, seed).document.variant, seed, first->second.substr(0, blank),
+                  first->second.substr(blank + 1)};
+  if (failure.claim == limits_claim) return failure;  // another run would take as long
+  pool.submit(fmt::format("{}{}", key_events_job, seed));
+  if (const std::optional<tools::JobResult> events = pool.next(); events && !events->death && !events->text.empty())
+    for (const std::string_view line : sim::parts_of(events->text, '\n')) failure.key_events.emplace_back(line);
+  return failure;
 }
 
 std::string scenario_of_run(const Tests& tests, std::uint64_t seed) {

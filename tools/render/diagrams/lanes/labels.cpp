@@ -1,0 +1,182 @@
+// A label tries, in this order: its text next to its mark, wrapped, its short text, a callout line, and a number that
+// refers to a footnote. Only required labels go beyond the short text.
+#include "tools/render/diagrams/lanes/labels.hpp"
+
+#include <fmt/format.h>
+
+#include "tools/render/events/text.hpp"
+
+namespace orrery::diagrams::lane_engine {
+
+namespace {
+
+constexpr std::size_t attempts_max = 400;  // no page holds more labels, and each attempt looks at all marks
+
+std::vector<TextBlock> shapes_of(const Label& label) {
+  constexpr std::size_t lines_max = 4;
+  std::vector<TextBlock> shapes;
+  for (const std::string* text : {&label.mark.text, &label.mark.short_text})
+    for (const double width : {240.0, 130.0, 80.0, 50.0, 30.0}) {
+      TextBlock shape = text_block(*text, label.look, width);
+      if (shape.lines.empty() || shape.lines.size() > lines_max) break;
+      if (shapes.empty() || shape.lines != shapes.back().lines) shapes.push_back(std::move(shape));
+    }
+  // Next to a bar, a label is wrapped rather than reaching far over the bar's neighbors. A short text is better
+  // still, because a tall label reaches the next lane.
+  constexpr double bar_length_min = 30;
+  if (!label.mark.short_text.empty())
+    std::ranges::stable_sort(shapes, {}, [](const TextBlock& shape) { return shape.lines.size(); });
+  else if (const double length = label.targets.front().width(); length >= bar_length_min)
+    std::ranges::stable_sort(shapes, {}, [&](const TextBlock& shape) { return shape.width > 2 * length; });
+  return shapes;
+}
+
+std::vector<Rect> candidates_for(const Label& label, const TextBlock& text) {
+  constexpr double gap = 1.5;
+  const double w = text.width;
+  const double h = text.height;
+  std::vector<Rect> candidates;
+  const auto add = [&](double left, double top) {
+    const Rect rect{left, top, left + w, top + h};
+    const auto is_covered = [&](const auto& line) { return hidden_length(line.first, line.second, rect) > 0; };
+    if (std::ranges::none_of(label.lines, is_covered)) candidates.push_back(rect);
+  };
+  for (const Rect& target : label.targets) {
+    const Point center = target.center();
+    const auto add_sides = [&] {
+      for (const double left : {target.right + gap, target.left - gap - w}) add(left, center.y - h / 2);
+    };
+    if (label.prefers_side) add_sides();
+    for (const double left :
+         {center.x - w / 2, target.left, target.right - w, target.right + gap, target.left - gap - w})
+      for (const double top : {target.top - h - 0.5, target.bottom + 0.5}) add(left, top);
+    if (!label.prefers_side) add_sides();
+  }
+  return candidates;
+}
+
+bool place_beside(Sheet& sheet, const Label& label, const std::vector<TextBlock>& shapes, bool on_lifelines) {
+  for (const TextBlock& text : shapes)
+    if (const auto rect = sheet.space.place(candidates_for(label, text), on_lifelines)) {
+      write_label(sheet, label, text, *rect);
+      return true;
+    }
+  return false;
+}
+
+bool place_with_line(Sheet& sheet, const Label& label, const std::vector<TextBlock>& shapes) {
+  constexpr std::size_t hidden_lines_max = 2;
+  std::vector<Point> anchors;
+  for (const Rect& target : std::span(label.targets).first(std::min<std::size_t>(label.targets.size(), 2))) {
+    const auto [x, y] = target.center();
+    anchors.insert(anchors.end(),
+                   {{x, target.top - 0.1}, {x, target.bottom + 0.1}, {target.right + 0.1, y}, {target.left - 0.1, y}});
+  }
+  for (const TextBlock& text : shapes) {
+    const auto callout = sheet.space.place_callout(anchors, text.width, text.height, hidden_lines_max);
+    if (!callout) continue;
+    sheet.shapes.set_classes("callout");
+    if (sheet.is_revealed(label.time))
+      sheet.shapes.line({callout->anchor, callout->end}, {paint_of(label.mark.style, sheet.area.theme).text, 0.5});
+    write_label(sheet, label, text, callout->rect);
+    return true;
+  }
+  return false;
+}
+
+/// Whether the same text already stands next to the label's mark.
+bool repeats_neighbor(const Sheet& sheet, const Label& label) {
+  constexpr double reach = 24;
+  const Rect near = around(label.targets.front().center(), 2 * reach, 2 * reach);
+  return std::ranges::any_of(
+      sheet.written, [&](const auto& other) { return overlap(other.first, near) && other.second == label.mark.text; });
+}
+
+/// If not even the number fits, the footnote says where the mark is.
+Footnote place_number(Sheet& sheet, const Label& label, std::size_t number, bool may_fit) {
+  Footnote footnote{label.mark, sheet.is_revealed(label.time) && !label.is_blank};
+  const std::string reference = fmt::format("({})", number);
+  const std::vector<TextBlock> shapes{text_block(reference, {.is_bold = true}, sheet.area.width)};
+  const bool is_placed = may_fit && (place_beside(sheet, label, shapes, false) ||
+                                     place_with_line(sheet, label, shapes) || place_beside(sheet, label, shapes, true));
+  const std::string lane = label.lane == none ? "" : sheet.panel.lanes[label.lane].name.text + ", ";
+  footnote.mark.text = (is_placed ? reference + " " : lane + time_text(label.time) + ": ") + label.mark.text;
+  return footnote;
+}
+
+}  // namespace
+
+LabelOutcome place_labels(Sheet& sheet) {
+  std::erase_if(sheet.labels, [](const Label& label) { return label.mark.text.empty(); });
+  std::ranges::stable_sort(sheet.labels, {},
+                           [](const Label& label) { return std::pair(label.mark.detail, !label.mark.is_highlighted); });
+  LabelOutcome outcome;
+  std::size_t attempts = 0;
+  for (const Label& label : sheet.labels) {
+    if (label.mark.detail != required && repeats_neighbor(sheet, label)) continue;
+    const bool may_fit = ++attempts <= attempts_max;
+    const bool is_required = label.mark.detail == required;
+    const std::vector<TextBlock> shapes = may_fit ? shapes_of(label) : std::vector<TextBlock>{};
+    if (place_beside(sheet, label, shapes, false)) continue;
+    if (is_required && sheet.orientation.is_down && place_beside(sheet, label, shapes, true)) continue;
+    ++outcome.crowding;
+    if (!is_required || place_with_line(sheet, label, shapes) || place_beside(sheet, label, shapes, true)) continue;
+    outcome.footnotes.push_back(place_number(sheet, label, outcome.footnotes.size() + 1, may_fit));
+  }
+  return outcome;
+}
+
+void write_label(Sheet& sheet, const Label& label, const TextBlock& text, const Rect& rect) {
+  sheet.written.emplace_back(rect, label.mark.text);
+  if (text.lines.empty() || !sheet.is_revealed(label.time)) return;
+  const Theme& theme = sheet.area.theme;
+
+  const Paint paint = paint_of(label.mark.style, theme);
+  const bool is_pill = text.look.backing == Backing::pill;
+  Canvas& canvas = sheet.texts;
+  canvas.set_classes(classes_of("label", label.mark));
+  if (label.is_blank) return canvas.box(rect, {theme.background, theme.muted, 0.7, is_pill, true});
+  if (is_pill) {
+    BoxStyle pill = paint.box;
+    pill.rounded = true;
+    if (label.mark.is_highlighted) pill = {pill.fill, theme.ink, 1.2, true};
+    canvas.box(rect, pill);
+    return write_lines(canvas, text, rect, paint.text_inside);
+  }
+  if (text.look.backing == Backing::note)
+    canvas.box(rect, paint.box);
+  else if (label.mark.is_highlighted)
+    canvas.box(rect, {theme.background, ""});
+  else
+    clear_behind(sheet, rect);
+  if (label.mark.is_highlighted) canvas.box(rect, {highlight_color(theme), ""});
+  const bool is_left_of_target = !label.targets.empty() && rect.right <= label.targets.front().left;
+  const Align align = text.look.backing == Backing::note ? Align::center
+                      : is_left_of_target                ? Align::right
+                                                         : Align::left;
+  write_lines(canvas, text, rect, label.mark.style.tone == Tone::pending ? theme.ink : paint.text, align);
+}
+
+void clear_behind(Sheet& sheet, const Rect& rect) {
+  sheet.texts.box(rect, {sheet.area.theme.background, ""});
+  constexpr double bleed = 0.4;  // covers the antialiased edge of the box below
+  for (const auto& [tint, color] : sheet.tints)
+    if (overlap(tint, around(rect.center(), rect.width(), 0)))
+      sheet.texts.box({std::max(tint.left, rect.left - bleed), rect.top - bleed,
+                       std::min(tint.right, rect.right + bleed), rect.bottom + bleed},
+                      {color, ""});
+}
+
+void write_lines(Canvas& canvas, const TextBlock& text, const Rect& rect, const Color& color, Align align) {
+  Point at = rect.center();
+  if (align != Align::center) at.x = align == Align::left ? rect.left + 1 : rect.right - 1;
+  at.y -= label_line * (static_cast<double>(text.lines.size()) - 1) / 2;
+  for (const std::string& line : text.lines) {
+    canvas.text(at, line, {text.look.size, color, text.look.is_bold, align});
+    at.y += label_line;
+  }
+}
+
+Color highlight_color(const Theme& theme) { return theme.role(RoleStyle::contending).pill_fill + "48"; }
+
+}  // namespace orrery::diagrams::lane_engine

@@ -1,0 +1,37 @@
+// Finds a place for each label of a page, and writes it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/render/diagrams/lanes/sheet.hpp"
+
+namespace orrery::diagrams::lane_engine {
+
+/// The text of a required label that found no place. It is listed below the lanes.
+struct Footnote {
+  Mark mark{};
+  bool is_shown = true;
+};
+
+struct LabelOutcome {
+  std::vector<Footnote> footnotes{};
+  std::size_t crowding = 0;  ///< labels that became callouts or were omitted
+};
+
+/// Places and writes `sheet.labels`, those of less detail first.
+[[nodiscard]] LabelOutcome place_labels(Sheet& sheet);
+
+/// Writes a label whose place is known.
+void write_label(Sheet& sheet, const Label& label, const TextBlock& text, const Rect& rect);
+
+/// Hides the lines behind a text by repainting the page and its tints there.
+void clear_behind(Sheet& sheet, const Rect& rect);
+/// Writes the lines centered in `rect`, or from its left edge.
+void write_lines(Canvas& canvas, const TextBlock& text, const Rect& rect, const Color& color,
+                 Align align = Align::center);
+
+/// The fill behind a highlighted text.
+[[nodiscard]] Color highlight_color(const Theme& theme);
+
+}  // namespace orrery::diagrams::lane_engine

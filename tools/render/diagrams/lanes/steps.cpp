@@ -1,0 +1,63 @@
+// A level arrow moves its delivery back to its send. That is safe only if it passes no other event on either lane, so
+// any other arrow is slanted, and late or crossing messages look late or crossing.
+#include "tools/render/diagrams/lanes/steps.hpp"
+
+#include <algorithm>
+
+namespace orrery::diagrams::lane_engine {
+
+namespace {
+
+/// Whether the arrow can be level in a step at `step`. `is_level` holds for the arrows of this and earlier steps.
+bool can_be_level(const ArrowMark& arrow, Instant step, const std::vector<std::vector<LaneEvent>>& events,
+                  const std::vector<bool>& is_level) {
+  const auto during = [&](const std::vector<LaneEvent>& lane) { return events_between(lane, arrow.sent, arrow.ended); };
+  // The handler that sends a message may go on to send others, or to change the sender's state.
+  const auto is_with_send = [&](const LaneEvent& event) {
+    const bool follows = event.delivered == none && event.at > step && event.at.time < arrow.ended.time;
+    return event.at.time == arrow.sent.time && step.time == arrow.sent.time && (event.is_send || follows);
+  };
+  const auto is_moved_back = [&](const LaneEvent& event) {
+    return event.delivered != none && is_level[event.delivered];
+  };
+  return !arrow.is_late && arrow.from != arrow.to && std::ranges::all_of(during(events[arrow.from]), is_with_send) &&
+         std::ranges::all_of(during(events[arrow.to]), is_moved_back) &&
+         std::ranges::all_of(during(events.back()), is_with_send);
+}
+
+}  // namespace
+
+std::vector<Step> steps_of(const LanePanel& panel) {
+  const std::vector<ArrowMark>& arrows = panel.arrows;
+  const std::vector<std::vector<LaneEvent>> events = events_by_lane(panel);
+  std::vector<Step> steps;
+  for (Index point = 0; point < panel.points.size(); ++point) steps.push_back({panel.points[point].at, point});
+
+  std::vector<Bundle> bundles = bundles_of(panel);
+  std::ranges::stable_sort(bundles, {}, [&](const Bundle& bundle) { return arrows[bundle.back()].sent; });
+  std::vector<bool> is_level(arrows.size());
+  std::vector<Step> ends;
+  for (Bundle& bundle : bundles) {
+    Step shared{arrows[bundle.back()].sent};
+    const bool is_broadcast = arrows[bundle.front()].from == arrows[bundle.back()].from;
+    std::ranges::stable_sort(bundle, {}, [&](Index arrow) { return arrows[arrow].ended; });
+    for (const Index index : bundle) {
+      const ArrowMark& arrow = arrows[index];
+      is_level[index] = can_be_level(arrow, shared.at, events, is_level);
+      if (is_level[index])
+        shared.ended.push_back(index);
+      else
+        ends.push_back({std::max(arrow.ended, shared.at), none, {}, {index}});
+      if (is_level[index] || is_broadcast)
+        shared.sent.push_back(index);
+      else
+        steps.push_back({arrow.sent, none, {index}});
+    }
+    if (!shared.sent.empty()) steps.push_back(std::move(shared));
+  }
+  steps.insert(steps.end(), ends.begin(), ends.end());
+  std::ranges::stable_sort(steps, {}, &Step::at);
+  return steps;
+}
+
+}  // namespace orrery::diagrams::lane_engine

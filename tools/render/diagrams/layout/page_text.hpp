@@ -1,0 +1,21 @@
+// The text that surrounds the panels of a page. Each block wraps at `width`, and has no height if it has no text.
+#pragma once
+
+#include <string>
+
+#include "tools/render/diagrams/layout/panel_area.hpp"
+
+namespace orrery::diagrams {
+
+/// The title, the headline and the caption. `page_number`, such as "2 of 3", may be empty.
+[[nodiscard]] DrawnPanel draw_heading(const Scene& scene, const std::string& page_number, double width,
+                                      const ViewOptions& options);
+
+[[nodiscard]] DrawnPanel draw_part_title(const std::string& title, double width, const Theme& theme);
+
+/// The violation and the remarks. They keep their space while ViewOptions::reveal withholds them.
+[[nodiscard]] DrawnPanel draw_conclusion(const Scene& scene, double width, const ViewOptions& options);
+
+[[nodiscard]] DrawnPanel draw_footer(const Scene& scene, double width, const ViewOptions& options);
+
+}  // namespace orrery::diagrams

@@ -1,0 +1,252 @@
+// Runs Graphviz and pdfunite directly, without a shell. Their input and output are files in memory.
+#include "tools/render/diagrams/output/render.hpp"
+
+#include <array>
+#include <cerrno>
+#include <filesystem>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <spawn.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "tools/base/console/encodings.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/render/diagrams/output/combine.hpp"
+
+extern char** environ;
+
+namespace orrery::diagrams {
+namespace {
+
+namespace fs = std::filesystem;
+
+// In points, at two pixels each. Many image viewers cannot show more than 16,384 pixels.
+constexpr double kStackedBitmapHeightMax = 8192;
+
+// An in-memory file for a child process to read or write, so that a full disk cannot affect the exchange.
+class MemoryFile {
+ public:
+  explicit MemoryFile(std::string_view text = {}) : file_(memfd_create("orrery", MFD_CLOEXEC)) {
+    while (!text.empty()) {
+      const ssize_t written = write(file_.number(), text.data(), text.size());
+      if (written < 0 && errno != EINTR) fail();
+      text.remove_prefix(written < 0 ? 0 : static_cast<std::size_t>(written));
+    }
+    if (!file_ || lseek(file_.number(), 0, SEEK_SET) < 0) fail();
+  }
+
+  [[nodiscard]] int number() const { return file_.number(); }
+  [[nodiscard]] std::string text() const {
+    std::string all;
+    std::array<char, std::size_t{1} << 16> part{};
+    while (true) {
+      const ssize_t got = pread(file_.number(), part.data(), part.size(), static_cast<off_t>(all.size()));
+      if (got < 0 && errno != EINTR) fail();
+      if (got == 0) return all;
+      if (got > 0) all.append(part.data(), static_cast<std::size_t>(got));
+    }
+  }
+
+ private:
+  [[noreturn]] static void fail() {
+    throw RenderError(fmt::format("cannot allocate memory for a diagram: {}", std::generic_category().message(errno)));
+  }
+
+  tools::Descriptor file_;
+};
+
+void write_text(const std::string& path, const std::string& text) {
+  try {
+    tools::PendingFile file(path);
+    file.write(text);
+    file.commit();
+  } catch (const tools::BadInput& error) {
+    throw RenderError(error.what());
+  }
+}
+
+// Runs a program found on PATH. Returns its wait status. Throws RenderError, with `hint`, if it does not start.
+int run(std::vector<std::string> words, std::string_view hint, const MemoryFile& in, const MemoryFile& out,
+        const MemoryFile& errors) {
+  std::vector<char*> argv;
+  argv.reserve(words.size() + 1);
+  for (std::string& word : words) argv.push_back(word.data());
+  argv.push_back(nullptr);
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_adddup2(&actions, in.number(), STDIN_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, out.number(), STDOUT_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, errors.number(), STDERR_FILENO);
+  pid_t child = 0;
+  const int failed = posix_spawnp(&child, argv[0], &actions, nullptr, argv.data(), environ);
+  posix_spawn_file_actions_destroy(&actions);
+  if (failed != 0) {
+    throw RenderError(fmt::format("cannot run `{}`: {} ({})", words[0], std::generic_category().message(failed), hint));
+  }
+  int status = 0;
+  while (waitpid(child, &status, 0) < 0) {
+    if (errno != EINTR) throw RenderError(fmt::format("cannot wait for `{}` to finish", words[0]));
+  }
+  return status;
+}
+
+// Puts the description where readers of SVG look for it: first in the outermost element.
+std::string described(std::string svg, const std::string& alt) {
+  const std::size_t open = svg.find("<svg");
+  const std::size_t close = open == std::string::npos ? open : svg.find('>', open);
+  if (close == std::string::npos) return svg;
+  svg.insert(close + 1, "\n<desc>" + tools::escape_xml_line(alt) + "</desc>");
+  svg.insert(open + 4, " role=\"img\"");
+  return svg;
+}
+
+/// Whether Graphviz reported an error. It does so on a line that begins with "Error:" (agerr in lib/cgraph/agerror.c),
+/// and may still exit with 0. Warnings and messages from its libraries do not count: Fontconfig complains if it has no
+/// cache directory, but the drawing is fine.
+bool graphviz_reported_error(const std::string& said) {
+  return said.starts_with("Error:") || said.find("\nError:") != std::string::npos;
+}
+
+// The output of a Graphviz program. `path` names the diagram in errors.
+std::string run_graphviz(const std::vector<std::string>& words, const std::string& dot, const std::string& path) {
+  const MemoryFile text(dot + "\n// " + tools::escape_xml_line(path) +
+                        "\n");  // identifies the diagram for anyone who reads the input
+  const MemoryFile output;
+  const MemoryFile errors;
+  const int status = run(words, "Graphviz draws the diagrams; on Debian: apt install graphviz", text, output, errors);
+  std::string said = errors.text();
+  while (!said.empty() && said.back() == '\n') said.pop_back();
+  constexpr std::string_view input = "<stdin>";
+  for (std::size_t at = said.find(input); at != std::string::npos; at = said.find(input, at))
+    said.replace(at, input.size(), "the diagram");
+  std::string result = output.text();
+  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || result.empty() || graphviz_reported_error(said))
+    throw RefusedDiagram(path,
+                         fmt::format("{} failed: {}", words[0], said.empty() ? "it printed no error message" : said));
+  return result;
+}
+
+std::string drawn_by_neato(const std::string& dot, const std::string& ending, const std::string& path) {
+  std::vector<std::string> words{"neato", "-n2", "-T" + ending.substr(1)};
+  if (ending == ".png") words.emplace_back("-Gdpi=144");
+  if (ending == ".pdf") words.emplace_back("-Gmargin=0");  // the default adds half an inch on each side
+  return run_graphviz(words, dot, path);
+}
+
+// One PDF with the pages of these files. Graphviz cannot write more than one page.
+std::string united_pdf(const std::vector<std::string>& paths) {
+  std::vector<std::string> words{"pdfunite"};
+  for (const std::string& path : paths) words.push_back(fs::absolute(path).string());  // never looks like an option
+  words.emplace_back("/dev/stdout");
+  const MemoryFile pdf;
+  const MemoryFile errors;
+  if (run(words, "it joins PDF pages; on Debian: apt install poppler-utils", MemoryFile(), pdf, errors) == 0)
+    return pdf.text();
+  const std::string message = errors.text();
+  throw RenderError("pdfunite failed: " + message.substr(0, message.find('\n')));
+}
+
+// The contents of the file with all figures. `pages` are the files that already hold one figure each.
+std::string combined(const std::vector<Figure>& figures, const std::vector<std::string>& pages, const std::string& path,
+                     bool animated) {
+  const std::string ending = fs::path(path).extension().string();
+  if (ending == ".pdf") return united_pdf(pages);
+  if (ending == ".dot") return stacked_dot(figures);
+  if (ending == ".png") return drawn_by_neato(stacked_dot(figures, kStackedBitmapHeightMax), ending, path);
+  std::vector<WantedSvg> svgs;
+  svgs.reserve(figures.size());
+  for (const Figure& figure : figures) svgs.push_back({figure.dot, figure.alt, path});
+  return animated ? animated_svg(drawn_together(svgs)) : stacked_svg(drawn_together(svgs));
+}
+
+}  // namespace
+
+void check_ending(const std::string& path) {
+  static constexpr std::array<std::string_view, 4> kEndings{".svg", ".png", ".pdf", ".dot"};
+  const std::string ending = fs::path(path).extension().string();
+  bool known = false;
+  for (const std::string_view candidate : kEndings) known = known || candidate == ending;
+  if (!known) throw RenderError(fmt::format("{}: expected a file name that ends in .svg, .png, .pdf or .dot", path));
+}
+
+std::string drawn(const Figure& figure, const std::string& path) {
+  check_ending(path);
+  const std::string ending = fs::path(path).extension().string();
+  if (ending == ".dot") return figure.dot;
+  std::string picture = drawn_by_neato(figure.dot, ending, path);
+  return ending == ".svg" && !figure.alt.empty() ? described(std::move(picture), figure.alt) : picture;
+}
+
+std::string plain_layout(const std::string& graphs) {
+  return run_graphviz({"dot", "-Tplain"}, graphs, "the layout of a graph");
+}
+
+std::vector<std::string> drawn_together(const std::vector<WantedSvg>& pictures) {
+  if (pictures.empty()) return {};
+  std::string dots;
+  std::string paths;
+  for (const WantedSvg& picture : pictures) {
+    dots += picture.dot;
+    paths += (paths.empty() ? "" : " ") + picture.path;
+  }
+  const std::string all = drawn_by_neato(dots, ".svg", paths);
+  constexpr std::string_view end = "</svg>\n";
+  constexpr std::string_view later_page = "<g id=\"page0,1_";  // as Graphviz calls all graphs but the first
+  std::vector<std::string> svgs;
+  std::size_t from = 0;
+  for (const WantedSvg& picture : pictures) {
+    const std::size_t to = all.find(end, from);
+    if (to == std::string::npos) throw RefusedDiagram(picture.path, "neato failed: it produced no output");
+    std::string svg = all.substr(from, to + end.size() - from);
+    from = to + end.size();
+    if (const std::size_t at = svg.find(later_page); at != std::string::npos)
+      svg.replace(at, later_page.size(), "<g id=\"");
+    svgs.push_back(picture.alt.empty() ? std::move(svg) : described(std::move(svg), picture.alt));
+  }
+  return svgs;
+}
+
+void render(const std::string& dot, const std::string& path) {
+  Figure figure;
+  figure.dot = dot;
+  render(figure, path);
+}
+void render(const Figure& figure, const std::string& path) { write_text(path, drawn(figure, path)); }
+
+std::vector<std::string> page_paths(const std::string& path, std::size_t pages) {
+  if (pages == 1) return {path};
+  const fs::path whole(path);
+  std::vector<std::string> paths;
+  for (std::size_t page = 1; page <= pages; ++page) {
+    fs::path own = whole.parent_path() / whole.stem();
+    own += fmt::format("-{}", page);
+    own += whole.extension();
+    paths.push_back(own.string());
+  }
+  return paths;
+}
+
+std::vector<std::string> render_all(const std::vector<Figure>& figures, const std::string& path,
+                                    const CombineOptions& options) {
+  check_ending(path);
+  std::vector<std::string> paths = page_paths(path, figures.size());
+  for (std::size_t i = 0; i < figures.size(); ++i) render(figures[i], paths[i]);
+  if (figures.size() < 2) return paths;
+  try {
+    write_text(path, combined(figures, paths, path, options.animated || figures.front().is_frame));
+    paths.push_back(path);
+  } catch (const RenderError& error) {
+    if (!options.warn) throw;
+    options.warn(fmt::format("{} was not written: {}", path, error.what()));
+  }
+  return paths;
+}
+
+}  // namespace orrery::diagrams

@@ -1,0 +1,265 @@
+// A view draws what it understands, and the remaining key events get general marks here, so no view can lose one.
+#include "tools/render/diagrams/scene/lane_marks.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "tools/render/diagrams/scene/filter.hpp"
+#include "tools/render/events/text.hpp"
+#include "tools/render/events/wording.hpp"
+
+namespace orrery::diagrams {
+
+namespace {
+
+/// A partition affects all sides but its largest. Empty: the fault names no node.
+std::vector<std::size_t> affected_nodes(const FaultPhase& fault) {
+  if (fault.groups.size() < 2) return fault.nodes;
+  const auto largest = std::max_element(fault.groups.rbegin(), fault.groups.rend(),
+                                        [](const auto& a, const auto& b) { return a.size() < b.size(); });
+  std::vector<std::size_t> nodes;
+  for (const std::vector<std::size_t>& group : fault.groups)
+    if (&group != &*largest) nodes.insert(nodes.end(), group.begin(), group.end());
+  return nodes;
+}
+
+bool plots_all_nodes(const Lane& lane) { return lane.name.node == none && lane.axis; }
+
+/// A crash or a pause ends for each node when it runs again, whichever fault brings that about.
+void tint_downtime(LanePanel& panel, const RunModel& model, const FaultSpan& fault) {
+  for (auto status = std::ranges::lower_bound(model.statuses, fault.from, {}, &StatusSpan::from);
+       status != model.statuses.end() && status->from == fault.from; ++status) {
+    if (std::ranges::count(fault.nodes, status->node) == 0) continue;
+    for (Index lane = 0; lane < panel.lanes.size(); ++lane)
+      if (panel.lanes[lane].name.node == status->node || plots_all_nodes(panel.lanes[lane]))
+        panel.spans.push_back({{.style = {Tone::fault}},
+                               lane,
+                               {status->from, status->record},
+                               {status->to, status->end_record},
+                               SpanMark::Form::tint});
+  }
+}
+
+std::pair<Style, Symbol> look_of(const EventGraph& graph, Index event) {
+  if (is_refusal(graph, event)) return {{Tone::harm}, Symbol::dot};
+  if (const auto* const fact = std::get_if<FactObserved>(&graph.record(event).what)) {
+    if (fact->significance == Significance::routine) return {{}, Symbol::dot};
+    return {{fact->significance == Significance::harm ? Tone::harm : Tone::decision}, Symbol::dot};
+  }
+  switch (graph.events[event].kind) {
+    case Event::Kind::timer:
+      return {{Tone::muted}, Symbol::tick};
+    case Event::Kind::invoke:
+    case Event::Kind::result:
+      return {{Tone::operation}, Symbol::dot};
+    case Event::Kind::role:
+      return {style_of(graph.role(event).style), Symbol::pill};
+    case Event::Kind::status:
+    case Event::Kind::fault:
+      return {{Tone::fault}, Symbol::diamond};
+    case Event::Kind::note:
+      return {{Tone::note}, Symbol::text};
+    case Event::Kind::violation:
+      return {{Tone::harm}, Symbol::stop};
+    default:
+      return {{}, Symbol::dot};
+  }
+}
+
+std::pair<Style, Symbol> look_of(const EventGraph& graph, const KeyEvent& key) {
+  if (key.kind == KeyEvent::Kind::decision && graph.is(key.event, Event::Kind::role))
+    return {style_of(graph.role(key.event).style), Symbol::pill};
+  switch (key.kind) {
+    case KeyEvent::Kind::note:
+      return {{Tone::note}, Symbol::text};
+    case KeyEvent::Kind::operation:
+      return {{Tone::operation}, Symbol::dot};
+    case KeyEvent::Kind::fault:
+      return {{Tone::fault}, Symbol::diamond};
+    case KeyEvent::Kind::fault_effect:
+      return {{Tone::harm}, Symbol::cross};
+    case KeyEvent::Kind::decision:
+      return {{Tone::decision}, Symbol::dot};
+    case KeyEvent::Kind::harm:
+      return {{Tone::harm}, Symbol::dot};
+    case KeyEvent::Kind::violation:
+      return {{Tone::harm}, Symbol::stop};
+    case KeyEvent::Kind::unresolved:
+      return {{Tone::harm}, Symbol::circle};
+    default:
+      return {{}, Symbol::dot};
+  }
+}
+
+void add_general_mark(LanePanel& panel, const ViewInput& input, const KeyEvent& key) {
+  const bool is_in_header = key.kind == KeyEvent::Kind::fault && panel.has_labeled_bars();
+  const Index lane = is_in_header ? none : panel.lane_of(key.node);
+  const auto [style, symbol] = look_of(input.graph, key);
+  // Only the sentence of a loss says what the entries were to the system, such as acknowledged writes.
+  const bool needs_sentence = (lane == none && key.node != none) || input.graph.is(key.event, Event::Kind::log_loss);
+  Mark mark{.text = needs_sentence ? key.sentence : key.label,
+            .style = style,
+            .records = input.records_of(key),
+            .detail = required,
+            .node = key.node,
+            .is_highlighted = key.is_cited,
+            .is_general = true};
+  if (key.kind == KeyEvent::Kind::violation) mark.text.clear();  // it has a box
+  if (input.graph.is(key.event, Event::Kind::message)) {
+    const Flight& flight = input.graph.flight(key.event);
+    ArrowMark arrow = arrow_of(input.model, flight, panel.lane_of(flight.from), panel.lane_of(flight.to));
+    if (arrow.from != none && arrow.to != none) {
+      mark.style = arrow.mark.style;
+      arrow.mark = std::move(mark);
+      return panel.arrows.push_back(std::move(arrow));
+    }
+  }
+  panel.points.push_back({std::move(mark), lane, key.at, symbol});
+}
+
+/// A tint needs a name even if its fault began before the window. Downtime has its own.
+void name_ongoing_fault(LanePanel& panel, const Recording& run, const FaultSpan& fault) {
+  if (fault.from >= panel.window.from || changes_status(std::get<FaultPhase>(run.trace.records[fault.record].what)))
+    return;
+  panel.points.push_back(
+      {{.text = "ongoing: " + fault.text, .style = {Tone::fault}, .detail = required, .is_general = true},
+       none,
+       {panel.window.from, 0},
+       Symbol::diamond});
+}
+
+void add_key_events(LanePanel& panel, const ViewInput& input, const std::vector<KeyEvent>& key_events) {
+  std::map<Index, Mark*> marks;  // the first of each record
+  visit_marks(panel, [&](Mark& mark) {
+    for (const Index record : mark.records) marks.emplace(record, &mark);
+  });
+  std::vector<const KeyEvent*> missing;
+  for (const KeyEvent& key : key_events) {
+    const bool has_no_time = key.kind == KeyEvent::Kind::workload || key.kind == KeyEvent::Kind::setup;
+    if (has_no_time || key.is_implied || !panel.window.contains(key.at.time)) continue;
+    const std::vector<Index> records = input.records_of(key);
+    const auto shown = std::ranges::find_if(records, [&](Index record) { return marks.contains(record); });
+    // In rows, only a line at the end can say that something has lasted.
+    if (shown == records.end() || (key.kind == KeyEvent::Kind::unresolved && !panel.axis)) {
+      missing.push_back(&key);
+      continue;
+    }
+    marks.at(*shown)->detail = required;
+    marks.at(*shown)->is_highlighted |= key.is_cited;
+  }
+  for (const KeyEvent* key : missing) add_general_mark(panel, input, *key);
+}
+
+}  // namespace
+
+ArrowMark arrow_of(const RunModel& model, const Flight& flight, Index from_lane, Index to_lane) {
+  const TraceMessageType& type = model.types[flight.type];
+  const Style style = flight.refusal ? Style{Tone::harm} : Style{type.reply ? Tone::reply : Tone::request, type.family};
+  ArrowMark arrow{{flight.label, style, {flight.record}}, from_lane,  to_lane, {flight.sent, flight.record},
+                  {flight.ended, flight.end_record},      flight.fate};
+  if (flight.copy) arrow.mark.text += " (duplicate)";
+  if (flight.end_record != none) arrow.mark.records.push_back(flight.end_record);
+  return arrow;
+}
+
+Mark& add_event(LanePanel& panel, const EventGraph& graph, Index event) {
+  const Event& own = graph.events[event];
+  if (own.kind == Event::Kind::message) {
+    const Flight& flight = graph.flight(event);
+    return panel.arrows
+        .emplace_back(arrow_of(graph.model(), flight, panel.lane_of(flight.from), panel.lane_of(flight.to)))
+        .mark;
+  }
+  Index node = own.node;
+  const auto* const fault = std::get_if<FaultPhase>(&graph.record(event).what);
+  if (fault != nullptr && fault->nodes.size() == 1 && fault->groups.empty())
+    node = static_cast<Index>(fault->nodes.front());
+  const auto [style, symbol] = look_of(graph, event);
+  // A violation comes after all that its handler did.
+  const Instant at{graph.time(event), own.kind == Event::Kind::violation ? none : own.record};
+  Mark mark{.text = text_of(graph, event), .style = style, .records = {own.record}, .node = node};
+  panel.points.push_back({std::move(mark), panel.lane_of(node), at, symbol});
+  return panel.points.back().mark;
+}
+
+bool changes_status(const FaultPhase& fault) {
+  return fault.verb == "crash" || fault.verb == "restart" || fault.verb == "pause";
+}
+
+void add_fault_spans(LanePanel& panel, const Recording& run, const FaultSpan& fault) {
+  if (fault.moment) return;
+  const auto& phase = std::get<FaultPhase>(run.trace.records[fault.record].what);
+  const std::vector<std::size_t> affected = affected_nodes(phase);
+  if (changes_status(phase)) return tint_downtime(panel, run.model, fault);
+  const auto add = [&](Index lane, SpanMark::Form form, std::size_t side) {
+    panel.spans.push_back(
+        {{.style = {Tone::fault, side}}, lane, {fault.from, fault.record}, {fault.to, fault.end_record}, form});
+  };
+  if (affected.empty()) add(none, SpanMark::Form::tint, 0);
+  for (Index lane = 0; lane < panel.lanes.size(); ++lane) {
+    const Index node = panel.lanes[lane].name.node;
+    if (plots_all_nodes(panel.lanes[lane]) || std::ranges::count(affected, node) > 0)
+      add(lane, SpanMark::Form::tint, 0);
+    for (std::size_t side = 0; side < phase.groups.size() && !phase.one_way; ++side)
+      if (std::ranges::count(phase.groups[side], node) > 0) add(lane, SpanMark::Form::side, side);
+  }
+}
+
+void add_role_bars(LanePanel& panel, const RunModel& model, Index lane) {
+  const Index node = panel.lanes[lane].name.node;
+  std::map<Instant, const FaceMark*> changes{{{kNever}, nullptr}};  // null: it has no role
+  for (const FaceMark& face : model.faces)
+    if (face.node == node) changes[{face.time, face.record}] = &face;
+  for (const StatusSpan& status : model.statuses) {
+    if (status.node != node || status.status == NodeStatus::paused) continue;
+    const auto crash = changes.emplace(Instant{status.from, status.record}, nullptr).first;
+    // After a restart, a trace repeats the node's state only if it differs.
+    if (crash != changes.begin()) changes.emplace(Instant{status.to, status.end_record}, std::prev(crash)->second);
+  }
+  for (auto change = changes.begin(); std::next(change) != changes.end(); ++change) {
+    const auto& [from, face] = *change;
+    const Instant to = std::next(change)->first;
+    if (face == nullptr || face->role.empty() || (from.time == to.time && panel.has_labeled_bars()) ||
+        !panel.window.meets(TimeSpan{from.time, to.time}))
+      continue;
+    Mark mark{.text = face->words(), .style = style_of(face->style), .short_text = face->role};
+    std::ranges::replace(mark.text, '_', ' ');
+    if (panel.has_labeled_bars()) mark.records = {face->record};
+    panel.spans.push_back({std::move(mark), lane, from, to});
+  }
+}
+
+void add_status_overlays(LanePanel& panel, const RunModel& model, Index lane) {
+  for (const StatusSpan& status : model.statuses) {
+    if (status.node != panel.lanes[lane].name.node || !panel.window.meets(status)) continue;
+    Mark mark = status.status == NodeStatus::paused ? Mark{"paused", {Tone::paused}} : Mark{"down", {Tone::down}};
+    if (panel.has_labeled_bars()) mark.records = {status.record};
+    panel.spans.push_back(
+        {std::move(mark), lane, {status.from, status.record}, {status.to, status.end_record}, SpanMark::Form::overlay});
+  }
+}
+
+Scene lane_scene(const ViewInput& input, LanePanel panel) {
+  return lane_scene(input, std::move(panel), input.key_events);
+}
+
+Scene lane_scene(const ViewInput& input, LanePanel panel, const std::vector<KeyEvent>& key_events) {
+  if (Filter(input.model, input.options.only).faults())
+    for (const FaultSpan& fault : input.model.fault_spans)
+      if (panel.window.meets(fault)) {
+        add_fault_spans(panel, input.run, fault);
+        name_ongoing_fault(panel, input.run, fault);
+      }
+  add_key_events(panel, input, key_events);
+  Scene scene = scene_for(input, panel.window);
+  const bool is_to_scale = panel.axis && panel.axis != TimeMode::events;
+  scene.footer.front() += kSeparator + (input.header.real ? "real" : "simulated") +
+                          (is_to_scale ? " time, to scale" : " time, not to scale");
+  if (input.key_events_omitted > 0)
+    scene.note = counted(input.key_events_omitted, "more key event") + "; --from and --to select others";
+  scene.is_wide = panel.direction == Direction::right;
+  scene.parts.push_back({std::move(panel)});
+  return scene;
+}
+
+}  // namespace orrery::diagrams

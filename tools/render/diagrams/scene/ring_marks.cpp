@@ -1,0 +1,229 @@
+// Counts are of all keys where the run counted them, and otherwise of the listed sample. From whom a node got its keys
+// is only said if all keys are listed.
+#include "tools/render/diagrams/scene/ring_marks.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "tools/base/console/text.hpp"
+#include "tools/render/events/text.hpp"
+
+namespace orrery::diagrams {
+
+namespace {
+
+/// "50 %", "24.2 %".
+std::string ring_percent(double part, double whole) { return decimal(std::llround(1000 * part / whole), 10, 1) + " %"; }
+
+std::string grouped_keys(std::uint64_t count) { return tools::grouped(count) + (count == 1 ? " key" : " keys"); }
+
+class RingMarks {
+ public:
+  RingMarks(const ViewInput& input, const RingHistory& history, const RingChange& change)
+      : input_(input), history_(history), change_(change), after_(change.after), moved_(change.moved_keys()) {}
+
+  RingPanel panel() && {
+    add_ring();
+    if (change_.before)
+      add_change_summary(*change_.before);
+    else
+      add_line(grouped_keys(after_.key_count()));
+    add_sample_lines();
+    if (!input_.options.blank && !after_.loads.empty()) add_loads();
+    Mark& first = panel_.summary.front();
+    first.detail = required;
+    const std::vector<TraceRecord>& records = input_.run.trace.records;
+    for (Index i = after_.record; i != none && records[i].event == records[after_.record].event; --i)
+      if (std::holds_alternative<FactObserved>(records[i].what)) first.records.push_back(i);
+    return std::move(panel_);
+  }
+
+ private:
+  [[nodiscard]] Mark owned(Index node, std::string text = {}) const {
+    const Style style = node == none ? Style{Tone::muted} : Style{Tone::owner, history_.rank_of(node)};
+    return {.text = std::move(text), .style = style, .node = node};
+  }
+
+  /// With its zone, and whether it is down: "n1 (east, down)".
+  [[nodiscard]] std::string name(Index node) const {
+    if (node == none) return "nobody";
+    const TraceTime time = input_.run.trace.records[after_.record].time;
+    std::vector<std::string> notes;
+    if (const std::string& zone = input_.model.nodes[node].zone; !zone.empty()) notes.push_back(zone);
+    if (std::ranges::any_of(input_.model.statuses, [&](const StatusSpan& span) {
+          return span.node == node && span.status != NodeStatus::paused && span.from <= time && time < span.to;
+        }))
+      notes.emplace_back("down");
+    return notes.empty() ? input_.name(node) : fmt::format("{} ({})", input_.name(node), joined(notes));
+  }
+
+  void add_line(std::string text, Tone tone = Tone::plain) { panel_.summary.push_back({std::move(text), {tone}}); }
+
+  void add_ring() {
+    for (const RingRange& range : owned_ranges(after_))
+      panel_.arcs.push_back({owned(range.owner, name(range.owner)), range.from, range.turns});
+    for (const RingRange& range : change_.moved_ranges())
+      panel_.previous_arcs.push_back({owned(range.owner), range.from, range.turns});
+    // All tokens of a node that joins are new, so that needs no saying.
+    const std::vector<Index> newcomers = change_.before ? change_.joined() : std::vector<Index>();
+    for (const RingState::Token& token : after_.tokens) {
+      const bool is_new = change_.before && !token.label.empty() && std::ranges::count(newcomers, token.owner) == 0 &&
+                          !std::ranges::binary_search(change_.before->tokens, token.at, {}, &RingState::Token::at);
+      panel_.tokens.push_back({owned(token.owner, token.label + (is_new ? " (new)" : "")), turns_of(token.at)});
+    }
+    for (const RingState::Key& key : after_.keys)
+      (moved_.contains(key.name) ? panel_.moved_keys : panel_.keys)
+          .push_back({owned(key.owner, key.name), turns_of(key.at)});
+  }
+
+  void add_change_summary(const RingState& before) {
+    const std::uint64_t among =
+        after_.keys_moved ? std::max(before.key_count(), after_.key_count()) : after_.keys.size();
+    const std::uint64_t moved = std::min<std::uint64_t>(among, after_.keys_moved.value_or(moved_.size()));
+    if (among == 0) return add_line(after_.loads.empty() ? "no nodes" : grouped_keys(after_.key_count()));
+    add_line(fmt::format("{} of {} moved", tools::grouped(moved), grouped_keys(among)), Tone::harm);
+
+    if (after_.loads.empty()) return;
+
+    std::vector<std::string> shares{ring_percent(static_cast<double>(moved), static_cast<double>(among)) +
+                                    (among < after_.key_count() ? " of the sample" : " of keys")};
+    double turns = 0;
+    for (const RingPanel::Arc& arc : panel_.previous_arcs) turns += arc.turns;
+    if (!after_.tokens.empty()) shares.push_back(ring_percent(turns, 1) + " of the ring");
+    add_line(joined(shares, "; "));
+    const std::size_t came = change_.joined().size();
+    const std::size_t went = change_.left().size();
+    if ((came == 0) != (went == 0))
+      add_line("an equal share is " +
+               ring_percent(static_cast<double>(came + went), static_cast<double>(before.owners().size() + came)));
+
+    // The loads show only net changes, which are the same for a good algorithm and a bad one.
+    const std::optional<std::uint64_t> needless = change_.moved_needlessly();
+    if (!needless) return;
+    const auto add_segment = [&](std::uint64_t keys, const char* what, Tone tone) {
+      panel_.total.push_back({{fmt::format("{} {}", tools::grouped(keys), what), {tone}}, keys});
+    };
+    add_segment(moved - std::min(*needless, moved), "had to move", Tone::strong);
+    add_segment(*needless, "moved between the other nodes", Tone::harm);
+    add_segment(among - moved, "stayed", Tone::muted);
+  }
+
+  void add_sample_lines() {
+    std::vector<std::string> key;
+    if (!after_.keys.empty() && after_.keys.size() < after_.key_count())
+      key.push_back(fmt::format("{} of {} shown", after_.keys.size(), grouped_keys(after_.key_count())));
+    if (!moved_.empty()) key.emplace_back("circled: moved");
+    if (!panel_.previous_arcs.empty()) key.emplace_back("outer arc: old owner");
+    if (!key.empty()) add_line(joined(key, "; "), Tone::muted);
+
+    // A key with two replicas on one node is the best example, and then one that moved.
+    const auto interest = [&](const RingState::Key& each) {
+      std::set<Index> holders(each.replicas.begin(), each.replicas.end());
+      holders.insert(each.owner);
+      return std::pair(holders.size() <= each.replicas.size(), moved_.contains(each.name));
+    };
+    const auto example = std::ranges::max_element(after_.keys, {}, interest);
+    if (example == after_.keys.end() || example->replicas.empty() || input_.options.blank) return;
+    std::vector<std::string> names{name(example->owner)};
+    for (const Index replica : example->replicas) names.push_back(name(replica));
+    add_line(fmt::format("for example, the replicas of {}: {}", example->name, joined(names)), Tone::muted);
+  }
+
+  [[nodiscard]] std::uint64_t replicas_on(const RingState& state, Index node) const {
+    if (!change_.lists_all_keys()) return 0;
+    std::uint64_t count = 0;
+    for (const RingState::Key& key : state.keys)
+      count += static_cast<std::uint64_t>(std::ranges::count(key.replicas, node));
+    return count;
+  }
+
+  [[nodiscard]] RingPanel::Bar bar_of(const RingState& state, Index node) const {
+    return {{owned(node), state.load_of(node)}, {owned(node), replicas_on(state, node), true}};
+  }
+
+  /// " (7 from C, 2 from A)"; empty if the node got none, or got them from many.
+  [[nodiscard]] std::string sources_text(Index node) const {
+    constexpr std::size_t sources_max = 3;
+    std::map<Index, std::size_t> sources;
+    for (const RingState::Key& key : after_.keys)
+      if (key.owner == node && moved_.contains(key.name)) ++sources[moved_.at(key.name)];
+    if (!change_.lists_all_keys() || sources.empty() || sources.size() > sources_max) return {};
+    std::vector<std::string> parts;
+    parts.reserve(sources.size());
+    for (const auto& [source, count] : sources)
+      parts.push_back(fmt::format("{} from {}", count, source == none ? "nobody" : input_.name(source)));
+    return fmt::format(" ({})", joined(parts));
+  }
+
+  void add_loads() {
+    std::set<Index> nodes;
+    for (const RingState* state : {change_.before ? &*change_.before : &after_, &after_})
+      for (const auto& [node, count] : state->loads) nodes.insert(node);
+    for (const Index node : nodes) {
+      RingPanel::Load load{owned(node, name(node)), {tools::grouped(after_.load_of(node))}, bar_of(after_, node)};
+      const std::uint64_t replicas = load.bar.back().keys;
+      std::string replicas_text = counted(replicas, "replica");
+      if (change_.before) {
+        load.before = bar_of(*change_.before, node);
+        load.count.text = fmt::format("{} → {}", tools::grouped(change_.before->load_of(node)), load.count.text);
+        replicas_text = fmt::format("{} → {}", load.before.back().keys, replicas_text);
+      }
+      const bool has_replicas = replicas > 0 || (change_.before && load.before.back().keys > 0);
+      replicas_text = has_replicas ? fmt::format("; {}", replicas_text) : "";
+      load.count.short_text = load.count.text + replicas_text;
+      load.count.text += sources_text(node) + replicas_text;
+      panel_.loads.push_back(std::move(load));
+    }
+    rank_loads();
+  }
+
+  /// The nodes whose load changed most come first, and then those that hold most.
+  void rank_loads() {
+    std::vector<Mark*> names;
+    for (RingPanel::Load& load : panel_.loads) names.push_back(&load.name);
+    std::ranges::stable_sort(names, std::greater(), [&](const Mark* mark) {
+      const std::uint64_t now = after_.load_of(mark->node);
+      const std::uint64_t then = change_.before ? change_.before->load_of(mark->node) : now;
+      return std::pair(std::max(now, then) - std::min(now, then), now);
+    });
+    for (std::size_t i = 0; i < names.size(); ++i) names[i]->detail = i + 1;
+  }
+
+  const ViewInput& input_;
+  const RingHistory& history_;
+  const RingChange& change_;
+  const RingState& after_;
+  std::map<std::string, Index> moved_;
+  RingPanel panel_;
+};
+
+}  // namespace
+
+RingPanel ring_panel(const ViewInput& input, const RingHistory& history, const RingChange& change) {
+  return RingMarks(input, history, change).panel();
+}
+
+std::vector<std::optional<RingPanel>> ring_panels(const ViewInput& input, const std::vector<Instant>& instants) {
+  const RingHistory history(input.run.trace);
+  std::vector<std::optional<RingPanel>> panels;
+  std::optional<RingState> previous;
+  for (const Instant& instant : instants) {
+    const auto next = std::ranges::upper_bound(history.records(), instant, {}, [&](Index record) {
+      return Instant{input.run.trace.records[record].time, record};
+    });
+    panels.emplace_back();
+    if (next == history.records().begin()) continue;
+    RingChange change{previous, history.state(*std::prev(next))};
+    if (previous && previous->record == change.after.record) change.before.reset();
+    // The run's count covers only the last of several changes.
+    if (change.before && change.before->record != *std::prev(next, 2)) change.after.keys_moved.reset();
+    panels.back() = ring_panel(input, history, change);
+    previous = std::move(change.after);
+  }
+  return panels;
+}
+
+}  // namespace orrery::diagrams

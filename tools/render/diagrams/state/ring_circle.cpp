@@ -1,0 +1,177 @@
+// The labels determine the radius: first those of the tokens are tried, then one name for each owner, then none.
+#include "tools/render/diagrams/state/ring_circle.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "tools/render/diagrams/output/text_metrics.hpp"
+#include "tools/render/diagrams/state/circle.hpp"
+
+namespace orrery::diagrams {
+
+namespace {
+
+using RingLabels = std::vector<RingPanel::Position>;
+
+constexpr double ring_band = 14;
+constexpr double ring_outer_arc = ring_band / 2 + 4;  ///< from the middle of the band, like the next
+constexpr double ring_label_gap = ring_band / 2 + 13;
+constexpr double ring_radius_min = 36;
+constexpr double ring_radius_max = 130;
+constexpr std::size_t ring_many = 60;  ///< more keys are small dots, and more tokens have no ticks
+
+RingLabels visible_labels(RingLabels labels) {
+  std::erase_if(labels,
+                [](const RingPanel::Position& label) { return label.mark.is_hidden || label.mark.text.empty(); });
+  return labels;
+}
+
+/// Each owner's name, at the middle of its longest arc.
+RingLabels owner_labels(const RingPanel& panel) {
+  std::map<Index, const RingPanel::Arc*> longest;
+  for (const RingPanel::Arc& arc : panel.arcs)
+    if (const RingPanel::Arc*& best = longest[arc.mark.node]; best == nullptr || arc.turns > best->turns) best = &arc;
+  RingLabels labels;
+  for (const auto& [node, arc] : longest) labels.push_back({arc->mark, std::fmod(arc->from + arc->turns / 2, 1.0)});
+  std::ranges::stable_sort(labels, {}, &RingPanel::Position::at);
+  return labels;
+}
+
+double ring_label_width(const RingPanel::Position& label) { return text_width(label.mark.text, kTextLeast, true) + 2; }
+
+/// Rectangles that touch a circle around (0, 0) from outside (`side` 1) or inside (-1), each near its label's position.
+/// Nullopt if some overlap.
+std::optional<std::vector<Rect>> ring_label_rects(const RingLabels& labels, double radius, double side) {
+  // The distance along the circle that clears a label: beside it near the top, or below it near the sides.
+  const auto extent = [&](const RingPanel::Position& label) {
+    const Circular at = circular(label.at);
+    return std::min(ring_label_width(label) / std::max(std::abs(at.cosine), 0.01),
+                    label_line / std::max(std::abs(at.sine), 0.01));
+  };
+  if (static_cast<double>(labels.size()) * label_line > radians_per_turn * radius) return std::nullopt;
+  for (const double slack : {1.0, 1.1, 1.25, 1.45, 1.7}) {
+    std::vector<double> wanted;
+    std::vector<double> gaps;
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+      wanted.push_back(labels[i].at);
+      gaps.push_back(slack * (extent(labels[i]) + extent(labels[(i + 1) % labels.size()])) / 2 / radians_per_turn /
+                     radius);
+    }
+    const std::optional<std::vector<double>> angles = kept_apart(wanted, gaps);
+    if (!angles) break;
+    std::vector<Rect> rects;
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+      const Circular at = circular((*angles)[i]);
+      const double width = ring_label_width(labels[i]);
+      const Rect rect = around({at.sine * (radius + side * width / 2), -at.cosine * (radius + side * label_line / 2)},
+                               width, label_line - 1);
+      if (std::ranges::any_of(rects, [&](const Rect& other) { return overlap(rect, other); })) break;
+      rects.push_back(rect);
+    }
+    if (rects.size() == labels.size()) return rects;
+  }
+  return std::nullopt;
+}
+
+/// Draws around (0, 0).
+class RingCircle {
+ public:
+  RingCircle(const RingPanel& panel, const Theme& theme, double radius)
+      : panel_(panel), theme_(theme), radius_(radius) {}
+
+  Canvas draw(const RingLabels& labels, const std::vector<Rect>& rects) && {
+    const bool has_keys = !panel_.keys.empty() || !panel_.moved_keys.empty();
+    for (const RingPanel::Arc& arc : panel_.arcs) draw_arc(arc, radius_, ring_band, has_keys ? "66" : "");
+    for (const RingPanel::Arc& arc : panel_.previous_arcs) draw_arc(arc, radius_ + ring_outer_arc, 3, "");
+    if (panel_.tokens.size() <= ring_many)
+      for (const RingPanel::Position& token : panel_.tokens) draw_token(token);
+    draw_labels(labels, rects, radius_ + ring_band / 2, true);
+
+    const RingLabels moved = visible_labels(panel_.moved_keys);
+    if (const auto inside = ring_label_rects(moved, radius_ - ring_label_gap + 3, -1))
+      draw_labels(moved, *inside, radius_ - ring_band / 4, false);
+    const double dot = panel_.keys.size() + panel_.moved_keys.size() > ring_many ? 3.2 : 6;
+    draw_keys(panel_.keys, dot, {"", theme_.background, dot / 12});
+    draw_keys(panel_.moved_keys, dot * 1.35, {"", theme_.violation, dot / 4});
+    return std::move(canvas_);
+  }
+
+ private:
+  void draw_arc(const RingPanel::Arc& arc, double radius, double width, const char* opacity) {
+    if (arc.mark.is_hidden) return;
+    const Color color = paint_of(arc.mark.style, theme_).line + opacity;
+    canvas_.set_classes(classes_of("arc", arc.mark));
+    // Graphviz distorts a curve that is much shorter than it is wide, so such an arc is a line across the band.
+    if (const double length = arc.turns * radians_per_turn * radius; length < 2) {
+      const double middle = arc.from + arc.turns / 2;
+      canvas_.line({on_circle({}, radius - width / 2, middle), on_circle({}, radius + width / 2, middle)},
+                   {color, std::max(length, 0.35)});
+    } else {
+      canvas_.curve(arc_points({}, radius, arc.from, std::min(arc.turns, 1.0)), {color, width}, arc.mark.text);
+    }
+  }
+
+  void draw_token(const RingPanel::Position& token) {
+    if (token.mark.is_hidden) return;
+    canvas_.set_classes(classes_of("token", token.mark));
+    canvas_.line(
+        {on_circle({}, radius_ - ring_band / 2 - 1, token.at), on_circle({}, radius_ + ring_band / 2 + 1, token.at)},
+        {paint_of(token.mark.style, theme_).line, 2}, token.mark.text);
+  }
+
+  void draw_labels(const RingLabels& labels, const std::vector<Rect>& rects, double anchor_radius, bool is_owner) {
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+      const Mark& mark = labels[i].mark;
+      const Rect& rect = rects[i];
+      const Point anchor = on_circle({}, anchor_radius, labels[i].at);
+      canvas_.set_classes(classes_of("label", mark));
+      canvas_.line({anchor, {std::clamp(anchor.x, rect.left, rect.right), std::clamp(anchor.y, rect.top, rect.bottom)}},
+                   {is_owner ? theme_.muted : theme_.violation, 0.5});
+      canvas_.text(rect.center(), mark.text,
+                   {kTextLeast, is_owner ? paint_of(mark.style, theme_).text : theme_.violation, is_owner});
+    }
+  }
+
+  /// A dot that would cover its neighbor moves to the edge of the band, but never along it.
+  void draw_keys(const RingLabels& keys, double size, BoxStyle style) {
+    std::size_t crowd = 0;
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+      const bool is_close = i > 0 && (keys[i].at - keys[i - 1].at) * radians_per_turn * radius_ < size * 0.8;
+      crowd = is_close ? crowd + 1 : 0;
+      if (keys[i].mark.is_hidden) continue;
+      const double offset = (static_cast<double>((crowd + 1) % 3) - 1) * ring_band * 0.3;
+      style.fill = paint_of(keys[i].mark.style, theme_).line;
+      canvas_.set_classes(classes_of("key", keys[i].mark));
+      canvas_.shape("circle", on_circle({}, radius_ + offset, keys[i].at), size, style, "", {kTextLeast, theme_.ink},
+                    keys[i].mark.text);
+    }
+  }
+
+  const RingPanel& panel_;
+  const Theme& theme_;
+  double radius_;  // of the middle of the band
+  Canvas canvas_;
+};
+
+}  // namespace
+
+DrawnPanel draw_ring_circle(const RingPanel& panel, const Theme& theme, double width, double height) {
+  DrawnPanel drawn{.width = width};
+  for (const RingLabels& labels : {visible_labels(panel.tokens), visible_labels(owner_labels(panel)), RingLabels()}) {
+    double widest = 0;
+    for (const RingPanel::Position& label : labels) widest = std::max(widest, ring_label_width(label));
+    const double margin = labels.empty() ? ring_outer_arc + 2 : ring_label_gap + label_line;
+    const double radius = std::min({ring_radius_max, width / 2 - ring_label_gap - widest, height / 2 - margin});
+    if (radius < ring_radius_min && !labels.empty()) continue;
+    const double used = std::max(radius, ring_radius_min);
+    const std::optional<std::vector<Rect>> rects = ring_label_rects(labels, used + ring_label_gap, 1);
+    if (!rects) continue;
+    drawn.height = 2 * (used + margin);
+    drawn.canvas.add(RingCircle(panel, theme, used).draw(labels, *rects), {width / 2, drawn.height / 2});
+    break;
+  }
+  return drawn;
+}
+
+}  // namespace orrery::diagrams

@@ -1,0 +1,12 @@
+// Draws the ring of a RingPanel: a band in the colors of its owners, with keys on it, the names of tokens or owners
+// outside it, and the names of moved keys inside.
+#pragma once
+
+#include "tools/render/diagrams/layout/panel_area.hpp"
+
+namespace orrery::diagrams {
+
+/// As large as fits in `width` and `height`, and centered in the width. The result has only the height that it needs.
+[[nodiscard]] DrawnPanel draw_ring_circle(const RingPanel& panel, const Theme& theme, double width, double height);
+
+}  // namespace orrery::diagrams

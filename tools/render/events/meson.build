@@ -1,0 +1,21 @@
+# What happened in a run: its model, the graph of causes, and the key events.
+events_sources = files(
+  'causality.cpp',
+  'causes.cpp',
+  'cited_events.cpp',
+  'difference.cpp',
+  'event_graph.cpp',
+  'fact_events.cpp',
+  'fault_events.cpp',
+  'handovers.cpp',
+  'intervals.cpp',
+  'key_events.cpp',
+  'log_events.cpp',
+  'log_losses.cpp',
+  'old_traces.cpp',
+  'operation_events.cpp',
+  'role_events.cpp',
+  'run_model.cpp',
+  'text.cpp',
+  'wording.cpp',
+)

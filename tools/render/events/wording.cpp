@@ -1,0 +1,465 @@
+// Labels and sentences use the system's own words wherever the trace has them. Sentences give times as the reports and
+// the scenario language do: 1.17s.
+#include "tools/render/events/wording.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <variant>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "algorithms/process/visit.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/render/events/text.hpp"
+
+namespace orrery::diagrams {
+namespace {
+
+std::string with_spaces(std::string name) {
+  std::ranges::replace(name, '_', ' ');
+  return name;
+}
+
+std::string timer_text(const std::string& name) {
+  return with_spaces(name) + (name.ends_with("timeout") || name.find("timer") != std::string::npos ? "" : " timer");
+}
+
+std::string result_text(const Operation& operation, const OperationStep& step) {
+  if (operation.outcome == OperationPhase::unknown) return operation.label + ": outcome unknown";
+  if (operation.outcome == OperationPhase::fail)
+    return operation.label + ": failed" + (operation.result.empty() ? "" : ", " + operation.result);
+  const nlohmann::ordered_json fields = step.result.parse();
+  if (fields.is_object() && fields.size() == 1 && fields.front().is_number())
+    return fmt::format("{}: {} {}", operation.label, with_spaces(fields.begin().key()), operation.result);
+  return operation.label + ": " + (operation.result.empty() ? "ok" : operation.result);
+}
+
+std::string status_text(const StatusChanged& changed) {
+  if (changed.status == NodeStatus::up) return changed.why == "resume" ? "resumes" : "restarts";
+  if (changed.status == NodeStatus::paused) return changed.why == "disk" ? "waits for its disk" : "pauses";
+  if (changed.status == NodeStatus::halted) return "halts: " + changed.why;
+  if (changed.why == "all") return "crashes: the disk loses everything";
+  const std::size_t loss = changed.why.find(':');
+  return "crashes" + (loss == std::string::npos ? "" : changed.why.substr(loss));
+}
+
+bool has_fact(const EventGraph& graph, Index step, const std::string& label) {
+  return std::ranges::any_of(graph.steps[step].effects, [&](Index effect) {
+    return graph.is(effect, Event::Kind::fact) && std::get<FactObserved>(graph.record(effect).what).label == label;
+  });
+}
+
+/// The fields of a state, followed by those of its nested objects, where the name is not taken.
+nlohmann::ordered_json state_fields(const FaceChanged& state) {
+  const nlohmann::ordered_json outer = state.face.parse();
+  nlohmann::ordered_json fields = outer;
+  for (const nlohmann::ordered_json& nested : outer)
+    if (outer.is_object() && nested.is_object())
+      for (const auto& [name, value] : nested.items())
+        if (!fields.contains(name)) fields[name] = value;
+  return fields;
+}
+
+/// "last index 2 → 5, voted for n1 → none". Omits hashes and what has a label of its own: the role, a value that a fact
+/// reports, and the term unless a restart changed it.
+std::string state_text(const EventGraph& graph, Index event) {
+  constexpr std::size_t fields_max = 3;
+  constexpr std::size_t value_size_max = 12;
+  const auto plain = [](const nlohmann::ordered_json& value) -> std::string {
+    const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+    return value.is_null() || text.empty() ? "none" : text;
+  };
+  const TraceFile& trace = graph.recording->trace;
+  const auto& after = std::get<FaceChanged>(graph.record(event).what);
+  const bool hides_rank = trace.header.rank && !graph.is(graph.cause(event), Event::Kind::status);
+  std::set<std::string> labeled{after.role};
+  const nlohmann::ordered_json old_fields =
+      state_fields(std::get<FaceChanged>(trace.records[graph.events[event].detail].what));
+  const nlohmann::ordered_json new_fields = state_fields(after);
+  std::vector<std::string> changes;
+  for (const auto& [name, value] : new_fields.items()) {
+    if (!value.is_primitive() || !old_fields.contains(name) || old_fields[name] == value) continue;
+    const std::string from = plain(old_fields[name]);
+    const std::string to = plain(value);
+    if (has_fact(graph, graph.events[event].step, name.substr(0, name.find('_')) + " " + to)) labeled.insert(to);
+    if (labeled.contains(to) || (hides_rank && trace.header.rank->field == name)) continue;
+    if (changes.size() < fields_max && std::max(from.size(), to.size()) <= value_size_max)
+      changes.push_back(fmt::format("{} {} → {}", with_spaces(name), from, to));
+  }
+  return joined(changes);
+}
+
+std::string fault_text(const FaultPhase& fault) {
+  std::string text = fault.label.empty() ? with_spaces(fault.verb) : fault.label;
+  if (fault.start) return text;
+  return (fault.groups.empty() ? "ended: " : "healed: ") + text;
+}
+
+std::string report_time(TraceTime time) { return print_duration(tools::round_ms(Duration(time))); }
+
+const std::string& actor_of(const EventGraph& graph, Index event) {
+  return graph.model().nodes[graph.events[event].node].name;
+}
+
+std::string node_list(const EventGraph& graph, const auto& nodes) {
+  std::vector<std::string> names;
+  names.reserve(nodes.size());
+  for (const std::size_t node : nodes) names.push_back(graph.model().nodes[node].name);
+  return joined(names);
+}
+
+/// "term" or "epoch". REQUIRES: the system has one.
+std::string term_word(const EventGraph& graph) {
+  const std::string& field = graph.recording->trace.header.rank.value().field;
+  return field == "rank" ? "term" : field;
+}
+
+std::string term_number(const EventGraph& graph, Index role) {
+  return graph.role(role).rank.substr(graph.recording->trace.header.rank.value().letter.size());
+}
+
+/// "leader in term 2".
+std::string role_phrase(const EventGraph& graph, Index event) {
+  std::string role = with_spaces(graph.role(event).role);
+  if (graph.role(event).rank.empty()) return role;
+  return fmt::format("{}{}in {} {}", role, role.empty() ? "" : " ", term_word(graph), term_number(graph, event));
+}
+
+/// What the fault does, if its verb has a sentence; otherwise empty.
+std::string fault_action(const EventGraph& graph, const FaultPhase& fault) {
+  struct Forms {
+    std::string_view verb, one, several, ends_one{}, ends_several{};
+  };
+  static constexpr std::array table{
+      Forms{"crash", "crashes", "crash", "restarts", "restart"}, Forms{"restart", "restarts", "restart"},
+      Forms{"pause", "is paused", "are paused", "resumes", "resume"},
+      Forms{"isolate", "is isolated", "are isolated", "is reachable again", "are reachable again"},
+      Forms{"replace", "loses its disk", "lose their disks"}};
+  const auto* const forms = std::ranges::find(table, fault.verb, &Forms::verb);
+  if (forms != table.end() && !fault.nodes.empty()) {
+    const std::string_view one = fault.start ? forms->one : forms->ends_one;
+    const std::string_view several = fault.start ? forms->several : forms->ends_several;
+    return one.empty() ? ""
+                       : fmt::format("{} {}", node_list(graph, fault.nodes), fault.nodes.size() == 1 ? one : several);
+  }
+  std::vector<std::string> sides;
+  sides.reserve(fault.groups.size());
+  for (const std::vector<std::size_t>& group : fault.groups) sides.push_back(node_list(graph, group));
+  if (fault.verb == "partition")
+    return fault.start ? "the network is partitioned: " + joined(sides, " | ") : "the partition heals";
+  if (fault.verb != "cut" || sides.size() != 2) return {};
+  const char* const state = fault.start ? "is cut" : "is restored";
+  if (fault.one_way) return fmt::format("the link from {} to {} {}", sides[0], sides[1], state);
+  return fmt::format("the link between {} and {} {}", sides[0], sides[1], state);
+}
+
+/// For the other verbs. The rest of the label says what the fault affects, in the terms of the scenario.
+std::string fault_as_labeled(const FaultPhase& fault) {
+  static const std::map<std::string, std::string> phrases{{"drop", "the network drops"},
+                                                          {"delay", "the network delays"},
+                                                          {"duplicate", "the network duplicates"},
+                                                          {"hold", "the network holds back"},
+                                                          {"erring", "errors at"}};
+  if (!fault.start || !fault.label.starts_with(fault.verb + " ")) return fault_text(fault);
+  const auto phrase = phrases.find(fault.verb);
+  return (phrase == phrases.end() ? with_spaces(fault.verb) : phrase->second) + fault.label.substr(fault.verb.size());
+}
+
+std::string fault_sentence(const EventGraph& graph, const FaultPhase& fault) {
+  std::string action = fault_action(graph, fault);
+  if (action.empty()) return fault_as_labeled(fault);
+  if (!fault.start) return action;
+  if (has_note(fault)) return fmt::format("{} ({})", fault.label, action);
+  // The label of a crash may end in its kind, such as " (power failure)".
+  const std::size_t remark = fault.verb == "crash" ? fault.label.find(" (") : std::string::npos;
+  return remark == std::string::npos ? action : action + fault.label.substr(remark);
+}
+
+std::string status_sentence(const EventGraph& graph, Index event) {
+  constexpr std::string_view power_failure = "unsynced";
+  const auto& changed = std::get<StatusChanged>(graph.record(event).what);
+  if (changed.status == NodeStatus::crashed && changed.why.starts_with(power_failure))
+    return fmt::format("{} crashes (power failure){}", actor_of(graph, event),
+                       changed.why.substr(power_failure.size()));
+  return actor_of(graph, event) + " " + status_text(changed);
+}
+
+std::string message_sentence(const EventGraph& graph, Index event) {
+  const Flight& flight = graph.flight(event);
+  const std::string& receiver = graph.model().nodes[flight.to].name;
+  if (flight.fate == Fate::delivered)
+    return fmt::format("{} receives `{}` from {}", receiver, flight.label, actor_of(graph, event));
+  return fmt::format("`{}` from {} to {} is {}", flight.label, actor_of(graph, event), receiver, fate_text(flight));
+}
+
+bool is_slow(const Operation& operation) {
+  constexpr TraceTime prompt_max = 100'000'000;
+  return operation.to - operation.from > prompt_max;
+}
+
+/// A failure has a key event of its own, so only a successful result is given here.
+std::string invocation_sentence(const EventGraph& graph, Index event) {
+  const Operation& operation = graph.operation(event);
+  std::string start = fmt::format("{} invokes `{}`", actor_of(graph, event), operation.label);
+  if (operation.outcome != OperationPhase::ok) return start;
+  const std::string result = text_of(graph, graph.events[event].result).substr(operation.label.size());
+  return start + result + (is_slow(operation) ? " at " + report_time(operation.to) : "");
+}
+
+std::string result_sentence(const EventGraph& graph, Index event) {
+  const Operation& operation = graph.operation(event);
+  const std::string start = fmt::format("{}'s `{}`", actor_of(graph, event), operation.label);
+  if (operation.outcome == OperationPhase::unknown) return start + " ends with an unknown outcome";
+  return start + (operation.outcome == OperationPhase::ok ? " succeeds" : " fails") +
+         (operation.result.empty() ? "" : ": " + operation.result);
+}
+
+}  // namespace
+
+std::string name_in_words(const std::string& name) {
+  std::string words;
+  for (const char each : with_spaces(name)) {
+    const bool is_upper = each >= 'A' && each <= 'Z';
+    if (is_upper && !words.empty() && words.back() != ' ') words += ' ';
+    words += is_upper ? static_cast<char>(each - 'A' + 'a') : each;
+  }
+  return words;
+}
+
+std::string fact_text(const TraceHeader& header, std::size_t reporter, const FactObserved& fact) {
+  const std::string label = fact.label.empty() ? name_in_words(fact.type) : fact.label;
+  std::set<std::string> others;
+  for (const nlohmann::ordered_json& field : fact.body.parse())
+    for (const nlohmann::ordered_json& value : field) {  // a single value iterates over itself
+      const std::string name = value.is_string() ? value.get<std::string>() : "";
+      if (node_called(header.nodes, name).value_or(reporter) != reporter && !has_word(label, name)) others.insert(name);
+    }
+  return others.size() == 1 ? fmt::format("{} ({})", label, *others.begin()) : label;
+}
+
+std::string text_of(const EventGraph& graph, Index event) {
+  const Event& own = graph.events[event];
+  const TraceFile& trace = graph.recording->trace;
+  const auto& what = graph.record(event).what;
+  switch (own.kind) {
+    case Event::Kind::message:
+      return graph.flight(event).label;
+    case Event::Kind::timer:
+      return timer_text(std::get<TimerFired>(what).timer);
+    case Event::Kind::invoke:
+      return graph.model().operations[own.detail].label;
+    case Event::Kind::result:
+      return result_text(graph.model().operations[own.detail], std::get<OperationStep>(what));
+    case Event::Kind::role:
+      return with_spaces(graph.role(event).words());
+    case Event::Kind::state:
+      return state_text(graph, event);
+    case Event::Kind::log_loss:
+      return graph.log_losses[own.detail];
+    case Event::Kind::fact:
+    case Event::Kind::unlabeled_fact:
+      return fact_text(trace.header, own.node, std::get<FactObserved>(what));
+    case Event::Kind::status:
+      return status_text(std::get<StatusChanged>(what));
+    case Event::Kind::fault:
+      return fault_text(std::get<FaultPhase>(what));
+    case Event::Kind::note:
+      return std::get<NoteSaid>(what).text;
+    case Event::Kind::violation:
+      break;
+  }
+  return {};
+}
+
+std::string fate_text(const Flight& flight) {
+  if (flight.fate == Fate::delivered) return {};
+  if (flight.fate == Fate::in_flight) return "not delivered";
+  if (flight.why == "queue") return "lost: queue full";
+  return flight.why == "corrupt" ? "corrupted" : "lost";
+}
+
+bool is_refusal(const EventGraph& graph, Index event) {
+  if (graph.is(event, Event::Kind::log_loss)) return true;
+  if (graph.is(event, Event::Kind::result)) return graph.operation(event).outcome != OperationPhase::ok;
+  if (const auto* const fact = std::get_if<FactObserved>(&graph.record(event).what))
+    return fact->significance == Significance::harm;
+  return graph.is(event, Event::Kind::message) && graph.flight(event).refusal;
+}
+
+std::string sentence_of(const EventGraph& graph, Index event) {
+  const auto& what = graph.record(event).what;
+  switch (graph.events[event].kind) {
+    case Event::Kind::message:
+      return message_sentence(graph, event);
+    case Event::Kind::timer:
+      return fmt::format("{}'s {} fires", actor_of(graph, event), text_of(graph, event));
+    case Event::Kind::invoke:
+      return invocation_sentence(graph, event);
+    case Event::Kind::result:
+      return result_sentence(graph, event);
+    case Event::Kind::role:
+      return fmt::format("{} is {}", actor_of(graph, event), role_phrase(graph, event));
+    case Event::Kind::status:
+      return status_sentence(graph, event);
+    case Event::Kind::log_loss:
+      return fmt::format("{} {}", actor_of(graph, event), text_of(graph, event));
+    case Event::Kind::fact:
+    case Event::Kind::unlabeled_fact:
+      if (const std::string& summary = std::get<FactObserved>(what).summary; !summary.empty()) return summary;
+      [[fallthrough]];
+    case Event::Kind::state:
+      return fmt::format("{}: {}", actor_of(graph, event), text_of(graph, event));
+    case Event::Kind::fault:
+      return fault_sentence(graph, std::get<FaultPhase>(what));
+    case Event::Kind::violation:
+      return std::get<ClaimViolated>(what).claim + " is violated" +
+             (graph.events[event].node == none ? "" : " at " + actor_of(graph, event));
+    case Event::Kind::note:
+      break;
+  }
+  return text_of(graph, event);
+}
+
+std::string end_sentence_of(const EventGraph& graph, const KeyEvent& key) {
+  if (key.end == none) return {};
+  const bool is_result = graph.is(key.end, Event::Kind::result);
+  if (is_result && (is_refusal(graph, key.end) || !is_slow(graph.operation(key.end)))) return {};
+  return sentence_of(graph, key.end);
+}
+
+std::string step_down_sentence(const EventGraph& graph, Index role) {
+  return actor_of(graph, role) + " steps down" +
+         (graph.role(role).role.empty() ? "" : " and is " + role_phrase(graph, role));
+}
+
+std::string disk_loss_sentence(const EventGraph& graph, Index status) {
+  // The trace format gives the reason for a crash as "unsynced: the disk kept 4 of 8 unsynced records".
+  constexpr std::string_view marker = ": the disk ";
+  const std::string& why = std::get<StatusChanged>(graph.record(status).what).why;
+  const std::size_t at = why.find(marker);
+  if (at == std::string::npos) return {};
+  const std::string loss = why.substr(at + marker.size());
+  return fmt::format(
+      "{}'s disk {}{}", actor_of(graph, status), loss,
+      loss.starts_with("kept") ? R"(, chosen at random (with "randomness": "quiet" it keeps none))" : "");
+}
+
+std::string cited_operation_sentence(const EventGraph& graph, Index invoke) {
+  const Operation& operation = graph.operation(invoke);
+  if (operation.outcome == OperationPhase::ok) return invocation_sentence(graph, invoke);
+  return invocation_sentence(graph, invoke) +
+         text_of(graph, graph.events[invoke].result).substr(operation.label.size());
+}
+
+std::string vacancy_sentence(const std::string& role, TraceTime since) {
+  return fmt::format("there has been no {} since {}", with_spaces(role), report_time(since));
+}
+
+std::string still_down_sentence(const EventGraph& graph, Index status) {
+  const bool is_paused = std::get<StatusChanged>(graph.record(status).what).status == NodeStatus::paused;
+  return fmt::format("{} is still {}", actor_of(graph, status), is_paused ? "paused" : "down");
+}
+
+std::string still_contending_sentence(const EventGraph& graph, Index role) {
+  return fmt::format("{} is still {}", actor_of(graph, role), role_phrase(graph, role));
+}
+
+std::string still_waiting_sentence(const EventGraph& graph, Index invoke) {
+  return fmt::format("{}'s `{}` has not returned", actor_of(graph, invoke), graph.operation(invoke).label);
+}
+
+void say_until(KeyEvent& key, TraceTime end) { key.sentence += ", until " + report_time(end); }
+
+void say_repeated(KeyEvent& key, std::size_t times, TraceTime last) {
+  key.label += fmt::format(" ×{}", times);
+  key.sentence += fmt::format(" ({} times, the last at {})", times, report_time(last));
+}
+
+void say_more_like_it(KeyEvent& key, std::size_t more, TraceTime last) {
+  key.label += fmt::format(", and {} more", more);
+  key.sentence += fmt::format(" (and {} more like it, the last at {})", more, report_time(last));
+}
+
+void say_after_vacancy(KeyEvent& key, TraceTime since) {
+  if (since < key.at.time) key.sentence += fmt::format(", after {} without one", report_time(key.at.time - since));
+}
+
+void say_candidacy(const EventGraph& graph, KeyEvent& key) {
+  if (graph.role(key.event).style == RoleStyle::contending) return;
+  key.label = "candidate " + graph.role(key.event).rank;
+  key.sentence = fmt::format("{} is candidate in {} {}", actor_of(graph, key.event), term_word(graph),
+                             term_number(graph, key.event));
+}
+
+void say_lost(const EventGraph& graph, KeyEvent& key) {
+  const Flight& first = graph.flight(key.event);
+  std::set<std::size_t> receivers{first.to};
+  for (const Index each : key.repeats)
+    if (graph.events[each].step == graph.events[key.event].step && graph.flight(each).label == first.label)
+      receivers.insert(graph.flight(each).to);
+  key.sentence = fmt::format("`{}` from {} to {} is {}", first.label, actor_of(graph, key.event),
+                             node_list(graph, receivers), fate_text(first));
+  if (const std::size_t more = key.repeats.size() + 1 - receivers.size(); more > 0)
+    key.sentence += fmt::format(" (and {})", counted(more, "more message"));
+}
+
+void say_workload(const EventGraph& graph, KeyEvent& key) {
+  std::size_t count = 0;
+  std::size_t succeeded = 0;
+  for (const Operation& operation : graph.model().operations) {
+    count += operation.scripted ? 0U : 1U;
+    succeeded += !operation.scripted && operation.outcome == OperationPhase::ok ? 1U : 0U;
+  }
+  key.label = fmt::format("{} of {} succeed", succeeded, counted(count, "operation"));
+  key.sentence = "the workload starts: " + key.label;
+  key.is_implied = true;
+}
+
+void say_initial_log(const EventGraph& graph, KeyEvent& key, const LogChanged& log) {
+  key.label = fmt::format("starts with {} log entries, the last of {} {}", log.from + log.cells.size() - 1,
+                          graph.recording->trace.header.log.value().rank, log.cells.back().rank);
+  key.sentence = graph.model().nodes[key.node].name + " " + key.label;
+  key.is_implied = true;
+}
+
+void say_catch_up(const EventGraph& graph, KeyEvent& key, std::uint64_t first, std::uint64_t last) {
+  const std::string entries =
+      first >= last ? fmt::format("entry {}", last) : fmt::format("entries {} to {}", first, last);
+  key.label = "catches up: " + entries;
+  key.sentence = fmt::format("{} catches up with {} from {}", graph.model().nodes[key.node].name, "log " + entries,
+                             actor_of(graph, key.event));
+}
+
+void say_failed_elections(const EventGraph& graph, const std::vector<KeyEvent*>& keys) {
+  const auto elections = [&](std::size_t count, Index first, Index last) {
+    return fmt::format("{} elections, {}s {} to {}", count, term_word(graph), term_number(graph, first),
+                       term_number(graph, last));
+  };
+  std::set<std::size_t> candidates;
+  std::map<std::string, Index> terms;
+  for (KeyEvent* const key : keys) {
+    candidates.insert(key->node);
+    terms.emplace(graph.role(key->event).rank, key->event);
+    for (const Index each : key->repeats) terms.emplace(graph.role(each).rank, each);
+    if (!key->repeats.empty()) key->label = elections(key->repeats.size() + 1, key->event, key->repeats.back());
+    key->is_implied = key != keys.front();
+  }
+  KeyEvent& first = *keys.front();
+  const std::string who = node_list(graph, candidates);
+  const bool is_alone = candidates.size() == 1;
+  if (terms.size() > 1) {
+    Index last = first.event;
+    for (const auto& [term, start] : terms) last = std::max(last, start);
+    first.sentence =
+        fmt::format("{} {} {}, and {}", who, is_alone ? "starts" : "start", elections(terms.size(), first.event, last),
+                    is_alone ? "wins none" : "none is elected");
+  } else {
+    first.sentence = fmt::format("{} {} in {} {}, and {} elected", who, is_alone ? "is candidate" : "are candidates",
+                                 term_word(graph), term_number(graph, first.event), is_alone ? "is not" : "none is");
+  }
+}
+
+}  // namespace orrery::diagrams

@@ -1,0 +1,36 @@
+// The end of a run's trace. A failure report needs no more, and a message storm must not exhaust memory.
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <utility>
+
+#include "sim/trace/run_header.hpp"
+#include "tools/render/events/run_model.hpp"
+
+namespace orrery::tools {
+
+class RecentRecords {
+ public:
+  void add(trace::TraceRecord record) {
+    constexpr std::size_t records_max = 200'000;
+    records_.push_back(std::move(record));
+    if (records_.size() <= records_max) return;
+    records_.pop_front();
+    is_truncated_ = true;
+  }
+
+  [[nodiscard]] bool is_truncated() const { return is_truncated_; }
+  [[nodiscard]] diagrams::Recording recording(const sim::Plan& plan) const {
+    return diagrams::recording_of(
+        {trace::header_of(plan, {.build = {}, .overrides = {}, .showing = showing_of(*plan.system)}),
+         {records_.begin(), records_.end()},
+         {}});
+  }
+
+ private:
+  std::deque<trace::TraceRecord> records_;
+  bool is_truncated_ = false;
+};
+
+}  // namespace orrery::tools
