@@ -107,11 +107,13 @@ std::optional<Scene> paired_scene(std::array<Scene, 2> scenes, const TraceHeader
   return pair;
 }
 
-/// Whether the page with both runs is as easy to read as a page for each.
+/// Whether the page with both runs is about as easy to read as a page for each.
 bool is_as_clear(const std::vector<Figure>& pair, const Scene& a, const Scene& b, const ViewOptions& options) {
   if (pair.size() > 1 || !is_legible(pair.front(), options)) return false;
   const auto crowding_of = [&](const Scene& scene) { return pages_of(scene, options).front().crowding; };
-  return pair.front().crowding == 0 || pair.front().crowding <= crowding_of(a) + crowding_of(b);
+  constexpr std::size_t tolerance = 2;  // labels that become callouts, for the sake of seeing both runs at once
+  const std::size_t crowding = pair.front().crowding;
+  return crowding <= tolerance || crowding <= crowding_of(a) + crowding_of(b) + tolerance;
 }
 
 }  // namespace

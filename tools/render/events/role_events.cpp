@@ -10,6 +10,7 @@
 
 #include "tools/render/events/key_event_list.hpp"
 #include "tools/render/events/wording.hpp"
+#include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -159,7 +160,8 @@ class RoleFinder {
                          graph_.model().violations.empty();
     list_.phase_starts.insert(event);
     key->is_takeover = true;
-    key->is_implied = graph_.events[event].is_repeat && graph_.role(event).rank.empty();
+    // A first role is how the node was set up, except that a binary has none until it prints one.
+    key->is_implied = graph_.events[event].is_repeat && !traffic::has_packets(graph_.recording->trace.header);
     if (vacant_since != none && !is_leadership(previous)) say_after_vacancy(*key, graph_.time(vacant_since));
   }
 

@@ -90,7 +90,7 @@ Seating seating_of(const ClusterPanel& panel, const PanelArea& area) {
   for (const Seat& seat : seating.seats) {
     if (seat.node->name.is_hidden) continue;
     std::size_t lines = seat.has_name_inside() ? 0 : seat.wrapped(seat.node->name.text, true).size();
-    for (const std::string& text : seat.node->longest_captions) lines += seat.wrapped(text, false).size();
+    for (const std::string& text : seat.node->longest_captions) lines += seat.wrapped(text, true).size();
     double& room = seat.is_upper ? above : below;
     room = std::max(room, label_line * static_cast<double>(lines));
   }
