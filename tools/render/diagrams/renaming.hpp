@@ -32,7 +32,7 @@ void separate_number(std::string& label, const std::string& node, const DisplayN
 [[nodiscard]] bool can_rename(const TraceFile& trace, const std::string& word);
 
 /// For exports: renames nodes, roles, message types and the words of all texts. In JSON bodies only nodes are renamed,
-/// and the packets of unmodified binaries stay as they are. Throws as names_for() does.
+/// and the packets of unmodified binaries are not changed. Throws as names_for() does.
 void rename_in(TraceFile& trace, const DisplayNames& asked);
 
 }  // namespace orrery::diagrams

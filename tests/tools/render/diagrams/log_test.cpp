@@ -114,7 +114,7 @@ TEST_CASE("the index that a violation cites is highlighted, even where the entry
   CHECK(panel.columns[missing.column].text == "30");
 }
 
-TEST_CASE("each note gets a table, with the logs as they are before the next note") {
+TEST_CASE("each note gets a table, which shows the logs just before the next note") {
   TraceFile trace = servers(1);
   add(trace, std::nullopt, NoteSaid{"one entry"});
   add(trace, 0, LogChanged{1, 0, 1, {{1, "a"}}});
