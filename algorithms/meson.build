@@ -6,6 +6,7 @@ raft_dep = common_dep
 
 # tools/meson.build groups these into libraries.
 subdir('process')
+subdir('spec')
 subdir('node')
 subdir('echo')
 subdir('hashing')

@@ -47,7 +47,8 @@ bool satisfies(const OptionValue& value, const Need& need) {
 
 bool is_one_met(const Plan& plan, const Need& need, std::string_view user, NodeId node) {
   if (need.name == "never") return false;
-  if (need.name == "printed-workload") return false;  // a scenario does not say which workloads its programs print
+  // A scenario does not say which workloads and state records its programs print.
+  if (need.name == "printed-workload" || need.name == "state-records") return false;
   if ((need.name == "workload" || need.name == "operation") && need.relation == '=') {
     const auto has = need.name == "workload" ? has_workload : has_scripted_operation;
     return need.is_negated !=

@@ -9,7 +9,7 @@ LENGTH_MAX = 600
 JSON_FOLDERS = ("sim/scenario/", "sim/trace/", "tools/", "tests/")
 
 EVERYTHING = "everything"
-_PROCESS, _CONFORMANCE = "algorithms/process", "algorithms/conformance"
+_PROCESS, _CONFORMANCE, _SPEC = "algorithms/process", "algorithms/conformance", "algorithms/spec"
 _KV, _HASHING, _PLACEMENT = "algorithms/kv", "algorithms/hashing", "algorithms/placement"
 _RAFT, _STORE = "algorithms/raft", "algorithms/store"
 _FAILOVER, _MEMBERSHIP = "algorithms/failover", "algorithms/membership"
@@ -21,27 +21,28 @@ _FAULTS, _RUN, _SCENARIO = "sim/faults", "sim/run", "sim/scenario"
 MAY_INCLUDE = {
     _PROCESS: set(),
     _CONFORMANCE: {_PROCESS},
+    _SPEC: {_PROCESS},
     "algorithms/node": {_PROCESS},
     "algorithms/echo": {_PROCESS},
     _KV: {_PROCESS},
     _HASHING: {_PROCESS},
     _ISOLATION: {_PROCESS},
-    _PLACEMENT: {_PROCESS, _HASHING},
-    _RAFT: {_PROCESS, _CONFORMANCE, _KV},
+    _PLACEMENT: {_PROCESS, _SPEC, _HASHING},
+    _RAFT: {_PROCESS, _SPEC, _CONFORMANCE, _KV},
     _STORE: {_PROCESS, _CONFORMANCE, _KV, _HASHING, _RAFT},
-    "algorithms/locking": {_PROCESS, _CONFORMANCE, _KV, _RAFT},
+    "algorithms/locking": {_PROCESS, _SPEC, _CONFORMANCE, _KV, _RAFT},
     _FAILOVER: {_PROCESS, _CONFORMANCE, _KV, _RAFT},
     _MEMBERSHIP: {_PROCESS, _CONFORMANCE},
     _TRANSACTIONS: {_PROCESS, _KV, _RAFT, _ISOLATION},
     "algorithms/cluster": {_PROCESS, _KV, _HASHING, _RAFT, _STORE, _FAILOVER, _MEMBERSHIP},
     "algorithms/keyspace": {_PROCESS, _KV, _RAFT},
-    "algorithms/guest": {_PROCESS, _KV, _RAFT},
+    "algorithms/guest": {_PROCESS, _SPEC, _KV, _RAFT},
     "algorithms/catalog": {_PROCESS, "algorithms/echo", _KV, _HASHING, _PLACEMENT, _RAFT, _STORE, "algorithms/locking",
                            _FAILOVER, _MEMBERSHIP, "algorithms/cluster", "algorithms/guest", _TRANSACTIONS,
                            "algorithms/keyspace"},
     "sim/history": {_PROCESS},
     _WORLD: {_PROCESS, "sim/history"},
-    "sim/property": {_PROCESS, "algorithms/node", "sim/history", _WORLD},
+    "sim/property": {_PROCESS, _SPEC, "algorithms/node", "sim/history", _WORLD},
     _LANGUAGE: {_PROCESS},
     _PLAN: {_PROCESS, _LANGUAGE, _WORLD},
     _MEASURE: {_PROCESS, _LANGUAGE, _PLAN, _WORLD},
@@ -51,7 +52,7 @@ MAY_INCLUDE = {
     "sim/shrink": {_PROCESS, _PLAN, _WORLD, _FAULTS},
     "sim/explore": {_PROCESS, _WORLD},
     _SCENARIO: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN},
-    "sim/trace": {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
+    "sim/trace": {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
     "sim": {_WORLD, _FAULTS, _RUN},  # the front doors
     "tests": EVERYTHING,
 }
