@@ -72,6 +72,11 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
   if (program.exit_code()) add_records(context, reader_.finish());
 }
 
+bool NodeOutput::is_event(std::string_view line) const {
+  const std::string text(line);
+  return std::ranges::any_of(patterns_, [&](const LinePattern& each) { return each.match(text).has_value(); });
+}
+
 bool NodeOutput::is_inside_record(StandardStreams& streams) const {
   return reader_.is_inside_record(streams.log().unfinished_texts()) ||
          reader_.is_inside_record(streams.sdk().unfinished_texts());

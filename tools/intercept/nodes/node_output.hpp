@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "algorithms/process/context.hpp"
@@ -24,6 +25,8 @@ class NodeOutput {
 
   /// Takes the new output and the processes that have failed. A pattern for a role changes `face`.
   void read(Context& context, Program& program, Face& face);
+  /// Whether the thread that prints this line stops until the simulator has seen it. May accept too many lines.
+  [[nodiscard]] bool is_event(std::string_view line) const;
   /// Whether a program has sent the message that the setup is complete.
   [[nodiscard]] bool has_completed_setup() const { return has_completed_setup_; }
   /// Whether a program has printed only the start of a record.
