@@ -61,8 +61,10 @@ struct LockRecord {
   std::string name = "lock";
   std::string client{};                  ///< empty: the node that reports it
   std::optional<std::uint64_t> token{};  ///< the fencing token
-  std::optional<Duration> lease{};       ///< how much longer the belief or the grant lasts, unless it is renewed
-  ORRERY_DESCRIBE(LockRecord, state, name, client, token, lease);
+  /// How much longer the belief or the grant lasts, unless it is renewed. It is negative if a reply came too late.
+  std::optional<Duration> lease{};
+  std::uint64_t permits = 1;  ///< how many clients may hold it at once; 0: any number, as with a read lock
+  ORRERY_DESCRIBE(LockRecord, state, name, client, token, lease, permits);
 };
 
 struct RingPoint {
