@@ -12,7 +12,7 @@ namespace orrery::sim {
 
 enum class DirectorEvent : std::uint8_t {
   arm,         ///< an action's condition is watched from now on
-  fire,        ///< an action starts
+  fire,        ///< an action starts; the unit is 1 + the node that made its condition true, or 0
   begin_unit,  ///< an active action reaches its next node
   end_unit,    ///< it ends on that node
   calm,        ///< the recovery period begins: all faults end

@@ -82,6 +82,15 @@ class Walk {
   std::vector<WalkStep> long_;
 };
 
+/// Looks in the node's face, and then in its full state.
+std::optional<PathValue> field_of_node(const Node& node, std::span<const WalkStep> steps) {
+  PathValue value;
+  if (find_value([&](Visitor& visitor) { node.face.visit_with(visitor); }, steps, value) ||
+      (node.process && find_value([&](Visitor& visitor) { node.process->visit_with(visitor); }, steps, value)))
+    return value;
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::int64_t Evaluator::node_number(std::string_view name) const {
@@ -129,7 +138,17 @@ bool Evaluator::means(const Term& term, NodeId node) const {
       break;
     }
   }
-  return in != term.negated;
+  return (in && (term.tests.empty() || passes_tests(term.tests, node))) != term.negated;
+}
+
+bool Evaluator::passes_tests(std::span<const FieldTest> tests, NodeId node) const {
+  const auto number = [this](std::string_view name) { return node_number(name); };
+  return std::ranges::all_of(tests, [&](const FieldTest& test) {
+    Walk walk;
+    for (const Name& name : test.field) walk.add(std::string_view(name.text));
+    const std::optional<PathValue> value = field_of_node(world_.node(node), walk.steps());
+    return value && compare(*value, test.comparison, test.value, number);
+  });
 }
 
 bool Evaluator::means(const Nodes& selector, NodeId node) const {
@@ -144,7 +163,7 @@ Evaluator::Set Evaluator::set_of(const Term& term, const Draw& draw) const {
   }
   for (const Nodes& member : term.members) {
     const Set one = set_of(member, draw);
-    for (std::size_t i = 0; i < set.size(); ++i) set[i] = set[i] || one[i];
+    for (std::uint32_t i = 0; i < set.size(); ++i) set[i] = set[i] || (one[i] && passes_tests(term.tests, {i}));
   }
   if (term.negated) set.flip();
   return set;
@@ -398,13 +417,10 @@ std::vector<PathValue> Evaluator::path_values(const Path& path) const {
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const NodeId id{i};
     if (by_luck ? !chosen[i] : !means(path.root, id)) continue;
-    const Node& node = world_.node(id);
-    PathValue value;
     if (steps.empty())
       values.emplace_back(id);
-    else if (find_value([&](Visitor& visitor) { node.face.visit_with(visitor); }, steps, value) ||
-             (node.process && find_value([&](Visitor& visitor) { node.process->visit_with(visitor); }, steps, value)))
-      values.push_back(std::move(value));
+    else if (std::optional<PathValue> value = field_of_node(world_.node(id), steps))
+      values.push_back(std::move(*value));
   }
   if (values.empty() && is_statistic(plan_, path)) {
     const MeasureRecorder* const meter = state_.meter ? &*state_.meter : nullptr;
@@ -427,10 +443,12 @@ std::string text_of(const Plan& plan, const PathValue& value) {
 }
 
 namespace {
-bool has_argument(const Term& term) { return term.argument || std::ranges::any_of(term.members, looks_into_states); }
+bool reads_state(const Term& term) {
+  return term.argument || !term.tests.empty() || std::ranges::any_of(term.members, looks_into_states);
+}
 }  // namespace
 
-bool looks_into_states(const Nodes& nodes) { return std::ranges::any_of(nodes.terms, has_argument); }
+bool looks_into_states(const Nodes& nodes) { return std::ranges::any_of(nodes.terms, reads_state); }
 
 bool is_momentary(const Condition& condition) {
   for (const Conjunction& all_of : condition.any_of)
@@ -468,7 +486,7 @@ bool only_of_roles(const Condition& condition) {
 
 bool only_of_faces(const Condition& condition, const Plan& plan) {
   return is_plain(condition, [&](const Path& path) {
-    return !has_argument(path.root) &&
+    return !reads_state(path.root) &&
            (path.steps.empty() || (!is_statistic(plan, path) && is_in_face(path, *plan.system)));
   });
 }

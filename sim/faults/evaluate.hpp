@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,7 +34,7 @@ struct RunState {
     Outcome outcome = Outcome::unknown;
     std::string result;
   };
-  std::map<std::string, std::vector<NodeId>, std::less<>> bound;  ///< by `as` name
+  std::map<std::string, std::vector<NodeId>, std::less<>> bound;  ///< by `as` name, and `trigger`
   std::map<std::string, FaultState, std::less<>> faults;
   std::map<std::string, OperationState, std::less<>> operations;
   MessageCounts messages;                  ///< of numbered messages in conditions
@@ -83,6 +84,8 @@ class Evaluator {
   [[nodiscard]] bool means(const Nodes& selector, NodeId node) const;
   [[nodiscard]] bool means(const Term& term, NodeId node) const;
   [[nodiscard]] bool in_role(const RoleSpec& role, const std::optional<Name>& argument, NodeId node) const;
+  /// A node that lacks one of the fields fails the tests.
+  [[nodiscard]] bool passes_tests(std::span<const FieldTest> tests, NodeId node) const;
   /// How many nodes are meant, where a quantity takes the first.
   [[nodiscard]] std::int64_t number_of(const Nodes& selector) const;
   [[nodiscard]] bool is(const Atom& atom, const Director::Happening& happening) const;
@@ -111,7 +114,7 @@ class Evaluator {
 /// Whether the condition can change only when a face or a node's status does, and need not be asked after other events:
 /// not one that looks behind the faces, into the state of processes.
 [[nodiscard]] bool only_of_faces(const Condition& condition, const Plan& plan);
-/// Whether it names a role of something, which may look behind the faces.
+/// Whether it tests fields or names a role of something, either of which may look behind the faces.
 [[nodiscard]] bool looks_into_states(const Nodes& nodes);
 /// Whether it has a part that is true in its own event only.
 [[nodiscard]] bool is_momentary(const Condition& condition);

@@ -59,6 +59,7 @@ void Faults::watch(World& world, const Happening& happening, bool roles_differ) 
   for (const std::uint32_t i : concerned) {
     const Action& action = plan_->faults[i];
     ActionState& state = actions_[i];
+    if (state.waiting) bind_trigger(i);
     if (state.waiting && faces && (roles_differ || !bound_by_roles_[i]) && may_bind(world, action)) {
       wait_for_target(i, false);
       world.schedule_fault(world.now(), code_of(DirectorEvent::fire, i));
@@ -66,7 +67,9 @@ void Faults::watch(World& world, const Happening& happening, bool roles_differ) 
     if (!state.armed) continue;
     const bool now_true = evaluator.holds(*action.when, happening);
     if (now_true && !state.was_true) {
-      world.schedule_fault(world.now() + delay_of(world, action), code_of(DirectorEvent::fire, i));
+      if (happening.node == no_node) state.trigger = no_node;
+      const std::uint32_t cause = happening.node == no_node ? 0 : happening.node.value + 1;
+      world.schedule_fault(world.now() + delay_of(world, action), code_of(DirectorEvent::fire, i, cause));
       if (!action.times || state.fired + 1 >= *action.times) disarm(i);
     }
     state.was_true = now_true && !is_momentary(*action.when);  // each such event triggers separately

@@ -36,6 +36,7 @@ Faults::Faults(std::shared_ptr<const Plan> plan, bool in_time) : plan_(std::move
   actions_.resize(plan_->faults.size());
   state_.messages = MessageCounts(*plan_);
   for (const Action& action : plan_->faults) {
+    has_own_trigger_ = has_own_trigger_ || action.as == trigger_name;
     bound_by_roles_.push_back(is_bound_by_roles(action));
     awaited_.push_back(!in_time || ends(action));
     if (awaited_.back()) ++(action.is_step ? awaited_steps_ : awaited_faults_);
@@ -98,6 +99,7 @@ void Faults::act(World& world, DirectorEvent event, std::uint32_t what, std::uin
       whens_.add(what, *plan_->faults[what].when);
       break;
     case DirectorEvent::fire:
+      if (unit > 0) actions_[what].trigger = {unit - 1};
       trigger(world, what);
       break;
     case DirectorEvent::begin_unit:
@@ -162,10 +164,17 @@ void Faults::trigger(World& world, std::uint32_t index) {
   fire(world, index);
 }
 
+void Faults::bind_trigger(std::uint32_t index) {
+  if (!plan_->faults[index].when || has_own_trigger_) return;
+  const NodeId node = actions_[index].trigger;
+  state_.bound[std::string(trigger_name)].assign(node == no_node ? 0 : 1, node);
+}
+
 void Faults::fire(World& world, std::uint32_t index) {
   const Action& action = plan_->faults[index];
   ActionState& state = actions_[index];
   cancel_trap(world, index);
+  bind_trigger(index);
   Instance instance;
   instance.action = index;
   if (!bind(world, action, draw_for(world, action), instance)) {

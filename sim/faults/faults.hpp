@@ -83,6 +83,7 @@ class Faults {
     bool exhausted = false;  ///< it will not start again
     std::uint64_t fired = 0;
     std::uint64_t skipped = 0;
+    NodeId trigger = no_node;  ///< whose event last made its condition true
   };
   [[nodiscard]] const std::vector<ActionState>& actions() const { return actions_; }
   /// How often an action had an effect: a message rule only counts once a message met it.
@@ -111,6 +112,8 @@ class Faults {
   /// Schedules the first firing of each action.
   void schedule_actions(World& world);
   void trigger(World& world, std::uint32_t action);
+  /// Lets the selector `trigger` mean the node that triggered this action.
+  void bind_trigger(std::uint32_t action);
   /// Whom the action means now; false: nobody, it waits.
   bool bind(const World& world, const Action& action, const Draw& choose, Instance& instance) const;
   void bind_partition(const World& world, const Action& action, const Draw& choose, Instance& instance) const;
@@ -183,6 +186,7 @@ class Faults {
   std::optional<std::vector<std::uint32_t>> postponed_;  // the actions that became due during the setup
   Duration setup_time_{};
   Tally tally_;
+  bool has_own_trigger_ = false;  // the scenario gives the name `trigger` to something else
   bool calm_ = false;
   bool has_rolled_ = false;                         // a rolling action has started
   Duration moves_until_{};                          // where the pace is "steps": a `run` lets time pass until then

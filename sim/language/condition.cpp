@@ -41,6 +41,10 @@ Path read_path(Tokens& tokens, Term root) {
   }
 }
 
+bool is_plain_name(const Term& term) {
+  return term.kind == Term::Kind::name && !term.negated && !term.argument && term.tests.empty();
+}
+
 /// A literal, count(...), since(...) or what an operation returned; nothing when a term begins here.
 std::optional<Expression> accept_simple_expression(Tokens& tokens) {
   const bool is_word_of_grammar = tokens.at_word("is", 1) || tokens.at_word("and", 1) || tokens.at_word("or", 1);
@@ -151,7 +155,7 @@ Atom read_atom(Tokens& tokens) {
 }  // namespace
 
 std::optional<std::string> Path::dotted() const {
-  if (root.kind != Term::Kind::name || root.negated || root.argument) return std::nullopt;
+  if (!is_plain_name(root)) return std::nullopt;
   std::string text = root.name.text;
   for (const PathStep& step : steps) {
     if (step.index) return std::nullopt;
@@ -166,8 +170,7 @@ std::optional<Literal> literal_of(const Expression& expression) {
   if (const auto* truth = std::get_if<bool>(&expression)) return *truth;
   if (const auto* quoted = std::get_if<Quoted>(&expression)) return *quoted;
   const auto* path = std::get_if<Path>(&expression);
-  const bool is_word = path != nullptr && path->steps.empty() && path->root.kind == Term::Kind::name &&
-                       !path->root.negated && !path->root.argument;
+  const bool is_word = path != nullptr && path->steps.empty() && is_plain_name(path->root);
   return is_word ? std::optional<Literal>(path->root.name) : std::nullopt;
 }
 

@@ -77,19 +77,22 @@ std::vector<Nodes> read_members(Tokens& tokens, unsigned depth) {
   return members;
 }
 
-/// A type, as opposed to the nodes of a link that begin with a name.
-bool at_pattern(const Tokens& tokens) {
-  if (!at_free_name(tokens) || at_quantity(tokens)) return false;
-  for (const std::string_view symbol : {"->", "<->", "&", "("})
-    if (tokens.at_symbol(symbol, 1)) return false;
-  return true;
+/// "[entries>0" as opposed to "[n1,n2]->n3".
+bool at_field_tests(const Tokens& tokens, std::size_t ahead = 0) {
+  constexpr std::array<std::string_view, 8> kBehindField{".", "=", "==", "!=", "<", "<=", ">", ">="};
+  return tokens.at_symbol("[", ahead) && tokens.at_kind(Token::Kind::name, ahead + 1) &&
+         tokens.at_kind(Token::Kind::symbol, ahead + 2) && contains(kBehindField, tokens.peek(ahead + 2).source);
 }
 
-/// "[entries>0" as opposed to "[n1,n2]->n3".
-bool at_field_tests(const Tokens& tokens) {
-  constexpr std::array<std::string_view, 8> kBehindField{".", "=", "==", "!=", "<", "<=", ">", ">="};
-  return tokens.at_symbol("[") && tokens.at_kind(Token::Kind::name, 1) && tokens.at_kind(Token::Kind::symbol, 2) &&
-         contains(kBehindField, tokens.peek(2).source);
+/// A type, as opposed to the nodes of a link that begin with a name. Both can have field tests.
+bool at_pattern(const Tokens& tokens) {
+  if (!at_free_name(tokens) || at_quantity(tokens)) return false;
+  std::size_t next = 1;
+  if (at_field_tests(tokens, next))
+    while (!tokens.at_kind(Token::Kind::end, next) && !tokens.at_symbol("]", next - 1)) ++next;
+  for (const std::string_view symbol : {"->", "<->", "&", "("})
+    if (tokens.at_symbol(symbol, next)) return false;
+  return true;
 }
 
 Ordinals read_ordinals(Tokens& tokens) {
@@ -127,7 +130,7 @@ MessagePattern read_pattern(Tokens& tokens) {
 bool operator==(const Nodes& a, const Nodes& b) { return a.quantity == b.quantity && a.terms == b.terms; }
 
 bool operator==(const Term& a, const Term& b) {
-  if (a.kind != b.kind || a.negated != b.negated) return false;
+  if (a.kind != b.kind || a.negated != b.negated || a.tests != b.tests) return false;
   if (a.kind == Term::Kind::name) return a.name == b.name && a.argument == b.argument;
   return a.members == b.members;
 }
@@ -206,6 +209,7 @@ Term read_term(Tokens& tokens, unsigned depth) {
     term.name = tokens.require_name(kNodesExpected);
     term.argument = read_argument(tokens);
   }
+  if (at_field_tests(tokens)) term.tests = read_field_tests(tokens);
   return term;
 }
 

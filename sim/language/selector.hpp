@@ -3,8 +3,10 @@
 //
 //   nodes    = [ quantity "of" ] term { "&" term }       quantity = N | fraction | "minority" | "majority"
 //   term     = [ "!" ] ( name [ "(" arg ")" ] | "servers" | "clients" | "*" | "all" | "[" nodes { "," nodes } "]" )
+//              [ tests ]
+//   tests    = "[" field op value { "," ... } "]"
 //   link     = nodes "->" nodes | nodes "<->" nodes
-//   messages = [ Type["*"] [ "[" field op value { "," ... } "]" ] [ "#" k | "#" i ".." [j] ] ] [ link ]   never empty
+//   messages = [ Type["*"] [ tests ] [ "#" k | "#" i ".." [j] ] ] [ link ]   never empty
 //
 // Nothing is bound here: a name may be a node, a role, a zone, a group, a type or given by "as"; it keeps its place in
 // the text so that whoever binds it can point at it. In messages a "*" right behind the type belongs to the type, one
@@ -24,6 +26,9 @@
 #include "sim/language/tokens.hpp"
 
 namespace orrery::sim {
+
+/// In the selectors of a fault: the node whose event made its `when` true. A scenario may use the name for another.
+inline constexpr std::string_view trigger_name = "trigger";
 
 /// How many of the nodes that a selector names are meant; the seed chooses which.
 struct Quantity {
@@ -50,6 +55,26 @@ struct Meaning {
   std::uint32_t index = 0;
 };
 
+enum class Comparison : std::uint8_t { equal, not_equal, less, less_equal, greater, greater_equal };
+
+/// A text in quotes.
+struct Quoted {
+  std::string text;
+  friend bool operator==(const Quoted&, const Quoted&) = default;
+};
+
+/// What a field is compared with. A Name is a node, an enumerator or a plain word, as the field's type has it.
+using Literal = std::variant<Decimal, Duration, bool, Quoted, Name>;
+
+/// A test of one field of a message, fact or node: entries>0, subject=victim, config.joint=true.
+struct FieldTest {
+  std::vector<Name> field;  // a path: at least one name
+  Comparison comparison = Comparison::equal;
+  Literal value;
+
+  friend bool operator==(const FieldTest&, const FieldTest&) = default;
+};
+
 struct Term;
 
 /// The nodes that are in every term, or a quantity of them.
@@ -69,6 +94,7 @@ struct Term {
   Name name;                     // of Kind::name; its place also for the other kinds
   std::optional<Name> argument;  // of Kind::name: holder(L), suspected(n5), router(2)
   std::vector<Nodes> members;    // of Kind::any_of: at least one
+  std::vector<FieldTest> tests;  // only the nodes that pass all: servers[commit<5]; `negated` applies afterward
   Meaning meaning;               // of Kind::name; no part of the value
 
   friend bool operator==(const Term& a, const Term& b);
@@ -80,26 +106,6 @@ struct LinkPattern {
   bool both_ways = false;
 
   friend bool operator==(const LinkPattern&, const LinkPattern&) = default;
-};
-
-enum class Comparison : std::uint8_t { equal, not_equal, less, less_equal, greater, greater_equal };
-
-/// A text in quotes.
-struct Quoted {
-  std::string text;
-  friend bool operator==(const Quoted&, const Quoted&) = default;
-};
-
-/// What a field is compared with. A Name is a node, an enumerator or a plain word, as the field's type has it.
-using Literal = std::variant<Decimal, Duration, bool, Quoted, Name>;
-
-/// A test of one field of a message or fact: entries>0, subject=victim, config.joint=true.
-struct FieldTest {
-  std::vector<Name> field;  // a path: at least one name
-  Comparison comparison = Comparison::equal;
-  Literal value;
-
-  friend bool operator==(const FieldTest&, const FieldTest&) = default;
 };
 
 /// Which of the matching messages, counted from 1.

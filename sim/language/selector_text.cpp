@@ -71,7 +71,7 @@ std::string text_of(const Term& term) {
       break;
     }
   }
-  return text;
+  return text + text_of(term.tests);
 }
 
 std::string text_of(const Nodes& nodes) {

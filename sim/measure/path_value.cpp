@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
+
 namespace orrery::sim {
 namespace {
 
@@ -136,10 +138,18 @@ std::partial_ordering order_of(Ratio value, Decimal decimal) {
   return order_of(value.parts_per_billion, Decimal{decimal.mantissa, decimal.decimals - places});
 }
 
+/// A text that spells a whole number, in decimal or after 0x, is that number.
+std::partial_ordering order_of(std::string_view text, Decimal decimal) {
+  const auto number =
+      text.starts_with("0x") ? number_in<std::int64_t>(text.substr(2), 16) : number_in<std::int64_t>(text);
+  return number ? order_of(*number, decimal) : std::partial_ordering::unordered;
+}
+
 std::partial_ordering order_of(const PathValue& value, const Literal& literal, const NodeNumber& node_number) {
   if (const auto* decimal = std::get_if<Decimal>(&literal)) {
     if (const auto* number = std::get_if<std::int64_t>(&value)) return order_of(*number, *decimal);
     if (const auto* ratio = std::get_if<Ratio>(&value)) return order_of(*ratio, *decimal);
+    if (const auto* text = std::get_if<std::string>(&value)) return order_of(std::string_view(*text), *decimal);
   } else if (const auto* duration = std::get_if<Duration>(&literal)) {
     if (const auto* own = std::get_if<Duration>(&value)) return *own <=> *duration;
   } else if (const auto* truth = std::get_if<bool>(&literal)) {

@@ -54,7 +54,9 @@ class ActionBinder {
     action_.id = id;
     action_.key = name_hash(element_name(element_));
     action_.verb = spec->verb;
+    binding_.names.allow_trigger(place_ == ActionPlace::fault && at("when") != nullptr && spec->verb != Verb::op);
     whom(*spec, *given(element_, name_of_verb(spec->verb)));
+    binding_.names.allow_trigger(false);
     parameters(*spec);
     if (place_ == ActionPlace::fault) when();
     action_.is_step = place_ == ActionPlace::step;
@@ -351,10 +353,7 @@ class ActionBinder {
     }
     if (const JsonValue* value = at("when")) action_.when = read_condition(binding_, *value);
     if (const JsonValue* value = at("from"))
-      if (const auto from = read_.duration(*value)) {
-        before_end(*value, *from);
-        action_.from = *from;
-      }
+      if (const auto from = read_.spread(*value)) arm_from(*value, *from);
     if (const JsonValue* value = at("after")) action_.after = read_.spread(*value);
     if (const JsonValue* value = at("times")) {
       if (at("every") == nullptr && at("when") == nullptr) read_.fail(*value, "\"times\" needs \"every\" or \"when\"");
@@ -363,6 +362,16 @@ class ActionBinder {
     if (const JsonValue* value = at("chance")) action_.chance = read_.chance(*value);
     if (action_.verb == Verb::pin && first != nullptr)
       read_.fail(*first, "\"pin\" counts random choices from the start of the run, so it cannot have \"when\"");
+  }
+
+  /// The time is chosen once per run, so a fault with `when` meets an occurrence of its condition that the seed
+  /// chooses.
+  void arm_from(const JsonValue& value, const Spread& from) {
+    if (from.is_fixed() || from.kind() == Spread::Kind::uniform) before_end(value, from.first());
+    const std::string address = fmt::format("faults/{}/from", element_name(element_));
+    action_.from =
+        from.at(from.is_fixed() ? 0 : binding_.luck.pick(address, std::numeric_limits<std::uint32_t>::max()));
+    earliest_ = from.is_fixed() || from.kind() == Spread::Kind::uniform ? from.first() : Duration(0);
   }
 
   /// Faults end `calm` before the end, so what starts later never does.
@@ -421,7 +430,7 @@ class ActionBinder {
 
   /// That there is time between its earliest begin and its end.
   void ends_after_it_began(const JsonValue& until) {
-    Duration begin = action_.from;
+    Duration begin = earliest_;
     const char* key = "from";
     const auto& at_time = action_.at;
     if (at_time && (at_time->is_fixed() || at_time->kind() == Spread::Kind::uniform)) {
@@ -453,6 +462,7 @@ class ActionBinder {
   const JsonValue& element_;
   ActionPlace place_;
   sim::Action action_;
+  Duration earliest_{};  // that `from` can be
 };
 
 }  // namespace

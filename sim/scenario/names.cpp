@@ -31,6 +31,12 @@ std::string listed(const std::vector<std::string>& names) {
   return names.empty() ? "none" : fmt::format("{}", fmt::join(names, ", "));
 }
 
+std::vector<sim::PathStep> steps_to(const sim::FieldTest& test) {
+  std::vector<sim::PathStep> steps;
+  for (const sim::Name& name : test.field) steps.push_back({false, name});
+  return steps;
+}
+
 }  // namespace
 
 /// One walk. Every name that means nothing becomes an error.
@@ -137,9 +143,19 @@ class Names::Check {
 
   void term(const sim::Term& term) {
     for (const sim::Nodes& member : term.members) nodes(member);
-    if (term.kind != sim::Term::Kind::name) return;
+    if (term.kind == sim::Term::Kind::name) named_term(term);
+    for (const sim::FieldTest& test : term.tests)
+      comparable(walk(steps_to(test), roots(term)), test.value, test.field.back());
+  }
+
+  void named_term(const sim::Term& term) {
     const auto found = names_.shared_.find(term.name.text);
-    if (found == names_.shared_.end() || found->second == Kind::message) {
+    if (found == names_.shared_.end() && term.name.text == sim::trigger_name) {
+      if (!names_.allows_trigger_)
+        fail(term.name, R"("trigger" can only select the target of a fault that has "when")", {});
+      else if (term.argument)
+        argument(term, Kind::node);
+    } else if (found == names_.shared_.end() || found->second == Kind::message) {
       std::vector<std::string> known{"servers", "clients", "all"};
       for (const auto& [name, kind] : names_.shared_) {
         if (read_.errors().many()) break;
@@ -283,8 +299,7 @@ class Names::Check {
 
   void field_tests(const std::vector<sim::FieldTest>& tests, const sim::Shapes& shapes) {
     for (const sim::FieldTest& test : tests) {
-      std::vector<sim::PathStep> steps;
-      for (const sim::Name& name : test.field) steps.push_back({false, name});
+      const std::vector<sim::PathStep> steps = steps_to(test);
       const std::size_t before = read_.errors().errors().size();
       comparable(walk(steps, shapes), test.value, test.field.back());
       if (read_.errors().errors().size() == before) warn_if_never(test, steps, shapes);
@@ -364,7 +379,7 @@ class Names::Check {
       case Shape::Kind::boolean:
         return std::holds_alternative<bool>(literal);
       case Shape::Kind::text:
-        return name != nullptr || quoted != nullptr;
+        return name != nullptr || quoted != nullptr || std::holds_alternative<sim::Decimal>(literal);
       case Shape::Kind::word: {
         const std::string_view text = name != nullptr     ? std::string_view(name->text)
                                       : quoted != nullptr ? std::string_view(quoted->text)

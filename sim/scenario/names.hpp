@@ -34,6 +34,8 @@ class Names {
   void add_added(const std::string& name, const AddedNodes& added) { added_[name] = &added; }
   /// From now on, the fields of facts are checked against System::fact_values. `setup` must outlive this object.
   void set_setup(const SystemSetup& setup) { setup_ = &setup; }
+  /// Whether the selectors that are checked from now on may use `trigger`.
+  void allow_trigger(bool allowed) { allows_trigger_ = allowed; }
   void add_operation(std::string id);
   void add_fault(std::string id);
   /// One that has statistics: no script.
@@ -61,6 +63,7 @@ class Names {
 
   const System* system_;
   const SystemSetup* setup_ = nullptr;
+  bool allows_trigger_ = false;
   std::set<std::string, std::less<>> clients_;
   std::map<std::string, const AddedNodes*, std::less<>> added_;
   std::map<std::string, Kind, std::less<>> shared_;

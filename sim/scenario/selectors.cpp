@@ -56,6 +56,7 @@ Meant meant_by(const sim::Plan& plan, const sim::Term& term) {
       break;
     }
   }
+  meant.known = meant.known && term.tests.empty();
   if (!term.negated) return meant;
   if (!meant.known) return {Set(plan.nodes.size(), true), false};
   meant.nodes.flip();
