@@ -1,0 +1,5 @@
+runners += {'spec': [files(
+  'builtin_locks_and_rings_test.cpp',
+  'lock_checker_test.cpp',
+  'ring_checker_test.cpp',
+), [test_support_dep]]}
