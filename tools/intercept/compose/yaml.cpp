@@ -25,7 +25,7 @@ using Kind = JsonValue::Kind;
 
 constexpr unsigned most_depth = 100;
 constexpr std::size_t most_values = 1'000'000;  // nested aliases can expand exponentially
-constexpr std::size_t most_bytes = 50'000'000;
+constexpr std::size_t expanded_bytes_max = 50'000'000;
 constexpr std::string_view merge_key = "<<";
 
 scenario::Place place_of(const yaml_mark_t& mark) {
@@ -140,7 +140,8 @@ class YamlStream {
   void count(const JsonValue& where, const JsonValue& value) {
     bytes_ += value.text.size() + value.path.size();
     if (++values_ > most_values) fail(where, fmt::format("the file has more than {} values", most_values));
-    if (bytes_ > most_bytes) fail(where, fmt::format("the file expands to more than {} MB", most_bytes / 1'000'000));
+    if (bytes_ > expanded_bytes_max)
+      fail(where, fmt::format("the file expands to more than {} MB", expanded_bytes_max / 1'000'000));
     for (const JsonValue& item : value.items) count(where, item);
     for (const JsonMember& member : value.members) count(where, member.value);
   }
