@@ -139,14 +139,16 @@ void keep_earlier_behavior(JsonValue& root) {
   JsonValue* system = root.members.value_of("system");
   if (origin == nullptr || system == nullptr || origin->find("build") == nullptr) return;
   if (const JsonValue* kind = system->find("kind"); kind == nullptr || kind->text != "programs") return;
-  const auto set_default = [&](const char* option, const char* word) {
+  const auto set_default = [&](const char* option, const char* word, Kind kind = Kind::string) {
     JsonValue value = *system->find("kind");
+    value.kind = kind;
     value.text = word;
     if (system->find(option) == nullptr) system->members.push_back({option, {}, std::move(value)});
   };
   const JsonValue* format = origin->find("format");
   if (format == nullptr) set_default("addressing", "time");
   if (format == nullptr || format->as_integer() == 2) set_default("final_after", "ready");
+  if (format == nullptr || format->as_integer() < origin_format) set_default("model", "3", Kind::number);
 }
 
 /// The settings that have no effect even in more of the file's configurations than loading has bound.

@@ -68,6 +68,7 @@ struct Options {
   FileSystemKind file_system = FileSystemKind::ext4;
   ThreadStrategy threads = ThreadStrategy::random;
   Addressing addressing = Addressing::ordinal;
+  std::uint32_t model = 4;  ///< 3: as in failures that were saved before `origin.format` 4
   PauseScope pause = PauseScope::process;
   std::string user;                                ///< a name, UID or UID:GID; empty: see default_credentials()
   Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
@@ -99,6 +100,9 @@ struct Options {
   std::string entrypoint, workdir;  ///< empty: the image's
   Texts volumes;                    ///< sources, keyed by the path in the node
   bool init = false;
+
+  /// Whether the machines behave as they do since this `origin.format`.
+  [[nodiscard]] bool has_model(std::uint32_t format) const { return model >= format; }
 };
 
 struct Config {

@@ -33,7 +33,7 @@ void Machine::begin_fault(const MachineFault& fault) {
     case MachineFault::Kind::dns_stale:
       return dns_faults_->begin(fault, addresses_);
     case MachineFault::Kind::pause_thread:
-      return traps_.add(fault);
+      return traps_.add(fault, program_ && program_->kernel().scheduler.is_suspended());
     case MachineFault::Kind::tcp_reset:
     case MachineFault::Kind::tcp_truncate:
     case MachineFault::Kind::tcp_drop_idle:

@@ -1,9 +1,11 @@
 // A program runs until all its threads block (a "turn"), and simulated time does not advance meanwhile. Everything that
-// arrives within a thread's wake-up latency is delivered together, as it is after a machine was paused.
+// arrives within a thread's wake-up latency is delivered together, as it is after a machine was paused. A printed event
+// suspends the turn for one nanosecond, so that every fault which starts at the time of the event comes first.
 #include "tools/intercept/nodes/node.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -90,6 +92,8 @@ void Node::start(Context& context) {
     machine_.start(command, std::move(surroundings), context.wall());
   else
     machine_.restart(command, std::move(surroundings));
+  if (config_.options.has_model(4))
+    machine_.program().streams().log().set_event_test(std::bind_front(&NodeOutput::is_event, &output_));
   deadlock_.clear();
   has_program_ = true;
   face_ = {true, Role::none, {}};
@@ -155,7 +159,7 @@ void Node::notice_stop(Monotonic now) {
 
 void Node::turn(Context& context) {
   Program& program = machine_.program();
-  wake_at_ = Monotonic::max();
+  if (!program.is_at_event()) wake_at_ = Monotonic::max();
   ContextRandomness random(context);
   program.run(context.now(), context.wall() + wall_ahead_, random);
   static_cast<void>(program.network().take_activity());  // the program has already seen this activity
@@ -175,8 +179,8 @@ void Node::send_pending_packets(Context& context) {
 
 void Node::wait(Context& context) {
   Program& program = machine_.program();
-  turn_at_ = machine_.is_paused() ? Monotonic::max()
-                                  : std::max({std::min(wake_at_, program.next_time()), not_before_, context.now()});
+  const Monotonic due = program.is_at_event() ? context.now() + Duration(1) : std::min(wake_at_, program.next_time());
+  turn_at_ = machine_.is_paused() ? Monotonic::max() : std::max({due, not_before_, context.now()});
   const Monotonic next = std::min(
       {turn_at_, program.network().next_time(), machine_.next_time(), output_.ends().crash_due(), next_supervision()});
   if (next == Monotonic::max())

@@ -59,6 +59,7 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
     ends_.add_process(process, context.now());
   }
   while (next < lines.size()) add_line(context, lines[next++], face);
+  if (streams.log().has_event()) return;  // each is read in a step of its own
   streams.log().end_if_whole([this](std::string_view text) { return reader_.is_whole(text); });
   for (const WrittenLine& line : streams.log().take()) add_line(context, line, face);
 

@@ -24,6 +24,10 @@ void LineBuffer::add(const LineWriter& writer, std::string_view bytes, const Wri
   for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos; bytes.remove_prefix(end + 1))
     lines_.push_back({writer, std::exchange(line.text, {}).append(bytes.substr(0, end)), lines_.size() > earlier_lines,
                       std::exchange(line.writes, 0) + 1});
+  for (std::size_t i = earlier_lines; is_event_ && i < lines_.size(); ++i) {
+    lines_[i].is_event = is_event_(lines_[i].text);
+    if (lines_[i].is_event) ++events_;
+  }
   line.text += bytes;
   if (!line.text.empty())
     unfinished_[writer] = {std::move(line.text), line.has_new_brace || bytes.find('}') != std::string_view::npos, false,
@@ -44,9 +48,18 @@ void LineBuffer::end_if_whole(const std::function<bool(std::string_view)>& is_wh
   }
 }
 
+std::vector<WrittenLine> LineBuffer::take() {
+  std::vector<WrittenLine> taken;
+  for (; !lines_.empty() && (taken.empty() || !taken.back().is_event); lines_.pop_front())
+    taken.push_back(std::move(lines_.front()));
+  if (!taken.empty() && taken.back().is_event) --events_;
+  return taken;
+}
+
 std::vector<std::string> LineBuffer::take_texts() {
   std::vector<std::string> texts;
-  for (WrittenLine& line : take()) texts.push_back(std::move(line.text));
+  while (!lines_.empty())
+    for (WrittenLine& line : take()) texts.push_back(std::move(line.text));
   return texts;
 }
 

@@ -4,6 +4,7 @@
 
 #include <compare>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <string>
@@ -27,6 +28,7 @@ struct WrittenLine {
   std::string text;
   bool follows_in_write = false;  ///< the same write has ended the line before it
   std::uint32_t writes = 1;       ///< how many it took
+  bool is_event = false;          ///< its writer waits until it has been taken
 };
 
 class LineBuffer {
@@ -36,6 +38,11 @@ class LineBuffer {
   /// Whatever comes after `size_max` bytes is dropped.
   explicit LineBuffer(std::size_t size_max) : capacity_(size_max) {}
 
+  /// From now on, a line that a write completes is an event if `is_event` accepts it.
+  void set_event_test(std::function<bool(std::string_view)> is_event) { is_event_ = std::move(is_event); }
+  /// Whether an event has yet to be taken.
+  [[nodiscard]] bool has_event() const { return events_ > 0; }
+
   /// A writer that has no unfinished line continues that of another if `succeeds` says so, or if the two share a
   /// buffer.
   void add(const LineWriter& writer, std::string_view bytes, const WriterTest& succeeds);
@@ -44,10 +51,12 @@ class LineBuffer {
   /// Likewise for those that `is_whole` accepts. It sees only lines that have gained a closing brace.
   void end_if_whole(const std::function<bool(std::string_view)>& is_whole);
 
-  [[nodiscard]] std::vector<WrittenLine> take() { return std::exchange(lines_, {}); }
+  /// The lines up to and including the first event, or all if there is none.
+  [[nodiscard]] std::vector<WrittenLine> take();
+  /// All lines.
   [[nodiscard]] std::vector<std::string> take_texts();
   [[nodiscard]] std::vector<std::string> unfinished_texts() const;
-  /// How many lines take() would return.
+  /// How many lines have yet to be taken.
   [[nodiscard]] std::size_t line_count() const { return lines_.size(); }
   [[nodiscard]] std::size_t capacity() const { return capacity_; }
 
@@ -62,7 +71,9 @@ class LineBuffer {
 
   std::size_t capacity_;
   std::map<LineWriter, Unfinished> unfinished_;
-  std::vector<WrittenLine> lines_;
+  std::deque<WrittenLine> lines_;
+  std::function<bool(std::string_view)> is_event_;
+  std::size_t events_ = 0;  // among `lines_`
 };
 
 }  // namespace orrery::programs

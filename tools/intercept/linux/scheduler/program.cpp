@@ -92,7 +92,7 @@ bool Program::is_finished() const {
 }
 
 void Program::run(Monotonic now, Wall wall, Picker& random) {
-  if (is_finished()) return;
+  if (is_finished() || kernel_.scheduler.trap_printer() || kernel_.streams.log().has_event()) return;
   kernel_.random = &random;
   kernel_.clock.now = std::max(kernel_.clock.now, now.time_since_epoch() + uptime_at_start_);
   if (!std::exchange(has_run_, true))  // the constructor, which created the main process, did not know the time
@@ -101,15 +101,17 @@ void Program::run(Monotonic now, Wall wall, Picker& random) {
   if (kernel_.streams.feed_input()) ++kernel_.host_changes;
   kernel_.commands.serve_requests();
   if (signal_to_send_ != 0) signal_main_command(kernel_, std::exchange(signal_to_send_, 0));
-  kernel_.scheduler.run_turn(random);
+  kernel_.scheduler.run_turn(now.time_since_epoch() + uptime_at_start_, random);
   kernel_.random = nullptr;
+  if (is_at_event()) return;
   require_host_space(kernel_.sandbox.places().home.kept);
   if (kernel_.exit_code) kernel_.streams.end();
 }
 
 Monotonic Program::next_time() const {
   if (is_finished()) return Monotonic::max();
-  const bool is_due = signal_to_send_ != 0 || kernel_.commands.has_requests() || kernel_.streams.can_feed_input();
+  const bool is_due = kernel_.scheduler.is_suspended() || signal_to_send_ != 0 || kernel_.commands.has_requests() ||
+                      kernel_.streams.can_feed_input();
   const Duration next = is_due ? kernel_.clock.now : kernel_.scheduler.next_time();
   constexpr Duration horizon = std::chrono::years(50);  // `sleep infinity` must not overflow the simulator's clock
   return next > horizon ? Monotonic::max() : Monotonic(next - uptime_at_start_);

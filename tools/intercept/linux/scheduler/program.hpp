@@ -36,8 +36,11 @@ class Program {
   void resume_thread(std::uint64_t key);
   [[nodiscard]] bool has_paused_thread() const;
 
-  /// Runs one turn. `now`: the time since this start. `wall`: the time of day.
+  /// Runs one turn, or up to the next event in its log. Runs nothing while an earlier event has yet to be taken from
+  /// there. `now`: the time since this start. `wall`: the time of day.
   void run(Monotonic now, Wall wall, Picker& random);
+  /// Whether it has stopped at an event in its log, and is to go on as soon as the simulator has seen that.
+  [[nodiscard]] bool is_at_event() { return kernel_.scheduler.is_suspended() || streams().log().has_event(); }
   /// Takes note of a jump of the time of day, which may bring deadlines forward.
   void set_time_of_day(Monotonic now, Wall wall);
   [[nodiscard]] Wall time_of_day(Monotonic now) const;

@@ -31,6 +31,10 @@ constexpr std::uint64_t busy_calls_max = 50'000;
 constexpr Duration busy_call_time = std::chrono::microseconds(10);
 constexpr Duration time_slice = std::chrono::milliseconds(4);
 
+bool may_run(const Thread& thread) {
+  return thread.state == Thread::State::runnable && !thread.process->is_stopped && !thread.paused_by;
+}
+
 bool has_ready_file(Kernel& kernel, Thread& thread) {
   return std::ranges::any_of(thread.wait.files, [&](const Wait::Watch& watch) {
     return (watch.file->events(kernel, thread) & (watch.events | POLLERR | POLLHUP)) != 0;
@@ -67,17 +71,41 @@ bool is_trap_of_debugger(const Kernel& kernel, Thread& thread) {
 
 }  // namespace
 
-void Scheduler::run_turn(Picker& random) {
+void Scheduler::run_turn(Duration now, Picker& random) {
   const Watchdog::Armed armed(watchdog_);
+  Thread* thread = is_suspended() ? kernel_.processes.find_by_host_id(std::exchange(printer_, 0)) : nullptr;
+  if (thread == nullptr || !may_run(*thread) || now >= turn_end_) {
+    begin_turn(random);
+    thread = next_thread();
+  }
+  for (; thread != nullptr; thread = next_thread()) {
+    run(*thread);
+    kernel_.processes.remove_gone();
+    if (is_suspended()) return;
+  }
+  end_turn();
+}
+
+bool Scheduler::trap_printer() {
+  Thread* const thread = is_suspended() ? kernel_.processes.find_by_host_id(printer_) : nullptr;
+  SyscallTraps* const traps = kernel_.surroundings.traps;
+  if (thread == nullptr || traps == nullptr || !traps->catches_printer(kernel_, *thread)) return false;
+  printer_ = 0;
+  turn_end_ = kernel_.clock.now;
+  wake_by_readiness();
+  end_turn();
+  return true;
+}
+
+void Scheduler::begin_turn(Picker& random) {
   turn_end_ = kernel_.clock.now + turn_length_max;
   order_.begin_turn(kernel_.clock.now, random);
   ++changes_;
   wake_by_time();
   wake_by_readiness();
-  while (Thread* const thread = next_thread()) {
-    run(*thread);
-    kernel_.processes.remove_gone();
-  }
+}
+
+void Scheduler::end_turn() {
   if (kernel_.clock.now < turn_end_) busy_calls_ = 0;
   for (const std::unique_ptr<TracedProcess>& process : kernel_.processes.processes())
     process->go_monitor.reschedule(*process, kernel_.clock.now);
@@ -153,8 +181,7 @@ Thread* Scheduler::next_thread() {
   const auto collect = [this] {
     candidates_.clear();
     for (const std::unique_ptr<Thread>& thread : kernel_.processes.threads())
-      if (thread->state == Thread::State::runnable && !thread->process->is_stopped && !thread->paused_by &&
-          (thread->has_priority || order_.not_before(*thread) <= kernel_.clock.now))
+      if (may_run(*thread) && (thread->has_priority || order_.not_before(*thread) <= kernel_.clock.now))
         candidates_.push_back(thread.get());
   };
   collect();
@@ -249,6 +276,11 @@ bool Scheduler::stop_at_trap(Thread& thread) {
   return true;
 }
 
+bool Scheduler::stop_at_event(Thread& thread) {
+  if (kernel_.streams.log().has_event()) printer_ = thread.id();
+  return is_suspended();
+}
+
 bool Scheduler::serve(Thread& thread) {
   if (!thread.call.answer) {
     if (!thread.call.is_retry && stop_at_trap(thread)) return false;
@@ -275,6 +307,7 @@ bool Scheduler::serve(Thread& thread) {
       answer = returns(*interrupted);
     }
     thread.call.answer = answer;
+    if (stop_at_event(thread)) return false;
     if (answer.then != Answer::Then::continues) {
       requeue(thread, answer.then);
       return false;

@@ -13,6 +13,9 @@
 // busy program makes take a little, and a thread that polls is charged more and more. A turn ends when all threads are
 // blocked or the node's clock is a millisecond ahead of the simulator's, which then delivers what was due meanwhile.
 //
+// A thread that prints an event, such as a state record, suspends the turn inside that system call. The simulator then
+// checks properties and starts faults. Unless one of them interferes, the same thread goes on with the same turn.
+//
 // Descriptors are checked for readiness only when no thread has work to do. That batches input as a busy server sees
 // it, and keeps the cost of a system call independent of the number of blocked threads.
 #pragma once
@@ -33,7 +36,12 @@ class Scheduler {
  public:
   Scheduler(Kernel& kernel, const ThreadOrder& order) : kernel_(kernel), order_(order) {}
 
-  void run_turn(Picker& random);
+  /// Runs a turn, or goes on with the suspended one. `now`: the simulator's time, as an uptime.
+  void run_turn(Duration now, Picker& random);
+  /// Whether a thread has printed an event, and has not run since.
+  [[nodiscard]] bool is_suspended() const { return printer_ != 0; }
+  /// Call before run_turn(). Returns whether a fault has caught the thread that suspended the turn, which ends it.
+  [[nodiscard]] bool trap_printer();
   /// When a thread can next run without any input from outside; `forever` if none can.
   [[nodiscard]] Duration next_time() const;
 
@@ -52,6 +60,8 @@ class Scheduler {
   [[nodiscard]] Answer::Then count_poll(Thread& thread, std::uint32_t free_polls);
 
  private:
+  void begin_turn(Picker& random);
+  void end_turn();
   [[nodiscard]] Thread* next_thread();
   void wake_by_time();
   void wake_by_readiness();
@@ -64,6 +74,7 @@ class Scheduler {
   [[nodiscard]] Watchdog::Outcome execute(Thread& thread);
   /// If a trap catches the thread, the turn ends, so that the fault starts before any other thread runs.
   [[nodiscard]] bool stop_at_trap(Thread& thread);
+  [[nodiscard]] bool stop_at_event(Thread& thread);
   void begin_call(Thread& thread, const SyscallRequest& request);
   /// A busy loop that ignores EOF is a common bug. Each of its reads takes a time slice, so that the run soon ends.
   void slow_down_loop_at_eof(Thread& thread, Answer& answer);
@@ -78,6 +89,7 @@ class Scheduler {
   Watchdog watchdog_;
   std::vector<Thread*> candidates_;  // kept for its capacity
   Duration turn_end_{};
+  pid_t printer_ = 0;  // the thread that has suspended the turn, in the host's PID namespace
   std::uint64_t timed_calls_ = 0;
   std::uint64_t busy_calls_ = 0;  // since all threads were last blocked
   std::uint64_t next_order_ = 0;

@@ -88,8 +88,9 @@ std::string describe_trapped_call(Kernel& kernel, const Thread& thread, const Ho
 
 }  // namespace
 
-void SyscallTraps::add(const MachineFault& fault) {
+void SyscallTraps::add(const MachineFault& fault, bool is_at_event) {
   Trap trap{fault.key, sim::parse_syscall_kinds(fault.syscall).value_or(std::vector<SyscallKind>()), fault.seed};
+  trap.is_set_by_event = is_at_event;
   if (fault.seed != 0) {
     trap.rarity = std::chrono::milliseconds(rarities_in_ms.at(mix(fault.seed, 1) % rarities_in_ms.size()));
     trap.one_in <<= mix(fault.seed, 2) % (trap.kinds.empty() ? 6 : 4);
@@ -129,14 +130,29 @@ bool SyscallTraps::catches(Kernel& kernel, Thread& thread) {
       answer = returns(thread.execute());
       if (answer->value < 0) return false;
     }
-    thread.call.was_trapped = true;
-    thread.paused_by = trap.key;
-    reached_.push_back({fmt::format("{} ({})", thread.own_id, name_of_thread(thread.id())),
-                        describe_trapped_call(kernel, thread, host_file), static_cast<std::uint32_t>(trap.key)});
-    remove(trap.key);
+    spring(trap.key, kernel, thread, host_file);
     return true;
   }
   return false;
+}
+
+bool SyscallTraps::catches_printer(Kernel& kernel, Thread& thread) {
+  std::optional<std::uint64_t> key;
+  for (Trap& trap : traps_)
+    if (std::exchange(trap.is_set_by_event, false) && !key &&
+        (trap.kinds.empty() || sim::contains(trap.kinds, SyscallKind::print)))
+      key = trap.key;
+  if (!key || thread.process->command != 0) return false;
+  spring(*key, kernel, thread, nullptr);
+  return true;
+}
+
+void SyscallTraps::spring(std::uint64_t key, Kernel& kernel, Thread& thread, const HostFile* file) {
+  thread.call.was_trapped = true;
+  thread.paused_by = key;
+  reached_.push_back({fmt::format("{} ({})", thread.own_id, name_of_thread(thread.id())),
+                      describe_trapped_call(kernel, thread, file), static_cast<std::uint32_t>(key)});
+  remove(key);
 }
 
 }  // namespace orrery::programs

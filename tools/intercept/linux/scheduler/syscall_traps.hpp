@@ -16,19 +16,24 @@
 
 namespace orrery::programs {
 
+class HostFile;
 struct Kernel;
 
 /// The traps of one node. They outlive its crashes.
 class SyscallTraps {
  public:
-  /// With the seed 0, the trap takes the first matching call.
-  void add(const MachineFault& fault);
+  /// With the seed 0, the trap takes the first matching call. `is_at_event`: the node has stopped at a printed event,
+  /// which has triggered the fault.
+  void add(const MachineFault& fault, bool is_at_event);
   void remove(std::uint64_t key);
   [[nodiscard]] bool is_empty() const { return traps_.empty(); }
 
   /// Call before a system call is handled, and again when it has its answer. Returns whether a trap has caught the
   /// thread, whose `paused_by` is then set. The trap is used up.
   [[nodiscard]] bool catches(Kernel& kernel, Thread& thread);
+  /// Likewise for the thread that has printed an event: a trap that the event has set takes that very call, unless it
+  /// waits for other kinds of calls.
+  [[nodiscard]] bool catches_printer(Kernel& kernel, Thread& thread);
   [[nodiscard]] std::vector<sim::SyscallReached> take_reached() { return std::exchange(reached_, {}); }
 
  private:
@@ -39,10 +44,14 @@ class SyscallTraps {
     Duration rarity{};         ///< for how long the process must not have made the call
     std::uint64_t one_in = 1;  ///< of the calls that are rare enough
     std::optional<Duration> first_match{};
+    bool is_set_by_event = false;  ///< by the one at which the node has stopped
 
     /// `unseen`: for how long the process has not made this matching call.
     [[nodiscard]] bool takes(Duration now, Duration unseen);
   };
+
+  /// Pauses the thread, and uses up the trap. `file`: that of the thread's call, if it is a real one.
+  void spring(std::uint64_t key, Kernel& kernel, Thread& thread, const HostFile* file);
 
   std::vector<Trap> traps_;
   std::vector<sim::SyscallReached> reached_;
