@@ -1,6 +1,13 @@
 # The rules of Raft, locks and hash rings, over state records.
 spec_sources = files(
   'lock_checker.cpp',
+  'raft_ballots.cpp',
+  'raft_checker.cpp',
+  'raft_leaders.cpp',
+  'raft_logs.cpp',
+  'raft_rules.cpp',
+  'raft_server.cpp',
   'record_checker.cpp',
   'ring_checker.cpp',
+  'specifications.cpp',
 )

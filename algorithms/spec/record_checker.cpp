@@ -12,18 +12,17 @@ Specification::Specification(std::string_view name, std::vector<Rule> rules) : n
   for (const Rule& each : rules_) properties_.push_back(each.info);
 }
 
-std::vector<std::string> RecordChecker::unchecked_rules(const Verdicts& verdicts) const {
+std::vector<std::string> RecordChecker::unchecked_rules(const std::set<std::string_view>& ignored) const {
   if (!has_records()) return {};
   std::map<std::vector<std::string_view>, std::vector<std::string_view>> rules_by_missing;
-  const std::span<const Rule> rules = specification_->rules();
-  for (std::size_t i = 0; i < rules.size(); ++i) {
+  for (const Rule& each : specification_->rules()) {
     std::vector<std::string_view> missing;
-    for (std::string_view rest = rules[i].fields; !rest.empty();) {
+    for (std::string_view rest = each.fields; !rest.empty();) {
       const std::string_view field = rest.substr(0, rest.find(' '));
       rest.remove_prefix(std::min(field.size() + 1, rest.size()));
       if (!is_reported(field)) missing.push_back(field);
     }
-    if (!missing.empty() && !verdicts.marks()[i].ignored) rules_by_missing[missing].push_back(rules[i].info.name);
+    if (!missing.empty() && !ignored.contains(each.info.name)) rules_by_missing[missing].push_back(each.info.name);
   }
   std::vector<std::string> lines;
   lines.reserve(rules_by_missing.size());

@@ -63,9 +63,9 @@ class RecordChecker : public LivenessCitingJudge {
  public:
   [[nodiscard]] std::span<const ClaimInfo> claims() const final { return specification_->properties(); }
 
-  /// A line for each set of missing fields, which names the rules that need them. Rules that the scenario leaves out
-  /// are not listed, and nothing is if the run had no record of this kind.
-  [[nodiscard]] std::vector<std::string> unchecked_rules(const Verdicts& verdicts) const;
+  /// A line for each set of missing fields, which names the rules that need them. The `ignored` rules are not listed,
+  /// and nothing is if the run had no record of this kind.
+  [[nodiscard]] std::vector<std::string> unchecked_rules(const std::set<std::string_view>& ignored) const;
 
  protected:
   /// `specification` has static storage.

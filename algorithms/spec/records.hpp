@@ -85,4 +85,9 @@ struct RingRecord {
   ORRERY_DESCRIBE(RingRecord, members, owners, balance, points, positions, bits);
 };
 
+/// The process that reported a node's records has exited. Like a crash, this ends its roles and beliefs.
+struct ProcessEnded {
+  ORRERY_DESCRIBE(ProcessEnded);
+};
+
 }  // namespace orrery::spec

@@ -29,6 +29,7 @@ class PlanDirector final : public Director {
   void settle(World& world) override;
   [[nodiscard]] std::unique_ptr<Director> clone() const override { return std::make_unique<PlanDirector>(*this); }
 
+  [[nodiscard]] const Plan& plan() const { return *plan_; }
   [[nodiscard]] const Faults& faults() const { return faults_; }
   [[nodiscard]] const std::vector<WrittenClaims::State>& written() const { return written_.states(); }
   [[nodiscard]] const std::vector<QuestionState>& questions() const { return questions_.states(); }

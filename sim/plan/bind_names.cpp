@@ -8,7 +8,8 @@ namespace {
 
 class Binder {
  public:
-  explicit Binder(const Plan& plan) : plan_(plan) {}
+  /// Adds each path, and each field that a selector tests, to `paths`.
+  Binder(const Plan& plan, std::vector<Path>& paths) : plan_(plan), paths_(paths) {}
 
   void bind(Nodes& nodes) const {
     for (Term& term : nodes.terms) bind(term);
@@ -16,6 +17,7 @@ class Binder {
   void bind(Term& term) const {
     if (term.kind == Term::Kind::name) term.meaning = meaning_of(plan_, term.name.text);
     for (Nodes& member : term.members) bind(member);
+    for (const FieldTest& test : term.tests) paths_.push_back({Term(), {{false, test.field.front()}}});
   }
   void bind(LinkPattern& link) const {
     bind(link.from);
@@ -24,7 +26,10 @@ class Binder {
   void bind(Messages& messages) const { bind(messages.link); }
   void bind(Expression& expression) const {
     if (auto* count = std::get_if<CountOf>(&expression)) bind(count->nodes);
-    if (auto* path = std::get_if<Path>(&expression)) bind(path->root);
+    if (auto* path = std::get_if<Path>(&expression)) {
+      bind(path->root);
+      paths_.push_back(*path);
+    }
   }
   void bind(Condition& condition) const {
     for (Conjunction& all_of : condition.any_of)
@@ -51,6 +56,7 @@ class Binder {
   void bind(HealedAtom&) const {}
 
   const Plan& plan_;
+  std::vector<Path>& paths_;
 };
 
 }  // namespace
@@ -66,8 +72,9 @@ Meaning meaning_of(const Plan& plan, std::string_view name) {
   return {Kind::given, 0};
 }
 
-void bind_names(Plan& plan) {
-  const Binder binder(plan);
+std::vector<Path> bind_names(Plan& plan) {
+  std::vector<Path> paths;
+  const Binder binder(plan, paths);
   binder.bind(plan.stop);
   for (Action& action : plan.faults) {
     binder.bind(action.nodes);
@@ -96,6 +103,7 @@ void bind_names(Plan& plan) {
     for (Question::Option& option : question.options) binder.bind(option.holds);
   }
   for (WrittenClaim& claim : plan.written_claims) binder.bind(claim.condition);
+  return paths;
 }
 
 }  // namespace orrery::sim

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "sim/plan/plan.hpp"
 
@@ -13,6 +14,7 @@ namespace orrery::sim {
 
 /// Binds every name in the plan's conditions, actions, steps and questions. A plan whose nodes, sets or system change
 /// afterwards must be bound again. One that is not bound means the same, and takes longer to ask.
-void bind_names(Plan& plan);
+/// Returns the paths that the plan reads.
+std::vector<Path> bind_names(Plan& plan);
 
 }  // namespace orrery::sim

@@ -3,11 +3,14 @@
 #include "sim/run/run_remarks.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "algorithms/spec/specifications.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/plan/doubts.hpp"
 #include "sim/plan/fault_kinds.hpp"
@@ -43,6 +46,7 @@ class PassReview {
     review_late_recovery();
     review_pending_fault();
     review_pins();
+    review_records();
     for (const ClaimReport& claim : result_.claims)
       if (!gave_up || claim.info.name != linearizable_claim.name) review_property(claim);
     review_faults();
@@ -107,6 +111,15 @@ class PassReview {
           fmt::format(R"(a pin of "{}.{}" had no effect: the node never made that random choice)", pin.node, pin.site);
       if (std::ranges::count(warnings, warning) == 0) warnings.push_back(std::move(warning));
     }
+  }
+
+  void review_records() {
+    std::set<std::string_view> ignored;
+    for (const ClaimReport& claim : result_.claims)
+      if (claim.ignored) ignored.insert(claim.info.name);
+    spec::UncheckedRules unchecked(std::move(ignored));
+    world_.recall(unchecked);
+    std::ranges::copy(unchecked.lines(), std::back_inserter(result_.remarks.warnings));
   }
 
   /// A group has properties for many occasions, but one that the scenario names by itself is meant to be checked.

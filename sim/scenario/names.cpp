@@ -273,6 +273,10 @@ class Names::Check {
 
   sim::Shapes walk(const std::vector<sim::PathStep>& steps, sim::Shapes shapes) {
     if (shapes.empty()) return {};  // nothing is declared
+    // A state whose fields are not declared must not hide a mistake in a field that is.
+    const auto declares = [&](const Shape* shape) { return shape->find(steps.front().name.text) != nullptr; };
+    if (!steps.empty() && std::ranges::any_of(shapes, declares))
+      std::erase_if(shapes, [](const Shape* shape) { return shape->kind == Shape::Kind::unknown; });
     for (const sim::PathStep& step : steps) {
       sim::Shapes next = sim::after_step(shapes, step);
       if (next.empty()) {

@@ -209,7 +209,7 @@ TEST_CASE("lock records: rules that lack their fields are listed") {
   Script run(make_lock_checker());
   run.report(n1, lock_record(LockState::waiting));
   run.report(n1, held(1s));
-  CHECK(run.checker().unchecked_rules(run.verdicts()).front() ==
+  CHECK(run.checker().unchecked_rules({}).front() ==
         R"(not checked, because no lock record has "granted": lock.belief_within_grant, lock.server_exclusion)");
 }
 

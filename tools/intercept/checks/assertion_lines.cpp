@@ -72,7 +72,8 @@ Asserted sdk_assertion(std::string_view text, const trace::Json& fields) {
 std::optional<Asserted> assertion_in(const PrintedRecord& record) {
   const trace::Json& fields = record.fields;
   const std::string& line = record.text;
-  if (record.kind == PrintedRecord::Kind::history_entry) return std::nullopt;
+  if (record.kind == PrintedRecord::Kind::history_entry || record.kind == PrintedRecord::Kind::state)
+    return std::nullopt;
   if (!fields.is_object()) return malformed(line, "one JSON object");
   if (fields.contains("antithesis_assert")) return sdk_assertion(line, fields["antithesis_assert"]);
   if (record.kind == PrintedRecord::Kind::sdk_message) return std::nullopt;

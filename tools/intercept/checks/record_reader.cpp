@@ -6,6 +6,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/intercept/checks/record_syntax.hpp"
+#include "tools/intercept/checks/state_records.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -19,7 +20,8 @@ bool mentions(std::string_view text, std::string_view part) { return text.find(p
 /// Spares most lines from being parsed.
 bool may_have_record(std::string_view text) {
   constexpr std::array keys{"assert", "holds", "process", "workload", "\"type\"", "antithesis_"};
-  return std::ranges::any_of(keys, [lower = sim::lower_case(text)](const char* key) { return mentions(lower, key); });
+  return has_state_marker(text) ||
+         std::ranges::any_of(keys, [lower = sim::lower_case(text)](const char* key) { return mentions(lower, key); });
 }
 
 bool is_assertion_kind(std::string_view word) {
@@ -116,7 +118,7 @@ std::optional<RecordKind> RecordReader::kind_resembled_by(std::string_view text)
   if ((is_of_client && (has("type", is_completion_type) || mentions(lower, "\"type\""))) ||
       (invokes && (has_key("process") || mentions(lower, "\"invoke\""))))
     return RecordKind::history_entry;
-  return std::nullopt;
+  return resembles_state_record(text) ? std::optional(RecordKind::state) : std::nullopt;
 }
 
 void RecordReader::search_value(const trace::Json& value, int depth, Records& found) const {
@@ -147,7 +149,10 @@ void RecordReader::search_text(std::string_view text, int depth, Records& found)
   int tries_left = 64;  // an object that never closes is followed to the end of the text
   for (std::string_view rest = text; !rest.empty();) {
     if (const std::optional<trace::Json> object = tries_left > 0 ? take_object(rest) : std::nullopt) {
+      const std::size_t others = found.size();
       search_value(*object, unread.empty() ? depth : depth + 1, found);
+      if (found.size() == others && is_state_record(*object))
+        found.push_back({RecordKind::state, *object, trace::line_of(*object)});
       continue;
     }
     tries_left -= rest.starts_with("{\"") ? 1 : 0;

@@ -1,4 +1,5 @@
-// The reader of what programs print for Orrery: assertions, history entries and the messages of Antithesis' SDKs.
+// The reader of what programs print for Orrery: assertions, history entries, state records and the messages of
+// Antithesis' SDKs.
 //
 // A record is a JSON object or a line of logfmt. It may stand anywhere in a line, inside a JSON logger's object or a
 // quoted message, or be indented over several lines. Text that looks like a record but is none is returned as an
@@ -19,9 +20,9 @@
 namespace orrery::programs {
 
 struct PrintedRecord {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
-  enum class Kind : std::uint8_t { assertion, history_entry, sdk_message };
+  enum class Kind : std::uint8_t { assertion, history_entry, sdk_message, state };
   Kind kind{};
-  trace::Json fields{};  ///< an object with keys in lower case; null if it is unreadable
+  trace::Json fields{};  ///< an object, with keys in lower case unless it is state; null if it is unreadable
   std::string text{};    ///< the fields as JSON, or else what was printed
 };
 

@@ -26,6 +26,9 @@ class RunNotes {
   void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
   /// A node is the leader according to its output.
   void add_leader() { has_leader_ = true; }
+  /// A program has printed a field of its state.
+  void add_field(const std::string& name) { fields_.insert(name); }
+  [[nodiscard]] const std::set<std::string>& printed_fields() const { return fields_; }
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);
   /// For built-in clients, which perform one operation at a time. `verb` has static storage.
@@ -63,6 +66,7 @@ class RunNotes {
   std::map<NodeId, OutputTail> output_;
   std::set<std::pair<NodeId, NodeId>> talked_;  // senders and receivers of data
   std::set<std::string> warnings_;
+  std::set<std::string> fields_;
   std::vector<Raised> raised_;
   std::map<NodeId, Message> unreported_crashes_;
   std::map<NodeId, std::string> hints_;

@@ -65,6 +65,11 @@ inline constexpr DoubtSpec operation{"unchecked.operation", DoubtKind::unexercis
 inline constexpr DoubtSpec network{"unchecked.network", DoubtKind::unexercised, "the nodes exchanged no data"};
 inline constexpr DoubtSpec pattern{"unchecked.pattern", DoubtKind::unexercised,
                                    "no line matched the pattern for a leader, or nothing was printed for `facts`"};
+inline constexpr DoubtSpec field{"unchecked.field", DoubtKind::unexercised,
+                                 "a condition reads a field that no program printed"};
+inline constexpr DoubtSpec record{"unchecked.record", DoubtKind::unfinished,
+                                  "a line begins like a state record, but is not valid JSON",
+                                  "print each record with a JSON encoder, in one write"};
 inline constexpr DoubtSpec probe{"unchecked.probe", DoubtKind::unfinished,
                                  "a probe or suite succeeded without a good reply or a passed test",
                                  "correct its command"};
@@ -89,6 +94,8 @@ inline constexpr std::array all{crash_report,
                                 operation,
                                 network,
                                 pattern,
+                                field,
+                                record,
                                 probe,
                                 image};
 

@@ -50,7 +50,7 @@ Operated operated_fact(const PrintedRecord& record) {
           record.text};
 }
 
-void PrintedOperations::take(Context& context, const PrintedRecord& record) {
+std::optional<PrintedOperations::LockChange> PrintedOperations::take(Context& context, const PrintedRecord& record) {
   Operated entry = operated_fact(record);
   if (entry.type == "invoke")
     open_[entry.process] = {entry.op, entry.key};
@@ -59,9 +59,12 @@ void PrintedOperations::take(Context& context, const PrintedRecord& record) {
   const std::optional<Call> call = tools::call_named(entry.op);
   if (entry.type == "ok" && (call == Call::read || call == Call::dequeue) && !record.fields.contains("result"))
     entry.result = entry.value;
-  if (entry.type == "ok" && entry.result != "false" && call == Call::acquire) context.observe(Holds{entry.key});
-  if (entry.type == "invoke" && call == Call::release) context.observe(LetsGo{entry.key});
-  context.observe(std::move(entry));
+  const bool acquires = entry.type == "ok" && entry.result != "false" && call == Call::acquire;
+  const bool releases = entry.type == "invoke" && call == Call::release;
+  if (acquires) context.observe(Holds{entry.key});
+  if (releases) context.observe(LetsGo{entry.key});
+  context.observe(entry);
+  return acquires || releases ? std::optional(LockChange{entry.key, entry.process, acquires}) : std::nullopt;
 }
 
 const Showing& showing() {

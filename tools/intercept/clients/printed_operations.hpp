@@ -20,8 +20,13 @@ namespace orrery::programs {
 
 class PrintedOperations {
  public:
-  /// REQUIRES: the record is a history entry.
-  void take(Context& context, const PrintedRecord& record);
+  struct LockChange {
+    std::string lock;
+    std::string process;
+    bool holds = false;
+  };
+  /// Returns what the entry changes about who holds a lock. REQUIRES: the record is a history entry.
+  std::optional<LockChange> take(Context& context, const PrintedRecord& record);
 
  private:
   std::map<std::string, std::pair<std::string, std::string>> open_;  // by process: the operation and its key

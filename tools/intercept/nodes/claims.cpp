@@ -16,6 +16,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/demand.hpp"
+#include "algorithms/spec/leader_by_term.hpp"
 #include "tools/intercept/checks/hangs.hpp"
 #include "tools/intercept/clients/operations.hpp"
 #include "tools/intercept/clients/protocols.hpp"
@@ -79,13 +80,7 @@ class ProgramsJudge final : public Judge {
       if (const auto* observed = std::get_if<Observe>(&effect)) judge_fact(step, observed->fact, verdicts);
     if (step.kind == EventKind::start) verdicts.check(runs_on, true, step.node, [] { return std::string(); });
     if (step.kind != EventKind::deliver) judge_return(step, *node, verdicts);
-    if (face.role != Role::leader || !face.rank) return;
-    const FirstReport& first = leaders_.try_emplace(*face.rank, FirstReport{step.node, step.event}).first->second;
-    verdicts.check(one_leader, first.node == step.node, step.node, [&] {
-      return CitedEvidence{fmt::format("{} reports that it is the leader of term {}, and so did {}",
-                                       step.world.name(step.node), *face.rank, step.world.name(first.node)),
-                           first.contradicted_by(step)};
-    });
+    if (face.role == Role::leader && face.rank) leaders_.check(step, *face.rank, verdicts, one_leader);
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ProgramsJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override {
@@ -253,7 +248,7 @@ class ProgramsJudge final : public Judge {
   Demand demand_;
   LastOnes ends_;
   bool any_answered_ = false;
-  std::map<std::uint64_t, FirstReport> leaders_;  // keyed by term
+  spec::LeaderByTerm leaders_;
   std::map<NodeId, Server> servers_;
   bool any_restarted_ = false;
   std::map<std::pair<std::string, std::string>, FirstReport> told_;  // by pattern name and index

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -10,14 +11,15 @@
 
 namespace orrery::programs {
 
-/// A program's role, inferred from its output with the scenario's patterns.
+/// A program's role, from its state records or the scenario's patterns.
 enum class Role : std::uint8_t { none, follower, candidate, leader };
 
 struct Face {
   bool runs = false;
   Role role{};
   std::optional<std::uint64_t> rank{};  ///< the term in the line that set the role
-  ORRERY_DESCRIBE_AS("Program", Face, runs, role, rank);
+  bool holds_lock = false;
+  ORRERY_DESCRIBE_AS("Program", Face, runs, role, rank, holds_lock);
 };
 
 /// A program has written a line.
@@ -33,6 +35,17 @@ struct Logged {
   std::string value{};
   std::string line{};
   ORRERY_DESCRIBE(Logged, what, number, index, value, line);
+};
+/// A record or a line has changed more than routine progress.
+struct StateChanged {
+  /// role, term, vote, voters, snapshot, truncation, lock, members, or the name of a pattern or a field
+  std::string what;
+  ORRERY_DESCRIBE(StateChanged, what);
+};
+/// Fields that no specification knows have new values.
+struct FieldsChanged {
+  std::map<std::string, std::string> values{};  ///< a text, or else JSON
+  ORRERY_DESCRIBE(FieldsChanged, values);
 };
 /// A program has printed an entry of a history.
 struct Operated {

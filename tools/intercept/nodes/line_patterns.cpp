@@ -8,6 +8,7 @@
 
 #include "algorithms/process/options.hpp"
 #include "sim/language/words.hpp"
+#include "sim/trace/json_text.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -15,6 +16,12 @@ namespace {
 std::optional<std::uint64_t> whole_number(std::string_view text) {
   return text.starts_with("0x") ? sim::number_in<std::uint64_t>(text.substr(2), 16)
                                 : sim::number_in<std::uint64_t>(text);
+}
+
+trace::Json field_value(std::string_view text) {
+  if (const std::optional<std::uint64_t> number = whole_number(text)) return *number;
+  const trace::Json value = trace::Json::parse(text, nullptr, false);
+  return value.is_number() || value.is_boolean() ? value : trace::Json(trace::as_utf8(text));
 }
 
 Regex regex_of(const std::string& option, const std::string& text) {
@@ -46,6 +53,7 @@ std::optional<LinePattern::Match> LinePattern::match(const std::string& line) co
     if (name == "index") match.fact.index = text;
     if (name == "value") match.fact.value = text;
     const std::optional<std::uint64_t> number = whole_number(text);
+    if (!name.empty() && !text.empty()) match.fields[std::string(name)] = field_value(text);
     const bool is_term = role_ && name == "term";
     if (is_term && !number && !text.empty()) match.has_bad_term = true;
     if (!number) continue;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/trace/json_value.hpp"
 #include "tools/intercept/nodes/facts.hpp"
 #include "tools/intercept/nodes/regex.hpp"
 
@@ -17,8 +18,9 @@ class LinePattern {
   LinePattern(const std::string& option, std::string what, const std::string& text, std::optional<Role> role);
 
   [[nodiscard]] std::optional<Role> role() const { return role_; }
-  struct Match {
+  struct Match {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
     Logged fact;
+    trace::Json fields = trace::Json::object();  ///< the named groups that matched
     bool has_number = false;
     bool has_bad_term = false;  ///< the group `term` captured something other than a number
   };

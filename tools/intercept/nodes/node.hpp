@@ -34,10 +34,14 @@ class Node final : public Process {
   bool show(FaceBox& face) const override {
     return face.update([this] { return face_; });
   }
-  /// A running program cannot be copied or inspected.
+  /// A running program cannot be copied or compared.
   [[nodiscard]] std::unique_ptr<Process> clone() const override { return nullptr; }
   bool digest(DigestSink&) const override { return false; }
-  bool visit_with(Visitor&) const override { return false; }
+  /// Walks only the fields that it has printed.
+  bool visit_with(Visitor& visitor) const override {
+    output_.state().visit_with(visitor);
+    return true;
+  }
   [[nodiscard]] const void* tag() const override { return &tag_of<Node>; }
 
   /// For a program that uses stdin and stdout as a protocol channel (Config::talks). tell() sends a line to its stdin,
@@ -47,6 +51,7 @@ class Node final : public Process {
   [[nodiscard]] bool is_listening() const { return machine_.program().is_waiting_for_input(); }
   [[nodiscard]] bool has_written_too_much() const { return machine_.program().streams().is_truncated(); }
 
+  [[nodiscard]] bool holds(std::string_view lock) const { return output_.state().holds(lock); }
   /// The TCP ports on which the program listens.
   [[nodiscard]] std::vector<std::uint16_t> ports() const;
   /// Whether other nodes can connect to the port.

@@ -68,12 +68,15 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
     if (config_.talks) break;
     const RecordReader::Records records = reader_.read(line);
     if (std::ranges::all_of(records, completes_setup)) context.observe(Printed{line.text});  // the SDKs' events too
-    add_records(context, records);
+    add_records(context, records, face);
   }
-  if (program.exit_code()) add_records(context, reader_.finish());
+  if (!program.exit_code()) return;
+  add_records(context, reader_.finish(), face);
+  state_.end_process(context, face);
 }
 
 bool NodeOutput::is_event(std::string_view line) const {
+  if (!config_.talks && has_state_marker(line)) return true;
   const std::string text(line);
   return std::ranges::any_of(patterns_, [&](const LinePattern& each) { return each.match(text).has_value(); });
 }
@@ -96,12 +99,32 @@ std::optional<TestReport> NodeOutput::take_test_report(NodeId node, const std::s
   return report;
 }
 
-void NodeOutput::add_records(Context& context, const RecordReader::Records& records) {
+void NodeOutput::add_records(Context& context, const RecordReader::Records& records, Face& face) {
   for (const PrintedRecord& record : records) {
-    if (record.kind == PrintedRecord::Kind::history_entry) operations_.take(context, record);
+    if (record.kind == PrintedRecord::Kind::history_entry)
+      if (const auto change = operations_.take(context, record))
+        state_.set_holding(context, change->lock, change->process, change->holds, face);
     if (config_.talks) continue;
+    if (record.kind == PrintedRecord::Kind::state) add_state_record(context, record, face);
     if (std::optional<Asserted> assertion = assertion_in(record)) context.observe(*std::move(assertion));
     has_completed_setup_ = has_completed_setup_ || completes_setup(record);
+  }
+}
+
+void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed, Face& face) {
+  const std::string& name = config_.names[context.self().value];
+  if (!printed.fields.is_object()) {
+    notes_.raise(doubts::record, context.self(), fmt::format("{} printed a state record that is not valid JSON", name));
+    return;
+  }
+  try {
+    const StateRecord record = read_state_record(printed.fields);
+    if (!record.warning.empty()) return notes_.warn(fmt::format("{} printed {}", name, record.warning));
+    for (const auto& field : record.fields.items()) notes_.add_field(field.key());
+    state_.add_record(context, record, face);
+  } catch (const InvalidRecord& error) {
+    throw tools::BadInput(fmt::format("{} printed an invalid state record: {}. The record: {}", name, error.what(),
+                                      excerpt_of(printed.text, 300)));
   }
 }
 
@@ -112,7 +135,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
   if (line.starts_with("ModuleNotFoundError: ") || line.starts_with("Error: Cannot find module "))
     blame_missing_image(config_, context.self(), line);
   const RecordReader::Records records = reader_.read(written);
-  add_records(context, records);
+  add_records(context, records, face);
   if (config_.talks || records.empty() || records.back().kind == PrintedRecord::Kind::history_entry) {
     tail_.add(line);
     notes_.add_line(context.self(), line);
@@ -132,12 +155,11 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
   for (const LinePattern& pattern : patterns_) {
     std::optional<LinePattern::Match> match = pattern.match(line);
     if (!match) continue;
-    if (const std::optional<Role> role = pattern.role())
-      face = {face.runs, *role, match->has_number ? std::optional(match->fact.number) : std::nullopt};
     if (match->has_bad_term)
       notes_.warn(fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
     match->fact.line = excerpt_of(line, 1000);
-    context.observe(std::move(match->fact));
+    for (const auto& field : match->fields.items()) notes_.add_field(field.key());
+    state_.add_match(context, pattern.role(), *std::move(match), face);
   }
   if (face.role == Role::leader) notes_.add_leader();
 }

@@ -1,4 +1,5 @@
-// Turns what one start of a node's command prints into facts: patterns, history entries, assertions and crashes.
+// Turns what one start of a node's command prints into facts: patterns, state records, history entries, assertions
+// and crashes.
 #pragma once
 
 #include <optional>
@@ -14,6 +15,7 @@
 #include "tools/intercept/clients/printed_operations.hpp"
 #include "tools/intercept/linux/scheduler/program.hpp"
 #include "tools/intercept/nodes/line_patterns.hpp"
+#include "tools/intercept/nodes/printed_state.hpp"
 
 namespace orrery::programs {
 
@@ -23,7 +25,7 @@ class NodeOutput {
   NodeOutput(const Config& config, NodeId node, const std::vector<LinePattern>& patterns, RunNotes& notes)
       : config_(config), patterns_(patterns), notes_(notes), ends_(config, node, notes) {}
 
-  /// Takes the new output and the processes that have failed. A pattern for a role changes `face`.
+  /// Takes the new output and the processes that have failed. Records and patterns change `face`.
   void read(Context& context, Program& program, Face& face);
   /// Whether the thread that prints this line stops until the simulator has seen it. May accept too many lines.
   [[nodiscard]] bool is_event(std::string_view line) const;
@@ -45,17 +47,20 @@ class NodeOutput {
   /// Adds a warning to the report of the run.
   void warn(std::string warning) { notes_.warn(std::move(warning)); }
 
+  [[nodiscard]] const PrintedState& state() const { return state_; }
   [[nodiscard]] const OutputTail& tail() const { return tail_; }
 
  private:
   void add_line(Context& context, const WrittenLine& written, Face& face);
-  void add_records(Context& context, const RecordReader::Records& records);
+  void add_records(Context& context, const RecordReader::Records& records, Face& face);
+  void add_state_record(Context& context, const PrintedRecord& printed, Face& face);
 
   const Config& config_;
   const std::vector<LinePattern>& patterns_;
   RunNotes& notes_;
   OutputTail tail_;
   PrintedOperations operations_;
+  PrintedState state_;
   RecordReader reader_;
   ProcessEnds ends_;
   PrintedTestReport tests_;

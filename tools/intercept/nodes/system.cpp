@@ -20,6 +20,7 @@
 #include "tools/intercept/checks/job_checker.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/checks/printed_history.hpp"
+#include "tools/intercept/checks/state_checks.hpp"
 #include "tools/intercept/clients/client.hpp"
 #include "tools/intercept/clients/operations.hpp"
 #include "tools/intercept/linux/net/flows.hpp"
@@ -119,7 +120,7 @@ std::vector<OptionSpec> option_specs() {
       option("follower", &Options::follower, "like `leader`, for a node that becomes a follower"),
       option("facts", &Options::facts,
              "named regular expressions: a matching line emits the fact Logged, which keeps the first numeric group "
-             "and the groups named index and value"),
+             "and the groups named index and value; named groups also become fields of the node"),
       option("needs", &Options::needs,
              "required files and programs: maps each path or program name to the Debian package that provides it"),
       option("file_system", &Options::file_system, "the file system whose rules decide what a power failure loses"),
@@ -158,6 +159,16 @@ bool holds_role(const FaceBox& box) {
   return face != nullptr && face->runs && face->role == role;
 }
 
+bool holds_any_lock(const FaceBox& box) {
+  const Face* const face = box.get<Face>();
+  return face != nullptr && face->runs && face->holds_lock;
+}
+
+bool holds_named_lock(const WorldView& world, NodeId id, const RoleOf& lock) {
+  const Node* const node = world.process(id).as<Node>();
+  return node != nullptr && node->holds(lock.word);
+}
+
 Parts bind(const SystemSetup& setup) {
   const auto park = std::make_shared<Park>(setup, false);
   const std::shared_ptr<const Config> config(park, &park->config());
@@ -188,10 +199,11 @@ Parts bind(const SystemSetup& setup) {
     const std::vector<Hang> hangs = half_open_waits(world, park->answers(), park->answers().last_event());
     for (const Hang& hang : hangs)
       park->notes().hint(hang.node, fmt::format("{} {}", world.name(hang.node), hang.description));
+    const auto& simulated = dynamic_cast<const sim::World&>(world);
+    review_fields(sim::director_of(simulated).plan(), park->notes());
     park->notes().remark(world, remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
-    const auto& simulated = dynamic_cast<const sim::World&>(world);
     if (sim::faults_of(simulated).actions().empty())  // no fault needed the traffic, so a warning is enough
       std::erase_if(remarks.doubts, [](const Doubt& each) { return each.name == doubts::network.name; });
     const sim::Violation* const violation = simulated.violation();
@@ -211,6 +223,7 @@ Parts bind(const SystemSetup& setup) {
     std::vector<std::unique_ptr<Judge>> judges;
     // Of several violations in one event the first is reported, and an assertion says the most.
     judges.push_back(make_assertion_checker(config->options.assertions, park->notes()));
+    for (const spec::RecordKind& kind : printed_record_kinds()) judges.push_back(kind.make_checker());
     judges.push_back(make_judge(*config, &park->notes(), &park->answers()));
     judges.push_back(make_job_checker(park->notes(), park->coordinator().load()));
     judges.push_back(make_history_checker(printed));
@@ -291,7 +304,7 @@ System make_system() {
   system.name = "programs";
   system.about = "unmodified binaries in any language: each node is a command line";
   system.options = option_specs();
-  system.servers = {{&shape_of<Face>(), nullptr, {&type_of<Segment>(), &type_of<Datagram>()}}};
+  system.servers = {{&shape_of<Face>(), &shape_of<Message>(), {&type_of<Segment>(), &type_of<Datagram>()}}};
   system.clients = {{&shape_of<ClientFace>(), nullptr, {&type_of<Segment>(), &type_of<Datagram>()}}};
   const ProcessSpec& program = system.servers.front();
   system.added = {
@@ -305,7 +318,9 @@ System make_system() {
                 program)};
   system.roles = {{"leader", RoleStyle::active, "reports that it is the leader", holds_role<Role::leader>},
                   {"candidate", RoleStyle::contending, "reports that it is a candidate", holds_role<Role::candidate>},
-                  {"follower", RoleStyle::idle, "reports that it is not the leader", holds_role<Role::follower>}};
+                  {"follower", RoleStyle::idle, "reports that it is not the leader", holds_role<Role::follower>},
+                  {"holder", RoleStyle::active, "reports that it holds a lock", holds_any_lock, RoleArgument::word,
+                   holds_named_lock}};
   system.rank_field = "rank";
   system.rank_letter = "T";
   system.messages = {{&type_of<Segment>(), 0, false, label_of, "a TCP segment"},
@@ -314,6 +329,12 @@ System make_system() {
   system.facts = {
       {&type_of<Printed>(), "prints a line", not_drawn},
       {&type_of<Logged>(), "prints a line that matches a pattern", label_of_logged},
+      {&type_of<spec::RaftRecord>(), "prints the state of a Raft server", not_drawn},
+      {&type_of<spec::LockRecord>(), "prints the state of a lock", not_drawn},
+      {&type_of<spec::RingRecord>(), "prints the state of a hash ring", not_drawn},
+      {&type_of<spec::ProcessEnded>(), "exits after it has printed such records", not_drawn},
+      {&type_of<StateChanged>(), "prints a change that is more than routine, such as a new role or vote", not_drawn},
+      {&type_of<FieldsChanged>(), "prints new values of its own fields", not_drawn},
       {&type_of<Operated>(), "prints a history entry", not_drawn},
       {&type_of<Holds>(), "prints that it has acquired a lock", not_drawn},
       {&type_of<LetsGo>(), "prints that it is releasing a lock", not_drawn},
@@ -355,6 +376,11 @@ System make_system() {
                       "programs.agree", "programs.comes_back", "programs.answers", "programs.assertions",
                       "programs.jobs_pass", "programs.jobs_finish", "programs.recovers"}}};
   for (const ClaimInfo& property : history_properties()) system.bundles.front().claims.emplace_back(property.name);
+  for (const spec::RecordKind& kind : printed_record_kinds()) {
+    const BundleSpec rules = bundle_of(std::string(kind.specification->name()), kind.specification->properties());
+    std::ranges::copy(rules.claims, std::back_inserter(system.bundles.front().claims));
+    system.bundles.push_back(rules);
+  }
   system.doubts.assign(doubts::all.begin(), doubts::all.end());
   system.generic_claims = {"programs.runs_on",     "programs.no_report",    "programs.calls_known",
                            "programs.comes_back",  "programs.answers",      "programs.assertions",

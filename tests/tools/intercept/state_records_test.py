@@ -1,0 +1,126 @@
+"""State records and named groups become a program's fields, roles and facts, and are checked by the specifications.
+
+Usage: state_records_test.py ORRERY
+"""
+
+import json
+import pathlib
+import sys
+
+sys.dont_write_bytecode = True
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
+import needs  # noqa: E402
+from scenario_runs import ScenarioRuns  # noqa: E402
+from unittest_summary import run_and_summarise  # noqa: E402
+
+LEADER = {"raft": "leader", "term": 4}
+# n1 saves nothing. It votes, perhaps tells n2, and is crashed at 2 s.
+FORGETFUL = [
+    "import json, socket, sys, time",
+    "print(json.dumps({'raft': 'follower', 'term': 0, 'vote': None}), flush=True)",
+    "s = socket.socket(type=socket.SOCK_DGRAM)",
+    "s.bind((sys.argv[1], 7000))",
+    "time.sleep(1)",
+    "if sys.argv[1] == 'n1':",
+    "    if 'before' in sys.argv: s.sendto(b'hello', ('n2', 7000))",
+    "    print(json.dumps({'raft': 'follower', 'term': 2, 'vote': 'n2'}), flush=True)",
+    "    if 'after' in sys.argv: s.sendto(b'vote', ('n2', 7000))",
+    "time.sleep(99)",
+]
+
+
+def printing(**lines: list) -> dict:
+    """Each node prints its lines 100 ms apart."""
+    def script(own: list) -> list[str]:
+        texts = (each if isinstance(each, str) else json.dumps(each) for each in own)
+        return [*(f"sleep 0.1; printf '%s\\n' '{text}'" for text in texts), "sleep 99"]
+
+    files = {f"{node}.sh": script(own) for node, own in lines.items()}
+    return {"nodes": {node: f"sh {node}.sh" for node in lines}, "files": files}
+
+
+class StateRecords(ScenarioRuns):
+    def test_a_record_is_read_however_a_logger_prints_it(self) -> None:
+        text = json.dumps(LEADER)
+        for form in (f"12:00 INFO {text}", json.dumps({"level": "info", "msg": text}), '{"Raft":"Leader","Term":"4"}'):
+            with self.subTest(form):
+                self.violates("raft.election_safety", printing(n1=[LEADER], n2=[form]))
+
+    def test_a_servers_own_log_is_no_record(self) -> None:
+        own = [{"level": "info", **LEADER}, {"status": LEADER}, {"logger": "raft", "state": "up"}, {"raft": True}]
+        result = self.passes(printing(n1=[LEADER], n2=own))
+        self.assertNotIn("n2 printed", json.dumps(result))
+
+    def test_a_wrong_value_is_an_error_that_names_the_key(self) -> None:
+        for record, expected in [
+            ({"raft": "boss"}, '"raft": expected one of follower'),
+            ({**LEADER, "commit": -1}, '"commit": expected a whole number of 0 or more, found -1'),
+            ({**LEADER, "from": 1, "entries": [4]}, '"entries": expected an entry as [TERM, ID], found 4'),
+            ({**LEADER, "entries": [[4, "a"]]}, '"entries" needs "from"'),
+            ({**LEADER, "from": 0}, '"from": expected 1 or more'),
+            ({"lock": "held", "lease_ms": "1s"}, '"lease_ms": expected a number'),
+            ({"ring": ["a"], "owners": ["a"]}, '"owners": expected an object'),
+        ]:
+            with self.subTest(record):
+                self.assertIn(f"n1 printed an invalid state record: {expected}", self.refuses(printing(n1=[record])))
+
+    def test_what_only_resembles_a_record_is_reported(self) -> None:
+        self.write(printing(n1=['{"raft": "leader", "term": }', {"lock": "acquired"}]))
+        report = self.call("run", "s.json", status=0)
+        self.assertIn("n1 printed a state record that is not valid JSON", report)
+        self.assertIn('"lock" is none of waiting, held', report)
+
+    def test_the_report_lists_the_rules_that_lacked_fields(self) -> None:
+        self.write(printing(n1=[LEADER]))
+        self.assertRegex(self.call("run", "s.json", status=0), r'no raft record has "commit": raft.monotonic_commit')
+        self.write(printing(n1=["no record"]))
+        self.assertNotIn("raft", self.call("run", "s.json", status=0))
+
+    def test_a_restart_may_lose_a_vote_until_a_packet_has_followed_it(self) -> None:
+        needs.program("python3")
+        faults = [{"at": "2s", "crash": "n1", "for": "100ms"}]
+        for packet, is_promise in (("never", False), ("before", False), ("after", True)):
+            with self.subTest(packet):
+                system = {"nodes": {"n1, n2": f"python3 -S v.py {{node}} {packet}"}, "files": {"v.py": FORGETFUL}}
+                result = self.result(system, int(is_promise), faults=faults, budget="none", duration="3s")
+                self.assertEqual([each["claim"] for each in result["violations"]], ["raft.monotonic_term"] * is_promise)
+
+    def test_a_restart_by_policy_resets_the_commit_index(self) -> None:
+        records = "; ".join(f"echo '{json.dumps({'raft': 'follower', 'commit': index})}'" for index in (0, 5))
+        self.passes({"nodes": {"n1": "sh r.sh"}, "files": {"r.sh": records + "; sleep 1"}, "restart": "always"})
+
+    def test_conditions_compare_fields_across_nodes(self) -> None:
+        system = printing(n1=[{"state": {"epoch": 9}}], n2=[{**LEADER, "epoch": 9}, {**LEADER, "epoch": 10}])
+        self.violates("behind", system, check=[{"id": "behind", "never": "n1.epoch < leader.epoch"}])
+        self.assertEqual(len(self.times('"epoch": 10')), 1)
+
+    def test_named_groups_are_fields(self) -> None:
+        system = {**printing(n1=["commit=9 last=10", "commit=11 last=10"]),
+                  "facts": {"state": r"commit=(?<commit>\d+) last=(?<last>\d+)"}}
+        self.violates("within", system, check=[{"id": "within", "never": "n1.commit > n1.last"}])
+        self.assertEqual(len(self.times("commit=11")), 1)
+
+    def test_a_misspelled_field_is_no_pass(self) -> None:
+        self.write(printing(n1=[{"state": {"epoch": 1}}]), check=[{"id": "low", "never": "n1.epok > 5"}])
+        self.assertIn('reads the field "epok", but the programs printed only epoch', self.call("run", "s.json", status=0))
+        self.assertIn("can never be", self.refuses(printing(n1=[]), check=[{"id": "x", "never": "n1.role == 'boss'"}]))
+
+    def test_holder_selects_whoever_holds_that_lock(self) -> None:
+        history = [{"process": "p", "type": "invoke", "workload": "lock", "op": "acquire", "key": "M"},
+                   {"process": "p", "type": "ok"}]
+        system = printing(n1=[{"lock": "held", "name": "L"}], n2=history,
+                          n3=[{"lock": "held", "name": "N"}, {"lock": "released", "name": "N"}])
+        state = {"count(holder)": 2, "holder(L)": "n1", "holder(M)": "n2"}
+        self.passes(system, expect={"state": state})
+
+    def test_only_more_than_routine_is_a_state_change(self) -> None:
+        def entries(start: int) -> dict:
+            return {"raft": "follower", "term": 1, "commit": start - 1, "from": start, "entries": [[1, start]]}
+
+        records = [entries(1), entries(2), entries(2), {"raft": "follower", "term": 2}, {"raft": "candidate"}]
+        self.passes(printing(n1=records), expect={"stats": {"facts.StateChanged": 3}})
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())
