@@ -45,10 +45,11 @@ def log_in():
     with socket.create_connection(("web", 80)) as connection:
         connection.sendall(b"login")
         return b"200" in connection.recv(999)
+began = time.monotonic()
 while True:
     if log_in():
         print('{"process": "p", "type": "invoke", "op": "get", "key": "k"}')
-        print('{"process": "p", "type": "%s"}' % ("info" if time.monotonic() < 3 else "ok"))"""
+        print('{"process": "p", "type": "%s"}' % ("info" if time.monotonic() < began + 3 else "ok"))"""
 
 
 class PythonPrograms(ScenarioRuns):

@@ -61,7 +61,7 @@ class Services(ScenarioRuns):
 
     def test_the_clock_goes_on_across_a_restart(self) -> None:
         self.passes({"nodes": {"n1": "echo up $(cut -d . -f 1 /proc/uptime); sleep 4"}, "restart": "always"})
-        self.assertEqual([self.times(f"| up {second}") != [] for second in (0, 4, 8)], [True] * 3)
+        self.assertEqual([self.times(f"| up {second}") != [] for second in (100000, 100004, 100008)], [True] * 3)
 
     def test_terminate_stops_gracefully_and_starts_again(self) -> None:
         self.passes(NODE, faults=[terminate("2s", "3s")], budget="none")

@@ -1,10 +1,12 @@
 // A completion may omit the members that its invocation already gave.
 #include "tools/intercept/clients/printed_operations.hpp"
 
+#include <algorithm>
 #include <tuple>
 
 #include <nlohmann/json.hpp>
 
+#include "sim/language/words.hpp"
 #include "tools/check/reader.hpp"
 #include "tools/check/recorder.hpp"
 #include "tools/check/steps.hpp"
@@ -65,6 +67,13 @@ std::optional<PrintedOperations::LockChange> PrintedOperations::take(Context& co
   if (releases) context.observe(LetsGo{entry.key});
   context.observe(entry);
   return acquires || releases ? std::optional(LockChange{entry.key, entry.process, acquires}) : std::nullopt;
+}
+
+bool PrintedOperations::may_change_lock(std::string_view line) const {
+  if (line.find("rocess") == std::string_view::npos) return false;  // Go and C# capitalize keys
+  const auto has = [lower = sim::lower_case(line)](std::string_view word) { return lower.find(word) != lower.npos; };
+  const auto acquires = [](const auto& each) { return tools::call_named(each.second.first) == Call::acquire; };
+  return has("acquire") || has("release") || has("lock") || std::ranges::any_of(open_, acquires);
 }
 
 const Showing& showing() {

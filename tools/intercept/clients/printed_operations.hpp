@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "algorithms/process/context.hpp"
@@ -27,6 +28,8 @@ class PrintedOperations {
   };
   /// Returns what the entry changes about who holds a lock. REQUIRES: the record is a history entry.
   std::optional<LockChange> take(Context& context, const PrintedRecord& record);
+  /// Whether the line may be an entry that acquires or releases a lock.
+  [[nodiscard]] bool may_change_lock(std::string_view line) const;
 
  private:
   std::map<std::string, std::pair<std::string, std::string>> open_;  // by process: the operation and its key

@@ -100,9 +100,6 @@ struct Options {
   std::string entrypoint, workdir;  ///< empty: the image's
   Texts volumes;                    ///< sources, keyed by the path in the node
   bool init = false;
-
-  /// Whether the machines behave as they do since this `origin.format`.
-  [[nodiscard]] bool has_model(std::uint32_t format) const { return model >= format; }
 };
 
 struct Config {

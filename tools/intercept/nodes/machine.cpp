@@ -13,7 +13,10 @@ namespace {
 
 constexpr Site manner_site{"disk.survivors"};
 constexpr Site survival_site{"disk.survival"};
-constexpr Duration boot_time = std::chrono::milliseconds(10);  // programs assume that the uptime is not 0 ms
+// Programs take a timer whose last time is 0 to be long overdue. On Linux that is wrong only soon after a boot.
+constexpr Duration uptime_at_first_start = std::chrono::seconds(100'000);
+constexpr Duration uptime_after_power_failure = std::chrono::seconds(30);
+constexpr Duration uptime_of_early_model = std::chrono::milliseconds(10);
 
 }  // namespace
 
@@ -33,7 +36,7 @@ void Machine::begin_fault(const MachineFault& fault) {
     case MachineFault::Kind::dns_stale:
       return dns_faults_->begin(fault, addresses_);
     case MachineFault::Kind::pause_thread:
-      return traps_.add(fault, program_ && program_->kernel().scheduler.is_suspended());
+      return traps_.add(fault, program_ && program_->is_at_event());
     case MachineFault::Kind::tcp_reset:
     case MachineFault::Kind::tcp_truncate:
     case MachineFault::Kind::tcp_drop_idle:
@@ -106,7 +109,8 @@ void Machine::start(const Command& command, Surroundings surroundings, Wall wall
   } else {
     sandbox_.emplace(command);
     disk_.inodes.reboot();
-    uptime_at_start_ = boot_time;
+    uptime_at_start_ = has_started() ? uptime_after_power_failure : uptime_at_first_start;
+    if (surroundings.has_early_model) uptime_at_start_ = uptime_of_early_model;
     boot_seed_ = surroundings.seed;
   }
   now_ = {};

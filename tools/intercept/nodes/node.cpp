@@ -88,11 +88,12 @@ void Node::start(Context& context) {
   const char* const prefix = config_.plans.at(self).kind == NodeKind::suite ? "cd '{cwd}' || exit; " : "";
   const std::string line = config_.containers.contains(self) ? "" : filled_in(prefix + options.run, config_, self);
   const Command command = command_of(config_, self, line, machine_.places());
+  const bool stops_at_events = !surroundings.has_early_model;
   if (is_first)
     machine_.start(command, std::move(surroundings), context.wall());
   else
     machine_.restart(command, std::move(surroundings));
-  if (config_.options.has_model(4))
+  if (stops_at_events)
     machine_.program().streams().log().set_event_test(std::bind_front(&NodeOutput::is_event, &output_));
   deadlock_.clear();
   has_program_ = true;
@@ -159,6 +160,10 @@ void Node::notice_stop(Monotonic now) {
 
 void Node::turn(Context& context) {
   Program& program = machine_.program();
+  if (program.trap_printer()) {  // the fault starts before the next line is read
+    tell_reached_syscalls(context);
+    return wait(context);
+  }
   if (!program.is_at_event()) wake_at_ = Monotonic::max();
   ContextRandomness random(context);
   program.run(context.now(), context.wall() + wall_ahead_, random);
@@ -250,6 +255,10 @@ std::optional<ConnectionId> Node::awaited_connection() const {
   return socket == nullptr ? std::nullopt : socket->connection();
 }
 
+void Node::tell_reached_syscalls(Context& context) {
+  for (sim::SyscallReached& call : machine_.take_reached_syscalls()) context.observe(std::move(call));
+}
+
 void Node::tell_facts(Context& context) {
   Program& program = machine_.program();
   if (const std::vector<std::string> losses = machine_.take_losses(); !losses.empty())
@@ -260,7 +269,7 @@ void Node::tell_facts(Context& context) {
   output_.read(context, program, face_);
   if (output_.has_completed_setup()) coordinator_.complete_setup();
   for (std::string& file : program.file_calls().take_begun()) context.observe(Syncing{std::move(file)});
-  for (sim::SyscallReached& call : machine_.take_reached_syscalls()) context.observe(std::move(call));
+  tell_reached_syscalls(context);
   report_ended_commands(context);
   if (program.exit_code() && std::exchange(face_.runs, false)) report_exit(context, *program.exit_code());
   if (output_.ends().crash_due() <= context.now()) output_.ends().report_crash(context);

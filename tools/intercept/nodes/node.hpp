@@ -100,6 +100,7 @@ class Node final : public Process {
   /// After the machine was paused, its programs run only once everything that arrived meanwhile has been delivered.
   void notice_stop(Monotonic now);
   void tell_facts(Context& context);
+  void tell_reached_syscalls(Context& context);
   // node_orders.cpp
   void obey_orders(Context& context);
   void start_execs(NodeId self);

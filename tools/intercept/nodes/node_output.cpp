@@ -77,6 +77,7 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
 
 bool NodeOutput::is_event(std::string_view line) const {
   if (!config_.talks && has_state_marker(line)) return true;
+  if (operations_.may_change_lock(line)) return true;
   const std::string text(line);
   return std::ranges::any_of(patterns_, [&](const LinePattern& each) { return each.match(text).has_value(); });
 }

@@ -108,7 +108,8 @@ Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t se
           .hosts = hosts_of(config),
           .seed = seed,
           .host_name = host_name_of(config, self),
-          .logging_takes_time = config.talks || config.options.addressing == Addressing::time};
+          .logging_takes_time = config.talks || config.options.addressing == Addressing::time,
+          .has_early_model = config.talks || config.options.model < 4};
 }
 
 Command command_of(const Config& config, NodeId self, std::string line, const Places& places) {

@@ -8,7 +8,10 @@
 #include <cstdio>
 #include <cstring>
 #include <ctime>
+#include <filesystem>
+#include <fstream>
 #include <iostream>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -30,6 +33,32 @@ std::chrono::nanoseconds cpu_time_of(pid_t process) {
   if (clock_getcpuclockid(process, &clock) != 0 || clock_gettime(clock, &time) != 0) return {};
   return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
+
+namespace {
+
+/// Includes descendants, such as unmodified binaries, that still run or have been waited for.
+std::chrono::nanoseconds cpu_time_with_descendants(pid_t process) {
+  constexpr int fields_before_cutime = 13;  // after the command name; see proc_pid_stat(5)
+  std::string status;
+  std::getline(std::ifstream(fmt::format("/proc/{}/stat", process)), status, '\0');
+  std::istringstream fields(status.substr(status.rfind(')') + 1));
+  std::string skipped;
+  for (int i = 0; i < fields_before_cutime; ++i) fields >> skipped;
+  std::int64_t user_ticks = 0;
+  std::int64_t system_ticks = 0;
+  fields >> user_ticks >> system_ticks;
+  const std::chrono::nanoseconds tick = std::chrono::nanoseconds(std::chrono::seconds(1)) / sysconf(_SC_CLK_TCK);
+  std::chrono::nanoseconds time = cpu_time_of(process) + (user_ticks + system_ticks) * tick;
+  std::error_code gone;
+  for (std::filesystem::directory_iterator thread(fmt::format("/proc/{}/task", process), gone), end; thread != end;
+       thread.increment(gone)) {
+    std::ifstream children(thread->path() / "children");
+    for (pid_t child = 0; children >> child;) time += cpu_time_with_descendants(child);
+  }
+  return time;
+}
+
+}  // namespace
 
 Child::Child(ProcessLimits limits, const Body& body) : limits_(std::move(limits)) {
   state_->time_limit_ns = limits_.time.count();
@@ -136,15 +165,17 @@ void Child::enforce_time_limit() {
   const Duration simulated_time = state_->at.now;
   simulated_time_then_ = std::min(simulated_time_then_, simulated_time);  // a new run may have begun
   const bool has_progressed = limits_.allows_slow_runs && simulated_time - simulated_time_then_ >= progress_min;
+  // Servers may take long to start, while no simulated time passes.
+  const auto cpu_time = limits_.allows_slow_runs ? cpu_time_of : cpu_time_with_descendants;
   if (const std::uint64_t running = task(); running != timed_task_ || has_progressed) {
     simulated_time_then_ = simulated_time;
     timed_task_ = running;
     task_seen_ = Clock::now();
-    cpu_time_then_ = cpu_time_of(pid_);
+    cpu_time_then_ = cpu_time(pid_);
   }
   const Clock::duration passed = Clock::now() - task_seen_;
   if (timed_task_ == 0 || passed < limit) return;
-  if (cpu_time_of(pid_) - cpu_time_then_ < limit && passed / sleeping_factor < limit) return;
+  if (cpu_time(pid_) - cpu_time_then_ < limit && passed / sleeping_factor < limit) return;
   timed_out_ = true;
   kill(pid_, SIGKILL);
 }

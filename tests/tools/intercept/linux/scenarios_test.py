@@ -207,7 +207,8 @@ class Machine(Case):
 
     def test_memory_survives_a_kill_but_not_a_power_failure(self) -> None:
         line = "POSIX shared memory: {0} | SysV: {0} | /run/my.pid: {0} | monotonic: {1}".format
-        self.assertEqual(self.passes("restart").printed(), [line("new", 0), line("still there", 61), line("new", 0)])
+        self.assertEqual(self.passes("restart").printed(),
+                         [line("new", 100_000), line("still there", 100_061), line("new", 30)])
 
 
 class Determinism(Case):

@@ -72,6 +72,10 @@ void intercept_cpuid(Thread& thread) {
 }
 
 void limit_cpuid_interception(Thread& thread) {
+  // Go probes the processor while it initializes its packages, and a program that uses the network is past that.
+  if (thread.process->is_go && (thread.number() == SYS_listen || thread.number() == SYS_connect))
+    for (Thread* const each : thread.process->threads)
+      each->calls_since_exec = std::max(each->calls_since_exec, cpuid_intercepted_calls - 1);
   if (++thread.calls_since_exec == cpuid_intercepted_calls)
     thread.tracee.execute({SYS_arch_prctl, {ARCH_SET_CPUID, 1}});
 }

@@ -41,6 +41,7 @@ struct Surroundings {
   std::shared_ptr<Middlebox> middlebox = std::make_shared<Middlebox>();
   SyscallTraps* traps = nullptr;   ///< its machine's, if it has one
   bool logging_takes_time = true;  ///< otherwise an added log line shifts nothing
+  bool has_early_model = false;    ///< the option `model` is 3: no events, no uptime, and slow loops on the clock
   NetworkChoices network_choices{};
   bool keeps_orphans = false;  ///< whether connections outlive the processes, until the next start
 };

@@ -92,20 +92,20 @@ bool Program::is_finished() const {
 }
 
 void Program::run(Monotonic now, Wall wall, Picker& random) {
-  if (is_finished() || kernel_.scheduler.trap_printer() || kernel_.streams.log().has_event()) return;
+  if (is_finished() || kernel_.streams.log().has_event()) return;
   kernel_.random = &random;
-  kernel_.clock.now = std::max(kernel_.clock.now, now.time_since_epoch() + uptime_at_start_);
+  kernel_.scheduler.advance_to(now.time_since_epoch() + uptime_at_start_);
   if (!std::exchange(has_run_, true))  // the constructor, which created the main process, did not know the time
     for (const std::unique_ptr<Thread>& thread : kernel_.processes.threads()) thread->started = kernel_.clock.now;
   set_time_of_day(now, wall);
   if (kernel_.streams.feed_input()) ++kernel_.host_changes;
   kernel_.commands.serve_requests();
   if (signal_to_send_ != 0) signal_main_command(kernel_, std::exchange(signal_to_send_, 0));
-  kernel_.scheduler.run_turn(now.time_since_epoch() + uptime_at_start_, random);
+  const std::uint64_t host_changes = kernel_.host_changes;
+  kernel_.scheduler.run_turn(random);
   kernel_.random = nullptr;
-  if (is_at_event()) return;
-  require_host_space(kernel_.sandbox.places().home.kept);
-  if (kernel_.exit_code) kernel_.streams.end();
+  if (kernel_.host_changes != host_changes) require_host_space(kernel_.sandbox.places().home.kept);
+  if (kernel_.exit_code && !is_at_event()) kernel_.streams.end();
 }
 
 Monotonic Program::next_time() const {

@@ -30,6 +30,7 @@ constexpr Duration timed_calls_time = std::chrono::microseconds(1);  // of that 
 constexpr std::uint64_t busy_calls_max = 50'000;
 constexpr Duration busy_call_time = std::chrono::microseconds(10);
 constexpr Duration time_slice = std::chrono::milliseconds(4);
+constexpr std::uint32_t free_clock_reads = 8;
 
 bool may_run(const Thread& thread) {
   return thread.state == Thread::State::runnable && !thread.process->is_stopped && !thread.paused_by;
@@ -71,10 +72,15 @@ bool is_trap_of_debugger(const Kernel& kernel, Thread& thread) {
 
 }  // namespace
 
-void Scheduler::run_turn(Duration now, Picker& random) {
+void Scheduler::advance_to(Duration now) {
+  if (now >= turn_end_) printer_ = 0;
+  if (!is_suspended()) kernel_.clock.now = std::max(kernel_.clock.now, now);
+}
+
+void Scheduler::run_turn(Picker& random) {
   const Watchdog::Armed armed(watchdog_);
   Thread* thread = is_suspended() ? kernel_.processes.find_by_host_id(std::exchange(printer_, 0)) : nullptr;
-  if (thread == nullptr || !may_run(*thread) || now >= turn_end_) {
+  if (thread == nullptr || !may_run(*thread)) {
     begin_turn(random);
     thread = next_thread();
   }
@@ -152,6 +158,14 @@ Answer::Then Scheduler::count_poll(Thread& thread, std::uint32_t free_polls) {
   const std::uint32_t polls = thread.idle_polls++;
   if (polls < free_polls) return Answer::Then::continues;
   charge(thread, std::chrono::microseconds(std::int64_t{1} << std::min((polls - free_polls) / 4, 8U)));
+  return Answer::Then::yields;
+}
+
+Answer::Then Scheduler::count_clock_read(Thread& thread) {
+  if (kernel_.surroundings.has_early_model || thread.idle_polls < free_clock_reads)
+    return count_poll(thread, free_clock_reads);
+  const std::uint32_t doublings = std::min((thread.idle_polls++ - free_clock_reads) / 2, 12U);
+  charge(thread, std::min<Duration>(std::chrono::microseconds(std::int64_t{1} << doublings), time_slice));
   return Answer::Then::yields;
 }
 

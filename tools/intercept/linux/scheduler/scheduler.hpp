@@ -36,11 +36,14 @@ class Scheduler {
  public:
   Scheduler(Kernel& kernel, const ThreadOrder& order) : kernel_(kernel), order_(order) {}
 
-  /// Runs a turn, or goes on with the suspended one. `now`: the simulator's time, as an uptime.
-  void run_turn(Duration now, Picker& random);
+  /// Catches up with the simulator's time, given as an uptime. The clock of a suspended turn stands still, unless the
+  /// turn should have ended by now.
+  void advance_to(Duration now);
+  /// Runs a turn, or goes on with the suspended one.
+  void run_turn(Picker& random);
   /// Whether a thread has printed an event, and has not run since.
   [[nodiscard]] bool is_suspended() const { return printer_ != 0; }
-  /// Call before run_turn(). Returns whether a fault has caught the thread that suspended the turn, which ends it.
+  /// Returns whether a trap that the event has set catches the thread that suspended the turn, which ends that turn.
   [[nodiscard]] bool trap_printer();
   /// When a thread can next run without any input from outside; `forever` if none can.
   [[nodiscard]] Duration next_time() const;
@@ -58,6 +61,8 @@ class Scheduler {
   /// For a call with which a thread may be busy-waiting. After `free_polls` of them in a row it has to yield, and each
   /// takes more time, up to a quarter of a millisecond.
   [[nodiscard]] Answer::Then count_poll(Thread& thread, std::uint32_t free_polls);
+  /// Likewise for a read of a clock. Such a loop often works between the reads, so their time grows to a time slice.
+  [[nodiscard]] Answer::Then count_clock_read(Thread& thread);
 
  private:
   void begin_turn(Picker& random);

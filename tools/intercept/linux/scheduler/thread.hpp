@@ -4,9 +4,9 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -97,7 +97,7 @@ struct TracedProcess {
   std::uint64_t last_timestamp = 0;                           ///< of RDTSC
   std::optional<std::array<std::uint64_t, 4>> segv_action{};  ///< as given to rt_sigaction()
   std::uint32_t files_before_libc = 0;                        ///< see sandbox/lock_counting.hpp
-  std::map<std::uint64_t, Duration> call_times{};             ///< by context; see syscall_traps.hpp
+  std::unordered_map<std::uint64_t, Duration> call_times{};   ///< by context; see syscall_traps.hpp
   bool is_go = false;
   bool is_build_tool = false;  ///< it sees the real times of the project's files, to know what is out of date
   bool is_dumpable = true;     ///< as prctl() reports it

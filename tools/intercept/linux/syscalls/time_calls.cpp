@@ -14,10 +14,8 @@
 namespace orrery::programs {
 namespace {
 
-constexpr std::uint32_t free_clock_reads = 8;
-
 Answer after_clock_read(Kernel& kernel, Thread& thread, std::int64_t result = 0) {
-  return returns(result, kernel.scheduler.count_poll(thread, free_clock_reads));
+  return returns(result, kernel.scheduler.count_clock_read(thread));
 }
 
 std::optional<Duration> read_clock(const Kernel& kernel, const Thread& thread, clockid_t id) {
