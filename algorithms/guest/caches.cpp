@@ -10,6 +10,7 @@
 
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/process/boot_id.hpp"
+#include "algorithms/spec/ring_rules.hpp"
 
 namespace orrery::guest {
 namespace {
@@ -65,11 +66,15 @@ void CacheClient::change_homes(Context& context, std::uint32_t cache) {
   for (std::uint32_t i = 0; i < keys; ++i) before[i] = home_of(key(i));
   choose_homes();
   HomesChanged changed{config_->caches[cache], face().caches};
+  const bool returns = state.caches[cache].listed && !state.caches[cache].out;
+  const auto change_of = [&](std::uint32_t each) {
+    return each == cache ? spec::weight_change(!returns, returns) : spec::WeightChange::none;
+  };
   for (std::uint32_t i = 0; i < keys && homes_ != nullptr; ++i) {
     const std::uint32_t now = home_of(key(i));
     if (now == before[i]) continue;
     ++changed.moved;
-    if (now != cache && before[i] != cache) ++changed.elsewhere;
+    if (!spec::is_minimal_move(change_of(before[i]), change_of(now))) ++changed.elsewhere;
   }
   context.observe(changed);
 }

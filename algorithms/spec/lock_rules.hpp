@@ -29,15 +29,16 @@ struct Tenure {
 template <class Holder>
 class Fence {
  public:
-  /// A grant needs a higher token. Only the holder of the highest one may be given it again.
+  [[nodiscard]] bool admits_new_grant(std::uint64_t token) const { return !token_ || token > *token_; }
+  /// The same, but the holder of the highest token may be given it again.
   [[nodiscard]] bool admits_grant(std::uint64_t token, const Holder& to) const {
-    return !token_ || token > *token_ || (token == *token_ && to == holder_);
+    return admits_new_grant(token) || (token == token_ && to == holder_);
   }
   /// A write needs a token that is at least as high.
   [[nodiscard]] bool admits_write(std::uint64_t token) const { return token >= this->token(); }
   /// Does nothing unless the token is higher than all before it.
   void raise(std::uint64_t token, const Holder& holder, std::uint64_t event) {
-    if (token_ && token <= *token_) return;
+    if (!admits_new_grant(token)) return;
     token_ = token;
     holder_ = holder;
     event_ = event;

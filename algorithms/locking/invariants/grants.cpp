@@ -14,32 +14,28 @@ void GrantChecker::on_granted(const LockStep& step, const Granted& granted) {
   const NodeId service = service_of(step.node);
   Grant* before =
       find_where(grants_, [&](const Grant& grant) { return grant.lock == granted.lock && grant.service == service; });
-  const bool promised = before != nullptr && before->owner != granted.owner && before->until > step.now;
-  step.check(Claim::server_exclusion, !promised, [&] {
+  step.check(Claim::server_exclusion, before == nullptr || !before->excludes(granted.owner, step.now), [&] {
     return cited(step.world, {.events = {before->event}}, "{} grants {} to {} while {} holds it", step.node,
-                 CitedKey{granted.lock}, granted.client, before->owner.client);
+                 CitedKey{granted.lock}, granted.client, before->holder.client);
   });
   const Duration until = granted.lease > Duration(0) ? step.now + granted.lease : Duration::max();
-  if (before == nullptr)
-    grants_.push_back({granted.lock, service, granted.owner, until, step.node, step.event});
-  else
-    *before = {granted.lock, service, granted.owner, until, step.node, step.event};
+  if (before == nullptr) before = &grants_.emplace_back();
+  *before = {{granted.owner, until, step.event}, granted.lock, service, step.node};
   if (granted.token == Token{}) return;
-  LastToken* last = find_where(tokens_, [&](const LastToken& each) { return each.lock == granted.lock; });
-  if (last == nullptr) last = &tokens_.emplace_back(LastToken{granted.lock, {}, {}});
   // A new primary reports the leases that it keeps as grants, with their old tokens.
-  const bool same = granted.token == last->token && granted.owner == last->owner;
-  step.check(Claim::tokens_grow, granted.token > last->token || same, [&] {
-    return cited(step.world, {.events = {last->event}}, "{} grants {} with token {} after it was granted with token {}",
-                 step.node, CitedKey{granted.lock}, granted.token.value, last->token.value);
+  spec::Fence<Owner>& fence = tokens_[granted.lock];
+  step.check(Claim::tokens_grow, fence.admits_grant(granted.token.value, granted.owner), [&] {
+    return cited(step.world, {.events = {fence.event()}},
+                 "{} grants {} with token {} after it was granted with token {}", step.node, CitedKey{granted.lock},
+                 granted.token.value, fence.token());
   });
-  if (granted.token > last->token) *last = {granted.lock, granted.token, granted.owner, step.event};
+  fence.raise(granted.token.value, granted.owner, step.event);
 }
 
 void GrantChecker::on_extended(const LockStep& step, const Extended& extended) {
   if (replaced(step.node)) return;
   Grant* grant = find_where(grants_, [&](const Grant& each) {
-    return each.lock == extended.lock && each.service == service_of(step.node) && each.owner == extended.owner;
+    return each.lock == extended.lock && each.service == service_of(step.node) && each.holder == extended.owner;
   });
   if (grant != nullptr) grant->until = std::max(grant->until, step.now + extended.lease);
 }
@@ -49,13 +45,13 @@ void GrantChecker::on_freed(const LockStep& step, const Freed& freed) {
   const Owner asked = free == nullptr ? freed.asked : free->owner;
   const Grant* grant = find_where(
       grants_, [&](const Grant& each) { return each.lock == freed.lock && each.service == service_of(step.node); });
-  const bool anothers = grant != nullptr && grant->by == step.node && grant->until > step.now && grant->owner != asked;
+  const bool anothers = grant != nullptr && grant->by == step.node && grant->excludes(asked, step.now);
   step.check(Claim::release_frees_own, freed.owner == asked && !anothers, [&] {
     return cited(step.world, "{} releases {} on behalf of {}, but {} holds it", step.node, CitedKey{freed.lock},
-                 asked.client, anothers ? grant->owner.client : freed.client);
+                 asked.client, anothers ? grant->holder.client : freed.client);
   });
   // A replaced primary cannot free its successor's grants.
-  if (grant != nullptr && (grant->by == step.node || grant->owner == asked)) end_grant(step.node, freed.lock);
+  if (grant != nullptr && (grant->by == step.node || grant->holder == asked)) end_grant(step.node, freed.lock);
 }
 
 void GrantChecker::on_expired(const LockStep& step, const Expired& expired) {
@@ -76,8 +72,8 @@ void GrantChecker::on_takeover(NodeId server) {
 void GrantChecker::recall(Remembered& memory) const {
   memory.note_values("primary", primary_);
   for (const Grant& each : grants_)
-    memory.note_values("grant", each.lock, each.service, each.owner, each.until, each.by);
-  for (const LastToken& each : tokens_) memory.note_values("token", each.lock, each.token, each.owner);
+    memory.note_values("grant", each.lock, each.service, each.holder, each.until, each.by);
+  for (const auto& [lock, fence] : tokens_) memory.note_values("token", lock, fence.token(), fence.holder());
 }
 
 void GrantChecker::end_grant(NodeId server, const std::string& lock) {

@@ -2,11 +2,13 @@
 // lock.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
 #include "algorithms/locking/invariants/claims.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
+#include "algorithms/spec/lock_rules.hpp"
 
 namespace orrery::locking {
 
@@ -24,19 +26,10 @@ class GrantChecker {
 
  private:
   /// A lease that a service has granted and not ended.
-  struct Grant {
+  struct Grant : spec::Tenure<Owner> {
     std::string lock;
     NodeId service = no_node;  ///< a server; no_node: all servers form one service
-    Owner owner;
-    Duration until{};  ///< in true time; max(): no end
     NodeId by = no_node;
-    std::uint64_t event = 0;
-  };
-  struct LastToken {
-    std::string lock;
-    Token token{};
-    Owner owner;
-    std::uint64_t event = 0;  ///< of its grant
   };
 
   [[nodiscard]] NodeId service_of(NodeId server) const { return independent_ ? server : no_node; }
@@ -46,8 +39,8 @@ class GrantChecker {
 
   bool independent_;
   std::vector<Grant> grants_;
-  std::vector<LastToken> tokens_;
-  NodeId primary_ = no_node;  ///< the server that took over last
+  std::map<std::string, spec::Fence<Owner>> tokens_;  ///< by lock
+  NodeId primary_ = no_node;                          ///< the server that took over last
 };
 
 }  // namespace orrery::locking

@@ -38,29 +38,29 @@ void WriteChecker::check_accepted(const LockStep& step, const Write& write) {
     newest =
         &writes_.emplace_back(Newest{write.resource, attempt == nullptr ? std::string() : attempt->lock, {}, 0, {}});
   // Tokens order the holders. If they are equal, the later holder is the one whose hold began later.
-  const bool later = write.token != newest->token ? write.token > newest->token
-                                                  : write.owner == newest->owner || number >= newest->number;
+  const bool is_tie = write.token.value == newest->fence.token();
+  const bool later =
+      is_tie ? write.owner == newest->owner || number >= newest->number : newest->fence.admits_write(write.token.value);
   step.check(Claim::resource_never_goes_back, later, [&] {
     const ViolationCitations cites{.events = {newest->event}, .nodes = {write.owner.client, newest->owner.client}};
     const CitedKey resource{write.resource};
-    return write.token != newest->token
-               ? cited(step.world, cites, "{} accepts a write with token {} after one with token {}", resource,
-                       write.token.value, newest->token.value)
-               : cited(step.world, cites, "{} accepts a write from {} after a write from a later holder", resource,
-                       write.owner.client);
+    return !is_tie ? cited(step.world, cites, "{} accepts a write with token {} after one with token {}", resource,
+                           write.token.value, newest->fence.token())
+                   : cited(step.world, cites, "{} accepts a write from {} after a write from a later holder", resource,
+                           write.owner.client);
   });
   if (later) {
     newest->owner = write.owner;
     newest->event = step.event;
   }
-  newest->token = std::max(newest->token, write.token);
+  newest->fence.raise(write.token.value, write.owner, step.event);
   newest->number = std::max(newest->number, number);
 }
 
 void WriteChecker::recall(Remembered& memory) const {
   for (const HeldAttempt& each : attempts_) memory.note_values("attempt", each.owner, each.lock, each.number);
   for (const Newest& each : writes_)
-    memory.note_values("write", each.resource, each.lock, each.token, each.number, each.owner);
+    memory.note_values("write", each.resource, each.lock, each.fence.token(), each.number, each.owner);
 }
 
 }  // namespace orrery::locking

@@ -9,6 +9,7 @@
 #include "algorithms/locking/invariants/claims.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
 #include "algorithms/locking/protocol/messages.hpp"
+#include "algorithms/spec/lock_rules.hpp"
 
 namespace orrery::locking {
 
@@ -41,7 +42,7 @@ class WriteChecker {
   struct Newest {
     std::string resource;
     std::string lock;
-    Token token{};
+    spec::Fence<Owner> fence;
     std::uint64_t number = 0;
     Owner owner;
     std::uint64_t event = 0;  ///< in which the storage accepted the last write of `owner`

@@ -17,6 +17,7 @@
 #include "algorithms/hashing/balance.hpp"
 #include "algorithms/placement/protocol/directory.hpp"
 #include "algorithms/process/cited_evidence.hpp"
+#include "algorithms/spec/ring_rules.hpp"
 
 namespace orrery::placement {
 
@@ -340,10 +341,13 @@ void PlacementJudge::judge_moves(const Moment& moment) const {
   const std::vector<NodeId>& before = *ghost_.owners;
   const std::vector<NodeId>& after = *moment.directory.state.owners;
   const bool comes = change->after > change->before;
+  const auto change_of = [&](NodeId node) {
+    return node == change->node ? spec::weight_change(change->before, change->after) : spec::WeightChange::none;
+  };
   std::uint64_t moved = 0;
   for (std::uint32_t i = 0; i < after.size(); ++i) {
     moved += before[i] == after[i] ? 0U : 1U;
-    const bool kept = before[i] == after[i] || (comes ? after[i] : before[i]) == change->node;
+    const bool kept = before[i] == after[i] || spec::is_minimal_move(change_of(before[i]), change_of(after[i]));
     moment.check(Claim::monotone, kept, [&] {
       return cited(moment.step.world, "{} moves from {} to {} although only {} changed", CitedKey{config_->key(i)},
                    before[i], after[i], change->node);
@@ -482,7 +486,7 @@ void PlacementJudge::judge_balance(const Moment& moment) const {
       return cited(moment.step.world, "{} has {} of {} keys, but the statistical bound is {:.0f}", member.node, load,
                    keys, *most);
     });
-    const double fair = keys * static_cast<double>(member.weight.parts_per_billion) / weights;
+    const double fair = spec::fair_load(options.keys, static_cast<double>(member.weight.parts_per_billion), weights);
     chi_square += (load - fair) * (load - fair) / fair;
     fair_min = std::min(fair_min, fair);
   }

@@ -70,11 +70,11 @@ void HolderChecker::on_granted(const TableStep& step, const LockGranted& fact) {
                  own.holders.front().session.client);
   });
   if (fact.mode != Mode::together || own.holders.empty()) own.permits = fact.permits;
-  step.check(TableClaim::tokens_grow, fact.token > own.last, [&] {
+  step.check(TableClaim::tokens_grow, own.tokens.admits_new_grant(fact.token.value), [&] {
     return cited(step.world, "{} is granted with token {} after it was granted with token {}", CitedKey{fact.lock},
-                 fact.token.value, own.last.value);
+                 fact.token.value, own.tokens.token());
   });
-  own.last = std::max(own.last, fact.token);
+  own.tokens.raise(fact.token.value, fact.session, step.event);
   if (own.delayed)
     step.check(TableClaim::lock_delay, step.now >= own.delay_until, [&] {
       return cited(step.world, "{} is granted {} {} ms before the end of its lock-delay", fact.session.client,

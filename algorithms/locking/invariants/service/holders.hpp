@@ -9,6 +9,7 @@
 #include "algorithms/locking/invariants/service/lock_claims.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/spec/lock_rules.hpp"
 
 namespace orrery::locking {
 
@@ -51,7 +52,7 @@ class HolderChecker {
     std::vector<Holder> holders;
     std::vector<Waiter> queue;
     std::uint64_t most = 0;  ///< of a barrier: the most clients that were there at once
-    Token last{};
+    spec::Fence<kv::SessionId> tokens;
     Duration delay_until{};  ///< the true time before which nobody may be granted the lock
     bool delayed = false;    ///< a delay has begun, and the lock has not been granted since
 

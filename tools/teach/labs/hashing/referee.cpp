@@ -19,6 +19,7 @@
 
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
+#include "algorithms/spec/ring_rules.hpp"
 #include "tools/teach/labs/hashing/operator.hpp"
 #include "tools/teach/labs/world/referee.hpp"
 
@@ -30,8 +31,8 @@ using maelstrom::text_in;
 
 /// With this many keys and 100 ring points per member, each bound is at least five standard deviations from the mean.
 constexpr std::uint64_t keys_for_balance = 100;  // for each member
-constexpr std::uint64_t most_shares = 2;
-constexpr std::uint64_t least_part_of_share = 3;
+constexpr double most_shares = 2;
+constexpr double least_part_of_share = 3;
 
 enum class Claim : std::uint8_t {
   settles,
@@ -198,17 +199,20 @@ class RingReferee final : public Referee {
                    epoch(), key, before, owner.name);
     }
     if (owners.size() < keys_for_balance * members.size()) return;
+    const double fair = spec::fair_load(owners.size(), 1, static_cast<double>(members.size()));
     for (const std::string& member : members) {
-      const std::uint64_t scaled = loads[member] * members.size();
-      scene.expect(Claim::balanced,
-                   scaled <= most_shares * owners.size() && scaled * least_part_of_share >= owners.size(),
+      const auto load = static_cast<double>(loads[member]);
+      scene.expect(Claim::balanced, load <= most_shares * fair && load * least_part_of_share >= fair,
                    "and all other nodes say that {} owns {} of {} keys; the fair share for each of {} members is {}",
                    member, loads[member], owners.size(), members.size(), owners.size() / members.size());
     }
   }
 
   [[nodiscard]] bool joins_or_leaves(const std::string& from, const std::string& to, std::uint64_t epoch) const {
-    return !lists_[epoch].contains(from) || !lists_[epoch - 1].contains(to);
+    const auto change_of = [&](const std::string& member) {
+      return spec::weight_change(lists_[epoch - 1].count(member), lists_[epoch].count(member));
+    };
+    return spec::is_minimal_move(change_of(from), change_of(to));
   }
 
   /// Whether the move is required, as far as the owners are known.

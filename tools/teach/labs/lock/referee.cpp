@@ -13,6 +13,7 @@
 #include <utility>
 #include <variant>
 
+#include "algorithms/spec/lock_rules.hpp"
 #include "tools/teach/labs/lock/client.hpp"
 #include "tools/teach/labs/world/referee.hpp"
 
@@ -22,8 +23,6 @@ namespace {
 using maelstrom::in_short;
 using maelstrom::text_in;
 using std::chrono::milliseconds;
-
-constexpr Duration slack = milliseconds(2);  // a node's clock shows whole milliseconds
 
 enum class Claim : std::uint8_t {
   answers_requests,
@@ -102,12 +101,11 @@ class LockReferee final : public Referee {
     Duration lease_end;    // counted from when the request was first received
     std::string value;
   };
-  struct Lock {
-    Ticket holder;            // the last
-    Duration until{};         // of its lease
-    Duration promised{};      // when the holder was last granted the lease
-    std::uint64_t token = 0;  // the greatest
-    Ticket other_released;    // the last other ticket released since the holder got the lock
+  /// With its last holder.
+  struct Lock : spec::Tenure<Ticket> {
+    Duration promised{};  // when the holder was last granted the lease
+    spec::Fence<Ticket> tokens;
+    Ticket other_released;  // the last other ticket released since the holder got the lock
   };
   /// The write made with a fencing token; each token is used for only one write.
   struct Write {
@@ -115,7 +113,7 @@ class LockReferee final : public Referee {
     Duration heard{};  // when it was first received
   };
   struct Stored {
-    std::uint64_t fence = 0;
+    spec::Fence<NodeId> fence;
     Duration fenced{};                        // when the fencing token last rose
     std::uint64_t written = 0;                // the token of `value`
     std::string value = "null";               // as JSON
@@ -135,7 +133,7 @@ class LockReferee final : public Referee {
     return ticket.number < clients_.at(ticket.client).first_open;
   }
   [[nodiscard]] bool is_held(const Lock& lock, Duration now) const {
-    return lock.holder.client != no_node && !is_given_up(lock.holder) && now < lock.until - slack;
+    return lock.holder.client != no_node && !is_given_up(lock.holder) && lock.is_running(now + spec::lease_slack);
   }
   [[nodiscard]] bool has_restarted(const Scene& scene, Duration since) const {
     return booted_.at(scene.step.node) > since;
@@ -214,7 +212,7 @@ class LockReferee final : public Referee {
                    text_of(lock.promised), holder, text_of(lock.until), since_promise(scene, lock));
       judge_token(scene, ticket, request.lock, answer);
     }
-    if (is_new) lock = {ticket, {}, {}, lock.token, {}};
+    if (is_new) lock = {{ticket, {}}, {}, lock.tokens, {}};
     lock.until = std::max(lock.until, request.lease_end);
     lock.promised = scene.step.now;
   }
@@ -233,11 +231,10 @@ class LockReferee final : public Referee {
                           "grants {} to {}, but the response has no integer fencing token in \"token\"", name, grantee);
     Lock& lock = locks_[name];
     const std::uint64_t token = number_in(answer, "token");
-    const bool rises = lock.holder.client == no_node || token > lock.token;
-    scene.expect(Claim::tokens_rise, rises || (token == lock.token && ticket == lock.holder),
+    scene.expect(Claim::tokens_rise, lock.tokens.admits_grant(token, ticket),
                  "grants {} to {} with token {}, but earlier granted it to {} with token {}{}", name, grantee, token,
-                 text_of(scene.step.world, lock.holder), lock.token, restart_since(scene, lock.promised));
-    lock.token = std::max(lock.token, token);
+                 text_of(scene.step.world, lock.holder), lock.tokens.token(), restart_since(scene, lock.promised));
+    lock.tokens.raise(token, ticket, scene.step.event);
   }
 
   /// A request that a later one has overtaken may be refused, and so may a lease from before a restart.
@@ -257,7 +254,7 @@ class LockReferee final : public Referee {
     Stored& stored = stored_[request.lock];
     const std::uint64_t token = request.number;
     if (deed.body.at("accepted") == false) {
-      scene.expect(Claim::accepts_newest, token < locks_[request.lock].token,
+      scene.expect(Claim::accepts_newest, token < locks_[request.lock].tokens.token(),
                    "rejects a {} from {} with token {}, which is the newest token of {}", request.type,
                    scene.name(deed.other), token, request.lock);
       const auto write = stored.in_doubt.find(token);  // a duplicate may have been applied before a crash
@@ -265,14 +262,12 @@ class LockReferee final : public Referee {
         stored.in_doubt.erase(write);
       return;
     }
-    scene.expect(Claim::refuses_old_tokens, token >= stored.fence,
+    scene.expect(Claim::refuses_old_tokens, stored.fence.admits_write(token),
                  "accepts a {} from {} with token {} for lock {}, but already accepted token {} at {}{}", request.type,
-                 scene.name(deed.other), token, request.lock, stored.fence, text_of(stored.fenced),
+                 scene.name(deed.other), token, request.lock, stored.fence.token(), text_of(stored.fenced),
                  restart_since(scene, stored.fenced));
-    if (token > stored.fence) {
-      stored.fence = token;
-      stored.fenced = scene.step.now;
-    }
+    if (token > stored.fence.token()) stored.fenced = scene.step.now;
+    stored.fence.raise(token, deed.other, scene.step.event);
     if (request.type == "write") return settle(stored, token, request.value);
     const std::string value = deed.body.at("value").dump();
     const auto done = std::find_if(stored.in_doubt.lower_bound(stored.written), stored.in_doubt.end(),
