@@ -44,6 +44,8 @@ class LeaderByTerm {
 
  private:
   [[nodiscard]] const Elected* find(std::uint64_t term) const {
+    if (!elected_->empty() && elected_->back().term == term) [[likely]]
+      return &elected_->back();
     const auto at = std::ranges::lower_bound(*elected_, term, {}, &Elected::term);
     return at != elected_->end() && at->term == term ? &*at : nullptr;
   }

@@ -1,7 +1,6 @@
 // An election is checked against the votes that were delivered, whatever the candidate counted.
 #include "algorithms/raft/invariants/elections.hpp"
 
-#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -45,19 +44,7 @@ void ElectionChecker::on_vote_received(const ServerEvent& event, const RequestVo
 
 void ElectionChecker::on_elected(const ServerEvent& event) {
   if (!event.forced()) check_quorum(event);
-  const Term term = event.after.term;
-  Ghost& ghost = event.ghost;
-  const auto by_term = [](const LeaderOf& each, Term wanted) { return each.term < wanted; };
-  const auto at = std::lower_bound(ghost.leaders->begin(), ghost.leaders->end(), term, by_term);
-  const bool taken = at != ghost.leaders->end() && at->term == term;
-  event.check(Claim::election_safety, !taken || at->node == event.step.node, [&] {
-    return cited(event.step.world, "term {} has two leaders: {} and {}", term.value, at->node, event.step.node);
-  });
-  if (!taken) {
-    const auto offset = at - ghost.leaders->begin();
-    auto& leaders = ghost.leaders.write();
-    leaders.insert(leaders.begin() + offset, {term, event.step.node});
-  }
+  event.ghost.leaders.check(event.step, event.after.term.value, event.verdicts, Claim::election_safety);
 }
 
 void ElectionChecker::check_step_down(const ServerEvent& event) {
@@ -95,7 +82,7 @@ void ElectionChecker::check_reply_to_stale_leader(const ServerEvent& event, Term
 }
 
 void ElectionChecker::recall(const GhostNotes& notes, const Ghost& ghost, const Config& config) const {
-  for (const LeaderOf& each : *ghost.leaders) notes.add_for(each.node, no_node, GhostNotes::leader, each.term);
+  for (const auto& each : ghost.leaders.all()) notes.add_for(each.node, no_node, GhostNotes::leader, each.term);
   for (std::uint32_t i = 0; i < ghost.nodes.size(); ++i) {
     const Node& node = nodes_[{i}];
     if (ghost.nodes[i].role != Role::candidate || node.votes_term != ghost.nodes[i].term) continue;

@@ -1,17 +1,10 @@
-// Lookups in the shared ghost state. The common cases (the latest term, a log that only grew) take constant time.
+// Lookups in the shared ghost state. The common case, a log that only grew, takes constant time.
 #include "algorithms/raft/invariants/ghost.hpp"
 
 #include <algorithm>
 #include <cstdint>
 
 namespace orrery::raft {
-
-NodeId Ghost::leader_of(Term term) const {
-  if (!leaders->empty() && leaders->back().term == term) return leaders->back().node;
-  const auto at = std::lower_bound(leaders->begin(), leaders->end(), term,
-                                   [](const LeaderOf& each, Term wanted) { return each.term < wanted; });
-  return at != leaders->end() && at->term == term ? at->node : no_node;
-}
 
 LogIndex Ghost::held_by(const Log& log) const {
   LogIndex high = std::min(log.last_index(), committed_index());

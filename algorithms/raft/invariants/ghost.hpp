@@ -10,6 +10,7 @@
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/server.hpp"
 #include "algorithms/raft/types.hpp"
+#include "algorithms/spec/leader_by_term.hpp"
 
 namespace orrery::raft {
 
@@ -27,11 +28,6 @@ struct NodeGhost {
   Term commit_term{};  ///< of the entry at commit_index
 };
 
-struct LeaderOf {
-  Term term{};
-  NodeId node{};
-};
-
 /// A configuration that some log has had, with the hash of the prefix that it ends.
 struct KnownConfiguration {
   ConfigurationAt at;
@@ -40,7 +36,7 @@ struct KnownConfiguration {
 
 struct Ghost {
   std::vector<NodeGhost> nodes;                      ///< by node
-  Cow<std::vector<LeaderOf>> leaders;                ///< by term; written by ElectionChecker
+  spec::LeaderByTerm leaders;                        ///< written by ElectionChecker
   Chunked<std::uint64_t> committed;                  ///< prefix hashes by index, from 1; written by CommitChecker
   Cow<std::vector<ConfigurationAt>> configurations;  ///< the committed ones, by index; written by CommitChecker
   Cow<std::vector<KnownConfiguration>> in_logs;      ///< the configurations that any log has had, by index
@@ -49,8 +45,6 @@ struct Ghost {
   [[nodiscard]] std::uint64_t committed_hash(LogIndex index) const {
     return index == LogIndex{} ? 0 : committed[index.value - 1];
   }
-  /// no_node if none was elected.
-  [[nodiscard]] NodeId leader_of(Term term) const;
   /// Whether `log`, with its snapshot, has the committed entries up to `index`.
   [[nodiscard]] bool agrees(const Log& log, LogIndex index) const {
     const LogIndex at = std::max(index, log.base_index);

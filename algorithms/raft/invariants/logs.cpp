@@ -98,7 +98,7 @@ void LogChecker::check_new_entries(const ServerEvent& event) {
 
 void LogChecker::check_leader_has_entries(const ServerEvent& event) {
   const Term term = event.after.last_term;
-  const NodeId leader = event.ghost.leader_of(term);
+  const NodeId leader = event.ghost.leaders.leader_of(term.value);
   if (leader == no_node) return;  // a log that a scenario began with
   const NodeGhost& leads = event.ghost.nodes[leader.value];
   if (leads.role != Role::leader || leads.term != term) return;

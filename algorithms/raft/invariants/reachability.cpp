@@ -120,7 +120,7 @@ void ReachabilityChecker::on_fact(const ServerEvent& event, const Message& fact)
     event.reach(Claim::snapshot_resumed, node.resumed == installed->index);
     event.reach(Claim::snapshot_while_joint, installed->joint);
   } else if (const auto* served = fact.as<ReadServed>()) {
-    event.reach(Claim::read_after_failover, served->term > event.ghost.leaders->front().term);
+    event.reach(Claim::read_after_failover, served->term.value > event.ghost.leaders.all().front().term);
   } else if (const auto* missed = fact.as<LeaseMissed>()) {
     event.reach(Claim::lease_missed, missed->ran_out);
   }

@@ -21,7 +21,7 @@ void check_lease_read(const ServerEvent& event, const kv::Reply& reply) {
   if (request == nullptr || request->session != reply.session || request->serial != reply.serial ||
       request->command.as<kv::Get>() == nullptr)
     return;
-  const LeaderOf& newest = event.ghost.leaders->back();
+  const auto& newest = event.ghost.leaders.all().back();
   event.check(Claim::lease_safety, newest.node == event.step.node,
               "the server serves a read under its lease, but {} has since been elected in term {}", newest.node,
               newest.term);

@@ -31,28 +31,10 @@ std::optional<Ratio> keep_promised_rules(sim::Plan& plan) {
 /// The violated property and its evidence; empty if the run passes.
 std::string violation_through_records(const scenario::Scenario& swarm, std::uint64_t seed) {
   sim::Plan plan = scenario::plan_of(swarm, seed);
-  const System* const original = plan.system;
-  std::shared_ptr<const Judge> checker;
-  if (original->name == "placement")
-    checker =
-        std::make_shared<ThroughRecords<RingAdapter>>(RingAdapter(keep_promised_rules(plan)), make_ring_checker());
-  else
-    checker =
-        std::make_shared<ThroughRecords<LockAdapter>>(LockAdapter(original->name != "redlock"), make_lock_checker());
-  System system = *original;
-  system.bind = [&](const SystemSetup& setup) {
-    Parts parts = original->bind(setup);
-    parts.judges = [&] {
-      std::vector<std::unique_ptr<Judge>> only;
-      only.push_back(checker->clone());
-      return only;
-    };
-    return parts;
-  };
-  plan.system = &system;
-  plan.linearizable = false;
-  const sim::RunResult result = sim::run(plan, seed);
-  return result.violation ? result.violation->claim + ": " + result.violation->evidence : result.failure;
+  if (plan.system->name != "placement")
+    return violation_of(plan, seed, ThroughRecords(LockAdapter(plan.system->name != "redlock"), make_lock_checker()));
+  const RingAdapter adapter(keep_promised_rules(plan));
+  return violation_of(plan, seed, ThroughRecords(adapter, make_ring_checker()));
 }
 
 void check_no_false_alarms(std::uint64_t seeds) {

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "algorithms/hashing/placements.hpp"
 #include "algorithms/locking/invariants/service/news.hpp"
@@ -15,6 +16,7 @@
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
 #include "algorithms/placement/protocol/directory.hpp"
 #include "algorithms/spec/record_checker.hpp"
+#include "sim/run/run.hpp"
 
 namespace orrery::spec::builtin {
 
@@ -44,6 +46,25 @@ class ThroughRecords final : public Judge {
   Adapter adapter_;
   std::unique_ptr<Judge> checker_;
 };
+
+/// Runs the plan with only this checker. Returns the violated property and its evidence; empty if the run passes.
+inline std::string violation_of(sim::Plan plan, std::uint64_t seed, const Judge& checker) {
+  const System* const original = plan.system;
+  System system = *original;
+  system.bind = [&](const SystemSetup& setup) {
+    Parts parts = original->bind(setup);
+    parts.judges = [&] {
+      std::vector<std::unique_ptr<Judge>> only;
+      only.push_back(checker.clone());
+      return only;
+    };
+    return parts;
+  };
+  plan.system = &system;
+  plan.linearizable = false;
+  const sim::RunResult result = sim::run(plan, seed);
+  return result.violation ? result.violation->claim + ": " + result.violation->evidence : result.failure;
+}
 
 class LockAdapter {
  public:

@@ -1,5 +1,6 @@
 runners += {'spec': [files(
   'builtin_locks_and_rings_test.cpp',
+  'builtin_raft_test.cpp',
   'lock_checker_test.cpp',
   'raft_checker_test.cpp',
   'ring_checker_test.cpp',

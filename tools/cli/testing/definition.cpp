@@ -111,6 +111,7 @@ Parts parts_of_test(const std::shared_ptr<const TestDefinition>& test, const Sys
     for (const Property& each : test->properties)
       checkers.push_back(each.model.empty() ? make_lambda_checker(each, test->topology, run_in_child)
                                             : make_linearizability_checker(each));
+    for (const spec::RecordKind& each : test->specifications) checkers.push_back(each.make_checker());
     return checkers;
   };
   parts.reliable = test->reliable_nodes();
@@ -126,6 +127,12 @@ Parts parts_of_test(const std::shared_ptr<const TestDefinition>& test, const Sys
 const Property* TestDefinition::property(std::string_view property_id) const {
   const auto found = std::ranges::find(properties, property_id, &Property::id);
   return found == properties.end() ? nullptr : &*found;
+}
+
+const spec::Specification* TestDefinition::specification_of(std::string_view rule) const {
+  for (const spec::RecordKind& each : specifications)
+    if (std::ranges::count(each.specification->properties(), rule, &ClaimInfo::name) > 0) return each.specification;
+  return nullptr;
 }
 
 std::vector<NodeId> TestDefinition::reliable_nodes() const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "algorithms/process/system.hpp"
+#include "algorithms/spec/specifications.hpp"
 #include "sim/property/checkers.hpp"
 #include "tools/sdk/include/orrery/test.hpp"
 
@@ -19,6 +20,7 @@ struct TestDefinition {
   std::string id;  ///< the title as an identifier
   Topology topology{};
   std::vector<Property> properties{};
+  std::vector<spec::RecordKind> specifications{};
   Faults faults{};
   Duration duration = std::chrono::seconds(2);
   std::vector<std::string> patches{};  ///< JSON
@@ -27,6 +29,8 @@ struct TestDefinition {
   [[nodiscard]] static const TestDefinition& of(const Test& test) { return *test.definition_; }
   /// Null if there is none.
   [[nodiscard]] const Property* property(std::string_view property_id) const;
+  /// The specification that has this rule; null if none does.
+  [[nodiscard]] const spec::Specification* specification_of(std::string_view rule) const;
   /// Throws BadInput for an unknown name.
   [[nodiscard]] std::vector<NodeId> reliable_nodes() const;
 };

@@ -5,6 +5,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
+#include <set>
 #include <sstream>
 
 #include <fmt/format.h>
@@ -92,6 +93,10 @@ Report with_paths(Report report) {
   return report;
 }
 
+std::string no_rule_evaluated(const spec::RecordKind& kind) {
+  return fmt::format("no rule of \"{}\" was evaluated on a {}", kind.specification->name(), kind.record->name);
+}
+
 }  // namespace
 
 TestRunner::TestRunner(const detail::TestDefinition& test)
@@ -151,11 +156,21 @@ Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool
                   .evidence = result.remarks.evidence};
   if (!of_run.is_violated) of_run.add_passing_run(std::nullopt, result.remarks.doubts);
   TestFindings findings(plan, of_run);
-  for (const sim::ClaimReport& each : result.claims)
-    if (!of_run.is_violated && each.info.kind == ClaimKind::always && each.checks == 0 && !each.ignored)
+  std::set<const spec::Specification*> exercised;
+  for (const sim::ClaimReport& each : result.claims) {
+    const spec::Specification* const specification = test_.specification_of(each.info.name);
+    if (each.checks > 0) exercised.insert(specification);
+    if (!of_run.is_violated && specification == nullptr && each.info.kind == ClaimKind::always && each.checks == 0 &&
+        !each.ignored)
       findings.raise(sim::doubts::property, fmt::format("\"{}\" was never evaluated in this run", each.info.about),
                      idle_remedy);
+  }
+  for (const spec::RecordKind& each : test_.specifications)
+    if (!of_run.is_violated && !exercised.contains(each.specification))
+      findings.raise(sim::doubts::property, no_rule_evaluated(each), idle_remedy);
   Report report = findings.report(test_.title, origin);
+  if (!test_.specifications.empty())
+    for (const std::string& warning : result.remarks.warnings) report.text += fmt::format("  {}\n", warning);
   if (result.violation) {
     const detail::Property* const property = test_.property(result.violation->claim);
     report.violated = property != nullptr ? property->title : result.violation->claim;
@@ -250,7 +265,12 @@ Report TestRunner::review_campaign(const campaign::Report& campaign, std::uint64
   const std::string seeds = counted(campaign.seeds_run(), "seed");
   if (campaign.scenarios.at(0).claims.empty())
     findings.raise_blocking(sim::doubts::no_checks, "the test has no property", "add one with always()");
+  std::set<const spec::Specification*> exercised;
   for (const auto& [id, tally] : campaign.scenarios.at(0).claims) {
+    if (const spec::Specification* const specification = test_.specification_of(id)) {
+      if (tally.checks > 0) exercised.insert(specification);
+      continue;
+    }
     const detail::Property* const property = test_.property(id);
     const bool is_reachability = tally.kind == ClaimKind::sometimes;
     if (tally.ignored > 0 || (is_reachability ? tally.reached : tally.checks) > 0) continue;
@@ -259,7 +279,12 @@ Report TestRunner::review_campaign(const campaign::Report& campaign, std::uint64
                                         is_reachability ? "true" : "evaluated", seeds),
                             is_reachability ? "run more seeds" : idle_remedy);
   }
+  for (const spec::RecordKind& each : test_.specifications)
+    if (!exercised.contains(each.specification))
+      findings.raise_blocking(sim::doubts::property, no_rule_evaluated(each), idle_remedy);
   Report report = findings.report(test_.title, fmt::format("{}, {}", seeds, counted(campaign.events(), "event")));
+  for (const auto& [warning, count] : campaign.scenarios.at(0).warnings)
+    if (!test_.specifications.empty() && count == campaign.seeds_run()) report.text += fmt::format("  {}\n", warning);
   if (!report.passed) report.text += end_of_run(first_seed);
   return report;
 }
@@ -278,8 +303,9 @@ std::string TestRunner::end_of_run(std::uint64_t seed) const {
 }
 
 Report TestRunner::explore(const ExploreLimits& limits, const std::vector<detail::Property>& owed) const {
-  if (std::ranges::count(test_.properties, ClaimKind::always, &detail::Property::kind) == 0)
-    throw BadInput("explore() checks only always() and linearizable(), and this test has neither");
+  if (std::ranges::count(test_.properties, ClaimKind::always, &detail::Property::kind) == 0 &&
+      test_.specifications.empty())
+    throw BadInput("explore() checks only always(), linearizable() and conforms_to(), and this test has none of them");
   std::vector<std::string> words{"explore",
                                  "-q",
                                  "--json",

@@ -148,6 +148,22 @@ Test& Test::linearizable(const std::string& model) {
   return *this;
 }
 
+Test& Test::conforms_to(const std::string& specification) {
+  detail::TestDefinition& test = edit();
+  const auto name_of = [](const spec::RecordKind& kind) { return kind.specification->name(); };
+  if (std::ranges::count(test.specifications, specification, name_of) > 0) return *this;
+  std::string known;
+  for (const spec::RecordKind& each : spec::record_kinds()) {
+    if (name_of(each) == specification) {
+      test.specifications.push_back(each);
+      return *this;
+    }
+    known.append(known.empty() ? "" : ", ").append(name_of(each));
+  }
+  test.errors.push_back(fmt::format("there is no specification \"{}\"; expected one of {}", specification, known));
+  return *this;
+}
+
 Report Test::run(std::uint64_t seed) const {
   return report_of(*definition_, [&](const tools::TestRunner& runner) { return runner.run(seed); });
 }

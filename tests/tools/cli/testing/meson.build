@@ -3,6 +3,7 @@ runners += {'testing': [files(
   'generated_test.cpp',
   'nodes_test.cpp',
   'properties_test.cpp',
+  'records_test.cpp',
 ), [tools_dep]]}
 
 # Whole programs, as users write them. gdb needs the sample's debug information.

@@ -19,6 +19,7 @@
 
 #include "algorithms/node/behavior.hpp"
 #include "algorithms/process/doubt.hpp"
+#include "algorithms/spec/records.hpp"
 #include "sim/property/clause.hpp"
 
 namespace orrery {
@@ -119,6 +120,8 @@ class Test {
   }
   /// Checks the operations that nodes report with Node::invoke().
   Test& linearizable(const std::string& model = "key-value");
+  /// Checks the state records that nodes observe against the rules of "raft", "lock" or "ring".
+  Test& conforms_to(const std::string& specification);
 
   Report run(std::uint64_t seed = 1) const;
   /// Runs seeds until one fails, and minimizes it.
