@@ -105,7 +105,9 @@ void PlanDirector::after(World& world, const Happening& happening) {
     held_is_stale_ = true;
   else
     watch_conditions(world, happening);
+  const bool was_stopped = world.stopped();
   early_end_.after(world, written_);
+  if (world.stopped() && !was_stopped) PhaseFollower::settle(world, *plan_);
 }
 
 void PlanDirector::watch_conditions(World& world, const Happening& happening) {

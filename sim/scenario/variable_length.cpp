@@ -81,6 +81,12 @@ void make_optional(JsonValue& fault) {
     fault.members.push_back({"chance", fault.place, read_json("chance", "1")});
 }
 
+bool has_final_jobs(const Binding& binding) {
+  const auto has = [&](const char* group) { return !binding.plan.system_setup.added_called(group).empty(); };
+  return has("final") || has("probes") || has("suites") ||
+         given(*given(binding.root, "system"), "test_commands") != nullptr;
+}
+
 /// A run that ends once it has recovered can afford to wait for every time limit.
 void make_time_for_limits(Binding& binding) {
   sim::Plan& plan = binding.plan;
@@ -160,8 +166,10 @@ void bind_variable_end(Binding& binding) {
     const JsonValue* const value = given(*duration, key);
     const std::optional<Duration> time = value == nullptr ? std::nullopt : binding.read.duration(*value);
     if (!time) return std::nullopt;
-    if (sim::backend_of(binding.system).runs_binaries)
-      binding.read.fail(*value, "unmodified binaries do not report that they have recovered; use final checks");
+    if (const bool runs_binaries = sim::backend_of(binding.system).runs_binaries; runs_binaries && key == "grace")
+      binding.read.fail(*value, R"(unmodified binaries have no grace period; raise a property's "within" instead)");
+    else if (runs_binaries && has_final_jobs(binding))
+      binding.read.fail(*value, "final checks, probes, suites and test commands decide when the run ends; remove this");
     else if (std::max(*time, binding.plan.duration) > std::chrono::years(1))
       binding.read.fail(*value, "the times of a run of variable length must be at most a year");
     else if (binding.plan.calm == Duration(0))

@@ -176,6 +176,14 @@ TEST_CASE("a field is compared with a number, a duration, a truth value, a name 
   CHECK(parse_messages(text_of(messages)) == messages);
 }
 
+TEST_CASE("nodes have field tests too, and are not taken for a message type") {
+  CHECK(text_of(parse_nodes("1 of servers[commit < 5, role == leader] & !n1[term>2]")) ==
+        "1 of servers[commit<5,role=leader] & !n1[term>2]");
+  CHECK(parse_nodes("servers[commit<5]") != parse_nodes("servers[commit<6]"));
+  CHECK_FALSE(parse_messages("leader[term>2]->n1").pattern);
+  CHECK(parse_messages("Ping[term>2] leader[term>3]->n1").pattern->tests.size() == 1);
+}
+
 TEST_CASE("a mistake has a caret below it") {
   const auto n = [](std::string_view text) { return error_of(parse_nodes, text); };
   const auto l = [](std::string_view text) { return error_of(parse_link, text); };

@@ -36,6 +36,7 @@ runners += {'scenario': [files(
   'steps_test.cpp',
   'strategy_test.cpp',
   'swarm_words_test.cpp',
+  'targets_test.cpp',
   'variable_length_test.cpp',
 ), [tools_dep]]}
 

@@ -20,6 +20,7 @@ struct ProgramArguments {
   bool no_images = false;
   std::vector<std::string> probes{};  ///< like `drivers`
   std::vector<std::string> suites{};
+  std::string records{};  ///< the kind of state records that the programs print; empty: none
 
   [[nodiscard]] bool has_compose_options() const {
     return !env_files.empty() || !profiles.empty() || !without.empty() || !images.empty() || no_images;

@@ -140,6 +140,8 @@ int new_command(Console& console, const NewOptions& options) {
                         servers.probes.empty() && servers.suites.empty()))
     throw BadInput(
         "--setup, --driver, --final, --probe and --suite need --programs SERVERS: the servers that these jobs test");
+  if (!has_servers && !servers.records.empty())
+    throw BadInput("--records needs --programs SERVERS: the programs that print the records");
   const auto note_unused = [&](bool is_unused, std::string_view flag, std::string_view why) {
     if (is_unused && console.verbosity >= 0) console.err << fmt::format("note: {} has no effect: {}\n", flag, why);
   };
@@ -216,6 +218,8 @@ Action add_new(Program& program) {
     command.repeatable(
         "--suite JOB", options->servers.suites,
         "with --programs: an existing test suite as the probe and the load, such as 'tests=python3 -m pytest'");
+    command.option("--records KIND", options->servers.records,
+                   "with --programs: test a library that prints state records; raft, lock or ring");
     add_compose_options(command, options->servers);
   }
   command.option("--project DIR", options->project,

@@ -4,6 +4,7 @@ programs_command_sources = files(
   'cmd_maelstrom.cpp',
   'cmd_pack.cpp',
   'cmd_shell.cpp',
+  'default_faults.cpp',
   'new_programs.cpp',
   'new_servers.cpp',
   'programs_dependencies.cpp',

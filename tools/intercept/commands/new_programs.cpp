@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/enum_names.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
@@ -45,6 +46,10 @@ Names scope_of_test(const ProgramsPlan& plan) {
   Names probes = jobs_in_role(plan, Role::probe);
   std::ranges::copy(jobs_in_role(plan, Role::suite), std::back_inserter(probes));
   Names lines{"checked: no server exits on its own, jobs end with status 0, and printed assertions hold"};
+  if (plan.records)
+    lines.push_back(
+        fmt::format("checked: the `{}` invariants, once the programs print the records that README.md shows",
+                    name_of(*plan.records)));
   if (!probes.empty())
     lines.push_back(
         fmt::format("checked: {} must succeed before the faults, and within 60s after them", enumerated(probes)));
@@ -55,12 +60,12 @@ Names scope_of_test(const ProgramsPlan& plan) {
     lines.push_back(fmt::format(
         R"(not checked: the replies of {}, because none of these servers refers to another; if they form one store, add `"linearizable"` to `check`)",
         enumerated(store.nodes)));
-  else
+  else if (!plan.records)
     lines.emplace_back("not checked: whether data is lost or wrong, unless a job prints an assertion about it");
   if (plan.has(Role::suite))
     lines.emplace_back(
         "not checked: tests that fail while a fault makes requests fail, unless you set `tolerated_failures`");
-  if (probes.empty() && !plan.loads_store)
+  if (probes.empty() && !plan.loads_store && !plan.records)
     lines.emplace_back(
         "not checked: whether the application works again after the faults; give a command for that with `--probe`, or "
         "a test suite with `--suite`");
@@ -75,7 +80,9 @@ Names remarks_on(const ProgramsPlan& plan) {
     remarks.push_back(fmt::format(
         "`{}` only requests each web server's home page; to test what the application does, replace it in `drivers`",
         plan.visitor));
-  else if (!plan.loads_store && !plan.has_load())
+  else if (plan.records == RecordKind::raft && !plan.loads_store && !plan.has_load())
+    remarks.emplace_back("nothing sends requests to the servers, so the leader has to propose entries by itself");
+  else if (!plan.loads_store && !plan.has_load() && !plan.records)
     remarks.emplace_back("nothing sends requests to the servers yet; add a program that does to `drivers`");
   for (const ProgramNode& node : plan.nodes)
     if (node.role == ProgramNode::Role::driver && calls_test_runner(node.command))
@@ -116,9 +123,10 @@ fs::path repository_of(const fs::path& here) {
 
 }  // namespace
 
-ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs) {
-  const ProgramsPlan plan = plan_for_programs(programs.nodes);
-  if (!place.source.empty() && plan.is_idle())
+ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs,
+                               std::optional<RecordKind> records) {
+  const ProgramsPlan plan = plan_for_programs(programs.nodes, records);
+  if (!place.source.empty() && !records && plan.is_idle())
     throw BadInput(
         fmt::format("nothing would send requests to {}, so a run would test nothing; add a client, such as --driver "
                     "'load=python3 load.py'",
@@ -155,6 +163,9 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
                       (place.source.empty() || place.source == "-" ? "" : fmt::format(" of `{}`", place.source))},
       {"NEEDS", part("They need these Debian packages:\n\n    apt-get install ", packages)},
       {"ORIGIN", origin_of_programs(programs)},
+      {"RECORDS", records ? "\n" + filled_template(fmt::format("programs/{}.md", name_of(*records)),
+                                                   {{"FOLDER", shell_word(place.folder)}})
+                          : ""},
       {"REBUILD", part("After you change the sources, rebuild the images:\n\n    ",
                        fmt::format("{}", fmt::join(programs.build_commands, "\n    ")))},
       {"JUDGED", fmt::format("- {}\n", fmt::join(project.scope, "\n- "))},

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "tools/cli/templates/new_system.hpp"
+#include "tools/intercept/commands/programs_scenario.hpp"
 #include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
@@ -24,6 +26,7 @@ struct ServersProject {
 };
 
 /// Throws BadInput if the services of a Compose file would get no requests at all.
-[[nodiscard]] ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs);
+[[nodiscard]] ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs,
+                                             std::optional<RecordKind> records);
 
 }  // namespace orrery::tools

@@ -1,10 +1,13 @@
 // orrery new --programs: writes a project that tests unmodified servers, after checking that its scenarios load.
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <ostream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "algorithms/process/enum_names.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
@@ -16,6 +19,17 @@
 #include "tools/intercept/compose/given.hpp"
 
 namespace orrery::tools {
+namespace {
+
+std::optional<RecordKind> record_kind_named(const std::string& name) {
+  const std::optional<RecordKind> kind = value_named<RecordKind>(name);
+  if (!kind && !name.empty())
+    throw BadInput(
+        fmt::format("--records: expected one of {}, found \"{}\"", fmt::join(enum_names<RecordKind>, ", "), name));
+  return kind;
+}
+
+}  // namespace
 
 int new_servers(Console& console, const std::string& name, const std::string& folder, const ProgramArguments& servers) {
   const std::vector<const System*>& systems = known_systems(console);
@@ -24,8 +38,9 @@ int new_servers(Console& console, const std::string& name, const std::string& fo
     throw BadInput("--programs: this build cannot run unmodified binaries; use orrery itself, on x86-64 Linux");
   if (std::filesystem::exists(folder)) throw BadInput(fmt::format("{}: already exists and was not changed", folder));
   const std::filesystem::path here = std::filesystem::current_path();
+  const std::optional<RecordKind> records = record_kind_named(servers.records);
   const GivenPrograms given = given_programs(console.in, servers, here);
-  ServersProject project = servers_project({name, folder, given.source, here}, given.nodes);
+  ServersProject project = servers_project({name, folder, given.source, here}, given.nodes, records);
   for (const NewFile& file : project.files)
     if (file.path.ends_with(".json"))
       static_cast<void>(scenario::load_scenarios(fmt::format("{}/{}", folder, file.path), file.text, systems));

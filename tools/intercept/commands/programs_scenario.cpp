@@ -1,5 +1,4 @@
-// Each seed takes a subset of the faults (swarm testing), because one fault can hide what another would show.
-// scenarios/applications/_faults.json has the same ones, and its examples show which bugs they find.
+// Only such properties are checked as a correct system of the inferred kind has.
 #include "tools/intercept/commands/programs_scenario.hpp"
 
 #include <algorithm>
@@ -17,6 +16,7 @@
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/shell_words.hpp"
 #include "tools/cli/templates/new_system.hpp"
+#include "tools/intercept/commands/default_faults.hpp"
 #include "tools/intercept/compose/images.hpp"
 
 namespace orrery::tools {
@@ -93,15 +93,13 @@ Json programs_system(const ProgramsPlan& plan) {
   if (plan.has(Role::setup)) system["setup"] = commands_by_name(plan, Role::setup);
   // For an application, empty objects show where its jobs belong.
   if (!plan.loads_store) system["drivers"] = commands_by_name(plan, Role::driver);
-  if (!plan.loads_store || plan.has(Role::final_check)) system["final"] = commands_by_name(plan, Role::final_check);
-  if (!plan.loads_store || plan.has(Role::probe)) system["probes"] = commands_by_name(plan, Role::probe);
+  if (plan.is_application() || plan.has(Role::final_check)) system["final"] = commands_by_name(plan, Role::final_check);
+  if (plan.is_application() || plan.has(Role::probe)) system["probes"] = commands_by_name(plan, Role::probe);
   if (plan.has(Role::suite)) system["suites"] = commands_by_name(plan, Role::suite);
   if (system.contains("ready") || system.contains("images")) system["ready_interval_max"] = "2s";
   system["count_from_setup"] = true;
-  if (!plan.loads_store) {
-    system["drivers_must_end"] = true;
-    return system;
-  }
+  if (plan.is_application()) system["drivers_must_end"] = true;
+  if (!plan.loads_store) return system;
 
   const Store& store = plan.clients.store;
   system["client"] = store.replicas.empty() ? store.client : "redis_primary";
@@ -121,46 +119,19 @@ Json store_workload(const ProgramsPlan& plan) {
   return {{"id", "load"}, {"kind", "kv"}, {"clients", 3}, {"rate", "20/s"}, {"from", fmt::format("{}s", seconds)}};
 }
 
-Json random_faults(const ProgramsPlan& plan) {
-  const std::string victim =
-      plan.spares_primary ? fmt::format("1 of [{}]", fmt::join(plan.clients.store.replicas, ", ")) : "1 of servers";
-  Json faults = Json::array();
-  // These begin within about ten seconds, while a short driver still runs.
-  const auto add = [&faults](const char* id, const Json& action) {
-    faults.push_back({{"id", id}, {"chance", 0.6}, {"every", "1s..5s"}, {"times", 3}});
-    faults.back().update(action);
-  };
-  const auto add_once = [&faults](const char* id, double chance, const Json& action) {
-    faults.push_back({{"id", id}, {"chance", chance}, {"at", "1s..7s"}});
-    faults.back().update(action);
-  };
-  add("partition", {{"isolate", victim}, {"for", "100ms..2s"}});
-  // TCP retransmits, so a reply can arrive after its timeout or after a later message. Because only some are lost, a
-  // request with several steps can fail at any of them.
-  if (!plan.spares_primary)
-    add("replies", {{"drop", "Segment[kind==data,by_opener==false]"}, {"probability", 0.5}, {"for", "1s..3s"}});
-  add("pause", {{"pause", victim}, {"for", "100ms..2s"}});
-  if (plan.spares_primary || !plan.checks_linearizability || !plan.clients.store.is_volatile) {
-    add("kill", {{"crash", victim}, {"lose", "nothing"}, {"for", "100ms..1s"}});
-    add("power", {{"crash", victim}, {"for", "100ms..1s"}});
-  }
-  add("clock", {{"clock_jump", victim}, {"by", "-3s..3s"}});
-  if (plan.loads_store) return faults;  // the others are meant for client libraries, and the built-in clients use none
-  // These outlast the usual timeouts and retry limits.
-  add_once("outage", 0.25, {{"crash", victim}, {"lose", "nothing"}, {"for", "11s..30s"}});
-  add_once("long_partition", 0.15, {{"isolate", victim}, {"for", "11s..30s"}});
-  // A client with a long-lived connection meets this one during the handshake of a reconnect.
-  add_once("reconnect", 0.3, {{"crash", victim}, {"syscall", "accept"}, {"lose", "nothing"}, {"for", "100ms..1s"}});
-  // Unlike a kill, these leave the server and its other connections alone, so the client can reconnect at once. There
-  // is no tcp_drop_idle: a NAT's timeout is longer than the run, and a shorter one would blame correct keepalives.
-  add("reset", {{"chance", 0.3}, {"tcp_reset", victim}});
-  add("truncate", {{"chance", 0.3}, {"tcp_truncate", victim}, {"for", "1s"}});
-  return faults;
+/// Many short runs find more bugs per CPU second than few long ones. A run that does not recover goes on for longer.
+Json short_duration() {
+  return {{"max", "43s"}, {"faults", {{"pick", {"4s", "4s", "4s", "6s", "6s", "12s"}}}}, {"after_recovery", "500ms"}};
 }
 
 }  // namespace
 
 bool ProgramsPlan::has(ProgramNode::Role role) const { return std::ranges::count(nodes, role, &ProgramNode::role) > 0; }
+
+bool ProgramsPlan::has_short_runs() const {
+  using Role = ProgramNode::Role;
+  return !is_application() && !has(Role::final_check) && !has(Role::probe) && !has(Role::suite);
+}
 
 bool ProgramsPlan::is_idle() const {
   // A node without a port may be a client, or test itself, unless it is alone and just runs its image.
@@ -174,8 +145,9 @@ bool ProgramsPlan::is_idle() const {
   });
 }
 
-ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes) {
+ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes, std::optional<RecordKind> records) {
   ProgramsPlan plan;
+  plan.records = records;
   plan.nodes = with_equal_nodes_merged(nodes);
   plan.clients = clients_for(nodes);
   std::vector<std::string> taken;
@@ -187,13 +159,13 @@ ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes) {
   const Store& store = plan.clients.store;
   const bool has_driver = plan.has_load();
   plan.loads_store = !store.client.empty() && plan.clients.others.empty() && !has_driver;
-  plan.checks_linearizability = plan.loads_store && store.is_one;
+  plan.checks_linearizability = plan.loads_store && (store.is_one || records == RecordKind::raft);
   plan.spares_primary = plan.checks_linearizability && store.has_sentinels && !store.replicas.empty();
   if (!plan.clients.others.empty() || has_driver) plan.clients.left_out.clear();  // they are about the built-in clients
 
   std::vector<Listener> web_servers = plan.clients.listeners;
   std::erase_if(web_servers, [](const Listener& each) { return !each.is_web_server; });
-  if (!has_driver && !web_servers.empty()) {
+  if (!has_driver && !web_servers.empty() && !records) {
     plan.visitor = "visitor";
     while (std::ranges::count(taken, plan.visitor) > 0) plan.visitor += '_';
     plan.nodes.push_back({plan.visitor, visitor_command(web_servers), ProgramNode::Role::driver});
@@ -211,23 +183,21 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   json["name"] = name;
   json["strict"] = true;
   // An application may have to wait until a lock or lease expires, commonly for 30 seconds. Idle time costs little.
-  json["duration"] = plan.loads_store ? "20s" : "90s";
-  json["recovery"] = plan.loads_store ? "10s" : "50s";
+  json["duration"] = plan.has_short_runs() ? short_duration() : Json(plan.is_application() ? "90s" : "42s");
+  json["recovery"] = plan.is_application() ? "50s" : "30s";
   json["system"] = programs_system(plan);
   for (const ProgramNode& node : plan.nodes) {
     const bool is_list = scenario::names_in(node.names).size() > 1;
     if (!node.options.empty()) json["per_node"][is_list ? fmt::format("[{}]", node.names) : node.names] = node.options;
   }
-  if (plan.loads_store) {
-    json["network"] = {{"latency", "0.2ms..2ms"}};
-    json["workload"] = Json::array({store_workload(plan)});
-  }
-  json["faults"] = random_faults(plan);
-  // By default a minority of the servers may be faulty at once, which of one or two is none.
-  if (plan.servers.size() < 3) json["budget"] = {{"nodes", plan.servers.size()}};
+  if (!plan.is_application()) json["network"] = {{"latency", "0.2ms..2ms"}};
+  if (plan.loads_store) json["workload"] = Json::array({store_workload(plan)});
+  json["faults"] = default_faults(plan);
+  // Faults overlap. Sentinels that lose their majority may start a failover, so they keep the default of a minority.
+  if (!plan.spares_primary || plan.servers.size() < 3) json["budget"] = {{"nodes", plan.servers.size()}};
   json["check"] = {"programs"};
   if (plan.checks_linearizability) json["check"].push_back("linearizable");
-  if (!plan.loads_store) json["check"].push_back({{"property", "programs.answers"}, {"within", "45s"}});
+  json["check"].push_back({{"property", "programs.answers"}, {"within", plan.is_application() ? "45s" : "20s"}});
   return formatted(name, trace::line_of(json));
 }
 

@@ -1,6 +1,8 @@
 // Generates the scenario of `orrery new --programs`: random faults, and only such properties as a correct system has.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -8,6 +10,9 @@
 #include "tools/intercept/compose/program_node.hpp"
 
 namespace orrery::tools {
+
+/// The state records that the programs print.
+enum class RecordKind : std::uint8_t { raft, lock, ring };
 
 /// The decisions behind the generated scenario and README.
 struct ProgramsPlan {
@@ -18,14 +23,19 @@ struct ProgramsPlan {
   bool checks_linearizability = false;  ///< and its servers hold the same data
   bool spares_primary = false;          ///< and a failover would violate linearizability
   std::string visitor;                  ///< the driver that stands in for the user's own; empty if there is none
+  std::optional<RecordKind> records;
 
   [[nodiscard]] bool has(ProgramNode::Role role) const;
   [[nodiscard]] bool has_load() const { return has(ProgramNode::Role::driver) || has(ProgramNode::Role::suite); }
+  /// Whether its jobs test it. A store or a Raft library needs none.
+  [[nodiscard]] bool is_application() const { return !loads_store && records != RecordKind::raft; }
+  /// Whether a run can end once the servers have recovered, because no job has to finish.
+  [[nodiscard]] bool has_short_runs() const;
   /// Whether all nodes only wait for requests, and nothing suggests that one sends any to another.
   [[nodiscard]] bool is_idle() const;
 };
 
-[[nodiscard]] ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes);
+[[nodiscard]] ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes, std::optional<RecordKind> records);
 
 /// The text of `scenario.json`.
 [[nodiscard]] std::string programs_scenario(const std::string& name, const ProgramsPlan& plan);

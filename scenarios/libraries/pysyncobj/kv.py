@@ -1,0 +1,59 @@
+"""A key-value server on PySyncObj, with GET and SET of the Redis protocol. Usage: kv.py n1"""
+import os
+import socket
+import sys
+
+from pysyncobj import SyncObj, SyncObjConf, replicated
+
+from records import print_records
+
+READ, READ_OR_ERROR = 1, 5  # events of PySyncObj's poller
+
+
+class Store(SyncObj):
+    def __init__(self, name):
+        peers = [f"{peer}:7000" for peer in ("n1", "n2", "n3") if peer != name]
+        super().__init__(f"{name}:7000", peers, SyncObjConf(
+            autoTick=False, journalFile="journal", fullDumpFile="dump", useFork=False, connectionRetryTime=0.5,
+            logCompactionMinEntries=int(os.environ.get("SNAPSHOT_ENTRIES", "5000"))))
+        self.data = {}
+
+    @replicated
+    def execute(self, command, key, value=None):
+        if command == b"SET":
+            self.data[key] = value
+            return b"+OK\r\n"
+        return b"$%d\r\n%s\r\n" % (len(self.data[key]), self.data[key]) if key in self.data else b"$-1\r\n"
+
+
+def reply(client, result):
+    try:
+        client.send(result or b"-UNKNOWN outcome\r\n")
+    except OSError:
+        pass
+
+
+def serve(client):
+    try:
+        words = client.recv(1000).split()[2::2]
+    except OSError:
+        words = []
+    if words:
+        store.execute(*words, callback=lambda result, _: reply(client, result))
+    else:
+        store._poller.unsubscribe(client.fileno())
+        client.close()
+
+
+def accept(*_):
+    client, _ = listener.accept()
+    client.setblocking(False)
+    store._poller.subscribe(client.fileno(), lambda *_: serve(client), READ_OR_ERROR)
+
+
+store = Store(sys.argv[1])
+print_records(store)
+listener = socket.create_server((sys.argv[1], 6379))
+store._poller.subscribe(listener.fileno(), accept, READ)
+while True:
+    store.doTick(0.05)

@@ -1,0 +1,139 @@
+// Each seed takes a subset of the faults (swarm testing), because one fault can hide what another would show. Some
+// strike any server, some the node in a role, and some the node that has just reported a change of its state.
+// scenarios/applications/_faults.json and scenarios/libraries/_raft.json have the same ones, and the examples beside
+// them show which bugs they find.
+#include "tools/intercept/commands/default_faults.hpp"
+
+#include <string>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace orrery::tools {
+namespace {
+
+using trace::Json;
+
+Json one_of_values(Json::initializer_list_t values) { return {{"pick", Json::array(values)}}; }
+
+class FaultMix {
+ public:
+  explicit FaultMix(const ProgramsPlan& plan)
+      : plan_(plan),
+        victim_(plan.spares_primary ? fmt::format("1 of [{}]", fmt::join(plan.clients.store.replicas, ", "))
+                                    : "1 of servers"),
+        may_crash_(plan.spares_primary || !plan.checks_linearizability || !plan.clients.store.is_volatile) {}
+
+  Json faults() && {
+    add_server_faults();
+    if (plan_.is_application()) add_client_library_faults();
+    if (plan_.records == RecordKind::raft) add_transport_faults();
+    if (plan_.has(ProgramNode::Role::driver))
+      repeat("driver_pause", 0.3, {{"pause", "1 of drivers"}, {"for", "1s..3s"}});
+    if (plan_.spares_primary) return faults_;
+    if (plan_.servers.size() > 1) add_cluster_faults();
+    if (plan_.records == RecordKind::lock || plan_.is_application()) add_holder_pause();
+    add_faults_at_state_changes();
+    return faults_;
+  }
+
+ private:
+  void add(const char* id, double chance, Json timing, const Json& action) {
+    faults_.push_back({{"id", id}, {"chance", chance}});
+    timing.update(action);
+    faults_.back().update(timing);
+  }
+  /// These begin within about ten seconds, while a short driver still runs.
+  void repeat(const char* id, double chance, const Json& action) {
+    add(id, chance, {{"every", "1s..5s"}, {"times", 3}}, action);
+  }
+  void once(const char* id, double chance, const Json& action) { add(id, chance, {{"at", "1s..7s"}}, action); }
+
+  void add_server_faults() {
+    // Raft needs calm between the faults to elect a leader and commit, and gets more faults from its roles.
+    const double chance = plan_.records == RecordKind::raft ? 0.25 : 0.6;
+    repeat("partition", chance, {{"isolate", victim_}, {"for", "100ms..2s"}});
+    // TCP retransmits, so a reply can arrive after its timeout or after a later message. Because only some are lost, a
+    // request with several steps can fail at any of them.
+    if (!plan_.spares_primary)
+      repeat("replies", chance,
+             {{"drop", "Segment[kind==data,by_opener==false]"}, {"probability", 0.5}, {"for", "1s..3s"}});
+    repeat("pause", chance, {{"pause", victim_}, {"for", "100ms..2s"}});
+    if (may_crash_) {
+      repeat("kill", chance, {{"crash", victim_}, {"lose", "nothing"}, {"for", "100ms..1s"}});
+      repeat("power", chance, {{"crash", victim_}, {"for", "100ms..1s"}});
+    }
+    repeat("clock", chance, {{"clock_jump", victim_}, {"by", "-3s..3s"}});
+  }
+
+  void add_client_library_faults() {
+    // These outlast the usual timeouts and retry limits.
+    once("outage", 0.25, {{"crash", victim_}, {"lose", "nothing"}, {"for", "11s..30s"}});
+    once("long_partition", 0.15, {{"isolate", victim_}, {"for", "11s..30s"}});
+    // A client with a long-lived connection meets this one during the handshake of a reconnect.
+    once("reconnect", 0.3, {{"crash", victim_}, {"syscall", "accept"}, {"lose", "nothing"}, {"for", "100ms..1s"}});
+    // Unlike a kill, these leave the server and its other connections alone, so the client can reconnect at once. There
+    // is no tcp_drop_idle: a NAT's timeout is longer than the run, and a shorter one would blame correct keepalives.
+    repeat("reset", 0.3, {{"tcp_reset", victim_}});
+    repeat("truncate", 0.3, {{"tcp_truncate", victim_}, {"for", "1s"}});
+  }
+
+  /// Raft has to tolerate lost, late and repeated messages. Over TCP, only a reset loses any.
+  void add_transport_faults() {
+    if (plan_.servers.size() > 1)
+      repeat("bad_links", 0.3,
+             {{"degrade", "servers<->servers"},
+              {"loss", 0.1},
+              {"duplicate", 0.2},
+              {"latency", "tail(10ms, 1s)"},
+              {"for", "1s..3s"}});
+    repeat("reset", 0.15, {{"tcp_reset", victim_}});
+  }
+
+  /// Clients still reach a partitioned leader, so it appends entries that the next leader has to overwrite.
+  void add_cluster_faults() {
+    const Json often = {{"every", "1s..3s"}, {"times", 5}};
+    add("leader_partition", 0.5, often, {{"cut", "leader<->servers"}, {"for", "500ms..3s"}});
+    add("leader_links", 0.3, often,
+        {{"cut", one_of_values({"leader->servers", "servers->leader", "leader<->1 of servers & !leader"})},
+         {"for", "500ms..3s"}});
+    if (!may_crash_) return;
+    repeat("leader_crash", 0.2, {{"crash", "leader"}, {"for", "100ms..2s"}});
+    // Only Raft promises to survive a power failure of all servers. Others may rely on replication instead of fsync.
+    const Json lose = plan_.records == RecordKind::raft ? one_of_values({"nothing", "unsynced"}) : Json("nothing");
+    add("restart_all", 0.15, {{"at", "3s..10s"}}, {{"crash", "servers"}, {"lose", lose}, {"for", "100ms..1s"}});
+  }
+
+  /// The length of the lease is not known, so each seed aims at one order of magnitude.
+  void add_holder_pause() {
+    add("holder_pause", 0.5, {{"every", "500ms..2s"}, {"times", 6}},
+        {{"pause", "1 of holder"}, {"for", one_of_values({"1s..3s", "1s..3s", "3s..12s", "30s..35s"})}});
+  }
+
+  /// Changes come in bursts, such as an election. Each seed waits for one kind, or the first of a burst would always
+  /// win.
+  void add_faults_at_state_changes() {
+    const bool is_raft = plan_.records == RecordKind::raft;
+    const Json change =
+        is_raft ? one_of_values({"fact StateChanged by leader", "fact StateChanged by leader",
+                                 "fact StateChanged by candidate", "fact StateChanged[what==vote] by follower",
+                                 "fact StateChanged[what==truncation] or fact StateChanged[what==snapshot]",
+                                 "fact StateChanged"})
+                : one_of_values({"fact StateChanged by leader", "fact StateChanged"});
+    const Json timing = {{"from", one_of_values({"0s", "0s..8s"})}, {"when", change}, {"times", 3}};
+    add("stall_at_change", is_raft ? 0.4 : 0.2, timing,
+        {{"pause_thread", "trigger"}, {"syscall", "print"}, {"for", "500ms..3s"}});
+    if (may_crash_) add("crash_at_change", 0.2, timing, {{"crash", "trigger"}, {"for", "10ms..500ms"}});
+  }
+
+  const ProgramsPlan& plan_;
+  std::string victim_;
+  bool may_crash_;  // without violating linearizability by design
+  Json faults_ = Json::array();
+};
+
+}  // namespace
+
+Json default_faults(const ProgramsPlan& plan) { return FaultMix(plan).faults(); }
+
+}  // namespace orrery::tools
