@@ -2,7 +2,6 @@
 #include "sim/trace/intervals.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -53,17 +52,17 @@ void Intervals::observe(std::size_t kind, const TraceRecord& record, const FactO
     return name.empty() ? std::string() : fact.body.member(name).value_or("");
   };
   const std::size_t by = record.node.value();
-  const std::optional<std::size_t> node = spec.whom.empty() ? by : node_called(nodes_, field(spec.whom));
-  if (!node) return;
+  const std::string whom = spec.whom.empty() ? nodes_[by].name : field(spec.whom);
+  if (whom.empty() || whom == "null") return;
   const std::string of = field(spec.of);
-  const Key key{kind, *node, of, by};
+  const Key key{kind, whom, of, by};
   const bool begins = fact.type == spec.begins;
   auto open = open_.find(key);
   // An interval that one node began may be ended by another that has taken over its work.
   if (!begins && open == open_.end())
     open = std::find_if(open_.begin(), open_.end(), [&](const auto& each) {
       const Interval& other = intervals_[each.second];
-      return other.kind == kind && other.node == *node && other.of == of;
+      return other.kind == kind && other.whom == whom && other.of == of;
     });
   if (open != open_.end()) {
     if (begins && !spec.ends.empty()) return;
@@ -72,10 +71,14 @@ void Intervals::observe(std::size_t kind, const TraceRecord& record, const FactO
     open_.erase(open);
   }
   if (!begins) return;
-  if (spec.single)  // ends what the same node began earlier, whichever node that was about
-    end_all(record, [&](const Interval& other) { return other.kind == kind && other.of == of && other.by == by; });
+  if (spec.single)  // ends what the same node believed earlier, or any earlier truth, whichever node that was about
+    end_all(record, [&](const Interval& other) {
+      return other.kind == kind && other.of == of && (spec.truth || other.by == by);
+    });
   open_[key] = intervals_.size();
-  intervals_.push_back({kind, *node, of, record.time, record.time, false, by, fact.label, {}, record.event});
+  const std::size_t node = spec.whom.empty() ? by : node_called(nodes_, whom).value_or(by);
+  intervals_.push_back({kind, node, of, record.time, record.time, false, by, fact.label, {}, record.event});
+  intervals_.back().whom = whom;
 }
 
 std::vector<Interval> Intervals::take() {

@@ -24,6 +24,7 @@ struct Interval {
   std::string words;       ///< the label of the fact that began it; may be empty
   std::string last_words;  ///< and of the one that ended it
   std::uint64_t from_event = 0, to_event = std::numeric_limits<std::uint64_t>::max();
+  std::string whom{};  ///< the name of `node`, or of a client that is no node, for which the reporting node then stands
 
   [[nodiscard]] bool holds_after(std::uint64_t event) const { return from_event <= event && event < to_event; }
 };
@@ -46,7 +47,7 @@ class Intervals {
   [[nodiscard]] std::vector<Interval> take();
 
  private:
-  using Key = std::tuple<std::size_t, std::size_t, std::string, std::size_t>;  // kind, node, of, reporting node
+  using Key = std::tuple<std::size_t, std::string, std::string, std::size_t>;  // kind, whom, of, reporting node
 
   void observe(std::size_t kind, const TraceRecord& record, const FactObserved& fact);
   /// Ends the open intervals for which `ends(interval)` is true.

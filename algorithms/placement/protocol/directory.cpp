@@ -221,13 +221,17 @@ void Directory::tell(Context& context, const Cow<std::vector<NodeId>>& before, c
     shown.epoch = state.epoch;
     shown.change = what;
     shown.point = "vnode";
-    shown.about = fmt::format("{} nodes x {} vnodes, {} keys, {}", state.members.size(), config_->options.vnodes, keys,
-                              name_of(config_->options.hash));
-    if (bounded() != nullptr)
-      shown.about += fmt::format(", load bound {} %", config_->options.bounded_load.parts_per_billion / 10'000'000);
     std::vector<NodeId> nodes;
     for (hashing::Slot slot = 0; slot < ring->members().slots(); ++slot) nodes.push_back(node_at(slot));
     shown.arcs = hashing::arcs_of(*ring, nodes, config_->names);
+    const bool are_weights_equal =
+        !state.members.empty() &&
+        std::ranges::count(state.members, state.members.front().weight, &NodeOf::weight) == std::ssize(state.members);
+    shown.about = fmt::format("{} nodes x {} vnodes, {} keys, {}", state.members.size(),
+                              are_weights_equal ? shown.arcs.size() / state.members.size() : config_->options.vnodes,
+                              keys, name_of(config_->options.hash));
+    if (bounded() != nullptr)
+      shown.about += fmt::format(", load bound {} %", config_->options.bounded_load.parts_per_billion / 10'000'000);
     std::vector<hashing::Slot> holders(config_->options.shown_copies + std::size_t{1});  // the owner is the first
     for (std::uint32_t i = 0; i < keys && shown.keys.size() < config_->options.shown_keys; ++i) {
       if (i != 0 && config_->is_hot(i)) continue;

@@ -8,6 +8,7 @@
 
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/render/events/state_records.hpp"
 #include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {
@@ -85,6 +86,23 @@ bool can_honor(const View& view, const ViewOptions& options) {
   return (!options.from && options.nodes.empty()) || view.takes.find(" from ") != std::string_view::npos;
 }
 
+/// The view of the state records on which the run's violation was found, or null.
+const View* view_of_state_records(const Recording& recording) {
+  switch (subject_of_violation(recording.trace)) {
+    case RecordSubject::log:
+      return find_view("log");
+    case RecordSubject::lock:
+      return find_view("lock");
+    case RecordSubject::ring:
+      return find_view("ring");
+    case RecordSubject::state:
+      return find_view("storyboard");
+    case RecordSubject::none:
+      break;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 bool selects_messages(const ViewOptions& options) {
@@ -94,6 +112,9 @@ bool selects_messages(const ViewOptions& options) {
 const View& default_view(const Recording& recording, const ViewOptions& options) {
   const bool needs_sequence = options.direction || !options.highlight.empty();
   if (needs_space_time(options)) return *find_view(needs_sequence ? "sequence" : "space-time");
+  if (const View* const view = view_of_state_records(recording);
+      view != nullptr && !needs_sequence && !options.max_messages && can_honor(*view, options))
+    return *view;
   if (traffic::has_packets(recording.trace.header) && !options.direction) return *find_view("requests");
   if (needs_sequence) return *find_view("sequence");
   if (options.max_messages) return *find_view("space-time");

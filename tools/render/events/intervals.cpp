@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "tools/render/events/state_records.hpp"
+
 namespace orrery::diagrams {
 namespace {
 
@@ -71,6 +73,7 @@ std::vector<Interval> intervals_of(const TraceFile& trace, Truth truth) {
 
 std::vector<Interval> kept_intervals(const Recording& recording) {
   const TraceHeader& header = recording.trace.header;
+  if (has_lock_records(header)) return intervals_of(recording.trace);  // they say when a grant ends
   if (!header.rank) return intervals_of(recording.trace, Truth::ends_with_crash);
   const std::vector<Lead> leads = leads_of(recording.model);
   std::vector<Interval> kept;

@@ -22,11 +22,13 @@ std::string LogLosses::Log::entries_from(std::uint64_t from) const {
 
 std::string LogLosses::apply(std::size_t node, const LogChanged& change, std::optional<std::size_t> sender) {
   Log& log = logs_[node];
-  // After a compaction, the whole log is recorded again.
-  if (change.first != log.first || change.from < log.first || change.from > log.end()) {
+  // After a compaction, the whole log may be recorded again.
+  if ((change.first != log.first && change.from == change.first) || change.from < log.first ||
+      change.from > log.end()) {
     log.first = change.from;
     log.cells.clear();
   }
+  for (; log.first < change.first && !log.cells.empty(); ++log.first) log.cells.pop_front();
   log.settled = change.settled;
   std::string removed = log.entries_from(change.from);
   log.cells.resize(change.from - log.first);

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,7 +29,7 @@ class LogLosses {
   struct Log {
     std::uint64_t first = 1;
     std::uint64_t settled = 0;
-    std::vector<const TraceLogCell*> cells{};
+    std::deque<const TraceLogCell*> cells{};
     std::optional<std::size_t> source{};
 
     [[nodiscard]] std::uint64_t end() const { return first + cells.size(); }

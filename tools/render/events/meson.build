@@ -14,8 +14,13 @@ events_sources = files(
   'log_losses.cpp',
   'old_traces.cpp',
   'operation_events.cpp',
+  'reported_locks.cpp',
+  'reported_logs.cpp',
+  'reported_rings.cpp',
+  'reported_state.cpp',
   'role_events.cpp',
   'run_model.cpp',
+  'state_records.cpp',
   'text.cpp',
   'wording.cpp',
 )

@@ -68,6 +68,7 @@ class RoleFinder {
       const Index node = graph_.events[event].node;
       nodes_[node].last = event;
       if (event < startup_end_) started_as[node] = &role;
+      has_candidates_ = has_candidates_ || role.role == "candidate";
       if (role.style == RoleStyle::contending) contended_terms_.insert(role.rank);
       if (role.style != RoleStyle::active) continue;
       if (!role.rank.empty())
@@ -125,7 +126,7 @@ class RoleFinder {
     const bool is_new_term = !role.rank.empty() && previous != none && graph_.role(previous).rank != role.rank;
     const bool starts_term = seen_terms_.insert(role.rank).second;
     const bool is_candidacy = has_elections_ && is_new_term && role.style != RoleStyle::active &&
-                              (starts_term || role.style == RoleStyle::contending);
+                              ((starts_term && !has_candidates_) || role.style == RoleStyle::contending);
     if (node.contest != nullptr && (is_candidacy || is_leadership(event))) node.contest->is_implied = true;
     node.contest = nullptr;
     leave_role(event);
@@ -207,8 +208,9 @@ class RoleFinder {
   const EventGraph& graph_;
   std::vector<NodeRoles> nodes_;
   std::set<std::string> routine_roles_, common_roles_, won_terms_, contended_terms_, seen_terms_;
-  Index startup_end_ = none;   // the first event of the script
-  bool has_elections_ = true;  // false if terms count something else, such as the versions of a ring
+  Index startup_end_ = none;     // the first event of the script
+  bool has_elections_ = true;    // false if terms count something else, such as the versions of a ring
+  bool has_candidates_ = false;  // else whoever first has a term is taken to campaign in it
   std::size_t leaders_ = 0;
   Index vacant_since_ = none;  // the event that left no leader
   std::string vacant_role_;

@@ -15,6 +15,7 @@
 
 #include "sim/trace/reading.hpp"
 #include "tools/render/events/old_traces.hpp"
+#include "tools/render/events/state_records.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -329,6 +330,7 @@ RunModel model_of(const TraceFile& trace) { return ModelBuilder(trace).tell(trac
 
 Recording recording_of(TraceFile trace) {
   infer_meaning(trace);
+  translate_state_records(trace);
   RunModel model = model_of(trace);
   return {std::move(trace), std::move(model)};
 }

@@ -230,6 +230,7 @@ std::string name_in_words(const std::string& name) {
 }
 
 std::string fact_text(const TraceHeader& header, std::size_t reporter, const FactObserved& fact) {
+  if (fact.label.empty() && fact.significance == Significance::routine && !fact.summary.empty()) return fact.summary;
   const std::string label = fact.label.empty() ? name_in_words(fact.type) : fact.label;
   std::set<std::string> others;
   for (const nlohmann::ordered_json& field : fact.body.parse())

@@ -45,10 +45,12 @@ RunStory::RunStory(const sim::Plan& plan)
 
 void RunStory::take(const trace::TraceRecord& record) {
   constexpr std::size_t complete_records_max = 25'000;
-  if (is_complete_ || !is_detail(record)) trace_.records.push_back(record);
-  if (!is_complete_ || trace_.records.size() < complete_records_max) return;
-  is_complete_ = false;
-  std::erase_if(trace_.records, is_detail);
+  std::vector<trace::TraceRecord>& records = trace_.records;
+  auto first_new = std::ssize(records);
+  translator_.add(record);
+  if (is_complete_ && records.size() < complete_records_max) return;
+  if (std::exchange(is_complete_, false)) first_new = 0;
+  records.erase(std::remove_if(records.begin() + first_new, records.end(), is_detail), records.end());
 }
 
 bool RunStory::has_room_for(const sim::World& world, std::string_view name, bool is_worth_a_line) {
@@ -88,8 +90,9 @@ void RunStory::on_face(const sim::World& world, NodeId node) {
 }
 
 void RunStory::on_fact(const sim::World& world, NodeId node, const Message& fact) {
-  if (is_complete_ || (trace::meaning_of(system_, fact).significance != FactSignificance::routine &&
-                       has_room_for(world, fact.type().name, true)))
+  if (is_complete_ || diagrams::is_state_record(fact.type().name) ||
+      (trace::meaning_of(system_, fact).significance != FactSignificance::routine &&
+       has_room_for(world, fact.type().name, true)))
     Recorder::on_fact(world, node, fact);
 }
 

@@ -10,11 +10,13 @@
 #include <vector>
 
 #include "sim/trace/recorder.hpp"
+#include "tools/render/events/state_records.hpp"
 
 namespace orrery::tools {
 
 /// A short run is recorded completely. Of a long one, and of unmodified binaries, it keeps only changes of role,
-/// faults, scripted operations and declared facts, so such a summary lacks lost messages and what happened to logs.
+/// faults, scripted operations, declared facts and what is notable in state records, so such a summary lacks lost
+/// messages.
 class RunStory final : public trace::Recorder {
  public:
   struct Line {
@@ -53,6 +55,7 @@ class RunStory final : public trace::Recorder {
 
   const System& system_;
   trace::TraceFile trace_;
+  diagrams::StateRecordTranslator translator_{trace_};
   bool is_complete_;
   std::vector<RoleAndTerm> roles_;      // by node
   std::set<std::uint64_t> operations_;  // recorded ones that are in progress

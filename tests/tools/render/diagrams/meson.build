@@ -17,6 +17,7 @@ runners += {'diagrams': [files(
   'ring_test.cpp',
   'scripts_test.cpp',
   'space_time_test.cpp',
+  'state_records_test.cpp',
   'states_test.cpp',
   'story_views_test.cpp',
   'sweep_test.cpp',

@@ -3,6 +3,7 @@
 #include "tools/render/diagrams/scene/log_marks.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <optional>
 #include <set>
 
@@ -19,7 +20,7 @@ struct ReplayedLog {
   };
   std::uint64_t first = 1;  ///< earlier entries are in a snapshot
   std::uint64_t committed = 0;
-  std::vector<Entry> entries{};
+  std::deque<Entry> entries{};
   std::vector<Index> truncations{};  ///< the records that removed entries since the previous table
 
   [[nodiscard]] std::uint64_t last() const { return first + entries.size() - 1; }
@@ -27,7 +28,8 @@ struct ReplayedLog {
   [[nodiscard]] const Entry& at(std::uint64_t index) const { return entries[index - first]; }
 
   void apply(const LogChanged& change, Index record) {
-    if (change.first != first) entries.clear();
+    if (change.first != first && change.from == change.first) entries.clear();
+    for (; first < change.first && !entries.empty(); ++first) entries.pop_front();
     first = change.first;
     committed = change.settled;
     const std::uint64_t kept = change.from - std::min(change.from, first);
@@ -80,8 +82,9 @@ std::vector<std::uint64_t> notable_indexes(const std::vector<LogRow>& rows, std:
   return indexes;
 }
 
-std::vector<LogRange> log_columns(const std::vector<LogRow>& rows, std::uint64_t cited, std::size_t columns_max) {
-  std::uint64_t last = cited;
+std::vector<LogRange> log_columns(const std::vector<LogRow>& rows, std::uint64_t cited, bool is_cited_now,
+                                  std::size_t columns_max) {
+  std::uint64_t last = is_cited_now ? cited : 0;
   for (const LogRow& row : rows) last = std::max({last, row.log.last(), row.previous_last});
   const auto width = [&](const std::set<std::uint64_t>& kept) {
     std::size_t columns = 0;
@@ -90,9 +93,10 @@ std::vector<LogRange> log_columns(const std::vector<LogRow>& rows, std::uint64_t
     return columns;
   };
   std::set<std::uint64_t> kept;
-  if (cited > 0) kept.insert(cited);
-  for (const std::uint64_t index : notable_indexes(rows, last, columns_max))
-    if (index > 0 && kept.insert(index).second && width(kept) > columns_max) kept.erase(index);
+  std::vector<std::uint64_t> indexes = notable_indexes(rows, last, columns_max);
+  if (cited > 0) indexes.insert(indexes.begin(), {cited, cited - 1, cited + 1});
+  for (const std::uint64_t index : indexes)
+    if (index > 0 && index <= last && kept.insert(index).second && width(kept) > columns_max) kept.erase(index);
   return log_ranges(kept, last);
 }
 
@@ -131,10 +135,14 @@ class LogReplay {
   explicit LogReplay(const ViewInput& input)
       : input_(input), faces_(input.model), row_of_(input.model.nodes.size(), none) {
     std::set<std::size_t> keepers;
-    for (const TraceRecord& record : input.run.trace.records)
+    for (const TraceRecord& record : input.run.trace.records) {
       if (record.node && std::holds_alternative<LogChanged>(record.what)) keepers.insert(*record.node);
+      if (const auto* const violated = std::get_if<ClaimViolated>(&record.what)) cited_ = violated->index.value_or(0);
+    }
+    for (const FaceMark& face : input.model.faces)
+      if (!face.rank.empty() && input.model.nodes[face.node].kind == "server") keepers.insert(face.node);
     for (const std::size_t node : input.nodes)
-      if (keepers.contains(node) || input.model.nodes[node].kind == "server") {
+      if (keepers.contains(node) || (input.model.nodes[node].kind == "server" && !input.header.rank)) {
         row_of_[node] = static_cast<Index>(rows_.size());
         rows_.push_back({node});
       }
@@ -144,11 +152,10 @@ class LogReplay {
   GridPanel panel_at(Instant instant, std::size_t columns_max) {
     const std::vector<TraceRecord>& records = input_.run.trace.records;
     violation_ = none;
-    cited_ = 0;
     for (; next_ < records.size() && Instant{records[next_].time, next_} <= instant; ++next_) replay(records[next_]);
 
     GridPanel panel{.corner = {"index"}};
-    const std::vector<LogRange> ranges = log_columns(rows_, cited_, columns_max);
+    const std::vector<LogRange> ranges = log_columns(rows_, cited_, violation_ != none, columns_max);
     for (const LogRange& range : ranges)
       panel.columns.push_back(
           {range.first == range.last ? std::to_string(range.first) : fmt::format("{}–{}", range.first, range.last)});
@@ -163,10 +170,7 @@ class LogReplay {
  private:
   void replay(const TraceRecord& record) {
     const FaceMark* const face = faces_.at(record);
-    if (const auto* const violated = std::get_if<ClaimViolated>(&record.what); violated != nullptr && violated->index) {
-      violation_ = next_;
-      cited_ = *violated->index;
-    }
+    if (std::holds_alternative<ClaimViolated>(record.what)) violation_ = next_;
     if (!record.node || row_of_[*record.node] == none) return;
     LogRow& row = rows_[row_of_[*record.node]];
     if (const auto* const change = std::get_if<LogChanged>(&record.what)) row.log.apply(*change, next_);
@@ -187,6 +191,7 @@ class LogReplay {
   [[nodiscard]] GridRow grid_row(const LogRow& row, const std::vector<LogRange>& ranges) const {
     GridRow out{input_.name_mark(row.node), row.role};
     out.name.records = row.log.truncations;
+    out.name.is_highlighted = is_cited(row.node);
     for (std::size_t column = 0; column < ranges.size(); ++column) {
       std::optional<GridCell> cell = log_cell(*input_.header.log, row, ranges[column]);
       if (ranges[column].first == cited_ && is_cited(row.node)) {
@@ -202,6 +207,7 @@ class LogReplay {
   }
 
   [[nodiscard]] bool is_cited(std::size_t node) const {
+    if (violation_ == none) return false;
     const TraceRecord& record = input_.run.trace.records[violation_];
     return record.node.value_or(node) == node ||
            std::ranges::count(std::get<ClaimViolated>(record.what).nodes, node) > 0;
@@ -212,8 +218,8 @@ class LogReplay {
   std::vector<Index> row_of_;  // by node
   std::vector<LogRow> rows_;
   Index next_ = 0;           // the next record to replay
-  Index violation_ = none;   // the record of one since the previous table that cites an index
-  std::uint64_t cited_ = 0;  // that index, or 0
+  Index violation_ = none;   // the record of one since the previous table
+  std::uint64_t cited_ = 0;  // the index that the run's violation cites, or 0
 };
 
 }  // namespace

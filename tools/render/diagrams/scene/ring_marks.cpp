@@ -27,10 +27,13 @@ class RingMarks {
 
   RingPanel panel() && {
     add_ring();
-    if (change_.before)
+    if (change_.is_comparison)
+      add_line(fmt::format("{} of {} differ", moved_.size(), grouped_keys(after_.keys.size())), Tone::harm);
+    else if (change_.before)
       add_change_summary(*change_.before);
     else
       add_line(grouped_keys(after_.key_count()));
+    add_cited_keys();
     add_sample_lines();
     if (!input_.options.blank && !after_.loads.empty()) add_loads();
     Mark& first = panel_.summary.front();
@@ -41,15 +44,75 @@ class RingMarks {
     return std::move(panel_);
   }
 
+  [[nodiscard]] GridPanel key_table() const {
+    std::vector<RingState::Key> keys = after_.keys;
+    std::ranges::stable_sort(keys, std::greater(), [&](const RingState::Key& key) {
+      return std::pair(is_cited(key), moved_.contains(key.name));
+    });
+    std::size_t name_size = 6;
+    for (const RingState::Key& key : keys) name_size = std::max(name_size, key.name.size());
+    const std::size_t columns = std::max<std::size_t>(1, 30 / name_size);
+    GridPanel table{.columns = std::vector<Mark>(columns + 1)};
+    for (const auto& [owner, load] : after_.loads) {
+      std::vector<GridCell>& cells = table.rows.emplace_back(GridRow{owned(owner, name(owner))}).cells;
+      for (const RingState::Key& key : keys)
+        if (key.owner == owner && cells.size() < columns) cells.push_back(key_cell(key, cells.size()));
+      if (cells.size() < load) cells.push_back({columns, {"+" + tools::grouped(load - cells.size()), {Tone::muted}}});
+    }
+    return table;
+  }
+
  private:
+  [[nodiscard]] bool is_node(Index owner) const { return owner < input_.model.nodes.size(); }
+  [[nodiscard]] const std::string& reporter_of(const RingState& state) const {
+    return input_.name(input_.run.trace.records[state.record].node.value());
+  }
+  [[nodiscard]] std::string plain_name(Index owner) const { return owner == none ? "nobody" : history_.name_of(owner); }
+
+  [[nodiscard]] bool is_cited(const RingState::Key& key) const {
+    return std::ranges::any_of(input_.model.violations, [&](const ViolationMark& violation) {
+      const auto& records = input_.run.trace.records;
+      return violation.event == records[after_.record].event &&
+             std::ranges::count(std::get<ClaimViolated>(records[violation.record].what).keys, key.name) > 0;
+    });
+  }
+
+  /// A key that moved has the color of its old owner.
+  [[nodiscard]] GridCell key_cell(const RingState::Key& key, std::size_t column) const {
+    const auto old = moved_.find(key.name);
+    GridCell cell{column, {key.name, owned(key.owner).style}, {}, old == moved_.end()};
+    cell.mark.is_highlighted = is_cited(key);
+    if (old == moved_.end()) return cell;
+    cell.mark.style = owned(old->second).style;
+    cell.second.text =
+        (change_.is_comparison ? reporter_of(*change_.before) + ": " : "from ") + plain_name(old->second);
+    return cell;
+  }
+
+  void add_cited_keys() {
+    for (const RingState::Key& key : after_.keys) {
+      if (!is_cited(key)) continue;
+      if (!moved_.contains(key.name))
+        add_line(fmt::format("{} belongs to {}", key.name, plain_name(key.owner)), Tone::harm);
+      else if (change_.is_comparison)
+        add_line(fmt::format("{} belongs to {} at {}, and to {} at {}", key.name, plain_name(moved_.at(key.name)),
+                             reporter_of(*change_.before), plain_name(key.owner), reporter_of(after_)),
+                 Tone::harm);
+      else
+        add_line(
+            fmt::format("{} moved from {} to {}", key.name, plain_name(moved_.at(key.name)), plain_name(key.owner)),
+            Tone::harm);
+    }
+  }
+
   [[nodiscard]] Mark owned(Index node, std::string text = {}) const {
     const Style style = node == none ? Style{Tone::muted} : Style{Tone::owner, history_.rank_of(node)};
-    return {.text = std::move(text), .style = style, .node = node};
+    return {.text = std::move(text), .style = style, .node = is_node(node) ? node : none};
   }
 
   /// With its zone, and whether it is down: "n1 (east, down)".
   [[nodiscard]] std::string name(Index node) const {
-    if (node == none) return "nobody";
+    if (!is_node(node)) return plain_name(node);
     const TraceTime time = input_.run.trace.records[after_.record].time;
     std::vector<std::string> notes;
     if (const std::string& zone = input_.model.nodes[node].zone; !zone.empty()) notes.push_back(zone);
@@ -75,8 +138,9 @@ class RingMarks {
       panel_.tokens.push_back({owned(token.owner, token.label + (is_new ? " (new)" : "")), turns_of(token.at)});
     }
     for (const RingState::Key& key : after_.keys)
-      (moved_.contains(key.name) ? panel_.moved_keys : panel_.keys)
-          .push_back({owned(key.owner, key.name), turns_of(key.at)});
+      if (key.has_position)
+        (moved_.contains(key.name) ? panel_.moved_keys : panel_.keys)
+            .push_back({owned(key.owner, key.name), turns_of(key.at)});
   }
 
   void add_change_summary(const RingState& before) {
@@ -113,10 +177,13 @@ class RingMarks {
 
   void add_sample_lines() {
     std::vector<std::string> key;
-    if (!after_.keys.empty() && after_.keys.size() < after_.key_count())
+    if (!panel_.keys.empty() && after_.keys.size() < after_.key_count())
       key.push_back(fmt::format("{} of {} shown", after_.keys.size(), grouped_keys(after_.key_count())));
-    if (!moved_.empty()) key.emplace_back("circled: moved");
-    if (!panel_.previous_arcs.empty()) key.emplace_back("outer arc: old owner");
+    if (!panel_.moved_keys.empty() && !panel_.arcs.empty())
+      key.emplace_back(change_.is_comparison ? "circled: differs" : "circled: moved");
+    if (!panel_.previous_arcs.empty())
+      key.push_back(change_.is_comparison ? "outer arc: owner at " + reporter_of(*change_.before)
+                                          : "outer arc: old owner");
     if (!key.empty()) add_line(joined(key, "; "), Tone::muted);
 
     // A key with two replicas on one node is the best example, and then one that moved.
@@ -153,8 +220,7 @@ class RingMarks {
     if (!change_.lists_all_keys() || sources.empty() || sources.size() > sources_max) return {};
     std::vector<std::string> parts;
     parts.reserve(sources.size());
-    for (const auto& [source, count] : sources)
-      parts.push_back(fmt::format("{} from {}", count, source == none ? "nobody" : input_.name(source)));
+    for (const auto& [source, count] : sources) parts.push_back(fmt::format("{} from {}", count, plain_name(source)));
     return fmt::format(" ({})", joined(parts));
   }
 
@@ -162,6 +228,11 @@ class RingMarks {
     std::set<Index> nodes;
     for (const RingState* state : {change_.before ? &*change_.before : &after_, &after_})
       for (const auto& [node, count] : state->loads) nodes.insert(node);
+    std::string& title = panel_.loads_title.text = is_node(*nodes.rbegin()) ? "keys per node" : "keys per member";
+    if (change_.is_comparison)
+      title += fmt::format(", at {} → at {}", reporter_of(*change_.before), reporter_of(after_));
+    else if (change_.before)
+      title += ", before → after";
     for (const Index node : nodes) {
       RingPanel::Load load{owned(node, name(node)), {tools::grouped(after_.load_of(node))}, bar_of(after_, node)};
       const std::uint64_t replicas = load.bar.back().keys;
@@ -182,14 +253,14 @@ class RingMarks {
 
   /// The nodes whose load changed most come first, and then those that hold most.
   void rank_loads() {
-    std::vector<Mark*> names;
-    for (RingPanel::Load& load : panel_.loads) names.push_back(&load.name);
-    std::ranges::stable_sort(names, std::greater(), [&](const Mark* mark) {
-      const std::uint64_t now = after_.load_of(mark->node);
-      const std::uint64_t then = change_.before ? change_.before->load_of(mark->node) : now;
+    std::vector<RingPanel::Load*> loads;
+    for (RingPanel::Load& load : panel_.loads) loads.push_back(&load);
+    std::ranges::stable_sort(loads, std::greater(), [](const RingPanel::Load* load) {
+      const std::uint64_t now = load->bar.front().keys;
+      const std::uint64_t then = load->before.empty() ? now : load->before.front().keys;
       return std::pair(std::max(now, then) - std::min(now, then), now);
     });
-    for (std::size_t i = 0; i < names.size(); ++i) names[i]->detail = i + 1;
+    for (std::size_t i = 0; i < loads.size(); ++i) loads[i]->name.detail = i + 1;
   }
 
   const ViewInput& input_;
@@ -204,6 +275,10 @@ class RingMarks {
 
 RingPanel ring_panel(const ViewInput& input, const RingHistory& history, const RingChange& change) {
   return RingMarks(input, history, change).panel();
+}
+
+GridPanel ring_key_table(const ViewInput& input, const RingHistory& history, const RingChange& change) {
+  return RingMarks(input, history, change).key_table();
 }
 
 std::vector<std::optional<RingPanel>> ring_panels(const ViewInput& input, const std::vector<Instant>& instants) {

@@ -38,7 +38,8 @@ struct RingPanel {
   std::vector<Position> tokens{}, keys{}, moved_keys{};
   std::vector<Mark> summary{};  ///< lines of text; the first is large
   Bar total{};                  ///< below them, at full width: what became of all keys
-  std::vector<Load> loads{};    ///< if space is short, those whose names have the highest `detail` are omitted
+  Mark loads_title{};
+  std::vector<Load> loads{};  ///< if space is short, those whose names have the highest `detail` are omitted
 };
 
 inline void visit_marks(RingPanel& panel, const MarkVisitor& visit) {
@@ -49,6 +50,7 @@ inline void visit_marks(RingPanel& panel, const MarkVisitor& visit) {
   for (auto* positions : {&panel.tokens, &panel.keys, &panel.moved_keys}) visit_all(*positions);
   for (Mark& line : panel.summary) visit(line);
   visit_all(panel.total);
+  visit(panel.loads_title);
   for (RingPanel::Load& load : panel.loads) {
     visit(load.name);
     visit(load.count);

@@ -15,31 +15,34 @@ namespace orrery::diagrams {
 
 namespace {
 
-Index ring_owner_in(const TraceFile& trace, const nlohmann::ordered_json& name) {
+Index ring_owner_in(const std::vector<std::string>& names, const nlohmann::ordered_json& name) {
   if (name.is_null()) return none;
-  const std::optional<std::size_t> node = node_called(trace.header.nodes, name.get<std::string>());
-  if (!node) throw std::invalid_argument(fmt::format("it names an unknown node {}", name.dump()));
-  return static_cast<Index>(*node);
+  const auto found = std::ranges::find(names, name.get<std::string>());
+  if (found == names.end()) throw std::invalid_argument(fmt::format("it names an unknown node {}", name.dump()));
+  return static_cast<Index>(found - names.begin());
 }
 
-RingState parse_ring_state(const TraceFile& trace, Index record) {
+RingState parse_ring_state(const TraceFile& trace, Index record, const std::vector<std::string>& names) {
   const nlohmann::ordered_json body = std::get<FactObserved>(trace.records[record].what).body.parse();
   RingState state{record, body.at("change").get<std::string>(), body.at("about").get<std::string>(),
                   body.at("point").get<std::string>()};
   for (const auto& arc : body.at("arcs"))
-    state.tokens.push_back({arc.at("end").get<std::uint64_t>(), ring_owner_in(trace, arc.at("owner")),
+    state.tokens.push_back({arc.at("end").get<std::uint64_t>(), ring_owner_in(names, arc.at("owner")),
                             arc.at("label").get<std::string>()});
   if (std::ranges::adjacent_find(state.tokens, std::greater_equal(), &RingState::Token::at) != state.tokens.end())
     throw std::invalid_argument("expected its arcs to be sorted by their end points");
   for (const auto& key : body.at("keys")) {
-    state.keys.push_back(
-        {key.at("name").get<std::string>(), key.at("at").get<std::uint64_t>(), ring_owner_in(trace, key.at("owner"))});
+    state.keys.push_back({key.at("name").get<std::string>(),
+                          key.value("at", std::uint64_t{0}),
+                          ring_owner_in(names, key.at("owner")),
+                          {},
+                          key.contains("at")});
     if (const auto copies = key.find("copies"); copies != key.end())
-      for (const auto& copy : *copies) state.keys.back().replicas.push_back(ring_owner_in(trace, copy));
+      for (const auto& copy : *copies) state.keys.back().replicas.push_back(ring_owner_in(names, copy));
   }
   std::ranges::stable_sort(state.keys, {}, &RingState::Key::at);
   for (const auto& load : body.at("loads"))
-    if (const Index node = ring_owner_in(trace, load.at("node")); node != none)
+    if (const Index node = ring_owner_in(names, load.at("node")); node != none)
       state.loads[node] = load.at("keys").get<std::uint64_t>();
   return state;
 }
@@ -156,14 +159,16 @@ std::optional<std::uint64_t> RingChange::moved_needlessly() const {
 
 RingHistory::RingHistory(const TraceFile& trace) : trace_(trace) {
   if (!trace.header.ring) return;
+  for (const TraceNode& node : trace.header.nodes) names_.push_back(node.name);
   for (Index i = 0; i < trace.records.size(); ++i) {
     const auto* const fact = std::get_if<FactObserved>(&trace.records[i].what);
     if (fact == nullptr || fact->type != trace.header.ring->shown) continue;
     records_.push_back(i);
-    for (const auto& load : nlohmann::ordered_json::parse(fact->body.member("loads").value_or("[]"), nullptr, false))
-      if (load.contains("node") && load.at("node").is_string())
-        if (const auto node = node_called(trace.header.nodes, load.at("node").get<std::string>()))
-          members_.insert(static_cast<Index>(*node));
+    for (const auto& load : nlohmann::ordered_json::parse(fact->body.member("loads").value_or("[]"), nullptr, false)) {
+      if (!load.contains("node") || !load.at("node").is_string()) continue;
+      if (std::ranges::count(names_, load.at("node").get<std::string>()) == 0) names_.push_back(load.at("node"));
+      members_.insert(ring_owner_in(names_, load.at("node")));
+    }
   }
   if (records_.empty()) read_assignments();
 }
@@ -195,7 +200,7 @@ void RingHistory::read_assignments() {
 
 RingState RingHistory::state(Index record) const {
   try {
-    RingState state = assignments_.empty() ? parse_ring_state(trace_, record) : assignments_.at(record);
+    RingState state = assignments_.empty() ? parse_ring_state(trace_, record, names_) : assignments_.at(record);
     const auto position = std::ranges::lower_bound(records_, record);
     if (position != records_.begin()) state.keys_moved = keys_moved_until(trace_, *std::prev(position), record);
     return state;

@@ -1,5 +1,5 @@
 // The states of a hash ring that a trace reports, and what one change did to it: which ranges and keys have another
-// owner now. Owners are indices into the header's nodes, or none.
+// owner now. An owner is an index into the header's nodes, a higher number for a member that is no node, or none.
 #pragma once
 
 #include <cstdint>
@@ -27,6 +27,7 @@ struct RingState {
     std::uint64_t at = 0;
     Index owner = none;
     std::vector<Index> replicas{};  ///< besides the owner
+    bool has_position = true;
   };
 
   Index record = none;
@@ -56,6 +57,7 @@ struct RingRange {
 struct RingChange {
   std::optional<RingState> before{};
   RingState after{};
+  bool is_comparison = false;  ///< `before` is the ring of another node
 
   [[nodiscard]] bool lists_all_keys() const {
     return after.keys.size() == after.key_count() && (!before || before->keys.size() == before->key_count());
@@ -83,6 +85,8 @@ class RingHistory {
   [[nodiscard]] RingState state(Index record) const;
   /// A node's position among those that ever hold keys, which selects its color.
   [[nodiscard]] std::size_t rank_of(Index node) const;
+  /// REQUIRES: `owner` is not none.
+  [[nodiscard]] const std::string& name_of(Index owner) const { return names_[owner]; }
 
  private:
   void read_assignments();
@@ -91,6 +95,7 @@ class RingHistory {
   std::vector<Index> records_;
   std::map<Index, RingState> assignments_;  // the states of an algorithm without a ring, by record
   std::set<Index> members_;
+  std::vector<std::string> names_;  // of all nodes, and then of the other members
 };
 
 }  // namespace orrery::diagrams

@@ -29,11 +29,11 @@ RingLabels visible_labels(RingLabels labels) {
 
 /// Each owner's name, at the middle of its longest arc.
 RingLabels owner_labels(const RingPanel& panel) {
-  std::map<Index, const RingPanel::Arc*> longest;
+  std::map<Style, const RingPanel::Arc*> longest;
   for (const RingPanel::Arc& arc : panel.arcs)
-    if (const RingPanel::Arc*& best = longest[arc.mark.node]; best == nullptr || arc.turns > best->turns) best = &arc;
+    if (const RingPanel::Arc*& best = longest[arc.mark.style]; best == nullptr || arc.turns > best->turns) best = &arc;
   RingLabels labels;
-  for (const auto& [node, arc] : longest) labels.push_back({arc->mark, std::fmod(arc->from + arc->turns / 2, 1.0)});
+  for (const auto& [style, arc] : longest) labels.push_back({arc->mark, std::fmod(arc->from + arc->turns / 2, 1.0)});
   std::ranges::stable_sort(labels, {}, &RingPanel::Position::at);
   return labels;
 }

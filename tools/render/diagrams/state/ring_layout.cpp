@@ -27,7 +27,7 @@ class RingNumbers {
   DrawnPanel draw(const RingPanel& panel, double height) && {
     for (const Mark& line : panel.summary) draw_line(line, &line == &panel.summary.front());
     draw_total(panel.total);
-    draw_loads(panel.loads, height);
+    draw_loads(panel.loads_title, panel.loads, height);
     return std::move(drawn_);
   }
 
@@ -84,15 +84,14 @@ class RingNumbers {
     drawn_.height += label_line + 1;
   }
 
-  void draw_loads(const std::vector<RingPanel::Load>& all, double height) {
+  void draw_loads(const Mark& title, const std::vector<RingPanel::Load>& all, double height) {
     constexpr double row_max = 24;
     std::vector<const RingPanel::Load*> loads;
     for (const RingPanel::Load& load : all)
       if (!load.name.is_hidden) loads.push_back(&load);
     if (loads.empty()) return;
     drawn_.height += 6;
-    draw_heading(loads.front()->before.empty() ? "keys per node" : "keys per node, before → after",
-                 {label_size, theme_.ink, true, Align::left});
+    draw_heading(title.text, {label_size, theme_.ink, true, Align::left});
 
     const auto rows = static_cast<std::size_t>(std::max(2.0, (height - drawn_.height) / label_line));
     const std::size_t omitted = loads.size() > rows ? loads.size() + 1 - rows : 0;

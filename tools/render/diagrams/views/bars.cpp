@@ -40,7 +40,7 @@ Index fact_of_interval(const ViewInput& input, const Interval& interval, const s
     const auto* const fact = std::get_if<FactObserved>(&input.run.trace.records[record].what);
     if (fact != nullptr && std::ranges::count(types, fact->type) > 0 &&
         (kind.of.empty() || fact->body.member(kind.of) == interval.of) &&
-        (kind.whom.empty() || fact->body.member(kind.whom) == input.name(interval.node)))
+        (kind.whom.empty() || fact->body.member(kind.whom) == interval.whom))
       return record;
   }
   return none;

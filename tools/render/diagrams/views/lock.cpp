@@ -23,14 +23,12 @@ class LockLanes {
   explicit LockLanes(const ViewInput& input) : input_(input), intervals_(kept_intervals(input.run)) {
     choose_window();
     for (const Interval& grant : input.header.rank ? intervals_of(input.run.trace) : intervals_)
-      if (is_grant(grant)) grants_[{grant.node, grant.of}].push_back({grant.from, grant.to});
+      if (is_grant(grant)) grants_[{grant.whom, grant.of}].push_back({grant.from, grant.to});
     std::erase_if(intervals_, [&](const Interval& each) { return !panel_.window.meets(each); });
     for (const Interval& interval : intervals_) {
       if (is_value(interval)) resources_.insert(interval.by);
-      if (!kind(interval).truth && !is_value(interval) && !kind(interval).wants)
-        do_beliefs_conflict_ |=
-            std::ranges::count(input.model.violations, interval.from_event, &ViolationMark::event) > 0 &&
-            is_second_holder(interval);
+      if (!kind(interval).truth && !is_value(interval)) do_beliefs_conflict_ |= rival_of(interval) != nullptr;
+      if (interval.whom != input.name(interval.node)) inner_clients_.emplace(interval.whom, inner_clients_.size());
       if (!is_grant(interval)) continue;
       locks_.insert(interval.of);
       for (const auto& [field, value] : terms_of(interval)) term_values_[field].insert(value);
@@ -46,6 +44,7 @@ class LockLanes {
   Scene take_scene() {
     add_node_lanes(choose_nodes());
     add_value_lanes();
+    add_overlap_lane();
     add_violations();
     const std::size_t messages = add_lock_arrows(panel_, input_, lanes_, resources_);
     const std::set<std::size_t> involved = involved_nodes();
@@ -68,6 +67,11 @@ class LockLanes {
   [[nodiscard]] const TraceRecord& record(Index index) const { return input_.run.trace.records[index]; }
   [[nodiscard]] const FactObserved* fact_at(Index index) const {
     return index == none ? nullptr : std::get_if<FactObserved>(&record(index).what);
+  }
+
+  [[nodiscard]] Style holder_style(const Interval& bar) const {
+    const auto inner = inner_clients_.find(bar.whom);
+    return inner == inner_clients_.end() ? client_style(input_.model, bar.node) : Style{Tone::owner, inner->second};
   }
 
   void choose_window() {
@@ -165,7 +169,7 @@ class LockLanes {
       if (std::holds_alternative<FaceChanged>(record(index).what)) mark.records.push_back(index);
   }
 
-  /// The text fields of the grant's fact, other than its lock and its holder.
+  /// The text fields of the fact that begins a grant or a belief, other than its lock and its holder.
   [[nodiscard]] std::map<std::string, std::string> terms_of(const Interval& grant) const {
     std::map<std::string, std::string> terms;
     const FactObserved* const fact = fact_at(opening_fact(input_, grant));
@@ -179,7 +183,7 @@ class LockLanes {
   /// Its text adds durations, and what distinguishes it from other grants: "L granted to c1, shared, lease 10s". On a
   /// lane with many grants, all say only "c1, shared".
   void add_grant(Index lane, const Interval& grant) {
-    std::string holder = input_.name(grant.node);
+    std::string holder = grant.whom;
     std::string durations;
     for (const auto& [field, value] : terms_of(grant)) {
       if (value.find_first_of("0123456789") == 0)
@@ -189,7 +193,7 @@ class LockLanes {
     }
     // A name inside a short bar is clearer than a sentence beside it, where it may seem to belong to its neighbor.
     const Mark mark{.text = fmt::format("{} granted to {}{}", grant.of, holder, durations),
-                    .style = client_style(input_.model, grant.node),
+                    .style = holder_style(grant),
                     .short_text = (locks_.size() > 1 ? grant.of + ": " : "to ") + holder};
     Mark& bar = panel_.spans.emplace_back(interval_bar(input_, grant, lane, mark)).mark;
     // A bar that ends with a crash already says what the server's state lacks after its restart.
@@ -208,7 +212,7 @@ class LockLanes {
   [[nodiscard]] Mark reason_for_end(const Interval& grant, Index end) const {
     Mark mark{grant.last_words, {Tone::harm}, {end}};
     if (!mark.text.empty()) return mark;
-    const std::string& holder = input_.name(grant.node);
+    const std::string& holder = grant.whom;
     for (const Index index : records_of_event(input_, grant.to, grant.to_event)) {
       const FactObserved* const fact = fact_at(index);
       if (fact != nullptr && !fact->label.empty() && fact->type != kind(grant).begins &&
@@ -245,13 +249,14 @@ class LockLanes {
   /// A bar says "believes" where that is not the truth: after its grant, or if two beliefs violate a property.
   void add_belief(Index lane, const Interval& belief) {
     std::optional<TraceTime> granted_until;
-    for (const TimeSpan& grant : grants_[{belief.node, belief.of}])
+    for (const TimeSpan& grant : grants_[{belief.whom, belief.of}])
       if (grant.meets(belief)) granted_until = std::max(granted_until.value_or(0), grant.to);
     const std::string words = belief.words.empty() ? "holds " + belief.of : belief.words;
+    const std::map<std::string, std::string> terms = terms_of(belief);
     add_client_bar(lane, belief,
                    {.text = (do_beliefs_conflict_ ? "believes: " : "") + words,
-                    .style = client_style(input_.model, belief.node),
-                    .short_text = "holds"});
+                    .style = holder_style(belief),
+                    .short_text = terms.contains("token") ? "token " + terms.at("token") : "holds"});
     if (!granted_until || *granted_until >= std::min(belief.to, panel_.window.to)) return;
     const Instant end = std::exchange(panel_.spans.back().to, {*granted_until});
     const Mark stale{.text = "still believes it: stale", .style = {Tone::bad}, .short_text = "stale"};
@@ -276,12 +281,29 @@ class LockLanes {
     }
   }
 
-  /// Whether another node has the same kind of bar for the same lock when this one begins.
-  [[nodiscard]] bool is_second_holder(const Interval& bar) const {
-    return !kind(bar).wants && std::ranges::any_of(intervals_, [&](const Interval& other) {
-      return other.kind == bar.kind && other.of == bar.of && other.node != bar.node && other.from <= bar.from &&
-             (!other.ended || other.to > bar.from);
+  /// If a violation occurs as the bar begins, or cites that time: the bar of another holder of its lock. Else null.
+  [[nodiscard]] const Interval* rival_of(const Interval& bar) const {
+    const auto is_about_start = [&](const ViolationMark& violation) {
+      const auto& cited = std::get<ClaimViolated>(record(violation.record).what).times;
+      return violation.event == bar.from_event || std::ranges::count(cited, static_cast<std::uint64_t>(bar.from)) > 0;
+    };
+    if (kind(bar).wants || is_value(bar) || std::ranges::none_of(input_.model.violations, is_about_start))
+      return nullptr;
+    const auto rival = std::ranges::find_if(intervals_, [&](const Interval& other) {
+      return other.kind == bar.kind && other.of == bar.of && (other.whom != bar.whom || other.node != bar.node) &&
+             other.from_event <= bar.from_event && (!other.ended || other.to > bar.from);
     });
+    return rival == intervals_.end() ? nullptr : &*rival;
+  }
+
+  void add_overlap_lane() {
+    const auto bar = std::ranges::find_if(intervals_, [&](const Interval& each) { return rival_of(each) != nullptr; });
+    if (bar == intervals_.end()) return;
+    const Interval& rival = *rival_of(*bar);
+    const Mark mark{.text = fmt::format("{} and {} both hold {}", rival.whom, bar->whom, bar->of),
+                    .style = {Tone::bad},
+                    .detail = required};
+    panel_.spans.push_back({mark, add_required_lane(panel_, "overlap"), {bar->from}, {std::min(bar->to, rival.to)}});
   }
 
   [[nodiscard]] bool notifies_several_clients(std::uint64_t event) const {
@@ -294,7 +316,7 @@ class LockLanes {
   void add_violations() {
     for (const ViolationMark& violation : input_.model.violations) {
       const auto bar = std::ranges::find_if(intervals_, [&](const Interval& each) {
-        return each.from_event == violation.event && (is_value(each) || is_second_holder(each));
+        return each.from_event == violation.event && (is_value(each) || rival_of(each) != nullptr);
       });
       if (bar == intervals_.end() && input_.options.is_view_automatic && notifies_several_clients(violation.event))
         throw std::invalid_argument("the violation is about messages, which bars do not show");
@@ -319,9 +341,10 @@ class LockLanes {
 
   const ViewInput& input_;
   std::vector<Interval> intervals_;                                              // those in the window
-  std::map<std::pair<std::size_t, std::string>, std::vector<TimeSpan>> grants_;  // by holder and lock, at any server
+  std::map<std::pair<std::string, std::string>, std::vector<TimeSpan>> grants_;  // by holder and lock, at any server
   std::map<std::string, std::set<std::string>> term_values_;                     // by field
   std::map<std::size_t, std::vector<Index>> refusals_;                           // by node
+  std::map<std::string, std::size_t> inner_clients_;                             // those that are no nodes, numbered
   std::set<std::string> locks_;
   std::set<std::size_t> resources_;
   std::map<std::size_t, Index> lanes_;  // by node

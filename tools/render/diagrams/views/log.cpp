@@ -8,6 +8,7 @@
 #include "tools/render/diagrams/scene/asked.hpp"
 #include "tools/render/diagrams/scene/log_marks.hpp"
 #include "tools/render/diagrams/scene/remarks.hpp"
+#include "tools/render/events/state_records.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
@@ -91,6 +92,22 @@ LogMoment last_log_moment(const ViewInput& input) {
   return {{input.window.to}, input.model.is_excerpt ? "At " + time : time + ": the end"};
 }
 
+/// Just before the last event up to the violation that changed a log or a role; nullopt if there is none after `from`.
+std::optional<Instant> step_before_violation(const ViewInput& input, Instant from, Index violation) {
+  const std::vector<TraceRecord>& records = input.run.trace.records;
+  const auto is_change = [&](Index i) {
+    return std::holds_alternative<LogChanged>(records[i].what) ||
+           std::ranges::binary_search(input.model.faces, i, {}, &FaceMark::record);
+  };
+  std::optional<std::uint64_t> last_event;
+  for (Index i = violation; i-- > 0 && Instant{records[i].time, i} > from;) {
+    if (!is_change(i)) continue;
+    if (last_event.value_or(records[i].event) != records[i].event) return end_of_event(input, {records[i].time, i});
+    last_event = records[i].event;
+  }
+  return std::nullopt;
+}
+
 std::vector<LogMoment> moments_of_key_events(const ViewInput& input, std::size_t count) {
   std::vector<LogMoment> moments;
   std::vector<KeyEvent> events;
@@ -106,7 +123,7 @@ std::vector<LogMoment> moments_of_key_events(const ViewInput& input, std::size_t
     }
   }
   const bool ends_in_violation = !events.empty() && events.back().kind == KeyEvent::Kind::violation;
-  const std::size_t free = count - moments.size() - (ends_in_violation ? 0 : 1);
+  const std::size_t free = count - moments.size() - 1;  // the end has a table, or else the step before the violation
   for (const KeyEvent& key : leading_events(std::move(events), free)) {
     const Instant at = end_of_event(input, key.at);
     const bool is_violation = key.kind == KeyEvent::Kind::violation;
@@ -116,15 +133,20 @@ std::vector<LogMoment> moments_of_key_events(const ViewInput& input, std::size_t
       moments.back().title += "; " + key.sentence;
     moments.back().told.push_back(key);
   }
+  if (ends_in_violation) {
+    const Instant previous = moments.size() > 1 ? moments[moments.size() - 2].at : Instant{0, 0};
+    if (const std::optional<Instant> before =
+            step_before_violation(input, previous, moments.back().told.back().at.record))
+      moments.insert(moments.end() - 1, {*before, time_text(before->time) + ": the step before"});
+  }
   if (LogMoment last = last_log_moment(input); moments.empty() || last_log_change(input, moments.back().at, last.at))
     moments.push_back(std::move(last));
   return moments;
 }
 
 std::vector<Scene> log_scenes(const ViewInput& input) {
-  if (!input.header.log)
-    throw std::invalid_argument("this view needs a system whose servers keep a log, and this one declares none");
-  if (input.options.is_view_automatic &&
+  if (!input.header.log) throw std::invalid_argument(log_records_needed());
+  if (input.options.is_view_automatic && subject_of_violation(input.run.trace) != RecordSubject::log &&
       std::ranges::count(input.key_events, KeyEvent::Kind::setup, &KeyEvent::kind) == 0)
     throw std::invalid_argument("the scenario does not start with logs, so they are not its subject");
   Scene scene = scene_for(input, input.window);

@@ -7,6 +7,7 @@
 
 #include "tools/render/diagrams/scene/remarks.hpp"
 #include "tools/render/diagrams/scene/ring_marks.hpp"
+#include "tools/render/events/state_records.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
@@ -21,7 +22,9 @@ struct RingReports {
 
 RingReports ring_reports(const ViewInput& input, const RingHistory& history) {
   if (!input.header.ring)
-    throw std::invalid_argument("this view needs a system that reports a hash ring, and this one does not");
+    throw std::invalid_argument(
+        R"(this view needs a hash ring, and no node reports one; print state records such as )"
+        R"({"ring": ["a", "b"], "owners": {"key": "a"}}, or observe spec::RingRecord in a C++ test)");
   const std::vector<TraceRecord>& records = input.run.trace.records;
   std::vector<Index> reports = history.records();
   std::erase_if(reports, [&](Index i) {
@@ -59,19 +62,31 @@ std::string ring_description(const RingState& state) {
 }
 
 std::string ring_rule(const RingState& state) {
-  if (state.tokens.empty()) return "placement without a ring";
-  const bool is_passed_on =
-      std::ranges::any_of(state.keys, [&](const RingState::Key& key) { return key.owner != state.owner_at(key.at); });
+  if (state.tokens.empty()) return state.keys.empty() ? "placement without a ring" : "who owns which keys";
+  const bool is_passed_on = std::ranges::any_of(
+      state.keys, [&](const RingState::Key& key) { return key.has_position && key.owner != state.owner_at(key.at); });
   return fmt::format("a key belongs to the next {} clockwise{}", token_word_of(state),
                      is_passed_on ? ", or is passed on" : "");
+}
+
+std::string ring_headline(const ViewInput& input, const RingChange& change) {
+  if (!change.before) return {};
+  const std::vector<TraceRecord>& records = input.run.trace.records;
+  const TraceRecord& report = records[change.after.record];
+  if (change.is_comparison)
+    return fmt::format("{}: the ring of {} differs from that of {}", time_text(report.time),
+                       input.name(report.node.value()), input.name(records[change.before->record].node.value()));
+  return fmt::format("{}: {}", time_text(report.time), change.after.change.empty() ? "a change" : change.after.change);
 }
 
 /// The last part has the summary.
 std::vector<Part> ring_parts(const ViewInput& input, const RingHistory& history, const RingChange& change) {
   const ViewOptions& options = input.options;
   RingPanel after = ring_panel(input, history, change);
-  if (!change.before || change.before->tokens.empty() || options.after_only || options.build > 1 ||
-      options.size == PageSize::slide)
+  if (change.after.tokens.empty() && !change.after.keys.empty())
+    return {{ring_key_table(input, history, change), "", 0.55}, {std::move(after), "", 0.45}};
+  if (!change.before || change.is_comparison || change.before->tokens.empty() || options.after_only ||
+      options.build > 1 || options.size == PageSize::slide)
     return {{std::move(after)}};
   RingPanel before = ring_panel(input, history, {.after = *change.before});
   before.summary.clear();
@@ -79,6 +94,7 @@ std::vector<Part> ring_parts(const ViewInput& input, const RingHistory& history,
   RingPanel numbers;
   std::swap(numbers.summary, after.summary);
   std::swap(numbers.total, after.total);
+  std::swap(numbers.loads_title, after.loads_title);
   std::swap(numbers.loads, after.loads);
 
   return {{std::move(before), "before: " + counted(change.before->owners().size(), "node"), 0.5, 0.45},
@@ -107,18 +123,33 @@ void add_ring_events(Scene& scene, const ViewInput& input, Index change, Instant
   add_remarks(scene, input, std::move(events));
 }
 
+/// The earlier report, of any node, that a violation cites as it occurs with this one; else none.
+Index cited_report(const ViewInput& input, const RingHistory& history, Index report) {
+  const std::vector<TraceRecord>& records = input.run.trace.records;
+  const auto violation = std::ranges::find(input.model.violations, records[report].event, &ViolationMark::event);
+  if (violation == input.model.violations.end()) return none;
+  const std::vector<std::uint64_t>& cited = std::get<ClaimViolated>(records[violation->record].what).events;
+  const auto found = std::ranges::find_if(history.records(), [&](Index other) {
+    return records[other].event < records[report].event && std::ranges::count(cited, records[other].event) > 0;
+  });
+  return found == history.records().end() ? none : *found;
+}
+
 std::vector<Scene> ring_scenes(const ViewInput& input) {
   constexpr std::size_t automatic_changes = 4;
   const ViewOptions& options = input.options;
   const RingHistory history(input.run.trace);
   const auto [reports, last] = ring_reports(input, history);
-  if (options.is_view_automatic && last == 0) throw std::invalid_argument("the ring does not change in this run");
+  const bool explains_violation = subject_of_violation(input.run.trace) == RecordSubject::ring;
+  if (options.is_view_automatic && last == 0 && !explains_violation)
+    throw std::invalid_argument("the ring does not change in this run");
   const auto instant_of = [&](Index record) { return Instant{input.run.trace.records[record].time, record}; };
 
   // A build starts with the ring as it was, and each further frame shows one change.
   const bool is_build = options.build > 1;
   const std::size_t wanted =
-      options.event ? 1 : std::max(options.pages, options.is_view_automatic ? automatic_changes : 1);
+      options.event ? 1
+                    : std::max(options.pages, options.is_view_automatic && !explains_violation ? automatic_changes : 1);
   const std::size_t count = is_build ? std::min(options.build, last + 1) : std::clamp<std::size_t>(last, 1, wanted);
   const std::size_t first = last + 1 - count;
 
@@ -126,15 +157,18 @@ std::vector<Scene> ring_scenes(const ViewInput& input) {
   for (std::size_t i = first; i <= last; ++i) {
     RingChange change{.after = history.state(reports[i])};
     if (i > (is_build ? first : 0)) change.before = history.state(reports[i - 1]);
+    if (const Index other = explains_violation ? cited_report(input, history, reports[i]) : none;
+        other != none && (i == 0 || other != reports[i - 1])) {
+      change.before = history.state(other);
+      change.after.keys_moved.reset();
+      change.is_comparison = !std::ranges::binary_search(reports, other);
+    }
     const Instant at = instant_of(reports[i]);
     Scene scene = scene_for(input, input.window);
     if (i < last) scene.violation.reset();
-    if (change.before)
-      scene.headline =
-          fmt::format("{}: {}", time_text(at.time), change.after.change.empty() ? "a change" : change.after.change);
-    else if (is_build)
-      scene.headline = "Before";
-    if (change.before && reports.size() > 2) scene.headline += fmt::format(" (change {} of {})", i, reports.size() - 1);
+    scene.headline = is_build && !change.before ? "Before" : ring_headline(input, change);
+    if (change.before && !change.is_comparison && reports.size() > 2)
+      scene.headline += fmt::format(" (change {} of {})", i, reports.size() - 1);
     if (!change.after.about.empty()) scene.caption.push_back(ring_description(change.after));
     scene.caption.push_back(ring_rule(change.after));
 
