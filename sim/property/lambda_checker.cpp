@@ -119,7 +119,9 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
 
   void cite(std::string_view property, const WorldView& world, ViolationCitations& cites) const override {
     constexpr std::size_t cited_max = 8;
-    if (property != info_.name || !failed_at_) return;
+    if (property != info_.name) return;
+    if (info_.kind == ClaimKind::eventually) cites.reason = last_true_ ? "no_longer_true" : "never_true";
+    if (!failed_at_) return;
     std::vector<NodeId> nodes;
     for (NodeId node{0}; node.value < world.node_count(); ++node.value)
       if (is_alive(world, node)) nodes.push_back(node);

@@ -23,9 +23,8 @@ Intervals intervals_with_waits(const TraceHeader& header) {
 
 }  // namespace
 
-Account::Account(const TraceHeader& header, AlsoTold also)
-    : turns_(header, also),
-      intervals_(intervals_with_waits(header)),
+Account::Account(const TraceHeader& header)
+    : intervals_(intervals_with_waits(header)),
       ring_type_(header.ring ? header.ring->shown : ""),
       last_(header.nodes.size(), nowhere) {
   for (const TraceMessageType& kind : header.messages) kinds_.emplace(kind.type, kind);
@@ -55,7 +54,6 @@ std::span<const Flight> Account::sent_in(Index happening) const {
 }
 
 void Account::add(const TraceRecord& record) {
-  turns_.add(record);
   intervals_.add(record);
   if (begin_with(record)) return;
   const Duration now(record.time);

@@ -1,6 +1,6 @@
 // Account is a run's event log. It holds the history that the current world does not: which event caused which, who
-// sent what and when, the facts that processes emitted, who holds what, and the run's key events. It is built from all
-// records of a run or of its trace, and can then explain any point in time.
+// sent what and when, the facts that processes emitted, and who holds what. It is built from all records of a run or of
+// its trace, and can then explain any point in time.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,6 @@
 #include "algorithms/process/claim.hpp"
 #include "sim/trace/intervals.hpp"
 #include "sim/trace/record.hpp"
-#include "sim/trace/turns.hpp"
 #include "sim/world/network.hpp"
 
 namespace orrery::trace {
@@ -60,7 +59,7 @@ struct Told {
 /// The string views in its lists are valid for as long as it lives.
 class Account {
  public:
-  explicit Account(const TraceHeader& header, AlsoTold also = {});
+  explicit Account(const TraceHeader& header);
   Account(const Account&) = delete;
   Account& operator=(const Account&) = delete;
 
@@ -73,7 +72,6 @@ class Account {
   [[nodiscard]] const std::vector<Happening>& happenings() const { return happenings_; }
   [[nodiscard]] const std::vector<Flight>& sent() const { return sent_; }
   [[nodiscard]] const std::vector<Told>& told() const { return told_; }
-  [[nodiscard]] const std::vector<Turn>& turns() const { return turns_.so_far(); }
   /// The numbers of the events that end a round. A round ends when all messages that were in flight at the end of the
   /// previous round have arrived or been lost.
   [[nodiscard]] const std::vector<std::uint64_t>& rounds() const { return rounds_; }
@@ -103,7 +101,6 @@ class Account {
   Flight& take_away(std::uint64_t message, Duration now);
   [[nodiscard]] std::string_view kept(const std::string& word);
 
-  Turns turns_;
   Intervals intervals_;
   std::map<std::string, TraceMessageType, std::less<>> kinds_;  // of messages, by their names
   std::set<std::string, std::less<>> words_;                    // interned strings

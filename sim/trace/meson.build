@@ -17,6 +17,5 @@ trace_sources = files(
   'trace_header.cpp',
   'trace_reader.cpp',
   'trace_writer.cpp',
-  'turns.cpp',
   'vector_clocks.cpp',
 )

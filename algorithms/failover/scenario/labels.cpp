@@ -283,7 +283,7 @@ const Showing& showing() {
     handover.route = "sends to";
     handover.phases = {{"detect", &type_of<Agreed>()},      {"elect", &type_of<Elected>()},
                        {"fence", &type_of<FencingEnded>()}, {"agree", &type_of<CatchingUp>()},
-                       {"catch up", &type_of<TookOver>()},  {"reroute", &type_of<Acknowledged>()}};
+                       {"catch up", &type_of<TookOver>()},  {"first write", &type_of<Acknowledged>()}};
     handover.claims = {"failover.one_primary_per_epoch", "failover.fenced_before_promotion",
                        "failover.no_acknowledged_write_lost", "failover.loses_only_the_unshipped"};
     handover.capacity = capacity_of;

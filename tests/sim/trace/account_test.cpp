@@ -59,12 +59,6 @@ std::vector<std::string> lines_of(const Account& account) {
   return lines;
 }
 
-std::vector<std::string> sentences_of(const Turns& turns) {
-  std::vector<std::string> sentences;
-  for (const Turn& turn : turns.so_far()) sentences.push_back(turns.sentence_of(turn));
-  return sentences;
-}
-
 TEST_CASE("the event log has every event of the world, even those without their own record") {
   struct Events final : sim::Observer {
     std::vector<std::string> seen;
@@ -95,21 +89,6 @@ TEST_CASE("the event log of a trace equals that of its run") {
   CHECK(of_run.rounds().size() > 10);
   CHECK((of_run.rounds() == of_trace.rounds()));
   CHECK((lines_of(of_run) == lines_of(of_trace)));
-}
-
-TEST_CASE("a trace has the same role changes and faults as its run, however little is recorded") {
-  const sim::Plan plan = stormy_plan();
-  const TraceFile trace = trace_of(plan);
-  Turns of_run(trace.header);
-  record(plan, Detail::turns, of_run);
-  Turns of_trace(trace.header);
-  for (const TraceRecord& each : trace.records) of_trace.add(each);
-  const std::vector<std::string> told = sentences_of(of_trace);
-  CHECK((sentences_of(of_run) == told));
-  for (const std::string_view part :
-       {"is leader in term 1", "n1 crashes", "n1 is back", "n2 is isolated", "n3 is paused"})
-    CHECK_MESSAGE(std::any_of(told.begin(), told.end(), [&](const std::string& each) { return each.ends_with(part); }),
-                  part);
 }
 
 }  // namespace

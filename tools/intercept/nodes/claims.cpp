@@ -15,6 +15,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/citing_checker.hpp"
 #include "algorithms/process/demand.hpp"
 #include "algorithms/spec/leader_by_term.hpp"
 #include "tools/intercept/checks/hangs.hpp"
@@ -57,7 +58,7 @@ bool may_be_same_listener(std::uint16_t before, std::uint16_t now) {
   return before == now || (is_ephemeral(before) && is_ephemeral(now));
 }
 
-class ProgramsJudge final : public Judge {
+class ProgramsJudge final : public Judge, public CitingChecker {
  public:
   ProgramsJudge(const Config& config, RunNotes* notes, ClientAnswers* clients)
       : config_(&config), notes_(notes), clients_(clients) {}
@@ -84,9 +85,8 @@ class ProgramsJudge final : public Judge {
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ProgramsJudge>(*this); }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override {
-    for (const NodeId server : config_->servers)
-      if (const Node* const program = program_at(world, server); program != nullptr && !program->deadlock().empty())
-        return fmt::format("{} is deadlocked: {}", world.name(server), program->deadlock());
+    if (const NodeId server = deadlocked_server(world); server != no_node)
+      return fmt::format("{} is deadlocked: {}", world.name(server), program_at(world, server)->deadlock());
     if (claim == answers && clients_ != nullptr)
       if (const std::vector<Hang> hangs = half_open_waits(world, *clients_, now); !hangs.empty())
         return fmt::format("{} {}", world.name(hangs.front().node), hangs.front().description);
@@ -97,6 +97,11 @@ class ProgramsJudge final : public Judge {
         return fmt::format("{} is not listening on port {} after its restart{}", world.name(node), server.port,
                            with_lines(program->last_lines()));
     return {};
+  }
+  /// The run's signature tells the other causes apart.
+  void cite(std::string_view property, const WorldView& world, ViolationCitations& cites) const override {
+    const bool is_liveness = property == infos[comes_back].name || property == infos[answers].name;
+    if (is_liveness && deadlocked_server(world) != no_node) cites.reason = "deadlock";
   }
 
  private:
@@ -114,6 +119,13 @@ class ProgramsJudge final : public Judge {
       return {.events = {event, step.event}, .nodes = {node, step.node}};
     }
   };
+
+  [[nodiscard]] NodeId deadlocked_server(const WorldView& world) const {
+    for (const NodeId server : config_->servers)
+      if (const Node* const program = program_at(world, server); program != nullptr && !program->deadlock().empty())
+        return server;
+    return no_node;
+  }
 
   void blame(NodeId node, std::string_view line) {
     if (notes_ != nullptr) notes_->blame(node, signature_of_line(line));

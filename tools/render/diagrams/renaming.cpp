@@ -11,8 +11,8 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/language/identifiers.hpp"
-#include "sim/language/words.hpp"
 #include "tools/render/diagrams/output/unicode.hpp"
+#include "tools/render/events/old_traces.hpp"
 #include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {
@@ -36,20 +36,6 @@ bool starts_with_words(std::string_view text, std::string_view words) {
   std::size_t end = 0;
   while (end < words.size()) end += leading_word_length(text.substr(end));
   return end == words.size();
-}
-
-/// Nodes are often called a, b and c. This guesses from the next word: "a crashes" and "a and b" are about a node,
-/// while "a holder" and "a process" are not.
-bool starts_with_article(std::string_view text) {
-  constexpr std::string_view words_after_names =
-      "and or but to from at in on for with by of until after before had did can cannot could will would must still "
-      "now then also never";
-  if (!text.starts_with("a ") && !text.starts_with("A ")) return false;
-  text.remove_prefix(2);
-  const std::string_view next = text.substr(0, leading_word_length(text));
-  const bool is_verb = next.ends_with('s') && !next.ends_with("ss") && !next.ends_with("us");
-  return next.size() > 1 && std::ranges::all_of(next, sim::is_letter) && !is_verb &&
-         !sim::has_word(words_after_names, next);
 }
 
 /// Calls `visit` with each text of a record that a reader may see. `Record` may be const.

@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "tools/render/events/log_losses.hpp"
+#include "tools/render/events/old_traces.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -206,7 +207,7 @@ class GraphBuilder {
   }
 
   void take(const TraceRecord& record, const FaultPhase& fault) {
-    if (is_fault(fault) && (fault.verb != "op" || has_note(fault))) add(record, Kind::fault);
+    if (is_fault(fault) && (fault.verb != "op" || label_parts(fault).is_note)) add(record, Kind::fault);
   }
 
   void take(const TraceRecord& record, const ClaimViolated& /*violation*/) {

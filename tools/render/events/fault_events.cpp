@@ -1,5 +1,5 @@
 // Faults as key events: each with its end, with the crashes and pauses that it consists of, and with the messages that
-// it cost. A node that goes down without a fault is harm.
+// it cost or duplicated. A node that goes down without a fault is harm.
 #include <algorithm>
 #include <map>
 #include <string>
@@ -38,6 +38,7 @@ class FaultFinder {
     add_spans();
     add_statuses();
     add_lost_messages();
+    add_duplicates();
   }
 
  private:
@@ -156,6 +157,28 @@ class FaultFinder {
       key->is_implied = invoke == none;
     }
     for (const auto& [name, key] : effects) say_lost(graph_, *key);
+  }
+
+  /// For each fault that duplicates messages, one key event for all copies that arrive.
+  void add_duplicates() {
+    std::vector<Occurrence> faults;
+    for (const auto& [record, each] : occurrences_)
+      if (each.phase->verb == "duplicate") faults.push_back(each);
+    std::map<Index, KeyEvent*> effects;  // by fault
+    for (const Index message : list_.all(Event::Kind::message)) {
+      const Flight& flight = graph_.flight(message);
+      if (!flight.copy || flight.fate != Fate::delivered) continue;
+      const auto fault = std::ranges::find_if(
+          faults, [&](const Occurrence& each) { return TimeSpan{each.span->from, each.span->to}.contains(flight.sent); });
+      if (fault == faults.end()) continue;
+      KeyEvent*& key = effects[fault->key->event];
+      if (key == nullptr)
+        key = &list_.add(KeyEvent::Kind::fault_effect, message);
+      else
+        key->repeats.push_back(message);
+    }
+    for (const auto& [fault, key] : effects)
+      if (!key->repeats.empty()) say_more_like_it(*key, key->repeats.size(), graph_.time(key->repeats.back()));
   }
 
   KeyEventList& list_;

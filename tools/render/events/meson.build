@@ -8,6 +8,7 @@ events_sources = files(
   'fact_events.cpp',
   'fault_events.cpp',
   'handovers.cpp',
+  'identifier_words.cpp',
   'intervals.cpp',
   'key_events.cpp',
   'log_events.cpp',

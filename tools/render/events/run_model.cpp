@@ -3,7 +3,6 @@
 #include "tools/render/events/run_model.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <sstream>
 #include <string_view>
@@ -47,22 +46,6 @@ std::string list_text(const nlohmann::ordered_json& list) {
   return text.size() <= size_max ? text : "";
 }
 
-// A printed message has "#2" for the node with that index, which readers would take for n2.
-std::string with_node_names(std::string text, const std::vector<TraceNode>& nodes) {
-  int depth = 0;
-  bool is_quoted = false;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '"') is_quoted = !is_quoted;
-    if (is_quoted) continue;
-    depth += static_cast<int>(text[at] == '{') - static_cast<int>(text[at] == '}');
-    if (text[at] != '#' || depth <= 0) continue;
-    std::size_t node = nodes.size();
-    const char* const end = std::from_chars(&text[at + 1], text.data() + text.size(), node).ptr;
-    if (node < nodes.size()) text.replace(at, static_cast<std::size_t>(end - &text[at]), nodes[node].name);
-  }
-  return text;
-}
-
 // The values of what an operation got: "old", "not found". What is so is taken for granted, what is not is said.
 std::string words_of_result(const JsonText& result) {
   const nlohmann::ordered_json fields = result.parse();
@@ -75,6 +58,7 @@ std::string words_of_result(const JsonText& result) {
   const auto count = std::count_if(fields.begin(), fields.end(), told);
   std::string words;
   for (const auto& [name, value] : fields.items()) {
+    if (name == "token" && value == 0) continue;  // the lock has no fencing tokens
     std::string word;
     if (value.is_boolean() && !value.get<bool>()) word = "not " + in_words(name);
     if (told(value)) word = value.is_string() ? value.get<std::string>() : value.dump();
@@ -290,9 +274,8 @@ class ModelBuilder {
                                  record_});
   }
 
-  // A claim of the scenario's own has no title but its name.
   void add(const TraceRecord&, const ClaimJudged& judged) {
-    const bool own = judged.about == "written in the scenario";
+    const bool own = is_defined_in_scenario(judged);
     for (ViolationMark& mark : model_.violations)
       if (mark.claim == judged.claim && !judged.title.empty()) mark.title = own ? in_words(judged.claim) : judged.title;
   }

@@ -13,6 +13,7 @@
 
 #include "algorithms/process/visit.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/render/events/old_traces.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
@@ -32,18 +33,19 @@ std::string result_text(const Operation& operation, const OperationStep& step) {
   if (operation.outcome == OperationPhase::fail)
     return operation.label + ": failed" + (operation.result.empty() ? "" : ", " + operation.result);
   const nlohmann::ordered_json fields = step.result.parse();
-  if (fields.is_object() && fields.size() == 1 && fields.front().is_number())
+  if (fields.is_object() && fields.size() == 1 && fields.front().is_number() && !operation.result.empty())
     return fmt::format("{}: {} {}", operation.label, with_spaces(fields.begin().key()), operation.result);
   return operation.label + ": " + (operation.result.empty() ? "ok" : operation.result);
 }
+
+std::string disk_remark(const CrashReason& reason) { return reason.disk.empty() ? "" : ": the disk " + reason.disk; }
 
 std::string status_text(const StatusChanged& changed) {
   if (changed.status == NodeStatus::up) return changed.why == "resume" ? "resumes" : "restarts";
   if (changed.status == NodeStatus::paused) return changed.why == "disk" ? "waits for its disk" : "pauses";
   if (changed.status == NodeStatus::halted) return "halts: " + changed.why;
-  if (changed.why == "all") return "crashes: the disk loses everything";
-  const std::size_t loss = changed.why.find(':');
-  return "crashes" + (loss == std::string::npos ? "" : changed.why.substr(loss));
+  const CrashReason reason = crash_reason(changed);
+  return reason.lose == "all" ? "crashes: the disk loses everything" : "crashes" + disk_remark(reason);
 }
 
 bool has_fact(const EventGraph& graph, Index step, const std::string& label) {
@@ -163,27 +165,25 @@ std::string fault_as_labeled(const FaultPhase& fault) {
                                                           {"duplicate", "the network duplicates"},
                                                           {"hold", "the network holds back"},
                                                           {"erring", "errors at"}};
-  if (!fault.start || !fault.label.starts_with(fault.verb + " ")) return fault_text(fault);
+  const std::string operands = label_parts(fault).operands;
+  if (!fault.start || operands.empty()) return fault_text(fault);
   const auto phrase = phrases.find(fault.verb);
-  return (phrase == phrases.end() ? with_spaces(fault.verb) : phrase->second) + fault.label.substr(fault.verb.size());
+  return (phrase == phrases.end() ? with_spaces(fault.verb) : phrase->second) + " " + operands;
 }
 
 std::string fault_sentence(const EventGraph& graph, const FaultPhase& fault) {
   std::string action = fault_action(graph, fault);
   if (action.empty()) return fault_as_labeled(fault);
   if (!fault.start) return action;
-  if (has_note(fault)) return fmt::format("{} ({})", fault.label, action);
-  // The label of a crash may end in its kind, such as " (power failure)".
-  const std::size_t remark = fault.verb == "crash" ? fault.label.find(" (") : std::string::npos;
-  return remark == std::string::npos ? action : action + fault.label.substr(remark);
+  const FaultLabel label = label_parts(fault);
+  if (label.is_note) return fmt::format("{} ({})", fault.label, action);
+  return label.crash_kind.empty() ? action : fmt::format("{} ({})", action, label.crash_kind);
 }
 
 std::string status_sentence(const EventGraph& graph, Index event) {
-  constexpr std::string_view power_failure = "unsynced";
   const auto& changed = std::get<StatusChanged>(graph.record(event).what);
-  if (changed.status == NodeStatus::crashed && changed.why.starts_with(power_failure))
-    return fmt::format("{} crashes (power failure){}", actor_of(graph, event),
-                       changed.why.substr(power_failure.size()));
+  if (const CrashReason reason = crash_reason(changed); changed.status == NodeStatus::crashed && reason.lose == "unsynced")
+    return actor_of(graph, event) + " crashes (power failure)" + disk_remark(reason);
   return actor_of(graph, event) + " " + status_text(changed);
 }
 
@@ -191,7 +191,8 @@ std::string message_sentence(const EventGraph& graph, Index event) {
   const Flight& flight = graph.flight(event);
   const std::string& receiver = graph.model().nodes[flight.to].name;
   if (flight.fate == Fate::delivered)
-    return fmt::format("{} receives `{}` from {}", receiver, flight.label, actor_of(graph, event));
+    return fmt::format("{} receives {}`{}` from {}", receiver, flight.copy ? "a duplicate of " : "", flight.label,
+                       actor_of(graph, event));
   return fmt::format("`{}` from {} to {} is {}", flight.label, actor_of(graph, event), receiver, fate_text(flight));
 }
 
@@ -337,15 +338,10 @@ std::string step_down_sentence(const EventGraph& graph, Index role) {
 }
 
 std::string disk_loss_sentence(const EventGraph& graph, Index status) {
-  // The trace format gives the reason for a crash as "unsynced: the disk kept 4 of 8 unsynced records".
-  constexpr std::string_view marker = ": the disk ";
-  const std::string& why = std::get<StatusChanged>(graph.record(status).what).why;
-  const std::size_t at = why.find(marker);
-  if (at == std::string::npos) return {};
-  const std::string loss = why.substr(at + marker.size());
-  return fmt::format(
-      "{}'s disk {}{}", actor_of(graph, status), loss,
-      loss.starts_with("kept") ? R"(, chosen at random (with "randomness": "quiet" it keeps none))" : "");
+  const CrashReason reason = crash_reason(std::get<StatusChanged>(graph.record(status).what));
+  if (reason.disk.empty()) return {};
+  return fmt::format("{}'s disk {}{}", actor_of(graph, status), reason.disk,
+                     reason.keeps_some ? R"(, chosen at random (with "randomness": "quiet" it keeps none))" : "");
 }
 
 std::string cited_operation_sentence(const EventGraph& graph, Index invoke) {

@@ -2,7 +2,6 @@
 // property in many ways, and some are unrelated to the original failure: they are a different bug, or no bug at all.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,14 +13,12 @@
 namespace orrery::tools {
 
 struct Nature {
-  std::vector<std::string> trail;    ///< the failure signature, as in campaigns
-  std::vector<std::string> reasons;  ///< for a liveness property that cites no reason: the words of its explanation
-  bool under_fault = false;          ///< a fault was active
-  /// The words with which an unmodified binary failed, without names and numbers.
-  std::optional<std::vector<std::string>> output{};
-  bool over_budget = false;  ///< more servers were faulty at once than the fault budget allows
-  bool left_down = false;    ///< a crashed binary had not been restarted
-  std::string reason{};      ///< that the violation cites
+  std::vector<std::string> trail;  ///< the failure signature, as in campaigns
+  std::string reason{};            ///< that the violation cites
+  bool under_fault = false;        ///< a fault was active
+  std::string signature{};         ///< how an unmodified binary failed, as in Remarks
+  bool over_budget = false;        ///< more servers were faulty at once than the fault budget allows
+  bool left_down = false;          ///< a crashed binary had not been restarted
 };
 
 /// Whether both are probably caused by the same bug. `found` is the original failure.

@@ -48,10 +48,17 @@ bool Reduction::return_within_input() {
   return true;
 }
 
+std::uint64_t Reduction::affordable_events() const {
+  constexpr std::uint64_t growth_max = 4;
+  constexpr std::uint64_t runs_needed = 1'000;
+  if (runs_are_slow()) return events_max_;  // limits() lets their runs grow only slowly
+  return std::min(events_max_, std::max(growth_max * recorded().fell.size.events, budget().events() / runs_needed));
+}
+
 std::optional<Candidate> Reduction::attempt(const Json& file, const Demands& demands) const {
   if (order_in(file) != order_in(task_.recorded.document)) return std::nullopt;
   const bool stays_within = !may_grow_ && current_.is_within(input_);
-  std::uint64_t events = stays_within ? std::min(input_.events, events_max_) : events_max_;
+  std::uint64_t events = stays_within ? std::min(input_.events, affordable_events()) : affordable_events();
   if (demands.fewer_events) events = current_.events() - std::min<std::uint64_t>(current_.events(), 1);
   if (demands.events_percent > 0) events = std::min(events, current_.events() * demands.events_percent / 100);
   sim::RunLimits own = limits();

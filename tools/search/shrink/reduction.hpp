@@ -91,6 +91,9 @@ class Reduction {
  private:
   /// The current file without these items of a list; null if a liveness failure needs the list.
   [[nodiscard]] Json without(const char* list, sim::Halving::Chunk chunk) const;
+  /// The longest run that a candidate may have on the way. A longer one would use up the budget before it had shrunk
+  /// back to the size of the input.
+  [[nodiscard]] std::uint64_t affordable_events() const;
   void try_other_seeds();
   [[nodiscard]] std::uint64_t key_of(const Json& file, const Demands& demands) const;
 

@@ -62,6 +62,12 @@ std::ptrdiff_t texts_with(const Figure& figure, std::string_view part) {
                                [&](const DrawnText& each) { return each.text.find(part) != std::string::npos; });
 }
 
+std::vector<Words> candidates_in(const std::string& evidence) {
+  HandmadeRun run;
+  run.violate(ms, "a property", evidence);
+  return identifier_candidates(std::get<ClaimViolated>(recording_of(run.trace()).trace.records.back().what).keys);
+}
+
 void check_legible(const Figure& figure) {
   const std::vector<DrawnText> texts = figure.canvas.texts();
   for (std::size_t i = 0; i < texts.size(); ++i) {
@@ -196,15 +202,14 @@ TEST_CASE("long payloads are wrapped or shortened, and keep their identifiers") 
 }
 
 TEST_CASE("identifiers are words with digits, then quoted words, then numbers, but never a source location") {
-  const std::vector<Words> classes =
-      identifier_candidates(R"(at app2/audit.py:12: {"id":"t-17","who":"ann","sum":310})");
+  const std::vector<Words> classes = candidates_in(R"(at app2/audit.py:12: {"id":"t-17","who":"ann","sum":310})");
   CHECK(classes == std::vector<Words>{{"t-17"}, {"ann"}, {"310"}});
 }
 
 TEST_CASE("a part of a version, an address or a fraction is not an identifier") {
   for (const char* text : {"Python/3.12.1", "from 10.0.0.12", "took 12.5"}) CHECK_FALSE(mentions_any(text, {"12"}));
   for (const char* text : {"paid 12.", "GET /12.json", "orders.12"}) CHECK(mentions_any(text, {"12"}));
-  CHECK(identifier_candidates("the balance is 12.50").back() == Words{"12.50"});
+  CHECK(candidates_in("the balance is 12.50").back() == Words{"12.50"});
 }
 
 }  // namespace orrery::diagrams::requests

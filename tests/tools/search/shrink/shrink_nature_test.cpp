@@ -34,15 +34,17 @@ TEST_CASE("liveness failures are distinguished by their cause, not by the node")
   CHECK_FALSE(is_alike("raft.progress", three, never_committed));
 }
 
-TEST_CASE("liveness failures that cite no reason are distinguished by the words of their explanation") {
-  const Nature no_leader{{"at the end"}, {"leader", "there"}, false};
-  const Nature no_commit{{"at the end"}, {"commit", "know", "lead", "term"}, false};
-  CHECK(is_alike("progress", no_leader, no_leader));
-  CHECK_FALSE(is_alike("progress", no_leader, no_commit));
+TEST_CASE("failures of a binary are distinguished by their whole signature, except those of an assertion") {
+  const Nature lost{.trail = {"timer"}, .signature = "the final check found a lost order"};
+  const Nature doubled{.trail = {"timer"}, .signature = "the final check found a doubled order"};
+  const Nature lost_at_message{.trail = {"deliver Segment"}, .signature = lost.signature};
+  CHECK(is_alike("programs.runs_on", lost, lost_at_message));
+  CHECK_FALSE(is_alike("programs.runs_on", lost, doubled));
+  CHECK(is_alike("assert: orders", lost, doubled));
 }
 
 TEST_CASE("a violation during a fault differs from a violation without one") {
-  Nature in_peace{{"at the end"}, {"lead", "without"}, false};
+  Nature in_peace{{"at the end"}, "no_leader", false};
   Nature under_fault = in_peace;
   under_fault.under_fault = true;
   CHECK_FALSE(is_alike("raft.leader_elected", in_peace, under_fault));

@@ -4,44 +4,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/language/words.hpp"
 #include "tools/render/traffic/payload_text.hpp"
 
 namespace orrery::diagrams::requests {
 namespace {
 
-bool is_decimal_digit(char byte) { return byte >= '0' && byte <= '9'; }
-
-bool is_ascii_letter(char byte) { return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z'); }
-
-bool is_word_byte(char byte) { return is_decimal_digit(byte) || is_ascii_letter(byte) || byte == '_'; }
-
-/// A hyphen, or the dot of a version, an address or a fraction. REQUIRES: there is a byte on each side of `at`.
-bool joins_neighbors(std::string_view text, std::size_t at) {
-  return text[at] == '-' || (text[at] == '.' && is_decimal_digit(text[at - 1]) && is_decimal_digit(text[at + 1]));
-}
-
 std::size_t offset_in(std::string_view text, std::string_view word) {
   return static_cast<std::size_t>(word.data() - text.data());
-}
-
-/// `audit.py:12`, with or without directories and punctuation around it.
-bool is_source_location(std::string_view field) {
-  if (field.ends_with(':')) field.remove_suffix(1);
-  const std::size_t colon = field.rfind(':');
-  const std::size_t dot = field.rfind('.', colon);
-  return colon != std::string_view::npos && dot != std::string_view::npos && colon + 1 < field.size() &&
-         is_decimal_digit(field[colon + 1]) && dot + 1 < colon &&
-         std::ranges::all_of(field.substr(dot + 1, colon - dot - 1), is_ascii_letter);
-}
-
-std::string without_locations(std::string_view text) {
-  std::string kept;
-  while (!text.empty()) {
-    const std::string_view field = text.substr(0, text.find_first_of(" \n"));
-    if (!is_source_location(field)) kept.append(field).append(" ");
-    text = traffic::after(text, field.size() + 1);
-  }
-  return kept;
 }
 
 /// A place to cut the text at or shortly before `offset`: after a separator, or at least between two characters.
@@ -56,29 +26,10 @@ std::size_t cut_before(std::string_view text, std::size_t offset) {
 
 }  // namespace
 
-std::vector<std::string_view> words_in(std::string_view text) {
-  std::vector<std::string_view> words;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '\\')
-      at += text.substr(at).starts_with("\\x") ? 3U : 1U;  // an escape is not part of a word
-    else if (is_word_byte(text[at])) {
-      const std::size_t begin = at;
-      const auto continues = [&](std::size_t next) { return next < text.size() && is_word_byte(text[next]); };
-      while (continues(at + 1) || (continues(at + 2) && joins_neighbors(text, at + 1))) ++at;
-      words.push_back(text.substr(begin, at + 1 - begin));
-    }
-  }
-  return words;
-}
-
-bool looks_like_identifier(std::string_view word) {
-  return std::ranges::any_of(word, is_decimal_digit) && std::ranges::any_of(word, is_ascii_letter);
-}
-
 std::string without_digits(std::string_view text) {
   std::string shape;
   for (const char byte : text) {
-    if (!is_decimal_digit(byte))
+    if (!sim::is_digit(byte))
       shape += byte;
     else if (!shape.ends_with('#'))
       shape += '#';
@@ -86,21 +37,15 @@ std::string without_digits(std::string_view text) {
   return shape;
 }
 
-std::vector<Words> identifier_candidates(std::string_view evidence) {
-  const std::string text = without_locations(evidence);
+std::vector<Words> identifier_candidates(std::span<const std::string> keys) {
   std::vector<Words> classes(3);
-  for (const std::string_view word : words_in(text)) {
-    const std::size_t begin = offset_in(text, word);
-    const std::string_view rest = traffic::after(text, begin + word.size());
-    const bool is_quoted = begin > 0 && (text[begin - 1] == '"' || text[begin - 1] == '\'');
-    const bool is_json_key = rest.starts_with("\":");
-    if (looks_like_identifier(word))
-      classes[0].emplace(word);
-    else if (is_quoted && !is_json_key && rest.starts_with(text[begin - 1]))
-      classes[1].emplace(word);
-    else if (word.size() > 1 && word.find_first_not_of("0123456789.") == std::string_view::npos)
-      classes[2].emplace(word);
-  }
+  for (const std::string& key : keys)
+    for (const std::string_view word : words_in(key)) {
+      if (!looks_like_number(word))
+        classes[looks_like_identifier(word) ? 0 : 1].emplace(word);
+      else if (word.size() > 1)
+        classes[2].emplace(word);
+    }
   return classes;
 }
 

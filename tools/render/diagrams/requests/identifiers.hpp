@@ -4,27 +4,23 @@
 
 #include <cstddef>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "tools/render/events/identifier_words.hpp"
 
 namespace orrery::diagrams::requests {
 
 using Words = std::set<std::string, std::less<>>;
 
-/// The runs of letters, digits and underscores, with the hyphens inside them and the dots between digits. The views
-/// point into `text`.
-[[nodiscard]] std::vector<std::string_view> words_in(std::string_view text);
-
-/// Whether a word has both letters and digits, as most identifiers do: `t17`, `order-003`.
-[[nodiscard]] bool looks_like_identifier(std::string_view word);
-
 /// The text with `#` for each run of digits, so that requests of one kind are equal.
 [[nodiscard]] std::string without_digits(std::string_view text);
 
-/// The words of a violation's evidence that could be identifiers, in three classes from the most to the least
-/// likely: words with letters and digits, other words in quotes, and numbers. Source locations are ignored.
-[[nodiscard]] std::vector<Words> identifier_candidates(std::string_view evidence);
+/// The words of the keys that a violation cites, in three classes from the most to the least likely to identify a
+/// request: words with letters and digits, other words, and numbers.
+[[nodiscard]] std::vector<Words> identifier_candidates(std::span<const std::string> keys);
 
 [[nodiscard]] bool mentions_any(std::string_view text, const Words& identifiers);
 

@@ -21,20 +21,6 @@ constexpr double hit_weight = 4;
 constexpr double adjacent_weight = 3;
 constexpr double lateness_weight = 1;
 
-/// The keys that the violation cites. If it cites none, the text with which the program failed has to do, without the
-/// frames of a stack trace.
-std::string identifying_text(const Activity& activity, const ViolationMark& violation) {
-  std::string text;
-  for (const std::string& key : std::get<ClaimViolated>(activity.recording->trace.records[violation.record].what).keys)
-    text += key.find_first_not_of("0123456789.") == std::string::npos ? key + ' ' : '"' + key + "\" ";
-  if (!text.empty()) return text;
-  text = violation.evidence;
-  for (const OutputLine& line : activity.output)
-    if (line.node == violation.node && line.at.event == violation.shown && !line.text.starts_with(' '))
-      text += "\n" + line.text;
-  return text;
-}
-
 std::optional<std::size_t> last_call_of(const Activity& activity, const ViolationMark& violation) {
   std::optional<std::size_t> last;
   for (std::size_t i = 0; i < activity.calls.size(); ++i) {
@@ -58,7 +44,8 @@ void match_identifiers(const Activity& activity, const ViolationMark& violation,
   std::vector<std::size_t> all(activity.calls.size());
   std::iota(all.begin(), all.end(), 0);
   const std::size_t total = distinct_requests(activity, all);
-  for (const Words& candidates : identifier_candidates(identifying_text(activity, violation))) {
+  const auto& cites = std::get<ClaimViolated>(activity.recording->trace.records[violation.record].what);
+  for (const Words& candidates : identifier_candidates(cites.keys)) {
     std::map<std::string, std::vector<std::size_t>> mentions;
     for (const std::size_t call : all)
       for (const std::string& word : activity.calls[call].words)

@@ -19,7 +19,7 @@ struct CallSuspicion {
 };
 
 struct Suspicion {
-  Words identifiers;                      ///< the words of the evidence that distinguish some calls from the others
+  Words identifiers;                      ///< the cited words that distinguish some calls from the others
   std::optional<std::size_t> final_call;  ///< the last call of the node that reported the violation
   std::vector<CallSuspicion> calls;       ///< parallel to Activity::calls
 };

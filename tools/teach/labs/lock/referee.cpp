@@ -13,6 +13,7 @@
 #include <utility>
 #include <variant>
 
+#include "algorithms/process/citing_checker.hpp"
 #include "algorithms/spec/lock_rules.hpp"
 #include "tools/teach/labs/lock/client.hpp"
 #include "tools/teach/labs/world/referee.hpp"
@@ -68,7 +69,7 @@ std::string text_of(const WorldView& world, const Ticket& ticket) {
 
 std::string text_of(Duration time) { return print_duration(std::chrono::floor<milliseconds>(time)); }
 
-class LockReferee final : public Referee {
+class LockReferee final : public Referee, public CitingChecker {
  public:
   explicit LockReferee(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
 
@@ -76,23 +77,33 @@ class LockReferee final : public Referee {
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LockReferee>(*this); }
 
   [[nodiscard]] std::string why_not(std::size_t, const WorldView& world, Duration) const override {
+    return obstacle(world).text;
+  }
+  void cite(std::string_view property, const WorldView& world, ViolationCitations& cites) const override {
+    if (property == infos.back().name) cites = obstacle(world).cites;
+  }
+
+ private:
+  /// Why no client gets its work done.
+  [[nodiscard]] CitedEvidence obstacle(const WorldView& world) const {
     const auto ignored = std::ranges::max_element(unanswered_, {}, [](const auto& each) { return each.second.count; });
     constexpr std::uint64_t many = 3;
     if (ignored != unanswered_.end() && ignored->second.count >= many)
-      return fmt::format("{} has not responded to the last {} requests of type {}", world.name(ignored->second.node),
-                         ignored->second.count, ignored->first);
+      return {fmt::format("{} has not responded to the last {} requests of type {}", world.name(ignored->second.node),
+                          ignored->second.count, ignored->first),
+              {.reason = "no_response"}};
     if (last_refused_.client == no_node) return {};
     const Lock& lock = locks_.at(last_refused_lock_);
     const std::string refusal = fmt::format("at {}, {} was denied {}", text_of(last_refusal_),
                                             text_of(world, last_refused_), last_refused_lock_);
-    if (lock.holder.client == no_node) return refusal + ", which nobody has ever held";
+    if (lock.holder.client == no_node) return {refusal + ", which nobody has ever held", {.reason = "never_held"}};
     const std::string holder = fmt::format("{}; its last holder is {}", refusal, text_of(world, lock.holder));
-    if (lock.until < last_refusal_) return fmt::format("{}, whose lease expired at {}", holder, text_of(lock.until));
-    if (is_given_up(lock.holder)) return holder + ", which has released it";
-    return fmt::format("{}, whose lease lasts until {}", holder, text_of(lock.until));
+    if (lock.until < last_refusal_)
+      return {fmt::format("{}, whose lease expired at {}", holder, text_of(lock.until)), {.reason = "lease_expired"}};
+    if (is_given_up(lock.holder)) return {holder + ", which has released it", {.reason = "released"}};
+    return {fmt::format("{}, whose lease lasts until {}", holder, text_of(lock.until)), {.reason = "still_held"}};
   }
 
- private:
   struct Request {
     NodeId node;
     std::string type;

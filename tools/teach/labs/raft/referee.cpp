@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/citing_checker.hpp"
 #include "algorithms/process/demand.hpp"
 #include "tools/teach/labs/raft/known_log.hpp"
 #include "tools/teach/labs/world/referee.hpp"
@@ -103,7 +104,7 @@ RequestId id_of(const Value& command) {
   return {text_in(command, "client"), has_number ? number_in(command, "msg_id") : 0};
 }
 
-class RaftReferee final : public Referee {
+class RaftReferee final : public Referee, public CitingChecker {
  public:
   explicit RaftReferee(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
 
@@ -124,6 +125,11 @@ class RaftReferee final : public Referee {
     return fmt::format("the last election was for term {}; {}", terms_.rbegin()->first,
                        led == terms_.rend() ? std::string("no node has ever sent append_entries")
                                             : fmt::format("the last leader was in term {}", led->first));
+  }
+  void cite(std::string_view property, const WorldView&, ViolationCitations& cites) const override {
+    const auto is = [&](Claim claim) { return property == infos[static_cast<std::size_t>(claim)].name; };
+    if (is(Claim::serves)) cites.reason = served_ ? "stopped_responding" : "never_responded";
+    if (is(Claim::elects)) cites.reason = terms_.empty() ? "no_election" : "no_winner";
   }
 
  private:

@@ -11,9 +11,11 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 
+#include "sim/trace/reading.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/teach/web/core/verdict.hpp"
 #include "tools/teach/web/core/words.hpp"
@@ -85,11 +87,23 @@ class Explainer {
 
  private:
   [[nodiscard]] const Account& account() const { return timeline_.account(); }
+  [[nodiscard]] const diagrams::RunModel& model() const { return timeline_.outline().model(); }
   [[nodiscard]] const Happening& at(Index index) const { return account().happenings()[index]; }
   [[nodiscard]] const std::string& name(NodeId node) const { return timeline_.plan().nodes[node.value].name; }
 
   void tell(Index happening, std::string text) {
     if (lines_.size() < most_told && told_.insert(happening).second) lines_.push_back({happening, std::move(text)});
+  }
+
+  /// Describes the faults that start in the events from `first` up to but not including `end`, if they hit one of these
+  /// nodes. For a fault that names no nodes, that is no_node.
+  void tell_faults(Index first, Index end, const std::set<NodeId>& nodes) {
+    for (const diagrams::FaultSpan& fault : model().fault_spans) {
+      const Index start = happening_of(timeline_.outline().graph().recording->trace.records[fault.record].event);
+      const auto is_hit = [&](std::size_t node) { return nodes.contains(trace::node_id(node)); };
+      const bool hits = fault.nodes.empty() ? nodes.contains(no_node) : std::ranges::any_of(fault.nodes, is_hit);
+      if (hits && first <= start && start < end) tell(start, sentence_of(timeline_, start));
+    }
   }
 
   /// The causes of the event, newest first: on its own node, everything since the last timer fired; on other nodes,
@@ -140,11 +154,7 @@ class Explainer {
     const Happening& began = at(start);
     const NodeId node = at(expiry).node;
     const NodeId other = began.kind == EventKind::deliver ? account().sent()[began.message].link.from : node;
-    for (const Turn& turn : account().turns()) {
-      if (turn.kind != Turn::Kind::fault || turn.ends || turn.in <= start || turn.in >= expiry) continue;
-      if (turn.node == no_node || turn.node == node || turn.node == other)
-        tell(turn.in, sentence_of(timeline_, turn.in));
-    }
+    tell_faults(start + 1, expiry, {no_node, node, other});
     if (began.kind == EventKind::deliver)
       tell(start, fmt::format("{}. {} had been waiting since that event", sentence_of(timeline_, start), name(node)));
   }
@@ -153,16 +163,17 @@ class Explainer {
   [[nodiscard]] Index role_began() const {
     const NodeId node = at(asked_).node;
     Index begin = nowhere;
-    for (const Turn& turn : account().turns())
-      if (turn.kind == Turn::Kind::role && turn.node == node && turn.in < (until_ > asked_ ? asked_ + 1 : asked_))
-        begin = turn.in;
+    for (const diagrams::FaceMark& role : model().faces)
+      if (role.node == node.value && happening_of(role.event) < (until_ > asked_ ? asked_ + 1 : asked_))
+        begin = happening_of(role.event);
     return begin;
   }
 
   /// Whether the node won the role that nodes compete for. If so, the messages that it missed do not matter.
   [[nodiscard]] bool has_succeeded() const {
-    return std::any_of(account().turns().begin(), account().turns().end(),
-                       [&](const Turn& turn) { return turn.in == asked_ && turn.style == trace::RoleStyle::active; });
+    return std::ranges::any_of(model().faces, [&](const diagrams::FaceMark& role) {
+      return happening_of(role.event) == asked_ && role.style == trace::RoleStyle::active;
+    });
   }
 
   /// The last event at or before `time`.
@@ -178,9 +189,7 @@ class Explainer {
     const NodeId node = at(asked_).node;
     const Index begin = node == no_node || has_succeeded() ? nowhere : role_began();
     if (begin == nowhere) return;
-    for (const Turn& turn : account().turns())
-      if (turn.kind == Turn::Kind::fault && !turn.ends && turn.node == node && turn.in + 1 >= begin && turn.in < until_)
-        tell(turn.in, sentence_of(timeline_, turn.in));
+    tell_faults(begin == 0 ? 0 : begin - 1, until_, {node});
     struct Lost {
       std::set<std::string> others;
       Duration at{};  // the last of them
@@ -192,7 +201,7 @@ class Explainer {
       if (sent.by == nowhere || sent.lost.empty() || (!from && sent.link.to != node)) continue;
       if (sent.by < begin || sent.at < since_ || sent.gone > now_) continue;
       if (judged_ && !from && !sent.kind->reply) continue;  // it could not have helped the node
-      Lost& lost = all[{!from, sent.kind->type, why_lost(account(), timeline_.plan(), sent)}];
+      Lost& lost = all[{!from, sent.kind->type, why_lost(timeline_, sent)}];
       lost.others.insert(name(from ? sent.link.to : sent.link.from));
       lost.at = std::max(lost.at, sent.gone);
     }
@@ -233,11 +242,15 @@ std::optional<Explanation> explain_loss(Timeline& timeline, NodeId node, const S
   return Explainer(timeline, last, own).explain(verdict_on(timeline, *attempt));
 }
 
-Index last_turn_of(const Account& account, NodeId node, Index until) {
+Index last_change_of(const Timeline& timeline, NodeId node, Index until) {
+  const Account& account = timeline.account();
   Index last = nowhere;
-  for (const Turn& turn : account.turns())
-    if (turn.in <= until && turn.node == node && (turn.kind == Turn::Kind::role || turn.kind == Turn::Kind::status))
-      last = turn.in;
+  for (const trace::TraceRecord& record : timeline.outline().trace().records) {
+    const bool is_change = std::holds_alternative<trace::FaceChanged>(record.what) ||
+                           std::holds_alternative<trace::StatusChanged>(record.what);
+    if (is_change && record.node == node.value && happening_of(record.event) <= until)
+      last = happening_of(record.event);
+  }
   if (last != nowhere) return last;
   for (Index at = until + 1; at-- > 0;)
     if (account.happenings()[at].node == node) return at;

@@ -37,6 +37,6 @@ struct Scope {
 [[nodiscard]] std::optional<Explanation> explain_loss(Timeline& timeline, NodeId node, const Scope& scope);
 
 /// The event that put a node in its current state: its last change of role or status, or else its last event.
-[[nodiscard]] Index last_turn_of(const Account& account, NodeId node, Index until);
+[[nodiscard]] Index last_change_of(const Timeline& timeline, NodeId node, Index until);
 
 }  // namespace orrery::web

@@ -7,6 +7,7 @@ web_core_sources = files(
   'exports.cpp',
   'futures.cpp',
   'moment.cpp',
+  'outline.cpp',
   'questions.cpp',
   'session.cpp',
   'timeline.cpp',

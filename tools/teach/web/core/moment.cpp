@@ -7,9 +7,11 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 
@@ -156,7 +158,7 @@ Json pending_json(Json& nodes, const Timeline& timeline, const sim::World& world
       Json message = message_json(event.argument, sent);
       message["due"] = event.at.count();
       message["selector"] = selector_of(plan, event, ++seen[kind], alike[kind]);
-      if (!sent.lost.empty()) message["lost"] = why_lost(timeline.account(), plan, sent);
+      if (!sent.lost.empty()) message["lost"] = why_lost(timeline, sent);
       messages.push_back(std::move(message));
     }
   }
@@ -186,7 +188,7 @@ Json lost_json(const Timeline& timeline, Index happening, Duration now) {
     Json message = message_json(id, each);
     message["due"] = (each.at + flight).count();
     message["gone"] = each.gone.count();
-    message["lost"] = why_lost(timeline.account(), timeline.plan(), each);
+    message["lost"] = why_lost(timeline, each);
     messages.push_back(std::move(message));
   }
   return messages;
@@ -279,19 +281,28 @@ Json stretch_json(const Timeline& timeline, Duration from, Duration to, std::siz
   return {{"messages", std::move(messages)}, {"more", more}};
 }
 
-Json turns_json(const Timeline& timeline, std::size_t first) {
-  const std::vector<Turn>& turns = timeline.account().turns();
+Json marks_json(const Timeline& timeline, std::size_t first) {
+  const trace::TraceFile& outline = timeline.outline().trace();
   Json list = Json::array();
-  for (std::size_t i = first; i < turns.size(); ++i) {
-    const Turn& turn = turns[i];
-    Json each{{"kind", name_of(turn.kind)},
-              {"event", timeline.account().happenings()[turn.in].event},
-              {"ns", turn.at.count()},
-              {"text", turn.text},
-              {"detail", turn.detail}};
-    if (turn.node != no_node) each["node"] = turn.node.value;
-    if (turn.ends) each["ends"] = true;
-    list.push_back(std::move(each));
+  for (const trace::TraceRecord& record : std::span(outline.records).subspan(first)) {
+    const auto add = [&](std::string_view kind, std::string_view text, std::string_view detail) {
+      const std::uint64_t event = std::max<std::uint64_t>(record.event, 1);
+      list.push_back({{"kind", kind}, {"event", event}, {"ns", record.time}, {"text", text}, {"detail", detail}});
+      if (record.node) list.back()["node"] = *record.node;
+    };
+    if (const auto* const face = std::get_if<trace::FaceChanged>(&record.what)) {
+      add("role", face->role, face->role.empty() ? "" : trace::rank_of(outline.header, *face));
+    } else if (const auto* const changed = std::get_if<trace::StatusChanged>(&record.what)) {
+      add("status", name_of(changed->status), changed->why);
+    } else if (const auto* const note = std::get_if<trace::NoteSaid>(&record.what)) {
+      add("note", note->text, "");
+    } else if (const auto* const violated = std::get_if<trace::ClaimViolated>(&record.what)) {
+      add("violation", violated->claim, violated->evidence);
+    } else if (const auto* const fault = std::get_if<trace::FaultPhase>(&record.what)) {
+      add("fault", fault->verb, fault->label);
+      if (fault->nodes.size() == 1) list.back()["node"] = fault->nodes.front();
+      if (!fault->start) list.back()["ends"] = true;
+    }
   }
   return list;
 }

@@ -22,7 +22,7 @@ using Json = nlohmann::ordered_json;
 /// are only counted.
 [[nodiscard]] Json stretch_json(const Timeline& timeline, Duration from, Duration to, std::size_t most);
 
-/// The timeline's marks, starting at index `first`.
-[[nodiscard]] Json turns_json(const Timeline& timeline, std::size_t first);
+/// The timeline's marks, from the record `first` of its outline on.
+[[nodiscard]] Json marks_json(const Timeline& timeline, std::size_t first);
 
 }  // namespace orrery::web

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <exception>
 #include <optional>
+#include <set>
 #include <stdexcept>
 #include <utility>
 #include <vector>
@@ -70,16 +71,12 @@ std::optional<std::uint64_t> next_in(const std::vector<std::uint64_t>& events, s
   return after == events.end() ? std::nullopt : std::optional(*after);
 }
 
-/// The notable events: those that have a mark or complete a step of the scenario.
+/// The notable events: the key events, and those that complete a step of the scenario.
 std::vector<std::uint64_t> story_of(const Timeline& timeline) {
-  const Account& account = timeline.account();
-  std::vector<std::uint64_t> events;
-  for (const Turn& turn : account.turns()) events.push_back(account.happenings()[turn.in].event);
+  std::set<std::uint64_t> events = timeline.outline().key_event_numbers();
   for (std::size_t i = 1; i < timeline.stops().size(); ++i)
-    if (timeline.stops()[i].steps != timeline.stops()[i - 1].steps) events.push_back(timeline.stops()[i - 1].event);
-  std::sort(events.begin(), events.end());
-  events.erase(std::unique(events.begin(), events.end()), events.end());
-  return events;
+    if (timeline.stops()[i].steps != timeline.stops()[i - 1].steps) events.insert(timeline.stops()[i - 1].event);
+  return {events.begin(), events.end()};
 }
 
 /// The position after moving one unit of `by` forward or back.
@@ -110,12 +107,12 @@ std::uint32_t stop_of(const Timeline& timeline, const Json& request) {
   return moved(timeline, stop, request["by"].get<std::string>(), request.value("back", false));
 }
 
-Json go_on(Timeline& timeline, std::size_t& turns_told, std::uint32_t events) {
+Json go_on(Timeline& timeline, std::size_t& records_sent, std::uint32_t events) {
   const bool more = timeline.go_on(events);
   Json json{{"stops", timeline.stops().size()},
             {"event", timeline.stops().back().event},
             {"ns", timeline.stops().back().at.count()},
-            {"marks", turns_json(timeline, std::exchange(turns_told, timeline.account().turns().size()))},
+            {"marks", marks_json(timeline, std::exchange(records_sent, timeline.outline().trace().records.size()))},
             {"questions", questions_json(timeline)}};
   if (!more) json["ending"] = ending_json(timeline);
   return json;
@@ -129,7 +126,7 @@ Json why(Timeline& timeline, const Json& request) {
     const auto id = request["message"].get<std::uint64_t>();
     happening = id < account.sent().size() ? account.sent()[id].by : nowhere;
   } else if (request.contains("node") && until != nowhere) {
-    happening = last_turn_of(account, NodeId{request["node"].get<std::uint32_t>()}, until);
+    happening = last_change_of(timeline, NodeId{request["node"].get<std::uint32_t>()}, until);
   }
   if (happening == nowhere) throw BadRequest("why: there is no event with this number");
   const bool of_node = request.contains("node");
@@ -192,7 +189,7 @@ Json Session::answer(const Json& request) {
   if (what == "digest") return digest(request);
   Run& run = run_of(request);
   Timeline& timeline = run.timeline;
-  if (what == "go_on") return go_on(timeline, run.turns_told, request.value("events", std::uint32_t{10'000}));
+  if (what == "go_on") return go_on(timeline, run.records_sent, request.value("events", std::uint32_t{10'000}));
   if (what == "moment") return moment_json(timeline, run.showing, stop_of(timeline, request));
   if (what == "node") {
     const NodeId node{request.at("node").get<std::uint32_t>()};

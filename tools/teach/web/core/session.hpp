@@ -33,7 +33,7 @@ class Session {
     std::string text;  ///< the scenario with all that was changed, as one plain file
     const Showing& showing;
     Timeline timeline;
-    std::size_t turns_told = 0;
+    std::size_t records_sent = 0;
 
     Run(scenario::Scenario from, std::string plain, const std::shared_ptr<const sim::Plan>& plan);
   };

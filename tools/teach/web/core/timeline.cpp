@@ -8,7 +8,6 @@
 
 #include "algorithms/process/ensure.hpp"
 #include "sim/faults/plan_director.hpp"
-#include "sim/plan/backend.hpp"
 #include "sim/trace/run_header.hpp"
 
 namespace orrery::web {
@@ -24,9 +23,9 @@ constexpr std::size_t most_kept = 256;
 Timeline::Timeline(std::shared_ptr<const sim::Plan> plan, std::uint64_t seed, const Showing& showing)
     : plan_(std::move(plan)),
       seed_(seed),
-      account_(trace::header_of(*plan_, {{}, seed, {}, showing}),
-               {.facts = sim::backend_of(*plan_->system).runs_binaries}),
-      recorder_(*plan_, {}, [this](const auto& record) { account_.add(record); }, {.detail = trace::Detail::causes}),
+      outline_(trace::header_of(*plan_, {{}, seed, {}, showing})),
+      account_(outline_.trace().header),
+      recorder_(*plan_, {}, [this](const auto& record) { take(record); }, {.detail = trace::Detail::causes}),
       distance_(first_distance),
       question_stops_(plan_->questions.size()) {
   front_.emplace(Frame{sim::make_world(*plan_, seed, nullptr, &recorder_), sim::RunDriver(plan_)});
@@ -34,6 +33,11 @@ Timeline::Timeline(std::shared_ptr<const sim::Plan> plan, std::uint64_t seed, co
   stops_.push_back({front_->world.events(), front_->world.now()});
   kept_.push_back(*front_);
   watch_questions();
+}
+
+void Timeline::take(const trace::TraceRecord& record) {
+  outline_.add(record);
+  account_.add(record);
 }
 
 bool Timeline::go_on(std::uint32_t events) {

@@ -14,6 +14,7 @@
 #include "sim/trace/account.hpp"
 #include "sim/trace/recorder.hpp"
 #include "sim/world/world.hpp"
+#include "tools/teach/web/core/outline.hpp"
 
 namespace orrery::web {
 
@@ -23,7 +24,9 @@ using trace::Happening;
 using trace::Index;
 using trace::nowhere;
 using trace::Told;
-using trace::Turn;
+
+/// The account's index of the event with this number. What precedes the first event counts as part of it.
+[[nodiscard]] inline Index happening_of(std::uint64_t event) { return event == 0 ? 0 : static_cast<Index>(event - 1); }
 
 /// A position in a run: after the nodes start (0), after each event, and at the end.
 struct Stop {
@@ -67,6 +70,7 @@ class Timeline {
   [[nodiscard]] const sim::Plan& plan() const { return *plan_; }
   [[nodiscard]] std::uint64_t seed() const { return seed_; }
   [[nodiscard]] const Account& account() const { return account_; }
+  [[nodiscard]] const Outline& outline() const { return outline_; }
   /// The results of the scenario's questions so far.
   [[nodiscard]] std::vector<sim::QuestionReport> questions() const { return front_->driver.questions(front_->world); }
   /// One entry for each question of the plan, in order.
@@ -78,6 +82,7 @@ class Timeline {
     sim::RunDriver driver;
     std::uint32_t stop = 0;
   };
+  void take(const trace::TraceRecord& record);
   void finish();
   void fall(const std::string& failure);
   void add_stop();
@@ -85,6 +90,7 @@ class Timeline {
 
   std::shared_ptr<const sim::Plan> plan_;
   std::uint64_t seed_;
+  Outline outline_;
   Account account_;
   trace::Recorder recorder_;
   std::optional<Frame> front_;  // the furthest point simulated, with observers

@@ -1,19 +1,27 @@
-// Role changes (`Turn`) show when an attempt began and how it ended, and the event log (`Account`) shows what happened
-// to each message. Only the vote count comes from the system.
+// The outline shows when an attempt began and how it ended, and the event log (`Account`) shows what happened to each
+// message. Only the vote count comes from the system.
 #include "tools/teach/web/core/verdict.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 
 #include "algorithms/process/showing.hpp"
+#include "sim/trace/reading.hpp"
 #include "tools/teach/web/core/words.hpp"
 
 namespace orrery::web {
 namespace {
+
+bool goes_down(const trace::TraceRecord& record) {
+  const auto* const changed = std::get_if<trace::StatusChanged>(&record.what);
+  return changed != nullptr &&
+         (changed->status == trace::NodeStatus::crashed || changed->status == trace::NodeStatus::halted);
+}
 
 class FailedAttemptExplainer {
  public:
@@ -60,11 +68,12 @@ class FailedAttemptExplainer {
 
   /// What stopped the node itself from continuing, or an empty string.
   [[nodiscard]] std::string status_then() const {
-    std::string status;
-    for (const Turn& turn : account().turns())
-      if (turn.in <= attempt_.end && turn.node == attempt_.node && turn.kind == Turn::Kind::status)
-        status = turn.text == name_of(sim::Status::up) ? "" : turn.text;
-    return status.empty() || status == name_of(sim::Status::crashed) ? status : "was " + status;
+    trace::NodeStatus status = trace::NodeStatus::up;
+    for (const trace::TraceRecord& record : timeline_.outline().trace().records)
+      if (const auto* const changed = std::get_if<trace::StatusChanged>(&record.what))
+        if (record.node == attempt_.node.value && happening_of(record.event) <= attempt_.end) status = changed->status;
+    if (status == trace::NodeStatus::up) return {};
+    return fmt::format("{}{}", status == trace::NodeStatus::crashed ? "" : "was ", name_of(status));
   }
 
   static std::string listed(const std::set<std::string>& names) { return fmt::to_string(fmt::join(names, ", ")); }
@@ -80,7 +89,7 @@ class FailedAttemptExplainer {
       ++asked;
       if (sent.lost.empty() || sent.gone > attempt_.seen) continue;
       ++missed;
-      lost[why_lost(account(), timeline_.plan(), sent)].insert(name(sent.link.to));
+      lost[why_lost(timeline_, sent)].insert(name(sent.link.to));
     }
     for (const auto& [why, whom] : lost)
       text += missed == asked && lost.size() == 1 ? fmt::format(" Its requests never arrived: {}.", why)
@@ -96,7 +105,7 @@ class FailedAttemptExplainer {
       if (sent.by == nowhere || sent.by < attempt_.begin || sent.link.to != attempt_.node || !sent.kind->reply)
         continue;
       if (!sent.lost.empty() && sent.gone <= attempt_.seen) {
-        lost[why_lost(account(), timeline_.plan(), sent)].insert(name(sent.link.from));
+        lost[why_lost(timeline_, sent)].insert(name(sent.link.from));
       } else if (sent.arrived != nowhere && sent.arrived <= attempt_.end && tally) {
         const bool gave = std::any_of(tally->from.begin(), tally->from.end(),
                                       [&](std::uint32_t rank) { return server(rank) == sent.link.from; });
@@ -116,19 +125,24 @@ class FailedAttemptExplainer {
 
 std::optional<Attempt> last_attempt(const Timeline& timeline, NodeId node, Index until, Duration now) {
   std::optional<Attempt> last;
-  for (const Turn& turn : timeline.account().turns()) {
-    if (turn.in > until) break;
-    const bool is_role = turn.kind == Turn::Kind::role;
-    const bool succeeds = turn.style == trace::RoleStyle::active;
-    const bool own = turn.node == node;
-    if (own && turn.style == trace::RoleStyle::contending) {
-      last = Attempt{node, turn.in, until, false, now};
+  const trace::TraceFile& outline = timeline.outline().trace();
+  for (const trace::TraceRecord& record : outline.records) {
+    const Index happening = happening_of(record.event);
+    if (happening > until) break;
+    const auto* const role = std::get_if<trace::FaceChanged>(&record.what);
+    const auto has_style = [&](trace::RoleStyle style) {
+      return role != nullptr && trace::style_of(outline.header, *role) == style;
+    };
+    const bool succeeds = has_style(trace::RoleStyle::active);
+    const bool own = record.node == node.value;
+    if (own && has_style(trace::RoleStyle::contending)) {
+      last = Attempt{node, happening, until, false, now};
     } else if (own && succeeds) {
       last.reset();
-    } else if (last && !last->lost && ((own && (is_role || goes_down(turn))) || succeeds)) {
-      last->end = turn.in;
+    } else if (last && !last->lost && ((own && (role != nullptr || goes_down(record))) || succeeds)) {
+      last->end = happening;
       last->lost = true;
-      last->seen = turn.at;
+      last->seen = Duration(record.time);
     }
   }
   return last;

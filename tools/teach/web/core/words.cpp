@@ -7,10 +7,12 @@
 #include <queue>
 #include <set>
 #include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 
 #include "sim/trace/reading.hpp"
+#include "tools/render/events/text.hpp"
 
 namespace orrery::web {
 namespace {
@@ -29,18 +31,15 @@ std::string_view words_for(std::string_view loss) {
   return found == words.end() ? loss : found->second;
 }
 
-constexpr std::string_view isolate = "isolate";  // the scenario language's verb
-
-bool was_cut_off(const Account& account, NodeId node, Duration then) {
-  bool cut = false;
-  for (const Turn& turn : account.turns())
-    if (turn.kind == Turn::Kind::fault && turn.text == isolate && turn.node == node && turn.at <= then)
-      cut = !turn.ends;
-  return cut;
+bool was_isolated(const Outline& outline, NodeId node, Duration then) {
+  return std::ranges::any_of(outline.model().fault_spans, [&](const diagrams::FaultSpan& span) {
+    return std::get<trace::FaultPhase>(outline.graph().recording->trace.records[span.record].what).verb == "isolate" &&
+           std::ranges::count(span.nodes, node.value) > 0 && span.from <= then.count() && then.count() < span.to;
+  });
 }
 
 /// Describes what triggered the event.
-std::string trigger_of(const Timeline& timeline, const Happening& happening, Index index) {
+std::string trigger_of(const Timeline& timeline, const Happening& happening) {
   const sim::Plan& plan = timeline.plan();
   const Account& account = timeline.account();
   const auto name = [&](NodeId node) -> const std::string& { return plan.nodes[node.value].name; };
@@ -61,14 +60,14 @@ std::string trigger_of(const Timeline& timeline, const Happening& happening, Ind
     case EventKind::fault:
       break;
   }
-  std::string text;
-  for (const Turn& turn : account.turns()) {
-    if (turn.in != index || (turn.kind != Turn::Kind::fault && turn.kind != Turn::Kind::note)) continue;
-    if (!text.empty()) text += ", ";
-    text += turn.detail.empty() ? turn.text : turn.detail;
-    if (turn.ends) text += " ends";
+  std::vector<std::string> steps;
+  for (const trace::TraceRecord& record : timeline.outline().trace().records) {
+    if (record.event != happening.event) continue;
+    if (const auto* const note = std::get_if<trace::NoteSaid>(&record.what)) steps.push_back(note->text);
+    if (const auto* const fault = std::get_if<trace::FaultPhase>(&record.what))
+      steps.push_back(fault->label + (fault->start ? "" : " ends"));
   }
-  return text.empty() ? "The scenario continues" : text;
+  return steps.empty() ? "The scenario continues" : diagrams::joined(steps);
 }
 
 /// `it sends RequestVote to n1, n2`, for each type that left in the event.
@@ -92,10 +91,11 @@ std::vector<std::string> sends_of(const Timeline& timeline, Index index) {
 
 }  // namespace
 
-std::string why_lost(const Account& account, const sim::Plan& plan, const Flight& sent) {
+std::string why_lost(const Timeline& timeline, const Flight& sent) {
   if (sent.lost == name_of(sim::Loss::partition))
     for (const NodeId node : {sent.link.from, sent.link.to})
-      if (was_cut_off(account, node, sent.gone)) return plan.nodes[node.value].name + " was isolated";
+      if (was_isolated(timeline.outline(), node, sent.gone))
+        return timeline.plan().nodes[node.value].name + " was isolated";
   return std::string(words_for(sent.lost));
 }
 
@@ -103,7 +103,7 @@ std::string sentence_of(const Timeline& timeline, Index index) {
   const Account& account = timeline.account();
   const Happening& happening = account.happenings()[index];
   const System& system = *timeline.plan().system;
-  std::string text = trigger_of(timeline, happening, index);
+  std::string text = trigger_of(timeline, happening);
   std::vector<std::string> said;
   for (const Told& told : account.told_in(index)) {
     const FactSpec* const spec = trace::spec_named(system.facts, told.type);

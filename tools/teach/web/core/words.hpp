@@ -13,7 +13,7 @@ namespace orrery::web {
 [[nodiscard]] std::string sentence_of(const Timeline& timeline, Index happening);
 
 /// Why a message was lost: `n3 was isolated`, `the receiver was down`. REQUIRES: it was lost.
-[[nodiscard]] std::string why_lost(const Account& account, const sim::Plan& plan, const Flight& sent);
+[[nodiscard]] std::string why_lost(const Timeline& timeline, const Flight& sent);
 
 /// The causal past of an event, back to `since`: the event itself, earlier events on its node, and the events that sent
 /// the messages it received. Returns at most `most`, newest first. Indexes are in chronological order.

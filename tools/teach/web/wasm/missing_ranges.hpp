@@ -116,6 +116,10 @@ template <class Range, class Each>
 constexpr void for_each(Range&& range, Each each) {
   std::for_each(std::begin(range), std::end(range), each);
 }
+template <class Range, class T>
+constexpr void replace(Range&& range, const T& old_value, const T& new_value) {
+  std::replace(std::begin(range), std::end(range), old_value, new_value);
+}
 template <class Range, class Test, class T>
 constexpr void replace_if(Range&& range, Test test, const T& value) {
   std::replace_if(std::begin(range), std::end(range), test, value);

@@ -10,8 +10,9 @@ import shutil
 import sys
 
 # What the page needs of the repository; the linker leaves out what is not called.
-SOURCES = ["algorithms", "sim", "tools/teach/web/core"]
-SINGLE_SOURCES = ["tools/search/explore/frozen.cpp", "tools/base/input/formatting.cpp"]
+SOURCES = ["algorithms", "sim", "tools/render/events", "tools/teach/web/core"]
+SINGLE_SOURCES = ["tools/search/explore/frozen.cpp", "tools/base/input/formatting.cpp", "tools/base/console/text.cpp",
+                  "tools/render/traffic/packets.cpp"]
 # Fuzzing and minimization are only in the command-line program, and orrery::Test is only in users' programs.
 LEFT_OUT = {"sim/search", "sim/shrink", "algorithms/node", "sim/property"}
 # These files use third-party libraries, which are not available as WebAssembly. The catalog omits their systems,
