@@ -187,7 +187,7 @@ class LockRecordChecker final : public RecordChecker {
 
   [[nodiscard]] bool concerns(const Step& step) const override {
     return step.kind == EventKind::start || step.kind == EventKind::fault || !waits_.empty() ||
-           reports<LockRecord>(step);
+           reports<LockRecord>(step) || reports<ProcessEnded>(step);
   }
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LockRecordChecker>(*this); }
@@ -217,8 +217,10 @@ void LockRecordChecker::judge(const Step& step, Verdicts& verdicts) {
   if (step.kind == EventKind::start) forget(step.node);
   if (step.kind == EventKind::fault || longest_wait(step.world) == nullptr) disturbed_ = step.now;
   is_served_ = false;
-  for (const Effect& effect : step.effects)
+  for (const Effect& effect : step.effects) {
     if (const auto* const record = record_in<LockRecord>(effect)) on_record({step, *record, verdicts});
+    if (record_in<ProcessEnded>(effect) != nullptr) forget(step.node);
+  }
   if (step.kind == EventKind::fault || !step.world.up(step.node)) on_status(step, verdicts);
   check_progress(step, verdicts);
 }

@@ -32,6 +32,8 @@ class RecordReader {
 
   /// The records that end in this line.
   [[nodiscard]] Records read(const WrittenLine& line);
+  /// The records that are complete in this text. It does not count as read.
+  [[nodiscard]] Records records_in(std::string_view text) const;
   /// Call at the end of the output. Returns the records that were begun and never finished.
   [[nodiscard]] Records finish();
   /// Whether a line can be read although its newline has not come, and may never come.
@@ -45,7 +47,6 @@ class RecordReader {
     int depth = 0;
   };
 
-  [[nodiscard]] Records records_in(std::string_view text) const;
   /// `depth`: how many strings and objects enclose it.
   void search_text(std::string_view text, int depth, Records& found) const;
   void search_value(const trace::Json& value, int depth, Records& found) const;

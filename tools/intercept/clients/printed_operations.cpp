@@ -1,12 +1,10 @@
 // A completion may omit the members that its invocation already gave.
 #include "tools/intercept/clients/printed_operations.hpp"
 
-#include <algorithm>
 #include <tuple>
 
 #include <nlohmann/json.hpp>
 
-#include "sim/language/words.hpp"
 #include "tools/check/reader.hpp"
 #include "tools/check/recorder.hpp"
 #include "tools/check/steps.hpp"
@@ -69,11 +67,12 @@ std::optional<PrintedOperations::LockChange> PrintedOperations::take(Context& co
   return acquires || releases ? std::optional(LockChange{entry.key, entry.process, acquires}) : std::nullopt;
 }
 
-bool PrintedOperations::may_change_lock(std::string_view line) const {
-  if (line.find("rocess") == std::string_view::npos) return false;  // Go and C# capitalize keys
-  const auto has = [lower = sim::lower_case(line)](std::string_view word) { return lower.find(word) != lower.npos; };
-  const auto acquires = [](const auto& each) { return tools::call_named(each.second.first) == Call::acquire; };
-  return has("acquire") || has("release") || has("lock") || std::ranges::any_of(open_, acquires);
+bool PrintedOperations::is_about_lock(const PrintedRecord& record) const {
+  if (record.kind != PrintedRecord::Kind::history_entry) return false;
+  const Operated entry = operated_fact(record);
+  const auto open = entry.type == "invoke" ? open_.end() : open_.find(entry.process);
+  const std::optional<Call> call = tools::call_named(open == open_.end() ? entry.op : open->second.first);
+  return call == Call::acquire || call == Call::release;
 }
 
 const Showing& showing() {

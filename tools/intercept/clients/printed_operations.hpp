@@ -28,8 +28,8 @@ class PrintedOperations {
   };
   /// Returns what the entry changes about who holds a lock. REQUIRES: the record is a history entry.
   std::optional<LockChange> take(Context& context, const PrintedRecord& record);
-  /// Whether the line may be an entry that acquires or releases a lock.
-  [[nodiscard]] bool may_change_lock(std::string_view line) const;
+  /// Whether the record is an entry of an operation that acquires or releases a lock.
+  [[nodiscard]] bool is_about_lock(const PrintedRecord& record) const;
 
  private:
   std::map<std::string, std::pair<std::string, std::string>> open_;  // by process: the operation and its key

@@ -77,7 +77,8 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
 
 bool NodeOutput::is_event(std::string_view line) const {
   if (!config_.talks && has_state_marker(line)) return true;
-  if (operations_.may_change_lock(line)) return true;
+  const auto is_about_lock = [this](const PrintedRecord& record) { return operations_.is_about_lock(record); };
+  if (std::ranges::any_of(reader_.records_in(line), is_about_lock)) return true;
   const std::string text(line);
   return std::ranges::any_of(patterns_, [&](const LinePattern& each) { return each.match(text).has_value(); });
 }
