@@ -1,5 +1,5 @@
-// Election Safety: at most one leader per term (Raft paper §5.2). Every checker of that rule uses this class, whether it
-// learns of leaders from records, from line patterns or from a server's memory.
+// Election Safety: at most one leader per term (Raft paper §5.2). Every checker of that rule uses this class, whether
+// it learns of leaders from records, from line patterns or from a server's memory.
 #pragma once
 
 #include <algorithm>

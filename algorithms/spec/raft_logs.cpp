@@ -67,9 +67,8 @@ void RaftLogs::check_new_entries(const RaftStep& step) {
     const auto& [index, entry] = *at;
     Written own{entry.id};
     if (const HashedEntry* const previous = step.server.entry_at(index - 1)) own.previous_term = previous->term;
-    auto& first =
-        written_.try_emplace({index, entry.term}, FirstReport<Written>{own, step.step.node, step.step.event})
-            .first->second;
+    auto& first = written_.try_emplace({index, entry.term}, FirstReport<Written>{own, step.step.node, step.step.event})
+                      .first->second;
     const ViolationCitations cites{.events = {first.event}, .index = index};
     step.check(RaftRule::log_matching, first.value.id == own.id, cites,
                "has another entry at index {} in term {} than {} had", index, entry.term, first.node);
@@ -139,8 +138,8 @@ void RaftLogs::check_first_commit(const RaftStep& step, std::uint64_t index, Has
                "leads term {}, and commits entry {} of term {} by counting replicas", *term, index, entry.term);
   const EntryCopies copies(step, voters, index, entry);
   // If the record also changes the voters, either configuration may have committed the entry.
-  const bool is_safe = step.before.voters == step.after().voters ? copies.are_quorum(voters)
-                                                                 : copies.meet_every_quorum(voters);
+  const bool is_safe =
+      step.before.voters == step.after().voters ? copies.are_quorum(voters) : copies.meet_every_quorum(voters);
   step.check(RaftRule::quorum_log, is_safe, {.index = index}, "commits entry {}, which is on {}", index, copies.text);
 }
 

@@ -192,8 +192,9 @@ std::string_view state_marker_of(const Json& object) {
   for (const std::string_view marker : state_markers) {
     const Json* const value = member_in_any_case(object, marker);
     if (value == nullptr) continue;
-    if (marker == "state" ? value->is_object() && object.size() == 1
-                          : marker == "ring" ? value->is_structured() : value->is_string())
+    if (marker == "state"  ? value->is_object() && object.size() == 1
+        : marker == "ring" ? value->is_structured()
+                           : value->is_string())
       return marker;
   }
   return {};

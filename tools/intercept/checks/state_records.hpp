@@ -23,7 +23,7 @@ class InvalidRecord : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-struct StateRecord {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
+struct StateRecord {                                 // NOLINT(bugprone-exception-escape): JSON moves without throwing
   Message fact{};                                    ///< empty for a record with the key "state"
   trace::Json fields = trace::Json::object();        ///< what conditions can read
   trace::Json other_fields = trace::Json::object();  ///< those among them that the fact lacks

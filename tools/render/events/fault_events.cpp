@@ -168,8 +168,9 @@ class FaultFinder {
     for (const Index message : list_.all(Event::Kind::message)) {
       const Flight& flight = graph_.flight(message);
       if (!flight.copy || flight.fate != Fate::delivered) continue;
-      const auto fault = std::ranges::find_if(
-          faults, [&](const Occurrence& each) { return TimeSpan{each.span->from, each.span->to}.contains(flight.sent); });
+      const auto fault = std::ranges::find_if(faults, [&](const Occurrence& each) {
+        return TimeSpan{each.span->from, each.span->to}.contains(flight.sent);
+      });
       if (fault == faults.end()) continue;
       KeyEvent*& key = effects[fault->key->event];
       if (key == nullptr)

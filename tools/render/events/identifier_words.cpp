@@ -37,6 +37,8 @@ bool looks_like_identifier(std::string_view word) {
   return std::ranges::any_of(word, sim::is_digit) && std::ranges::any_of(word, sim::is_letter);
 }
 
-bool looks_like_number(std::string_view word) { return word.find_first_not_of("0123456789.") == std::string_view::npos; }
+bool looks_like_number(std::string_view word) {
+  return word.find_first_not_of("0123456789.") == std::string_view::npos;
+}
 
 }  // namespace orrery::diagrams

@@ -182,7 +182,8 @@ std::string fault_sentence(const EventGraph& graph, const FaultPhase& fault) {
 
 std::string status_sentence(const EventGraph& graph, Index event) {
   const auto& changed = std::get<StatusChanged>(graph.record(event).what);
-  if (const CrashReason reason = crash_reason(changed); changed.status == NodeStatus::crashed && reason.lose == "unsynced")
+  if (const CrashReason reason = crash_reason(changed);
+      changed.status == NodeStatus::crashed && reason.lose == "unsynced")
     return actor_of(graph, event) + " crashes (power failure)" + disk_remark(reason);
   return actor_of(graph, event) + " " + status_text(changed);
 }

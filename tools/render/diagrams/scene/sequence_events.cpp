@@ -17,7 +17,10 @@
 namespace orrery::diagrams {
 
 namespace {
-bool off(char c) { const char* e = getenv("OFF"); return e && strchr(e, c); }
+bool off(char c) {
+  const char* e = getenv("OFF");
+  return e && strchr(e, c);
+}
 
 /// Whether the scenario's author made it happen.
 bool is_stimulus(const KeyEvent& key) {
@@ -56,7 +59,8 @@ class SequenceChooser {
     for (const Index event : cited_)
       if (graph_.is(event, Kind::result)) offer_group(causes_of(graph_, event, effect_hops));
     for (const Index event : cited_) offer_group(round_around(event));
-    for (const Index event : cited_) if (!off('h')) offer_group(operation_around(event));
+    for (const Index event : cited_)
+      if (!off('h')) offer_group(operation_around(event));
     if (!cited_.empty()) offer_group(causes_of(graph_, cited_.front(), effect_hops));
     offer_brief_story();
     for (const auto* const events : {&reactions_, &stimuli_, &implied_})
@@ -123,7 +127,8 @@ class SequenceChooser {
     const auto is_alike = [&](const KeyEvent& other) {
       return graph_.is(other.event, Kind::role) && other.label == key.label && !other.is_implied;
     };
-    if (off('e') || !graph_.is(key.event, Kind::role) || std::ranges::count_if(input_.key_events, is_alike) < many) return none;
+    if (off('e') || !graph_.is(key.event, Kind::role) || std::ranges::count_if(input_.key_events, is_alike) < many)
+      return none;
     return std::ranges::find_if(input_.key_events, is_alike)->event;
   }
 

@@ -1,5 +1,5 @@
-// The outline of a run: its role changes, crashes, faults, notes, scripted operations, decisions and violations. It is a
-// trace without the routine records, so the model and the key events of tools/render/events apply to it, and the page
+// The outline of a run: its role changes, crashes, faults, notes, scripted operations, decisions and violations. It is
+// a trace without the routine records, so the model and the key events of tools/render/events apply to it, and the page
 // stops at the same events that a summary lists.
 #pragma once
 
