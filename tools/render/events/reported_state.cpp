@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "sim/trace/json_value.hpp"
 
 namespace orrery::diagrams {
@@ -22,8 +25,17 @@ void ReportedStates::set_role(const TraceRecord& origin, const TraceRole& role, 
 }
 
 void ReportedStates::set_fields(const TraceRecord& origin, const nlohmann::ordered_json& fields) {
-  nodes_[origin.node.value()].reported["fields"].update(fields);
+  std::vector<std::string> changes;
+  for (const auto& field : fields) {
+    const std::string name = field.at(0);
+    const std::string value = field.at(1);
+    nodes_[origin.node.value()].reported["fields"][name] = value;
+    changes.push_back(fmt::format("{} = {}", name, value));
+  }
   append(origin);
+  const std::string label = fmt::format("{}", fmt::join(changes, ", "));
+  const std::string summary = fmt::format("{} reports {}", trace_.header.nodes[origin.node.value()].name, label);
+  append_like(trace_, origin, FactObserved{"FieldsReported", label, {}, Significance::routine, summary});
 }
 
 void ReportedStates::publish(TraceRecord record) {
@@ -37,6 +49,7 @@ void ReportedStates::publish(TraceRecord record) {
 
 void ReportedStates::crash(std::size_t node) {
   nodes_[node].role.clear();
+  nodes_[node].reported.erase("fields");
   nodes_[node].appended = {};
 }
 

@@ -15,7 +15,7 @@ namespace orrery::diagrams {
 namespace {
 
 // The facts of unmodified binaries, which this component cannot include.
-constexpr std::string_view printed_fields_fact = "StateRecord";
+constexpr std::string_view printed_fields_fact = "FieldsChanged";
 constexpr std::string_view printed_hold_fact = "Holds";
 
 template <class Record>
@@ -46,7 +46,7 @@ bool changes_fields(const TraceFile& trace, std::uint64_t event) {
 
 bool is_state_record(std::string_view fact_type) {
   return is_type<spec::RaftRecord>(fact_type) || is_type<spec::LockRecord>(fact_type) ||
-         is_type<spec::RingRecord>(fact_type);
+         is_type<spec::RingRecord>(fact_type) || fact_type == printed_fields_fact;
 }
 
 struct StateRecordTranslator::Parts {
@@ -68,6 +68,8 @@ struct StateRecordTranslator::Parts {
       locks.add(record, fact.body.parse());
     else if (is_type<spec::RingRecord>(fact.type) && !has_own_ring)
       rings.add(record, fact.body.parse());
+    else if (fact.type == printed_fields_fact)
+      states.set_fields(record, fact.body.parse().at("values"));
     else
       return false;
     return true;
@@ -102,7 +104,7 @@ void translate_state_records(TraceFile& trace) {
   bool has_state_records = false;
   for (const TraceRecord& record : trace.records) {
     if (const auto* const fact = std::get_if<FactObserved>(&record.what))
-      has_state_records = has_state_records || is_state_record(fact->type) || fact->type == printed_fields_fact;
+      has_state_records = has_state_records || is_state_record(fact->type);
     if (const auto* const violated = std::get_if<ClaimViolated>(&record.what))
       cited_keys.insert(violated->keys.begin(), violated->keys.end());
   }

@@ -17,10 +17,6 @@
 namespace orrery::diagrams {
 
 namespace {
-bool off(char c) {
-  const char* e = getenv("OFF");
-  return e && strchr(e, c);
-}
 
 /// Whether the scenario's author made it happen.
 bool is_stimulus(const KeyEvent& key) {
@@ -30,7 +26,6 @@ bool is_stimulus(const KeyEvent& key) {
 /// If scripted operations are the point, these are the nodes of the kinds that no client talks to, such as monitors.
 std::set<Index> bystanders_of(const ViewInput& input) {
   const RunModel& model = input.model;
-  if (off('a')) return {};
   const auto has = [&](KeyEvent::Kind kind) { return std::ranges::count(input.key_events, kind, &KeyEvent::kind) > 0; };
   if (!has(KeyEvent::Kind::operation) || has(KeyEvent::Kind::note)) return {};
   std::set<std::string_view> involved;
@@ -55,12 +50,11 @@ class SequenceChooser {
     std::set<Index> cited_nodes;
     for (const Index event : cited_) cited_nodes.insert(graph_.events[event].node);
     for (const Index node : cited_nodes)
-      if (node != none && !off('j') && input_.model.is_client(node)) offer_group(time_limits_of(graph_, node));
+      if (node != none && input_.model.is_client(node)) offer_group(time_limits_of(graph_, node));
     for (const Index event : cited_)
       if (graph_.is(event, Kind::result)) offer_group(causes_of(graph_, event, effect_hops));
     for (const Index event : cited_) offer_group(round_around(event));
-    for (const Index event : cited_)
-      if (!off('h')) offer_group(operation_around(event));
+    for (const Index event : cited_) offer_group(operation_around(event));
     if (!cited_.empty()) offer_group(causes_of(graph_, cited_.front(), effect_hops));
     offer_brief_story();
     for (const auto* const events : {&reactions_, &stimuli_, &implied_})
@@ -127,8 +121,7 @@ class SequenceChooser {
     const auto is_alike = [&](const KeyEvent& other) {
       return graph_.is(other.event, Kind::role) && other.label == key.label && !other.is_implied;
     };
-    if (off('e') || !graph_.is(key.event, Kind::role) || std::ranges::count_if(input_.key_events, is_alike) < many)
-      return none;
+    if (!graph_.is(key.event, Kind::role) || std::ranges::count_if(input_.key_events, is_alike) < many) return none;
     return std::ranges::find_if(input_.key_events, is_alike)->event;
   }
 
@@ -137,7 +130,7 @@ class SequenceChooser {
     const std::span keys(input_.key_events);
     chosen_.bystanders = bystanders_of(input_);
     const bool is_failure = std::ranges::count(keys, KeyEvent::Kind::violation, &KeyEvent::kind) > 0;
-    bool is_starting = !off('d') && !input_.options.from && std::ranges::any_of(keys, is_stimulus);
+    bool is_starting = !input_.options.from && std::ranges::any_of(keys, is_stimulus);
     bool follows_note = false;
     for (std::size_t i = 0; i < keys.size(); ++i) {
       const KeyEvent& key = keys[i];
@@ -180,12 +173,11 @@ class SequenceChooser {
     }
     require_exchange(key.cause);
     const bool is_deferred = !graph_.is(key.cause, Kind::message) || graph_.events[key.event].follows_sync;
-    if (!off('i') && is_deferred && graph_.is(key.event, Kind::fact) && !input_.model.is_client(key.node))
+    if (is_deferred && graph_.is(key.event, Kind::fact) && !input_.model.is_client(key.node))
       offer_all(last_arrival_before(key.event), required);
     const Index step = graph_.events[key.event].step;
     if (key.kind != KeyEvent::Kind::violation) return;
-    if (!off('b')) offer_facts_about_keys(key.event);
-    if (step == none && off('c')) return;
+    offer_facts_about_keys(key.event);
     if (step == none) return explain_standstill(key.event);
     for (const Index effect : graph_.steps[step].effects)
       if (graph_.is(effect, Kind::message) || (graph_.is(effect, Kind::fact) && !is_beside_result(effect)))
@@ -273,7 +265,7 @@ class SequenceChooser {
   [[nodiscard]] EventSet statuses_of(Index fault) const {
     const auto& phase = std::get<FaultPhase>(graph_.record(fault).what);
     EventSet statuses;
-    if (off('g') || !changes_status(phase)) return statuses;
+    if (!changes_status(phase)) return statuses;
     const bool goes_down = phase.start && phase.verb != "restart";
     for (const Index event : events_in(graph_, {graph_.time(fault), graph_.time(fault)})) {
       const auto* const changed = std::get_if<StatusChanged>(&graph_.record(event).what);
@@ -343,7 +335,7 @@ class SequenceChooser {
       const bool is_pending = own.kind == Kind::message && graph_.flight(event).fate == Fate::in_flight;
       const bool is_restated =
           (is_clients && is_beside_fact(event)) || is_beside_result(event) || restated_.contains(event);
-      if (!is_absorbed && !is_pending && !is_restated && (off('f') || !is_handshake(event))) offer(event, detail);
+      if (!is_absorbed && !is_pending && !is_restated && !is_handshake(event)) offer(event, detail);
     }
   }
 
