@@ -86,6 +86,8 @@ class RaftChecker final : public RecordChecker {
     const RaftStatus before = server.status();
     const std::uint64_t base_before = server.base();
     const RaftServer::Entries removed = server.apply(record);
+    if (!server.is_leader() && before.role && server.status().commit > before.commit && record.entries.empty())
+      reports_commits_alone_ = true;
     const RaftStep change{step, verdicts, record, servers_, server, before, base_before, removed};
     leaders_.check(change);
     ballots_.check(change);
@@ -106,10 +108,15 @@ class RaftChecker final : public RecordChecker {
 
   void check_catching_up(const WorldView& world, Verdicts& verdicts) const {
     const NodeId leader = current_leader(world);
-    if (leader == no_node || !is_reported("entries") || !is_reported("commit"))
+    if (leader == no_node || !is_reported("entries") || !is_reported("commit") || may_be_unreported(leader))
       verdicts.excuse(RaftRule::catches_up);
     else
       verdicts.hold(RaftRule::catches_up, lagging_member(world, leader) == no_node);
+  }
+
+  /// Some programs print a record only when they append. If no entry follows, those don't show that they caught up.
+  [[nodiscard]] bool may_be_unreported(NodeId leader) const {
+    return !reports_commits_alone_ && servers_.at(leader).last_index() <= due_index_;
   }
 
   /// The running leader with the highest term; no_node if there is none.
@@ -122,7 +129,7 @@ class RaftChecker final : public RecordChecker {
     return leader;
   }
 
-  /// A snapshot alone is no progress: a follower that rejects every later entry is sent snapshots for ever.
+  /// A snapshot alone is no progress: a follower that rejects every later entry is sent snapshots forever.
   [[nodiscard]] NodeId lagging_member(const WorldView& world, NodeId leader) const {
     const std::optional<RaftVoters>& voters = servers_.at(leader).status().voters;
     for (const auto& [node, server] : servers_) {
@@ -140,6 +147,7 @@ class RaftChecker final : public RecordChecker {
   RaftLeaders leaders_;
   RaftLogs logs_;
   std::uint64_t due_index_ = 0;  // what was committed when the faults last changed
+  bool reports_commits_alone_ = false;  // a follower has reported a new commit index without entries
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/check_system.hpp"
+#include "algorithms/spec/record_checker.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
@@ -392,7 +393,8 @@ class SystemBinder {
     binding_.checkers = binding_.parts.judges();
     for (const std::unique_ptr<Judge>& judge : binding_.checkers)
       for (const ClaimInfo& claim : judge->claims())
-        binding_.claims.push_back({std::string(claim.name), claim.kind, claim.early, claim.within});
+        binding_.claims.push_back(
+            {std::string(claim.name), claim.kind, claim.early, claim.needs == spec::needs_records, claim.within});
     if (!binding_.system.history.model.empty())
       binding_.claims.push_back({std::string(linearizable_claim.name), linearizable_claim.kind});
   }

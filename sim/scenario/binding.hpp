@@ -54,7 +54,8 @@ struct Binding {
     std::string name;
     ClaimKind kind;
     bool early = false;  ///< as ClaimInfo has it
-    Duration within{};   ///< likewise
+    bool needs_records = false;
+    Duration within{};  ///< as ClaimInfo has it
   };
   std::vector<KnownClaim> claims;
 

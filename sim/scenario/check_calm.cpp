@@ -35,7 +35,8 @@ std::vector<std::string> eventual_claims(const Binding& binding) {
   for (const Binding::KnownClaim& claim : binding.claims) {
     const bool ignored = std::ranges::any_of(
         binding.plan.claims, [&](const sim::ClaimSetup& setup) { return setup.name == claim.name && setup.ignored; });
-    if (claim.kind == ClaimKind::eventually && !ignored) names.push_back(claim.name);
+    // Most programs print no state records. For those that do, the run reports an undecided property.
+    if (claim.kind == ClaimKind::eventually && !ignored && !claim.needs_records) names.push_back(claim.name);
   }
   for (const sim::WrittenClaim& claim : binding.plan.written_claims)
     if (claim.has_bound()) names.push_back(claim.id);

@@ -25,7 +25,7 @@ GOLDEN = pathlib.Path("tests/golden/digests.txt")
 HEADING = "# digest, events, outcome and name (file#variant, sweep point, seed) of every shipped scenario.\n" \
           "# Rewritten by tools/golden_digests.py --update; a changed line is a change of behaviour.\n"
 # What these do is up to the version that is installed.
-OTHERS = ("scenarios/applications/", "scenarios/guests/", "scenarios/programs/")
+OTHERS = ("scenarios/applications/", "scenarios/guests/", "scenarios/libraries/", "scenarios/programs/")
 NOT_SCENARIOS = ("courses.json", "scenario.schema.json")
 FIRST = ", first run"  # ends the name of a line about the first of several runs
 FIRST_OPTIONS = ("--set", "runs=1")

@@ -1,4 +1,5 @@
-// Prints state records: when entries are stored or applied, and when the role or the leader changes.
+// Prints state records: when entries are stored or applied, and when the role or the leader changes. The library has no
+// hook for its commit index or its snapshots, so those are polled.
 package main
 
 import (
@@ -8,12 +9,14 @@ import (
 	"reflect"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
 
 var recorded *raft.Raft
 var printing sync.Mutex
+var lastRecord string
 
 // record prints the state, and the entries that replace the log from an index on, unless that is 0.
 func record(from uint64, logs []*raft.Log) {
@@ -32,7 +35,10 @@ func printRecord(from uint64, logs []*raft.Log) {
 		}
 		state["from"], state["entries"] = from, entries
 	}
-	fmt.Println(string(must(json.Marshal(state))))
+	if line := string(must(json.Marshal(state))); line != lastRecord {
+		lastRecord = line
+		fmt.Println(line)
+	}
 }
 
 type recordingStore struct{ raft.LogStore }
@@ -53,5 +59,10 @@ func withRecords(db raft.LogStore, start func(raft.LogStore) *raft.Raft) *raft.R
 	recorded = start(recordingStore{db})
 	recorded.RegisterObserver(raft.NewObserver(nil, false, func(*raft.Observation) bool { record(0, nil); return false }))
 	printRecord(from, logs)
+	go func() {
+		for range time.Tick(time.Second) {
+			record(0, nil)
+		}
+	}()
 	return recorded
 }

@@ -72,7 +72,7 @@ class PrintedEvents(ScenarioRuns):
                 self.violates("programs.one_leader", brief_leader(lines))
 
     def test_a_crash_comes_between_the_packets_before_and_after_the_line(self) -> None:
-        for keys in [{}, {"lose": "nothing"}, {"syscall": "print"}]:
+        for keys in [{}, {"lose": "nothing"}]:
             with self.subTest(keys):
                 self.vote(crash="n1", **keys)
                 self.assertEqual((self.seconds("got before"), self.seconds("got after")), ([1], []))
@@ -83,11 +83,21 @@ class PrintedEvents(ScenarioRuns):
         self.assertNotIn(2, self.seconds("| tick"))
 
     def test_pause_thread_holds_the_thread_that_prints(self) -> None:
-        for keys in [{}, {"syscall": "print"}]:
-            with self.subTest(keys):
-                self.vote(pause_thread="n1", **keys)
-                self.assertEqual((self.seconds("got before"), self.seconds("got after")), ([1], [3]))
-                self.assertIn(2, self.seconds("| tick"))
+        self.vote(pause_thread="n1")
+        self.assertEqual((self.seconds("got before"), self.seconds("got after")), ([1], [3]))
+        self.assertIn(2, self.seconds("| tick"))
+
+    def test_the_seed_chooses_between_the_triggering_print_and_the_next(self) -> None:
+        def arrivals(**keys: object) -> set[int]:
+            times = set()
+            for seed in range(1, 7):
+                fault = VOTED | {"pause_thread": "n1", "syscall": "print", **keys}
+                self.passes(python(VOTER, facts={"voted": "voted"}), faults=[fault], duration="3900ms", seed=seed)
+                times.update(self.seconds("got after"))
+            return times
+
+        self.assertEqual(arrivals(), {1, 3})
+        self.assertEqual(arrivals(after="1us"), {1})
 
     def test_a_fault_that_waits_for_another_kind_of_call_lets_the_print_return(self) -> None:
         self.vote(crash="n1", syscall="send")
@@ -95,9 +105,7 @@ class PrintedEvents(ScenarioRuns):
 
     def test_a_crash_at_a_line_comes_before_the_next_line_of_the_write(self) -> None:
         system = brief_leader(r"printf 'follower of term 3\nleader of term 4\n'")
-        for keys in [{}, {"syscall": "print"}]:
-            with self.subTest(keys):
-                self.passes(system, faults=[{"when": "fact Logged by n2", "crash": "n2", **keys}])
+        self.passes(system, faults=[{"when": "fact Logged by n2", "crash": "n2"}])
 
     def test_events_do_not_change_the_order_of_threads(self) -> None:
         def log(**options: object) -> list[str]:

@@ -337,6 +337,7 @@ std::vector<std::string> ClientAnswers::failing_requests(const WorldView& world,
     if (is_driver(node) && asker.has_sent_data && !asker.was_answered)
       all.push_back(fmt::format("{} sent data, but never got an answer", world.name(node)));
     if (!asker.was_answered || (asker.last_activity < since && !asker.runs)) continue;
+    if (!is_program(node) && asker.last_activity <= last_fault_) continue;  // its workload has ended
     if (const std::optional<Stall> stall = stall_of(world, node, asker);
         stall && stall->until - std::max(stall->from, last_fault_) >= asker.slowest_answer + longest_wait)
       all.push_back(

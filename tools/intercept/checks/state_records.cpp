@@ -21,22 +21,20 @@
 namespace orrery::programs {
 namespace {
 
-using trace::Json;
-
 constexpr std::array<std::string_view, 4> state_markers{"raft", "lock", "ring", "state"};
 
 /// Null if there is none. `key` is in lower case.
-const Json* member_in_any_case(const Json& object, std::string_view key) {
+const trace::Json* member_in_any_case(const trace::Json& object, std::string_view key) {
   for (auto each = object.begin(); each != object.end(); ++each)
     if (each.key().size() == key.size() && sim::lower_case(each.key()) == key) return &each.value();
   return nullptr;
 }
 
-[[noreturn]] void refuse_value(std::string_view expected, const Json& found) {
+[[noreturn]] void refuse_value(std::string_view expected, const trace::Json& found) {
   throw InvalidRecord(fmt::format("expected {}, found {}", expected, excerpt_of(trace::line_of(found), 60)));
 }
 
-std::uint64_t record_count(const Json& value) {
+std::uint64_t record_count(const trace::Json& value) {
   if (value.is_number_unsigned()) return value.get<std::uint64_t>();
   const std::optional<std::uint64_t> number =
       value.is_string() ? sim::number_in<std::uint64_t>(value.get_ref<const std::string&>()) : std::nullopt;
@@ -44,51 +42,51 @@ std::uint64_t record_count(const Json& value) {
   return *number;
 }
 
-std::string record_name(const Json& value) {
+std::string record_name(const trace::Json& value) {
   return value.is_string() ? value.get<std::string>() : trace::line_of(value);
 }
 
 /// In millionths.
-std::int64_t record_decimal(const Json& value) {
+std::int64_t record_decimal(const trace::Json& value) {
   constexpr double limit = 9e9;
   if (!value.is_number() || std::abs(value.get<double>()) > limit) refuse_value("a number below 9 billion", value);
   return std::llround(value.get<double>() * 1e6);
 }
 
-Ratio record_ratio(const Json& value) {
+Ratio record_ratio(const trace::Json& value) {
   if (record_decimal(value) < 0) refuse_value("a number of 0 or more", value);
   return Ratio{record_decimal(value) * 1000};
 }
 
 /// Libraries say "nobody" in all of these ways.
-std::string record_vote(const Json& value) {
+std::string record_vote(const trace::Json& value) {
   const std::string id = record_name(value);
   return value.is_null() || id == "0" || id == "-1" ? "" : id;
 }
 
 template <class Read>
-auto record_list(const Json& value, Read read) {
+auto record_list(const trace::Json& value, Read read) {
   if (!value.is_array() && !value.is_null()) refuse_value("a list", value);
   std::vector<decltype(read(value))> all;
-  for (const Json& each : value) all.push_back(read(each));
+  for (const trace::Json& each : value) all.push_back(read(each));
   return all;
 }
 
 template <class Read>
-auto record_map(const Json& value, Read read) {
+auto record_map(const trace::Json& value, Read read) {
   if (!value.is_object() && !value.is_null()) refuse_value("an object", value);
   std::map<std::string, decltype(read(value))> all;
   for (const auto& [key, each] : value.items()) all.emplace(key, read(each));
   return all;
 }
 
-std::vector<std::string> record_names(const Json& value) { return record_list(value, record_name); }
-std::map<std::string, std::uint64_t> record_counts(const Json& value) { return record_map(value, record_count); }
+std::vector<std::string> record_names(const trace::Json& value) { return record_list(value, record_name); }
+std::map<std::string, std::uint64_t> record_counts(const trace::Json& value) { return record_map(value, record_count); }
 
 /// Takes the known keys out of an object.
 class RecordKeys {
  public:
-  explicit RecordKeys(const Json& object) : object_(object), rest_(object) {}
+  explicit RecordKeys(const trace::Json& object) : object_(object), rest_(object) {}
 
   /// `target` stays unchanged if the key is missing, or if it is null and `takes_null` is false.
   template <class Target, class Read>
@@ -104,14 +102,14 @@ class RecordKeys {
       }
     }
   }
-  [[nodiscard]] const Json& rest() const { return rest_; }
+  [[nodiscard]] const trace::Json& rest() const { return rest_; }
 
  private:
-  const Json& object_;
-  Json rest_;
+  const trace::Json& object_;
+  trace::Json rest_;
 };
 
-spec::RaftRole raft_role_in(const Json& value) {
+spec::RaftRole raft_role_in(const trace::Json& value) {
   std::string word = sim::lower_case(record_name(value));
   std::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
   const std::optional<spec::RaftRole> role = value_named<spec::RaftRole>(word);
@@ -119,7 +117,7 @@ spec::RaftRole raft_role_in(const Json& value) {
   return *role;
 }
 
-spec::RaftEntry raft_entry_in(const Json& value) {
+spec::RaftEntry raft_entry_in(const trace::Json& value) {
   if (!value.is_array() || value.size() != 2) refuse_value("an entry as [TERM, ID]", value);
   return {record_count(value[0]), record_name(value[1])};
 }
@@ -131,7 +129,7 @@ spec::RaftRecord raft_record_in(RecordKeys& keys) {
   keys.take("vote", record.vote, record_vote, true);
   keys.take("commit", record.commit, record_count);
   keys.take("from", record.from, record_count);
-  keys.take("entries", record.entries, [](const Json& value) { return record_list(value, raft_entry_in); });
+  keys.take("entries", record.entries, [](const trace::Json& value) { return record_list(value, raft_entry_in); });
   keys.take("base", record.base, record_count);
   keys.take("base_term", record.base_term, record_count);
   keys.take("applied", record.applied, record_count);
@@ -150,34 +148,34 @@ spec::RaftRecord raft_record_in(RecordKeys& keys) {
 
 spec::LockRecord lock_record_in(RecordKeys& keys, spec::LockState state) {
   spec::LockRecord record;
-  keys.take("lock", record.state, [state](const Json&) { return state; });
+  keys.take("lock", record.state, [state](const trace::Json&) { return state; });
   keys.take("name", record.name, record_name);
   keys.take("client", record.client, record_name);
   keys.take("token", record.token, record_count);
-  keys.take("lease_ms", record.lease, [](const Json& value) { return Duration(record_decimal(value)); });
+  keys.take("lease_ms", record.lease, [](const trace::Json& value) { return Duration(record_decimal(value)); });
   keys.take("permits", record.permits, record_count);
   return record;
 }
 
-std::map<std::string, Ratio> ring_members_in(const Json& value) {
+std::map<std::string, Ratio> ring_members_in(const trace::Json& value) {
   if (value.is_object()) return record_map(value, record_ratio);
   std::map<std::string, Ratio> members;
   for (std::string& name : record_names(value)) members.emplace(std::move(name), record_ratio(1));
   return members;
 }
 
-spec::RingPoint ring_point_in(const Json& value) {
+spec::RingPoint ring_point_in(const trace::Json& value) {
   if (!value.is_array() || value.size() != 2) refuse_value("a point as [POSITION, MEMBER]", value);
   return {record_count(value[0]), record_name(value[1])};
 }
 
 spec::RingRecord ring_record_in(RecordKeys& keys) {
   spec::RingRecord record;
-  const auto owner_in = [](const Json& value) { return value.is_null() ? std::string() : record_name(value); };
+  const auto owner_in = [](const trace::Json& value) { return value.is_null() ? std::string() : record_name(value); };
   keys.take("ring", record.members, ring_members_in);
-  keys.take("owners", record.owners, [&](const Json& value) { return record_map(value, owner_in); });
+  keys.take("owners", record.owners, [&](const trace::Json& value) { return record_map(value, owner_in); });
   keys.take("balance", record.balance, record_ratio);
-  keys.take("points", record.points, [](const Json& value) { return record_list(value, ring_point_in); });
+  keys.take("points", record.points, [](const trace::Json& value) { return record_list(value, ring_point_in); });
   keys.take("positions", record.positions, record_counts);
   keys.take("bits", record.bits, record_count);
   if (record.bits && (*record.bits == 0 || *record.bits > 64)) throw InvalidRecord(R"("bits": expected 1 to 64)");
@@ -185,12 +183,12 @@ spec::RingRecord ring_record_in(RecordKeys& keys) {
 }
 
 /// The marker of the record that this object is; empty if it is none.
-std::string_view state_marker_of(const Json& object) {
+std::string_view state_marker_of(const trace::Json& object) {
   if (!object.is_object()) return {};
   for (const std::string_view key : {"level", "message", "msg"})
     if (member_in_any_case(object, key) != nullptr) return {};
   for (const std::string_view marker : state_markers) {
-    const Json* const value = member_in_any_case(object, marker);
+    const trace::Json* const value = member_in_any_case(object, marker);
     if (value == nullptr) continue;
     if (marker == "state"  ? value->is_object() && object.size() == 1
         : marker == "ring" ? value->is_structured()
@@ -220,11 +218,11 @@ bool resembles_state_record(std::string_view text) {
   return key != "state" && std::ranges::count(state_markers, key) > 0;
 }
 
-bool is_state_record(const Json& object) { return !state_marker_of(object).empty(); }
+bool is_state_record(const trace::Json& object) { return !state_marker_of(object).empty(); }
 
-StateRecord read_state_record(const Json& object) {
+StateRecord read_state_record(const trace::Json& object) {
   const std::string_view marker = state_marker_of(object);
-  const Json& value = *member_in_any_case(object, marker);
+  const trace::Json& value = *member_in_any_case(object, marker);
   if (marker == "state") return {{}, value, value};
   StateRecord record{.fields = object};
   RecordKeys keys(object);

@@ -31,13 +31,16 @@ class FaultMix {
     if (plan_.has(ProgramNode::Role::driver))
       repeat("driver_pause", 0.3, {{"pause", "1 of drivers"}, {"for", "1s..3s"}});
     if (plan_.spares_primary) return faults_;
-    if (plan_.servers.size() > 1) add_cluster_faults();
-    if (plan_.records == RecordKind::lock || plan_.is_application()) add_holder_pause();
+    if (plan_.servers.size() > 1 && may_have_leader()) add_leader_faults();
+    if (plan_.servers.size() > 1 && may_crash_) add_restart_of_all();
+    if (plan_.is_application()) add_holder_pause();
     add_faults_at_state_changes();
     return faults_;
   }
 
  private:
+  [[nodiscard]] bool may_have_leader() const { return !plan_.records || plan_.records == RecordKind::raft; }
+
   void add(const char* id, double chance, Json timing, const Json& action) {
     faults_.push_back({{"id", id}, {"chance", chance}});
     timing.update(action);
@@ -91,14 +94,16 @@ class FaultMix {
   }
 
   /// Clients still reach a partitioned leader, so it appends entries that the next leader has to overwrite.
-  void add_cluster_faults() {
+  void add_leader_faults() {
     const Json often = {{"every", "1s..3s"}, {"times", 5}};
     add("leader_partition", 0.5, often, {{"cut", "leader<->servers"}, {"for", "500ms..3s"}});
     add("leader_links", 0.3, often,
         {{"cut", one_of_values({"leader->servers", "servers->leader", "leader<->1 of servers & !leader"})},
          {"for", "500ms..3s"}});
-    if (!may_crash_) return;
-    repeat("leader_crash", 0.2, {{"crash", "leader"}, {"for", "100ms..2s"}});
+    if (may_crash_) repeat("leader_crash", 0.2, {{"crash", "leader"}, {"for", "100ms..2s"}});
+  }
+
+  void add_restart_of_all() {
     // Only Raft promises to survive a power failure of all servers. Others may rely on replication instead of fsync.
     const Json lose = plan_.records == RecordKind::raft ? one_of_values({"nothing", "unsynced"}) : Json("nothing");
     add("restart_all", 0.15, {{"at", "3s..10s"}}, {{"crash", "servers"}, {"lose", lose}, {"for", "100ms..1s"}});
@@ -114,15 +119,15 @@ class FaultMix {
   /// win.
   void add_faults_at_state_changes() {
     const bool is_raft = plan_.records == RecordKind::raft;
-    const Json change =
-        is_raft ? one_of_values({"fact StateChanged by leader", "fact StateChanged by leader",
-                                 "fact StateChanged by candidate", "fact StateChanged[what==vote] by follower",
-                                 "fact StateChanged[what==truncation] or fact StateChanged[what==snapshot]",
-                                 "fact StateChanged"})
-                : one_of_values({"fact StateChanged by leader", "fact StateChanged"});
+    Json change = "fact StateChanged";
+    if (is_raft)
+      change = one_of_values({"fact StateChanged by leader", "fact StateChanged by leader",
+                              "fact StateChanged by candidate", "fact StateChanged[what==vote] by follower",
+                              "fact StateChanged[what==truncation] or fact StateChanged[what==snapshot]", change});
+    else if (may_have_leader())
+      change = one_of_values({"fact StateChanged by leader", change});
     const Json timing = {{"from", one_of_values({"0s", "0s..8s"})}, {"when", change}, {"times", 3}};
-    add("stall_at_change", is_raft ? 0.4 : 0.2, timing,
-        {{"pause_thread", "trigger"}, {"syscall", "print"}, {"for", "500ms..3s"}});
+    add("stall_at_change", is_raft ? 0.4 : 0.2, timing, {{"pause_thread", "trigger"}, {"for", "500ms..3s"}});
     if (may_crash_) add("crash_at_change", 0.2, timing, {{"crash", "trigger"}, {"for", "10ms..500ms"}});
   }
 

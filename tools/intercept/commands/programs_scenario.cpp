@@ -116,7 +116,13 @@ Json store_workload(const ProgramsPlan& plan) {
   for (const ProgramNode& node : plan.nodes)
     for (const std::vector<std::string>& call : calls_in(node.effective_command()))
       seconds = std::max(seconds, seconds_to_answer(call));
-  return {{"id", "load"}, {"kind", "kv"}, {"clients", 3}, {"rate", "20/s"}, {"from", fmt::format("{}s", seconds)}};
+  Json load = {{"id", "load"}, {"kind", "kv"}, {"clients", 3}, {"rate", "20/s"}, {"from", fmt::format("{}s", seconds)}};
+  // New entries can free a follower that is stuck, so in some seeds the load ends before the faults do.
+  if (plan.records == RecordKind::raft && plan.has_short_runs()) {
+    const auto after = [seconds](std::uint32_t more) { return fmt::format("{}s", seconds + more); };
+    load["until"] = {{"pick", {"43s", "43s", "43s", "43s", after(6), after(8), after(10)}}};
+  }
+  return load;
 }
 
 /// Many short runs find more bugs per CPU second than few long ones. A run that does not recover goes on for longer.

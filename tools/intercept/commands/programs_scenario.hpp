@@ -27,8 +27,8 @@ struct ProgramsPlan {
 
   [[nodiscard]] bool has(ProgramNode::Role role) const;
   [[nodiscard]] bool has_load() const { return has(ProgramNode::Role::driver) || has(ProgramNode::Role::suite); }
-  /// Whether its jobs test it. A store or a Raft library needs none.
-  [[nodiscard]] bool is_application() const { return !loads_store && records != RecordKind::raft; }
+  /// Whether its jobs test it. A store, Raft and a ring need none.
+  [[nodiscard]] bool is_application() const { return !loads_store && (!records || records == RecordKind::lock); }
   /// Whether a run can end once the servers have recovered, because no job has to finish.
   [[nodiscard]] bool has_short_runs() const;
   /// Whether all nodes only wait for requests, and nothing suggests that one sends any to another.

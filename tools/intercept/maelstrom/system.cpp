@@ -78,6 +78,7 @@ System make_system() {
   for (const OptionSpec& each : plain.options)
     if (sim::contains(taken_over, each.name)) system.options.push_back(each);
   system.servers = plain.servers;
+  system.servers.front().state = nullptr;  // its nodes print no state records
   system.servers.front().handled.insert(system.servers.front().handled.end(), {&type_of<Request>(), &type_of<Peer>()});
   system.clients = {{&shape_of<ClientFace>(), nullptr, {&type_of<Reply>()}}};
   for (std::size_t kind = 0; kind < services_about.size(); ++kind)

@@ -160,12 +160,12 @@ void Node::notice_stop(Monotonic now) {
 
 void Node::turn(Context& context) {
   Program& program = machine_.program();
-  if (program.trap_printer()) {  // the fault starts before the next line is read
+  ContextRandomness random(context);
+  if (program.trap_printer(random)) {  // the fault starts before the next line is read
     tell_reached_syscalls(context);
     return wait(context);
   }
   if (!program.is_at_event()) wake_at_ = Monotonic::max();
-  ContextRandomness random(context);
   program.run(context.now(), context.wall() + wall_ahead_, random);
   static_cast<void>(program.network().take_activity());  // the program has already seen this activity
   send_pending_packets(context);

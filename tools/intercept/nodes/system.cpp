@@ -190,6 +190,7 @@ Parts bind(const SystemSetup& setup) {
   parts.phases = {park, &park->coordinator()};
   parts.load = [park] { return park->coordinator().load().counts(); };
   parts.confirm_timeout = [park](std::string_view property, const std::string& evidence) {
+    if (!property.starts_with("programs.")) return true;  // the rules of state records rest on no guess
     return park->notes().raise(property == answers_property ? doubts::no_answers : doubts::port_closed, no_node,
                                fmt::format("{} was {}", property, evidence));
   };
@@ -319,7 +320,7 @@ System make_system() {
   system.roles = {{"leader", RoleStyle::active, "reports that it is the leader", holds_role<Role::leader>},
                   {"candidate", RoleStyle::contending, "reports that it is a candidate", holds_role<Role::candidate>},
                   {"follower", RoleStyle::idle, "reports that it is not the leader", holds_role<Role::follower>},
-                  {"holder", RoleStyle::active, "reports that it holds a lock", holds_any_lock, RoleArgument::word,
+                  {"holder", RoleStyle::idle, "reports that it holds a lock", holds_any_lock, RoleArgument::word,
                    holds_named_lock}};
   system.rank_field = "rank";
   system.rank_letter = "T";

@@ -97,7 +97,7 @@ const View* view_of_state_records(const Recording& recording) {
       return find_view("ring");
     case RecordSubject::state:
       return find_view("storyboard");
-    case RecordSubject::none:
+    case RecordSubject::other:
       break;
   }
   return nullptr;

@@ -11,6 +11,7 @@
 
 #include "tools/render/events/key_event_list.hpp"
 #include "tools/render/events/wording.hpp"
+#include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {
 namespace {
@@ -133,13 +134,25 @@ class CitationFinder {
     for (const auto& [node, number] : last_write) numbers_.insert(number);
   }
 
+  /// A binary's state record is also a printed line, and the trigger of faults. Its summary stands for all of these.
+  void drop_printed_lines(std::vector<Index>& events) const {
+    const auto has_summary = [&](Index event) {
+      const auto* const fact = std::get_if<FactObserved>(&graph_.record(event).what);
+      return fact != nullptr && !fact->summary.empty();
+    };
+    if (std::ranges::any_of(events, has_summary))
+      std::erase_if(events,
+                    [&](Index event) { return graph_.is(event, Event::Kind::unlabeled_fact) && !has_summary(event); });
+  }
+
   /// If the violation itself gives the number, any of the event's facts may be the one that it means.
   void cite_numbers() {
     std::map<std::uint64_t, std::vector<Index>> parts;
     for (Index event = 0; event < graph_.events.size(); ++event)
       if (numbers_.contains(graph_.record(event).event)) parts[graph_.record(event).event].push_back(event);
     const auto weight = [&](Index event) { return weight_as_citation(graph_, event); };
-    for (const auto& [number, events] : parts) {
+    for (auto& [number, events] : parts) {
+      if (traffic::has_packets(graph_.recording->trace.header)) drop_printed_lines(events);
       // One event often has the result of an operation and the invocation of the next.
       if (std::ranges::any_of(events, [&](Index event) { return has_both_ends_cited(event); })) {
         for (const Index event : events)

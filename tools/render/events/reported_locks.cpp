@@ -87,7 +87,7 @@ void ReportedLocks::begin_hold(const TraceRecord& origin, const Holder& holder, 
 }
 
 void ReportedLocks::end_hold(const TraceRecord& origin, const Holder& holder, bool has_expired) {
-  holders_.erase(holder);
+  const bool had_hold = holders_.erase(holder) > 0;
   if (holder.is_grant && !has_expired)  // another replica may have reported the grant
     std::erase_if(holders_, [&](const auto& entry) {
       return entry.first.is_grant && entry.first.lock == holder.lock && entry.first.client == holder.client;
@@ -95,10 +95,11 @@ void ReportedLocks::end_hold(const TraceRecord& origin, const Holder& holder, bo
   const std::string& reporter = trace_.header.nodes[holder.reporter].name;
   FactObserved fact{holder.is_grant ? "LockFreed" : "LockReleased", {}, {}};
   if (has_expired) {
-    fact.label = "lease expires";
+    fact.label = had_hold ? "lease expires" : "lease already over";
     fact.significance = Significance::harm;
-    fact.summary =
-        fmt::format("{}'s lease on {} expires{}", holder.client, holder.lock, holder.is_grant ? " at " + reporter : "");
+    fact.summary = had_hold ? fmt::format("{}'s lease on {} expires", holder.client, holder.lock)
+                            : fmt::format("{} gets {} after its lease has ended", holder.client, holder.lock);
+    if (holder.is_grant) fact.summary += " at " + reporter;
   } else {
     fact.summary = holder.is_grant ? fmt::format("{} takes {} back from {}", reporter, holder.lock, holder.client)
                                    : fmt::format("{} releases {}", holder.client, holder.lock);

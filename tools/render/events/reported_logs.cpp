@@ -18,6 +18,14 @@ TraceRole reported_role(const std::string& name) {
   return {name, name == "follower" ? RoleStyle::idle : RoleStyle::other};
 }
 
+/// A checksum only has to tell entries apart, and its last digits do.
+std::string entry_label(const std::string& id) {
+  constexpr std::size_t digits_shown = 4;
+  const bool is_checksum =
+      id.size() > digits_shown + 2 && id.find_first_not_of("0123456789abcdef") == std::string::npos;
+  return is_checksum ? "…" + id.substr(id.size() - digits_shown) : id;
+}
+
 /// "entries 3 to 5 of term 2".
 std::string entry_range_text(std::uint64_t first, std::uint64_t last, std::uint64_t first_term,
                              std::uint64_t last_term) {
@@ -111,7 +119,7 @@ LogChanged ReportedLogs::replace_entries(const TraceRecord& origin, std::uint64_
     server.first = change.from;
   }
   for (std::size_t i = change.from - from; i < entries.size(); ++i) {
-    TraceLogCell cell{entries.at(i).at("term"), entries.at(i).at("id")};
+    TraceLogCell cell{entries.at(i).at("term"), entry_label(entries.at(i).at("id"))};
     if (change.cells.empty() && change.from < server.end() && server.entries[change.from - server.first] == cell)
       ++change.from;
     else

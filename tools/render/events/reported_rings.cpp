@@ -31,7 +31,8 @@ std::string membership_change_text(const MemberWeights& before, const MemberWeig
 
 void ReportedRings::add(const TraceRecord& origin, const nlohmann::ordered_json& record) {
   Ring& ring = rings_[origin.node.value()];
-  const MemberWeights old_weights = std::exchange(ring.weights, record.at("members").get<MemberWeights>());
+  const MemberWeights old_weights = std::exchange(ring.weights, {});
+  for (const auto& member : record.at("members")) ring.weights[member.at(0)] = member.at(1);
   if (!record.at("bits").is_null()) ring.bits = std::clamp<std::uint64_t>(record.at("bits"), 1, 64);
   if (!record.at("points").is_null()) ring.points.clear();
   for (const auto& point : record.at("points")) ring.points[point.at("position")] = point.at("member");

@@ -143,11 +143,13 @@ class RoleFinder {
     if (role.style == RoleStyle::contending) node.contest = key;
   }
 
-  /// It is no news that a node restarts in its first role, stops serving requests, or gives up a candidacy.
+  /// It is no news that a node starts idle, restarts in its first role, stops serving requests, or gives up a
+  /// candidacy.
   [[nodiscard]] bool is_news(const FaceMark& role, Index previous, Index first) const {
     if (previous == none) return role.role != graph_.role(first).role;
     const FaceMark& before = graph_.role(previous);
-    const bool settles = routine_roles_.contains(before.role) || before.style == RoleStyle::contending;
+    const bool settles =
+        before.role.empty() || routine_roles_.contains(before.role) || before.style == RoleStyle::contending;
     return role.role_changed && !(settles && role.style == RoleStyle::idle);
   }
 
@@ -210,7 +212,8 @@ class RoleFinder {
   std::set<std::string> routine_roles_, common_roles_, won_terms_, contended_terms_, seen_terms_;
   Index startup_end_ = none;     // the first event of the script
   bool has_elections_ = true;    // false if terms count something else, such as the versions of a ring
-  bool has_candidates_ = false;  // else whoever first has a term is taken to campaign in it
+  // Otherwise, whoever first has a term is taken to campaign in it. Nodes that report a log also report candidacies.
+  bool has_candidates_ = graph_.recording->trace.header.log.has_value();
   std::size_t leaders_ = 0;
   Index vacant_since_ = none;  // the event that left no leader
   std::string vacant_role_;

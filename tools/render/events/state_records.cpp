@@ -125,7 +125,7 @@ std::string log_records_needed() {
 RecordSubject subject_of_violation(const TraceFile& trace) {
   const auto record = std::ranges::find_if(
       trace.records, [](const TraceRecord& each) { return std::holds_alternative<ClaimViolated>(each.what); });
-  if (record == trace.records.end()) return RecordSubject::none;
+  if (record == trace.records.end()) return RecordSubject::other;
   const std::string& property = std::get<ClaimViolated>(record->what).claim;
   if (property.starts_with("raft.") && has_fact_of_type(trace, ReportedLogs::progress_fact))
     return trace.header.log ? RecordSubject::log : RecordSubject::state;
@@ -134,7 +134,7 @@ RecordSubject subject_of_violation(const TraceFile& trace) {
   if ((property == "programs.lock" || property == "programs.history") && has_fact_of_type(trace, printed_hold_fact))
     return RecordSubject::lock;
   const bool is_scenarios_own = property.find('.') == std::string::npos && property != "crash";
-  return is_scenarios_own && changes_fields(trace, record->event) ? RecordSubject::state : RecordSubject::none;
+  return is_scenarios_own && changes_fields(trace, record->event) ? RecordSubject::state : RecordSubject::other;
 }
 
 }  // namespace orrery::diagrams

@@ -40,7 +40,7 @@ void translate_state_records(TraceFile& trace);
 /// For the error of a view whose run has no log.
 [[nodiscard]] std::string log_records_needed();
 
-enum class RecordSubject : std::uint8_t { none, log, lock, ring, state };
+enum class RecordSubject : std::uint8_t { log, lock, ring, state, other };
 
 /// What the run's violation is about, if its property was checked on what the nodes reported. `state` stands for roles
 /// without a log, and for fields. REQUIRES: the state records are translated.

@@ -42,7 +42,7 @@ class Program {
   /// Whether it has stopped at an event in its log, and is to go on as soon as the simulator has seen that.
   [[nodiscard]] bool is_at_event() { return kernel_.scheduler.is_suspended() || streams().log().has_event(); }
   /// Call before run(). Returns whether a fault that the event has triggered catches the thread that printed it.
-  [[nodiscard]] bool trap_printer() { return kernel_.scheduler.trap_printer(); }
+  [[nodiscard]] bool trap_printer(Picker& random) { return kernel_.scheduler.trap_printer(random); }
   /// Takes note of a jump of the time of day, which may bring deadlines forward.
   void set_time_of_day(Monotonic now, Wall wall);
   [[nodiscard]] Wall time_of_day(Monotonic now) const;

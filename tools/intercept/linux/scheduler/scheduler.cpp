@@ -92,10 +92,10 @@ void Scheduler::run_turn(Picker& random) {
   end_turn();
 }
 
-bool Scheduler::trap_printer() {
+bool Scheduler::trap_printer(Picker& random) {
   Thread* const thread = is_suspended() ? kernel_.processes.find_by_host_id(printer_) : nullptr;
   SyscallTraps* const traps = kernel_.surroundings.traps;
-  if (thread == nullptr || traps == nullptr || !traps->catches_printer(kernel_, *thread)) return false;
+  if (thread == nullptr || traps == nullptr || !traps->catches_printer(kernel_, *thread, random)) return false;
   printer_ = 0;
   turn_end_ = kernel_.clock.now;
   wake_by_readiness();

@@ -44,7 +44,7 @@ class Scheduler {
   /// Whether a thread has printed an event, and has not run since.
   [[nodiscard]] bool is_suspended() const { return printer_ != 0; }
   /// Returns whether a trap that the event has set catches the thread that suspended the turn, which ends that turn.
-  [[nodiscard]] bool trap_printer();
+  [[nodiscard]] bool trap_printer(Picker& random);
   /// When a thread can next run without any input from outside; `forever` if none can.
   [[nodiscard]] Duration next_time() const;
 

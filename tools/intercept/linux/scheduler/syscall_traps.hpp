@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/choices.hpp"
 #include "algorithms/process/node_machine.hpp"
 #include "sim/plan/syscall_trigger.hpp"
 #include "tools/intercept/linux/scheduler/thread.hpp"
@@ -31,9 +32,9 @@ class SyscallTraps {
   /// Call before a system call is handled, and again when it has its answer. Returns whether a trap has caught the
   /// thread, whose `paused_by` is then set. The trap is used up.
   [[nodiscard]] bool catches(Kernel& kernel, Thread& thread);
-  /// Likewise for the thread that has printed an event: a trap that the event has set takes that very call, unless it
-  /// waits for other kinds of calls.
-  [[nodiscard]] bool catches_printer(Kernel& kernel, Thread& thread);
+  /// Likewise for the thread that has printed an event: a trap that the event has set takes that very call if it takes
+  /// any kind. If it waits for a print, `random` chooses between this one and the next.
+  [[nodiscard]] bool catches_printer(Kernel& kernel, Thread& thread, Picker& random);
   [[nodiscard]] std::vector<sim::SyscallReached> take_reached() { return std::exchange(reached_, {}); }
 
  private:
