@@ -69,7 +69,7 @@ func main() {
 	const timeout = 500 * time.Millisecond
 	config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout
 	config.CommitTimeout = 200 * time.Millisecond
-	config.SnapshotThreshold, config.TrailingLogs, config.SnapshotInterval = 10, 2, timeout
+	config.SnapshotThreshold, config.TrailingLogs, config.SnapshotInterval = 5, 5, timeout
 
 	address := func(host string) *net.TCPAddr { return must(net.ResolveTCPAddr("tcp", host+":7000")) }
 	var members raft.Configuration

@@ -133,8 +133,12 @@ std::vector<NeededProgram> needed_programs(std::string_view command) {
 }
 
 std::string missing_program(const NeededProgram& needed) {
-  if (packed_host() || !installed_program(needed.name).empty()) return "";
-  return fmt::format("{} is not installed; on Debian, install the package {}", needed.name, needed.package);
+  constexpr std::string_view project = "{cwd}/";
+  const bool is_in_project = needed.name.starts_with(project);
+  const std::string name = needed.name.substr(is_in_project ? project.size() : 0);
+  if (packed_host() || (is_in_project ? access(name.c_str(), R_OK) == 0 : !installed_program(name).empty())) return "";
+  if (is_in_project) return fmt::format("{} is not installed; run `{}`", name, needed.package);
+  return fmt::format("{} is not installed; on Debian, install the package {}", name, needed.package);
 }
 
 std::string missing_program(std::string_view command) {

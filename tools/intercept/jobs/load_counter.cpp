@@ -1,8 +1,10 @@
 // A probe is followed too, but it is no load: it never runs during the faults.
 #include "tools/intercept/jobs/load_counter.hpp"
 
+#include <algorithm>
 #include <variant>
 
+#include "algorithms/spec/records.hpp"
 #include "tools/intercept/linux/net/segment.hpp"
 #include "tools/intercept/nodes/facts.hpp"
 
@@ -21,11 +23,29 @@ void LoadCounter::follow(const Step& step) {
   if (!is_load && plan.kind != NodeKind::server) return;
   for (const Effect& effect : step.effects) {
     const auto* const observed = std::get_if<Observe>(&effect);
-    if (const auto* const entry = observed == nullptr ? nullptr : observed->fact.as<Operated>()) {
+    if (observed == nullptr) continue;
+    if (shows_progress(observed->fact)) ++reported_;
+    if (const auto* const entry = observed->fact.as<Operated>()) {
       if (entry->type == "invoke") ++printed_.attempted;
       if (entry->type == "ok") ++printed_.succeeded;
     }
   }
+}
+
+LoadCounts LoadCounter::counts() const {
+  const std::uint64_t attempted = printed_.attempted + sent_.attempted;
+  const bool has_built_in_clients = config_.plans.size() < config_.names.size();
+  if (attempted == 0 && !has_built_in_clients) return {reported_, reported_};
+  return {attempted, printed_.attempted > 0 ? printed_.succeeded : sent_.succeeded};
+}
+
+bool LoadCounter::shows_progress(const Message& fact) {
+  if (const auto* const lock = fact.as<spec::LockRecord>()) return lock->state == spec::LockState::held;
+  const auto* const raft = fact.as<spec::RaftRecord>();
+  if (raft == nullptr) return fact.as<spec::RingRecord>() != nullptr;
+  const std::uint64_t before = commit_index_;
+  commit_index_ = std::max(before, raft->commit.value_or(0));
+  return commit_index_ > before;
 }
 
 bool LoadCounter::Client::send(NodeId to, const Message& packet) {

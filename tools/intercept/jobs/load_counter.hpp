@@ -1,6 +1,6 @@
 // Counts the operations of the nodes that a scenario declares as its load, as evidence for a pass. These are the
 // entries of a printed history. Without one, they are requests, which succeed by any reply but an HTTP status of 400 or
-// more.
+// more. Servers that have no clients at all drive themselves, and the progress in their state records counts.
 #pragma once
 
 #include <cstdint>
@@ -32,9 +32,7 @@ class LoadCounter {
 
   /// Call for every event of a node that runs a program.
   void follow(const Step& step);
-  [[nodiscard]] LoadCounts counts() const {
-    return {printed_.attempted + sent_.attempted, printed_.attempted > 0 ? printed_.succeeded : sent_.succeeded};
-  }
+  [[nodiscard]] LoadCounts counts() const;
 
   /// For a probe or suite: its requests since its last round began.
   void begin_round(NodeId node) { clients_.erase(node); }
@@ -57,10 +55,15 @@ class LoadCounter {
     bool receive(NodeId from, const Message& packet);
   };
 
+  /// Whether the fact is a state record of a new ring, a held lock or a new committed entry.
+  [[nodiscard]] bool shows_progress(const Message& fact);
+
   const Config& config_;
   std::map<NodeId, Client> clients_;
   LoadCounts printed_;
   LoadCounts sent_;
+  std::uint64_t reported_ = 0;  // state records that show progress
+  std::uint64_t commit_index_ = 0;
 };
 
 }  // namespace orrery::programs

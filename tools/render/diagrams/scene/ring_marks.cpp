@@ -77,6 +77,10 @@ class RingMarks {
     });
   }
 
+  [[nodiscard]] bool has_cited_key() const {
+    return std::ranges::any_of(after_.keys, [this](const RingState::Key& key) { return is_cited(key); });
+  }
+
   /// A key that moved has the color of its old owner.
   [[nodiscard]] GridCell key_cell(const RingState::Key& key, std::size_t column) const {
     const auto old = moved_.find(key.name);
@@ -137,9 +141,10 @@ class RingMarks {
                           !std::ranges::binary_search(change_.before->tokens, token.at, {}, &RingState::Token::at);
       panel_.tokens.push_back({owned(token.owner, token.label + (is_new ? " (new)" : "")), turns_of(token.at)});
     }
+    const bool circles_cited = has_cited_key();
     for (const RingState::Key& key : after_.keys)
       if (key.has_position)
-        (moved_.contains(key.name) ? panel_.moved_keys : panel_.keys)
+        ((circles_cited ? is_cited(key) : moved_.contains(key.name)) ? panel_.moved_keys : panel_.keys)
             .push_back({owned(key.owner, key.name), turns_of(key.at)});
   }
 
@@ -180,7 +185,9 @@ class RingMarks {
     if (!panel_.keys.empty() && after_.keys.size() < after_.key_count())
       key.push_back(fmt::format("{} of {} shown", after_.keys.size(), grouped_keys(after_.key_count())));
     if (!panel_.moved_keys.empty() && !panel_.arcs.empty())
-      key.emplace_back(change_.is_comparison ? "circled: differs" : "circled: moved");
+      key.emplace_back(has_cited_key()         ? "circled: in the violation"
+                       : change_.is_comparison ? "circled: differs"
+                                               : "circled: moved");
     if (!panel_.previous_arcs.empty())
       key.push_back(change_.is_comparison ? "outer arc: owner at " + reporter_of(*change_.before)
                                           : "outer arc: old owner");
