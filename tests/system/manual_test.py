@@ -11,7 +11,8 @@ A comment on the line before a block, such as <!-- test: needs=seccomp status=1 
 
     file=PATH      write the block to this file
     excerpt=PATH   the block must occur in this file
-    needs=WHAT     skip the rest of the page without it: "seccomp", "mounts", "no-sanitizer" or a program; repeatable
+    needs=WHAT     skip the rest of the page without it: "seccomp", "mounts", "no-sanitizer", a program or a path;
+                   repeatable
     status=N       the exit status of the block's last command; all others must exit with 0
 
 --update rewrites the output that differs in blocks without a "..." line. The other blocks must be edited by hand.
@@ -35,7 +36,7 @@ sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from unittest_summary import nightly, run_and_summarise, suite_of  # noqa: E402
 
-PAGES_THAT_FUZZ_SERVERS = ("inspect-requests.md", "own-application.md", "own-server.md")
+PAGES_THAT_FUZZ_SERVERS = ("inspect-requests.md", "own-application.md", "own-raft-library.md", "own-server.md")
 ROOT = TESTS.parent
 ANY_LINES = "..."
 COMMAND_TIMEOUT_S = 600  # for sanitized builds on a busy machine
@@ -115,7 +116,7 @@ def require(need: str, orrery: pathlib.Path) -> None:
     elif need == "no-sanitizer":  # for output that changes if a limit on CPU time is reached
         needs.no_sanitizer(orrery)
     else:
-        needs.program(need)
+        (needs.file if need.startswith("/") else needs.program)(need)
 
 
 def run(command: str, directory: pathlib.Path, orrery: pathlib.Path) -> tuple[int, list[str]]:

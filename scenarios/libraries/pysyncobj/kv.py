@@ -10,30 +10,30 @@ from records import print_records
 READ, READ_OR_ERROR = 1, 5  # events of PySyncObj's poller
 
 
-class Store(SyncObj):
-    def __init__(self, name):
+class Store(SyncObj):  # type: ignore[misc]
+    def __init__(self, name: str) -> None:
         peers = [f"{peer}:7000" for peer in ("n1", "n2", "n3") if peer != name]
         super().__init__(f"{name}:7000", peers, SyncObjConf(
             autoTick=False, journalFile="journal", fullDumpFile="dump", useFork=False, connectionRetryTime=0.5,
             logCompactionMinEntries=int(os.environ.get("SNAPSHOT_ENTRIES", "5000"))))
-        self.data = {}
+        self.data: dict[bytes, bytes] = {}
 
-    @replicated
-    def execute(self, command, key, value=None):
+    @replicated  # type: ignore[misc]
+    def execute(self, command: bytes, key: bytes, value: bytes = b"") -> bytes:
         if command == b"SET":
             self.data[key] = value
             return b"+OK\r\n"
         return b"$%d\r\n%s\r\n" % (len(self.data[key]), self.data[key]) if key in self.data else b"$-1\r\n"
 
 
-def reply(client, result):
+def reply(client: socket.socket, result: bytes | None) -> None:
     try:
         client.send(result or b"-UNKNOWN outcome\r\n")
     except OSError:
         pass
 
 
-def serve(client):
+def serve(client: socket.socket) -> None:
     try:
         words = client.recv(1000).split()[2::2]
     except OSError:
@@ -45,7 +45,7 @@ def serve(client):
         client.close()
 
 
-def accept(*_):
+def accept(*_: object) -> None:
     client, _ = listener.accept()
     client.setblocking(False)
     store._poller.subscribe(client.fileno(), lambda *_: serve(client), READ_OR_ERROR)

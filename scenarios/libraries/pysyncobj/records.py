@@ -2,17 +2,23 @@
 import json
 import os
 import zlib
+from typing import Any
 
 
-def print_records(server):
-    private = lambda name: getattr(server, f"_SyncObj__{name}")
-    host = lambda address: address and address.split(":")[0]
-    printed = {"state": None, "log": []}
+def host_of(address: str | None) -> str | None:
+    return address and address.split(":")[0]
 
-    def record():
+
+def print_records(server: Any) -> None:
+    printed: dict[str, Any] = {"state": None, "log": []}
+
+    def private(name: str) -> Any:
+        return getattr(server, f"_SyncObj__{name}")
+
+    def record() -> None:
         log = private("raftLog")[:]  # of (command, index, term)
         state = {"raft": ("follower", "candidate", "leader")[private("raftState")], "term": server.raftCurrentTerm,
-                 "vote": host(private("votedForNodeId")), "commit": server.raftCommitIndex, "base": log[0][1] - 1}
+                 "vote": host_of(private("votedForNodeId")), "commit": server.raftCommitIndex, "base": log[0][1] - 1}
         if printed == {"state": state, "log": log}:
             return
         known = set(printed["log"])
@@ -21,6 +27,10 @@ def print_records(server):
         printed.update(state=state, log=log)
         os.write(1, json.dumps({**state, "from": start, "entries": entries}).encode() + b"\n")
 
-    transport, send = private("transport"), private("transport").send
-    transport.send = lambda *message: record() or send(*message)
+    def send_after_record(*message: Any) -> Any:
+        record()
+        return send(*message)
+
+    send = private("transport").send
+    private("transport").send = send_after_record
     server.addOnTickCallback(record)

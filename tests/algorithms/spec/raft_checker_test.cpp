@@ -226,6 +226,7 @@ TEST_CASE_FIXTURE(RaftScript, "raft records: a leader changes one voter at a tim
 TEST_CASE_FIXTURE(RaftScript, "raft records: a follower that only gets snapshots has not caught up") {
   script.stop(n3);
   commit_b_without_n3();
+  report(n2, {.role = follower, .commit = 2});
   CHECK(has_caught_up());
   script.resume(n3);
   report(n3, {.role = follower, .base = 2});

@@ -103,7 +103,8 @@ class StateRecords(ScenarioRuns):
 
     def test_a_misspelled_field_is_no_pass(self) -> None:
         self.write(printing(n1=[{"state": {"epoch": 1}}]), check=[{"id": "low", "never": "n1.epok > 5"}])
-        self.assertIn('reads the field "epok", but the programs printed only epoch', self.call("run", "s.json", status=0))
+        report = self.call("run", "s.json", status=0)
+        self.assertIn('reads the field "epok", but the programs printed only epoch', report)
         self.assertIn("can never be", self.refuses(printing(n1=[]), check=[{"id": "x", "never": "n1.role == 'boss'"}]))
 
     def test_holder_selects_whoever_holds_that_lock(self) -> None:
@@ -113,6 +114,33 @@ class StateRecords(ScenarioRuns):
                           n3=[{"lock": "held", "name": "N"}, {"lock": "released", "name": "N"}])
         state = {"count(holder)": 2, "holder(L)": "n1", "holder(M)": "n2"}
         self.passes(system, expect={"state": state})
+
+    def test_a_follower_that_stays_behind_is_a_violation_unless_it_reports_only_appends(self) -> None:
+        def system(own_commit: list) -> dict:
+            entries = {"term": 1, "commit": 0, "from": 1, "entries": [[1, "a"], [1, "b"]]}
+            return printing(n1=[{"raft": "leader", **entries}, {"raft": "leader", "commit": 2}],
+                            n2=[{"raft": "follower", **entries}, *own_commit],
+                            n3=[{"raft": "follower", **entries, "entries": []}])
+
+        faults = [{"at": "1s", "pause": "n3", "for": "100ms"}]
+        self.violates("raft.catches_up", system([{"raft": "follower", "commit": 2}]), faults=faults)
+        self.passes(system([]), faults=faults)
+
+    def test_an_endless_fault_is_accepted_if_only_rules_of_records_have_deadlines(self) -> None:
+        self.passes(printing(n1=[]), faults=[{"every": "1s", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
+                    check=["programs", "!programs.answers", "!programs.comes_back"])
+
+    def test_the_records_of_servers_without_clients_count_as_operations(self) -> None:
+        rings = [{"ring": ["a"], "owners": {"k": "a"}}] * 5
+        self.write(printing(n1=rings), faults=[{"at": "250ms", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
+                   strict=True, recovery="2s", duration="3s", check=["ring"])
+        self.call("fuzz", "s.json", "--seeds", "1", status=0)
+
+    def test_a_missing_file_of_the_project_is_reported_with_its_command(self) -> None:
+        system = {**printing(n1=[]), "needs": {"{cwd}/node_modules": "npm ci"}}
+        self.assertIn("node_modules is not installed; run `npm ci`", self.refuses(system))
+        (self.directory / "node_modules").mkdir()
+        self.passes(system)
 
     def test_only_more_than_routine_is_a_state_change(self) -> None:
         def entries(start: int) -> dict:

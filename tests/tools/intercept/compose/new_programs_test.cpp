@@ -1,5 +1,6 @@
 // The output of `orrery new --programs` runs unchanged, and nothing is written if it would not run.
 #include <chrono>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -136,6 +137,27 @@ TEST_CASE("the example applications use the generated faults") {
   const Json shipped = Json::parse(read_file("scenarios/applications/_faults.json").value());
   for (const char* key : {"duration", "recovery", "faults", "check"}) CHECK(generated.at(key) == shipped.at(key));
   CHECK_FALSE(generated.contains("network"));
+}
+
+TEST_CASE("the example libraries use the generated faults") {
+  const std::map<std::string, std::vector<std::string>> arguments{
+      {"raft", {"--programs", "n1..n3=python3 kv.py --port 6379"}},
+      {"lock", {"--programs", "redis=redis-server --protected-mode no", "--driver", "w1, w2=node worker.js"}},
+      {"ring", {"--programs", "n1..n3=python3 router.py"}}};
+  for (const auto& [kind, programs] : arguments) {
+    CAPTURE(kind);
+    const Folder folder;
+    std::vector<std::string> words{"new", "mine", "-o", folder.at("mine"), "--records", kind};
+    words.insert(words.end(), programs.begin(), programs.end());
+    const Ran made = orrery(words);
+    REQUIRE_MESSAGE(made.status == 0, made.err);
+    CHECK(has(read_file(folder.at("mine/README.md")).value(), "{\"" + kind + "\": "));
+    const Json generated = scenario_of(folder.at("mine"));
+    const Json shipped = Json::parse(read_file("scenarios/libraries/_" + kind + ".json").value());
+    for (const char* key : {"duration", "recovery", "workload", "faults", "check"})
+      CHECK(generated.value(key, Json()) == shipped.value(key, Json()));
+  }
+  CHECK(has(orrery({"new", "x", "--programs", "n1=true", "--records", "paxos"}).err, "one of raft, lock, ring"));
 }
 
 TEST_CASE("a generated scenario starts after the present time, so that a new certificate is valid") {
