@@ -134,15 +134,18 @@ class CitationFinder {
     for (const auto& [node, number] : last_write) numbers_.insert(number);
   }
 
-  /// A binary's state record is also a printed line, and the trigger of faults. Its summary stands for all of these.
-  void drop_printed_lines(std::vector<Index>& events) const {
+  /// The event of a binary's state record also has a printed line, and a packet or one of the simulator's own timers.
+  /// The record's summary stands for all of these.
+  void keep_only_record(std::vector<Index>& events) const {
     const auto has_summary = [&](Index event) {
       const auto* const fact = std::get_if<FactObserved>(&graph_.record(event).what);
       return fact != nullptr && !fact->summary.empty();
     };
-    if (std::ranges::any_of(events, has_summary))
-      std::erase_if(events,
-                    [&](Index event) { return graph_.is(event, Event::Kind::unlabeled_fact) && !has_summary(event); });
+    if (std::ranges::none_of(events, has_summary)) return;
+    std::erase_if(events, [&](Index event) {
+      const CitedPart part = weight_as_citation(graph_, event);
+      return part == CitedPart::trigger || (part == CitedPart::observation && !has_summary(event));
+    });
   }
 
   /// If the violation itself gives the number, any of the event's facts may be the one that it means.
@@ -152,7 +155,7 @@ class CitationFinder {
       if (numbers_.contains(graph_.record(event).event)) parts[graph_.record(event).event].push_back(event);
     const auto weight = [&](Index event) { return weight_as_citation(graph_, event); };
     for (auto& [number, events] : parts) {
-      if (traffic::has_packets(graph_.recording->trace.header)) drop_printed_lines(events);
+      if (traffic::has_packets(graph_.recording->trace.header)) keep_only_record(events);
       // One event often has the result of an operation and the invocation of the next.
       if (std::ranges::any_of(events, [&](Index event) { return has_both_ends_cited(event); })) {
         for (const Index event : events)

@@ -49,7 +49,7 @@ void ReportedStates::publish(TraceRecord record) {
 
 void ReportedStates::crash(std::size_t node) {
   nodes_[node].role.clear();
-  nodes_[node].reported.erase("fields");
+  nodes_[node].reported.clear();
   nodes_[node].appended = {};
 }
 

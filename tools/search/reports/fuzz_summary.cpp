@@ -207,8 +207,13 @@ void write_scenario(std::string& text, const campaign::Report& report, std::uint
   for (const auto& [warning, seeds] : scenario.warnings)
     if (!has_open_doubt(findings, warning))
       line("WARNING", fmt::format("in {} of {} seeds: {}", grouped(seeds), grouped(scenario.seeds), visible(warning)));
+  std::vector<std::string> skipped;
   for (const auto& [id, fault] : scenario.faults)
-    if (fault.fired == 0 && fault.skipped > 0) line("WARNING", skipped_fault_warning(id));
+    if (fault.fired == 0 && fault.skipped > 0) skipped.push_back(visible(id));
+  if (skipped.size() == 1) line("WARNING", skipped_fault_warning(skipped.front()));
+  if (skipped.size() > 1)
+    line("WARNING", fmt::format(R"(these faults always lacked a target or exceeded "budget", and never fired: {})",
+                                fmt::join(skipped, ", ")));
   if (scenario.choices && scenario.choices->chains == 0)
     line("WARNING", idle_pct_warning);
   else if (scenario.choices)

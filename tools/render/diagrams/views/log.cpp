@@ -108,6 +108,15 @@ std::optional<Instant> step_before_violation(const ViewInput& input, Instant fro
   return std::nullopt;
 }
 
+/// Removes the earliest that the violation does not need, until `count` are left. Their events become remarks.
+void drop_uncited_moments(std::vector<LogMoment>& moments, std::size_t count) {
+  const auto is_needed = [](const KeyEvent& key) {
+    return key.is_cited || key.kind == KeyEvent::Kind::violation || key.kind == KeyEvent::Kind::setup;
+  };
+  for (auto moment = moments.begin(); moment != moments.end() && moments.size() > count;)
+    moment = std::ranges::any_of(moment->told, is_needed) ? std::next(moment) : moments.erase(moment);
+}
+
 std::vector<LogMoment> moments_of_key_events(const ViewInput& input, std::size_t count) {
   std::vector<LogMoment> moments;
   std::vector<KeyEvent> events;
@@ -133,7 +142,8 @@ std::vector<LogMoment> moments_of_key_events(const ViewInput& input, std::size_t
       moments.back().title += "; " + key.sentence;
     moments.back().told.push_back(key);
   }
-  if (ends_in_violation) {
+  drop_uncited_moments(moments, count);
+  if (ends_in_violation && moments.size() < count) {
     const Instant previous = moments.size() > 1 ? moments[moments.size() - 2].at : Instant{0, 0};
     if (const std::optional<Instant> before =
             step_before_violation(input, previous, moments.back().told.back().at.record))
