@@ -18,8 +18,8 @@ class ReportingMutex extends Mutex {
   _acquire() { return this.reportLease(() => super._acquire()); }
   _refresh() { return this.reportLease(() => super._refresh()); }
   reportEnd() {
+    if (!this.isDone) report('released');
     this.isDone = true;
-    report('released');
   }
 }
 
@@ -33,13 +33,13 @@ async function takeTurn(redis) {
   });
   report('waiting');
   while (!await mutex.tryAcquire().catch(() => sleep(150))) continue;
-  for (let steps = Math.random() * 8; steps > 0 && mutex.isAcquired; steps--) await sleep(100);
+  for (let steps = 4 + Math.random() * 4; steps > 0 && mutex.isAcquired; steps--) await sleep(100);
   mutex.reportEnd();
   await mutex.release().catch(() => {});
 }
 
 async function main() {
-  const redis = new Redis({host: process.argv[2]}).on('error', () => {});
+  const redis = new Redis({host: process.argv[2], keepAlive: 5000}).on('error', () => {});
   while (process.uptime() < 14) {
     await takeTurn(redis);
     await sleep(Math.random() * 1500);

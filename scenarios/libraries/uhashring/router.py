@@ -32,7 +32,8 @@ def update(ring: HashRing, members: dict[str, int]) -> None:
 
 
 def main() -> None:
-    ring, known = HashRing(vnodes=40), {}
+    ring = HashRing(vnodes=40)
+    known: dict[str, int] = {}
     while True:
         try:
             with socket.create_connection(("registry", 7000), timeout=0.5) as connection:
