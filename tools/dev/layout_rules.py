@@ -51,7 +51,7 @@ MAY_INCLUDE = {
     "sim/search": {_PROCESS, _PLAN, _WORLD, _MEASURE, _FAULTS, _RUN},
     "sim/shrink": {_PROCESS, _PLAN, _WORLD, _FAULTS},
     "sim/explore": {_PROCESS, _WORLD},
-    _SCENARIO: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN},
+    _SCENARIO: {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN},
     "sim/trace": {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
     "sim": {_WORLD, _FAULTS, _RUN},  # the front doors
     "tests": EVERYTHING,

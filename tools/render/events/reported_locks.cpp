@@ -100,6 +100,10 @@ void ReportedLocks::end_hold(const TraceRecord& origin, const Holder& holder, bo
     fact.summary = had_hold ? fmt::format("{}'s lease on {} expires", holder.client, holder.lock)
                             : fmt::format("{} gets {} after its lease has ended", holder.client, holder.lock);
     if (holder.is_grant) fact.summary += " at " + reporter;
+    if (!had_hold) {  // no bar ends here that could carry the label, so it gets a point of its own
+      add_fact(origin, holder, {}, {fact.type, {}, {}});
+      fact.type = "LockAcquiredLate";
+    }
   } else {
     fact.summary = holder.is_grant ? fmt::format("{} takes {} back from {}", reporter, holder.lock, holder.client)
                                    : fmt::format("{} releases {}", holder.client, holder.lock);
