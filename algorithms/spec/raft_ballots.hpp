@@ -20,6 +20,7 @@ class RaftBallots {
   /// Call at each of the node's events.
   void set_durable(NodeId node, Lsn durable);
   void crash(NodeId node);
+  void forget(NodeId node) { voters_.erase(node); }
   void recall(Remembered& memory) const;
 
  private:

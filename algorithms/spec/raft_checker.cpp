@@ -82,6 +82,7 @@ class RaftChecker final : public RecordChecker {
 
   void check_record(const Step& step, const RaftRecord& record, Verdicts& verdicts) {
     add_fields(record);
+    forget_replaced_server(step.node, record);
     RaftServer& server = servers_.try_emplace(step.node, std::string(step.world.name(step.node))).first->second;
     const RaftStatus before = server.status();
     const std::uint64_t base_before = server.base();
@@ -92,6 +93,15 @@ class RaftChecker final : public RecordChecker {
     leaders_.check(change);
     ballots_.check(change);
     logs_.check(change);
+  }
+
+  /// A node that restarts with another ID has lost its disk, and joins as a new server.
+  void forget_replaced_server(NodeId node, const RaftRecord& record) {
+    const auto old = servers_.find(node);
+    if (old == servers_.end() || !record.id || *record.id == old->second.id()) return;
+    if (old->second.status().role.value_or(RaftRole::shutdown) != RaftRole::shutdown) return;
+    servers_.erase(old);
+    ballots_.forget(node);
   }
 
   void add_fields(const RaftRecord& record) {

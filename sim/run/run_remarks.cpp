@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -21,7 +22,8 @@ namespace {
 bool breaks_something(const Action& action) { return !fault_kind(action.verb).is(FaultKind::benign); }
 
 bool is_unmet_liveness(const ClaimReport& claim) {
-  return claim.info.kind == ClaimKind::eventually && !claim.ignored && !claim.holds;
+  const bool lacks_records = claim.info.needs == spec::needs_records && claim.checks == 0;
+  return claim.info.kind == ClaimKind::eventually && !claim.ignored && !claim.holds && !lacks_records;
 }
 
 PassEvidence evidence_of_run(const Plan& plan, const World& world, const RunResult& result) {
@@ -120,6 +122,17 @@ class PassReview {
     spec::UncheckedRules unchecked(std::move(ignored));
     world_.recall(unchecked);
     std::ranges::copy(unchecked.lines(), std::back_inserter(result_.remarks.warnings));
+    for (const std::string& name : plan_.named_claims) review_specification(name);
+  }
+
+  void review_specification(const std::string& name) {
+    std::optional<std::uint64_t> checks;  // nothing if the name is that of no specification
+    for (const ClaimReport& claim : result_.claims)
+      if (claim.info.needs == spec::needs_records && claim.info.name.starts_with(name + "."))
+        checks = checks.value_or(0) + claim.checks;
+    if (checks == 0U)
+      raise(doubts::property, fmt::format(R"("{}" is in "check", but no state record let a rule be checked)", name),
+            "print the records, each as one line of JSON");
   }
 
   /// A group has properties for many occasions, but one that the scenario names by itself is meant to be checked.

@@ -21,7 +21,7 @@ std::optional<Ratio> keep_promised_rules(sim::Plan& plan) {
   const hashing::AlgorithmInfo& info = hashing::algorithm_called(name_of(options.algorithm));
   const bool is_bounded = options.bounded_load > Ratio{};
   const auto keep_if = [&](bool is_promised, const char* rule) {
-    if (!is_promised) plan.claims.push_back({.name = rule, .ignored = true});
+    if (!is_promised) plan.claims.push_back({rule, true, std::nullopt});
   };
   keep_if(!is_bounded && info.order_independent, "ring.agree");
   keep_if(!is_bounded && info.monotone && info.monotone_by_weight, "ring.monotone");

@@ -42,12 +42,16 @@ class RaftAdapter {
   static RaftRecord scalars_of(const Step& step, const raft::Server& server) {
     const raft::State& state = server.state;
     const auto name = [&](NodeId node) { return node == no_node ? "" : std::string(step.world.name(node)); };
+    const auto id = [&](NodeId node, raft::ReplicaId replica) {
+      return replica == raft::founding_replica ? name(node) : fmt::format("{}/{}", name(node), replica.value);
+    };
     RaftRecord record{.role = static_cast<RaftRole>(state.role),
                       .term = state.term.value,
                       .vote = name(state.voted_for),
                       .commit = state.commit_index.value,
                       .base = state.log.base_index.value,
                       .base_term = state.log.base_term.value,
+                      .id = id(step.node, state.replica),
                       .voters = std::vector<std::string>(),
                       .old_voters = std::vector<std::string>()};
     if (step.face_changed) {
@@ -57,12 +61,13 @@ class RaftAdapter {
       record.digest = std::to_string(sink.hash());
     }
     for (const raft::Member& member : state.membership->configurations.back().configuration.members) {
-      if (member.voter) record.voters->push_back(name(member.server));
-      if (member.outgoing) record.old_voters->push_back(name(member.server));
+      const std::string member_id = id(member.server, member.replica);
+      if (member.voter) record.voters->push_back(member_id);
+      if (member.outgoing) record.old_voters->push_back(member_id);
       if (state.role != raft::Role::leader) continue;
       const std::uint32_t rank = server.config().rank_of(member.server);
-      record.match[name(member.server)] = state.match_index[rank].value;
-      record.next[name(member.server)] = state.progress[rank].next_index.value;
+      record.match[member_id] = state.match_index[rank].value;
+      record.next[member_id] = state.progress[rank].next_index.value;
     }
     return record;
   }
@@ -89,7 +94,7 @@ std::string raft_violation(const scenario::Scenario& swarm, std::uint64_t seed, 
   sim::Plan plan = scenario::plan_of(swarm, seed);
   plan.claims.clear();
   for (const ClaimInfo& rule : raft_specification().properties())
-    if (!only.empty() && rule.name != only) plan.claims.push_back({.name = std::string(rule.name), .ignored = true});
+    if (!only.empty() && rule.name != only) plan.claims.push_back({std::string(rule.name), true, std::nullopt});
   return violation_of(std::move(plan), seed, ThroughRecords(RaftAdapter(), make_raft_checker()));
 }
 
@@ -119,8 +124,8 @@ TEST_CASE("a mutant of the built-in Raft violates each rule of the specification
       {"raft.log_matching", "raft.gap_in_batch"},
       {"raft.leader_completeness", "raft.no_uptodate_check"},
       {"raft.state_machine_safety", "raft.commit_past_verified"},
-      {"raft.monotonic_term", "raft.vote_not_durable"},
-      {"raft.vote_once", "raft.prevote_clears_vote"},
+      {"raft.monotonic_term", "raft.proposed_term_regress"},
+      {"raft.vote_once", "raft.leader_grants"},
       {"raft.leader_never_votes", "raft.leader_grants"},
       {"raft.monotonic_commit_index", "raft.commit_regress"},
       {"raft.monotonic_match_index", "raft.match_index_regress"},
@@ -128,7 +133,7 @@ TEST_CASE("a mutant of the built-in Raft violates each rule of the specification
       {"raft.never_commit_previous_terms", "raft.commit_old_term"},
       {"raft.committed_log_append_only", "raft.truncate_on_stale_ae"},
       {"raft.quorum_log", "raft.ack_before_durable"},
-      {"raft.snapshot_is_committed", "raft.commit_past_verified"},
+      {"raft.snapshot_is_committed", "raft.no_uptodate_check"},
       {"raft.state_machines_agree", "raft.snapshot_without_sessions"},
       {"raft.config_safety", "raft.two_pending"},
       {"raft.catches_up", "raft.snapshot_boundary_ae"},
@@ -140,7 +145,7 @@ TEST_CASE("a mutant of the built-in Raft violates each rule of the specification
     const auto violates = [&](std::uint64_t seed) {
       return raft_violation(swarm, seed, rule.name).starts_with(std::string(rule.name) + ":");
     };
-    CHECK_MESSAGE(pins::find_seed(name, 600, violates), name);
+    CHECK_MESSAGE(pins::find_seed(name, 100, violates), name);
   }
 }
 

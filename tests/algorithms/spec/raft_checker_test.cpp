@@ -219,7 +219,7 @@ TEST_CASE_FIXTURE(RaftScript, "raft records: a leader changes one voter at a tim
   report(n1, {.role = leader, .voters = Ids{"n1", "n2", "n3"}});
   report(n1, {.role = leader, .voters = Ids{"n1", "n2", "n3", "n4"}});
   CHECK(violated() == "");
-  report(n1, {.role = leader, .voters = Ids{"n1", "n2", "n3", "n5"}});
+  report(n1, {.role = leader, .voters = Ids{"n1", "n2", "n5", "n6"}});
   CHECK(violated() == "raft.config_safety");
 }
 

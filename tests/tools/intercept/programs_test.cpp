@@ -213,7 +213,7 @@ TEST_CASE("log lines that match a pattern become roles and facts for faults and 
            R"(, "faults": [{"when": "fact Logged[what=='leader', number==8]", "pause": "leader & !n1", "for": "1s"}])");
   CHECK(right.status == 0);
   CHECK(has(right.log, "n2       * pause n2"));
-  CHECK(has(with("echo leads in 7").out, "n2 reports that it is the leader of term 7, and so did n1"));
+  CHECK(has(with("echo leads in 7").out, "term 7 has two leaders: n1 and n2"));
   CHECK(has(with("echo apply 3 y").out, "applied 3: n1 reported x, but n2 now reports y"));
   const Logged bad = logged(R"({"n1": "sleep 1"})", R"({"system": {"leader": "(leads"}})");
   CHECK(bad.status == 2);

@@ -142,6 +142,33 @@ class StateRecords(ScenarioRuns):
         (self.directory / "node_modules").mkdir()
         self.passes(system)
 
+    def test_a_named_kind_without_records_is_undecided(self) -> None:
+        self.write(printing(n1=[{"msg": "hello", **LEADER}]), check=["programs", "raft"], strict=True)
+        self.assertIn('"raft" is in "check", but no state record', self.call("run", "s.json", status=4))
+
+    def test_rules_without_records_raise_no_doubt_about_a_pending_fault(self) -> None:
+        self.write(printing(n1=[]), faults=[{"when": "fact Logged", "chance": 1, "pause": "n1", "for": "1s"}])
+        self.assertNotIn("catches_up", self.call("run", "s.json", status=0))
+
+    def test_a_gap_in_the_log_is_reported(self) -> None:
+        records = [{"raft": "follower", "base": 0, "from": start, "entries": [[1, start]]} for start in (1, 5)]
+        self.write(printing(n1=records))
+        self.assertIn("the gap counts as a snapshot", self.call("run", "s.json", status=0))
+
+    def test_a_node_that_restarts_with_another_id_is_a_new_server(self) -> None:
+        script = ["import json, os, socket, sys, time",
+                  "first = not os.path.exists('seen') and open('seen', 'w')",
+                  "name = sys.argv[1] + ('' if first else sys.argv[2])",
+                  "print(json.dumps({'raft': 'follower', 'term': 2 if first else 0, 'id': name}), flush=True)",
+                  "time.sleep(0.5)",
+                  "socket.socket(type=socket.SOCK_DGRAM).sendto(b'term', ('n2', 7000))",
+                  "time.sleep(99)"]
+        needs.program("python3")
+        for suffix, status in (("''", 1), ("new", 0)):
+            system = {"nodes": {"n1, n2": f"python3 -S v.py {{node}} {suffix}"}, "files": {"v.py": script}}
+            self.result(system, status, faults=[{"at": "2s", "crash": "n1", "lose": "nothing", "for": "100ms"}],
+                        budget="none", duration="3s")
+
     def test_only_more_than_routine_is_a_state_change(self) -> None:
         def entries(start: int) -> dict:
             return {"raft": "follower", "term": 1, "commit": start - 1, "from": start, "entries": [[1, start]]}

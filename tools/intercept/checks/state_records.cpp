@@ -191,7 +191,7 @@ std::string_view state_marker_of(const trace::Json& object) {
     const trace::Json* const value = member_in_any_case(object, marker);
     if (value == nullptr) continue;
     if (marker == "state"  ? value->is_object() && object.size() == 1
-        : marker == "ring" ? value->is_structured()
+        : marker == "ring" ? value->is_structured() || value->is_string()
                            : value->is_string())
       return marker;
   }
@@ -232,6 +232,8 @@ StateRecord read_state_record(const trace::Json& object) {
     if (raft.from) record.fields["last"] = *raft.from + raft.entries.size() - 1;
     record.fact = Message::of(raft);
   } else if (marker == "ring") {
+    if (value.is_string())
+      return {.warning = R"(an object that is no ring record, because "ring" is no list of members)"};
     record.fact = Message::of(ring_record_in(keys));
   } else if (const auto state = value_named<spec::LockState>(sim::lower_case(record_name(value)))) {
     record.fact = Message::of(lock_record_in(keys, *state));

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/enum_names.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -202,6 +203,7 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   // Faults overlap. Sentinels that lose their majority may start a failover, so they keep the default of a minority.
   if (!plan.spares_primary || plan.servers.size() < 3) json["budget"] = {{"nodes", plan.servers.size()}};
   json["check"] = {"programs"};
+  if (plan.records) json["check"].push_back(name_of(*plan.records));
   if (plan.checks_linearizability) json["check"].push_back("linearizable");
   json["check"].push_back({{"property", "programs.answers"}, {"within", plan.is_application() ? "45s" : "20s"}});
   return formatted(name, trace::line_of(json));

@@ -123,6 +123,9 @@ void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed
     const StateRecord record = read_state_record(printed.fields);
     if (!record.warning.empty()) return notes_.warn(fmt::format("{} printed {}", name, record.warning));
     for (const auto& field : record.fields.items()) notes_.add_field(field.key());
+    if (const auto* const raft = record.fact.as<spec::RaftRecord>(); raft != nullptr && state_.leaves_gap(*raft))
+      notes_.warn(
+          fmt::format(R"({} printed a "from" beyond its log and its "base"; the gap counts as a snapshot)", name));
     state_.add_record(context, record, face);
   } catch (const InvalidRecord& error) {
     throw tools::BadInput(fmt::format("{} printed an invalid state record: {}. The record: {}", name, error.what(),

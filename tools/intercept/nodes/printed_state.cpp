@@ -117,6 +117,11 @@ void PrintedState::end_process(Context& context, Face& face) {
   face.holds_lock = false;
 }
 
+bool PrintedState::leaves_gap(const spec::RaftRecord& record) const {
+  const std::optional<std::uint64_t> base = record.base ? record.base : raft_.scalars.base;
+  return record.from && base && raft_.last_index > 0 && *record.from > std::max(raft_.last_index, *base) + 1;
+}
+
 bool PrintedState::holds(std::string_view lock) const {
   return std::ranges::any_of(held_, [lock](const auto& each) { return each.first == lock; });
 }

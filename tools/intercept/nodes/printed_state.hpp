@@ -28,6 +28,8 @@ class PrintedState {
   /// The node's command has exited, and may be started again.
   void end_process(Context& context, Face& face);
 
+  /// Whether the record's entries begin beyond both the log and the snapshot that this process has reported.
+  [[nodiscard]] bool leaves_gap(const spec::RaftRecord& record) const;
   [[nodiscard]] bool holds(std::string_view lock) const;
   /// Walks the fields as one object.
   void visit_with(Visitor& visitor) const;

@@ -31,6 +31,7 @@ CitedPart weight_as_citation(const EventGraph& graph, Index event) {
   if (kind == violation || kind == note) return CitedPart::nothing;
   if (kind == state) return is_telling_state(graph, event) ? CitedPart::state : CitedPart::nothing;
   if (kind == message) return graph.flight(event).fate == Fate::delivered ? CitedPart::trigger : CitedPart::nothing;
+  if (kind == role && graph.role(event).role.empty()) return CitedPart::nothing;
   if (kind == role && (graph.events[event].is_repeat || graph.model().is_client(graph.events[event].node)))
     return CitedPart::state;
   if (kind == unlabeled_fact) return CitedPart::observation;

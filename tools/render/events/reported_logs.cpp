@@ -41,10 +41,13 @@ ReportedLogs::ReportedLogs(TraceFile& trace, ReportedStates& states)
 void ReportedLogs::add(const TraceRecord& origin, const nlohmann::ordered_json& record) {
   const std::string& name = trace_.header.nodes[origin.node.value()].name;
   if (!record.at("id").is_null()) names_[record.at("id")] = name;
+  Server& server = servers_[origin.node.value()];
   std::vector<std::string> changes;
   add_role(origin, record, changes);
   add_log(origin, record, changes);
   add_voters(origin, record);
+  if (std::exchange(server.is_recovering, false))  // what it reads from its disk is nothing that it does
+    changes = {server.term.is_null() ? "has restarted" : "has restarted in term " + server.term.dump()};
   if (changes.empty())
     for (const std::string field : {"match", "next"})
       for (const auto& follower : record.at(field))

@@ -24,7 +24,7 @@ class ReportedLogs {
 
   /// Throws nlohmann::json::exception if the record is malformed. O(size of the record), amortized.
   void add(const TraceRecord& origin, const nlohmann::ordered_json& record);
-  void crash(std::size_t node) { servers_[node].has_restarted = true; }
+  void crash(std::size_t node) { servers_[node].has_restarted = servers_[node].is_recovering = true; }
 
  private:
   struct Server {
@@ -36,6 +36,7 @@ class ReportedLogs {
     std::string voters{};
     bool has_compacted = false;
     bool has_restarted = false;  // since it last reported entries
+    bool is_recovering = false;  // it has reported nothing since its crash
 
     [[nodiscard]] std::uint64_t end() const { return first + entries.size(); }
   };

@@ -27,6 +27,12 @@ bool is_scripted(const EventGraph& graph, Index event) {
          (graph.is(event, Event::Kind::invoke) && graph.operation(event).scripted);
 }
 
+/// Servers with a log and such a role say when they campaign. A binary without a log may only have a pattern for
+/// leaders.
+bool reports_candidacies(const TraceHeader& header) {
+  return header.log && std::ranges::count(header.roles, "candidate", &TraceRole::name) > 0;
+}
+
 class RoleFinder {
  public:
   explicit RoleFinder(KeyEventList& list) : list_(list), graph_(list.graph), nodes_(graph_.model().nodes.size()) {}
@@ -163,8 +169,9 @@ class RoleFinder {
                          graph_.model().violations.empty();
     list_.phase_starts.insert(event);
     key->is_takeover = true;
-    // A first role is how the node was set up, except that a binary has none until it prints one.
-    key->is_implied = graph_.events[event].is_repeat && !traffic::has_packets(graph_.recording->trace.header);
+    // A role from the start is how the node was set up, except that a binary has none until it prints one.
+    key->is_implied = graph_.events[event].is_repeat && graph_.time(event) == 0 &&
+                      !traffic::has_packets(graph_.recording->trace.header);
     if (vacant_since != none && !is_leadership(previous)) say_after_vacancy(*key, graph_.time(vacant_since));
   }
 
@@ -212,8 +219,8 @@ class RoleFinder {
   std::set<std::string> routine_roles_, common_roles_, won_terms_, contended_terms_, seen_terms_;
   Index startup_end_ = none;     // the first event of the script
   bool has_elections_ = true;    // false if terms count something else, such as the versions of a ring
-  // Otherwise, whoever first has a term is taken to campaign in it. Nodes that report a log also report candidacies.
-  bool has_candidates_ = graph_.recording->trace.header.log.has_value();
+  // Otherwise, whoever first has a term is taken to campaign in it.
+  bool has_candidates_ = reports_candidacies(graph_.recording->trace.header);
   std::size_t leaders_ = 0;
   Index vacant_since_ = none;  // the event that left no leader
   std::string vacant_role_;

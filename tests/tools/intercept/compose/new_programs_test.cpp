@@ -52,7 +52,9 @@ TEST_CASE("the generated faults find that a store keeps its data in memory, and 
   const Ran crashed = orrery({"run", project});
   CHECK(crashed.status == 1);
   CHECK(has(crashed.out, "violates linearizable"));
-  std::vector<std::string> others{"run", project, "--json", "--set", "faults.kill=null", "--set", "faults.power=null"};
+  std::vector<std::string> others{"run", project, "--json", "--set", "duration=43s"};
+  for (const std::string fault : {"kill", "power", "stall_at_change", "crash_at_change"})  // it prints no changes
+    others.insert(others.end(), {"--set", "faults." + fault + "=null"});
   for (const std::string fault : {"partition", "replies", "pause", "clock"})
     others.insert(others.end(), {"--set", "faults." + fault + ".chance=1"});
   const Ran ran = orrery(others);
@@ -74,15 +76,16 @@ TEST_CASE("only properties that can hold are declared") {
     return scenario_of(project);
   };
   const Json one = made({"n1=redis-server"});
-  CHECK(one["check"] == Json{"programs", "linearizable"});
+  const Json answers{{"property", "programs.answers"}, {"within", "20s"}};
+  CHECK(one["check"] == Json{"programs", "linearizable", answers});
   CHECK(one["system"]["client"] == "redis");
   CHECK_FALSE(has(one["faults"].dump(), "crash"));  // by default, Redis is not durable
   CHECK(has(made({"n1=redis-server --appendonly yes --appendfsync always"})["faults"].dump(), "crash"));
   // Three that know nothing of each other are three stores.
-  CHECK(made({"n1..n3=redis-server"})["check"] == Json{"programs"});
+  CHECK(made({"n1..n3=redis-server"})["check"] == Json{"programs", answers});
   const Json replicated =
       made({"r1=redis-server --port 7000", "r2..r3=redis-server --port 7000 --replicaof {ip:r1} 7000"});
-  CHECK(replicated["check"] == Json{"programs", "linearizable"});
+  CHECK(replicated["check"] == Json{"programs", "linearizable", answers});
   CHECK(replicated["system"]["client"] == "redis_primary");
   CHECK(replicated["system"]["port"] == 7000);
   CHECK(replicated["faults"][0]["isolate"] == "1 of servers");

@@ -261,7 +261,7 @@ class IgnoredOptions(DiagramTest):
 
     def test_a_lesson_says_why_its_view_is_missing(self):
         self.orrery("catalogue", self.raft(draw={"view": "ring"}), "-o", "site")
-        self.assertIn("reports a hash ring", (self.directory / "site/three.html").read_text(encoding="utf-8"))
+        self.assertIn("needs a hash ring", (self.directory / "site/three.html").read_text(encoding="utf-8"))
 
 
 class LongRuns(DiagramTest):

@@ -139,10 +139,12 @@ bool SyscallTraps::catches(Kernel& kernel, Thread& thread) {
 bool SyscallTraps::catches_printer(Kernel& kernel, Thread& thread, Picker& random) {
   static constexpr Site print_site{"fault.takes_triggering_print"};
   std::optional<std::uint64_t> key;
-  for (Trap& trap : traps_)
-    if (std::exchange(trap.is_set_by_event, false) && !key &&
-        (trap.kinds.empty() || (sim::contains(trap.kinds, SyscallKind::print) && random.pick(print_site, 2) == 1)))
+  for (Trap& trap : traps_) {
+    if (!std::exchange(trap.is_set_by_event, false) || key) continue;
+    if (trap.kinds.empty() || (sim::contains(trap.kinds, SyscallKind::print) && random.pick(print_site, 2) == 1))
       key = trap.key;
+    thread.call.was_trapped = true;  // a trap that has passed over this call must not take it when it returns
+  }
   if (!key || thread.process->command != 0) return false;
   spring(*key, kernel, thread, nullptr);
   return true;

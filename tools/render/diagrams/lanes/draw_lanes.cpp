@@ -83,13 +83,18 @@ PaintedPage paint_page(const LanePanel& panel, const LanePlaces& places, const T
           std::move(labels.footnotes)};
 }
 
-/// Lists footnotes below the lanes, several to a line. The page grows if they do not fit.
-void append_footnotes(DrawnPanel& page, const std::vector<Footnote>& footnotes, const PanelArea& area) {
+/// Lists footnotes below the last page, several to a line, and on further pages if they do not fit.
+void append_footnotes(std::vector<DrawnPanel>& pages, const std::vector<Footnote>& footnotes, const PanelArea& area) {
   constexpr double gap = 10;
-  Point corner{0, page.height + 2};
+  Point corner{0, pages.back().height + 2};
   for (const Footnote& footnote : footnotes) {
     const TextBlock text = text_block(footnote.mark.text, look_of(footnote.mark), area.width);
-    if (corner.x > 0 && corner.x + text.width > area.width) corner = {0, page.height};
+    if (corner.x > 0 && corner.x + text.width > area.width) corner = {0, pages.back().height};
+    if (corner.y > 0 && corner.y + text.height > area.height - area.reserved + 0.01) {
+      pages.push_back({.width = area.width});
+      corner = {};
+    }
+    DrawnPanel& page = pages.back();
     const Rect rect{corner.x, corner.y, corner.x + text.width, corner.y + text.height};
     page.canvas.set_classes(classes_of("label", footnote.mark));
     if (footnote.is_shown)
@@ -147,7 +152,7 @@ std::vector<std::vector<Index>> lanes_by_page(const std::vector<Index>& lanes, c
 
 struct ScaledPages {
   std::vector<DrawnPanel> pages{};
-  double overflow = 0;  ///< how far footnotes extend below the area, on the worst page
+  bool footnotes_fit = true;
 };
 
 ScaledPages draw_above_footnotes(const LanePanel& panel, const PanelArea& area, double footnotes_height) {
@@ -164,23 +169,23 @@ ScaledPages draw_above_footnotes(const LanePanel& panel, const PanelArea& area, 
     const TimePlaces times = place_to_scale(part, above);
     PaintedPage page = paint_page(part, place_lanes(part, above, times.axis ? &*times.axis : nullptr), times, above);
     if (kept.size() < panel.lanes.size()) page.footnotes.push_back(omitted_lanes(panel, kept));
-    append_footnotes(page.drawn, page.footnotes, area);
-    if (!page.footnotes.empty())
-      result.overflow = std::max(result.overflow, page.drawn.height - (area.height - area.reserved));
     result.pages.push_back(std::move(page.drawn));
+    const std::size_t count = result.pages.size();
+    append_footnotes(result.pages, page.footnotes, area);
+    result.footnotes_fit &= result.pages.size() == count;
   }
   return result;
 }
 
-/// The lanes shrink, or move to further pages, until the footnotes fit below them, but keep about half of the height.
+/// The lanes shrink until the footnotes fit below them, but keep more than half of the height.
 std::vector<DrawnPanel> draw_to_scale(const LanePanel& panel, const PanelArea& area) {
-  ScaledPages best = draw_above_footnotes(panel, area, 0);
+  ScaledPages full = draw_above_footnotes(panel, area, 0);
   for (const double lines : {1, 2, 3, 5, 8}) {
-    if (best.overflow <= 0.01 || lines * label_line > (area.height - area.reserved) * 0.55) break;
+    if (full.footnotes_fit || lines * label_line > (area.height - area.reserved) * 0.45) break;
     ScaledPages shrunk = draw_above_footnotes(panel, area, lines * label_line + 2);
-    if (shrunk.overflow < best.overflow) best = std::move(shrunk);
+    if (shrunk.footnotes_fit) return std::move(shrunk.pages);
   }
-  return std::move(best.pages);
+  return std::move(full.pages);
 }
 
 std::vector<std::size_t> distinct_details(const LanePanel& panel) {
