@@ -7,6 +7,24 @@
 #include "sim/plan/syscall_trigger.hpp"
 
 namespace orrery::sim {
+namespace {
+
+bool selects_trigger(const Nodes& nodes) {
+  return std::ranges::any_of(nodes.terms, [](const Term& term) {
+    return term.name.text == trigger_name || (term.argument && term.argument->text == trigger_name) ||
+           std::ranges::any_of(term.members, selects_trigger);
+  });
+}
+
+/// Only the events of such an action carry their cause, which is part of the run's digest.
+bool aims_at_trigger(const Action& action) {
+  const auto is_in = [](const LinkPattern& link) { return selects_trigger(link.from) || selects_trigger(link.to); };
+  return selects_trigger(action.nodes) || is_in(action.link) ||
+         (action.messages.link && is_in(*action.messages.link)) ||
+         std::ranges::any_of(action.groups, selects_trigger) || (action.of && selects_trigger(*action.of));
+}
+
+}  // namespace
 
 /// A fault's message ordinals (#k) count from when it was armed.
 void Faults::count_messages(const World& world, const Happening& happening) {
@@ -68,7 +86,7 @@ void Faults::watch(World& world, const Happening& happening, bool roles_differ) 
     const bool now_true = evaluator.holds(*action.when, happening);
     if (now_true && !state.was_true) {
       if (happening.node == no_node) state.trigger = no_node;
-      const std::uint32_t cause = happening.node == no_node ? 0 : happening.node.value + 1;
+      const std::uint32_t cause = happening.node == no_node || !aims_at_trigger(action) ? 0 : happening.node.value + 1;
       world.schedule_fault(world.now() + delay_of(world, action), code_of(DirectorEvent::fire, i, cause));
       if (!action.times || state.fired + 1 >= *action.times) disarm(i);
     }
