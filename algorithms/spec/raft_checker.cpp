@@ -156,7 +156,7 @@ class RaftChecker final : public RecordChecker {
   RaftBallots ballots_;
   RaftLeaders leaders_;
   RaftLogs logs_;
-  std::uint64_t due_index_ = 0;  // what was committed when the faults last changed
+  std::uint64_t due_index_ = 0;         // what was committed when the faults last changed
   bool reports_commits_alone_ = false;  // a follower has reported a new commit index without entries
 };
 

@@ -8,7 +8,7 @@ TOP_LEVEL = {"meson.build", "meson.options", "meson_options.txt", "sim", "algori
 LENGTH_MAX = 600
 JSON_FOLDERS = ("sim/scenario/", "sim/trace/", "tools/", "tests/")
 
-EVERYTHING = "everything"
+EVERYTHING = {"everything"}
 _PROCESS, _CONFORMANCE, _SPEC = "algorithms/process", "algorithms/conformance", "algorithms/spec"
 _KV, _HASHING, _PLACEMENT = "algorithms/kv", "algorithms/hashing", "algorithms/placement"
 _RAFT, _STORE = "algorithms/raft", "algorithms/store"
@@ -18,7 +18,7 @@ _WORLD, _LANGUAGE, _PLAN, _MEASURE = "sim/world", "sim/language", "sim/plan", "s
 _FAULTS, _RUN, _SCENARIO = "sim/faults", "sim/run", "sim/scenario"
 
 # Unit -> the other units it may include. A unit stands below all that it names: no edge runs backwards.
-MAY_INCLUDE = {
+MAY_INCLUDE: dict[str, set[str]] = {
     _PROCESS: set(),
     _CONFORMANCE: {_PROCESS},
     _SPEC: {_PROCESS},
@@ -123,15 +123,15 @@ BANNED_HEADERS = {header: rule for rule, headers in _HEADERS_BY_RULE.items() for
 _CALL = r"(?:(?<![\w>])::\s*|\bstd::|(?:\breturn\s|[=(,+\-*/<?;{}!%|\[]|(?<!:):(?!:)|^)\s*)(?<![\w.>])"
 
 
-def _std(names):
+def _std(names: str) -> str:
     return rf"(?P<name>\bstd\s*::\s*(?:[a-z_]+\s*::\s*)?(?:{names})\b)"
 
 
-def _call(names):
+def _call(names: str) -> str:
     return rf"{_CALL}(?P<name>(?<!\w)(?:{names}))\s*\(\s*(?!\))"
 
 
-def _rules(rule, message, *patterns):
+def _rules(rule: str, message: str, *patterns: str) -> list[tuple[str, re.Pattern[str], str]]:
     return [(rule, re.compile(pattern, re.MULTILINE), message) for pattern in patterns]
 
 

@@ -217,8 +217,8 @@ class RoleFinder {
   const EventGraph& graph_;
   std::vector<NodeRoles> nodes_;
   std::set<std::string> routine_roles_, common_roles_, won_terms_, contended_terms_, seen_terms_;
-  Index startup_end_ = none;     // the first event of the script
-  bool has_elections_ = true;    // false if terms count something else, such as the versions of a ring
+  Index startup_end_ = none;   // the first event of the script
+  bool has_elections_ = true;  // false if terms count something else, such as the versions of a ring
   // Otherwise, whoever first has a term is taken to campaign in it.
   bool has_candidates_ = reports_candidacies(graph_.recording->trace.header);
   std::size_t leaders_ = 0;

@@ -148,7 +148,6 @@ TEST_CASE("the example libraries use the generated faults") {
       {"lock", {"--programs", "redis=redis-server --protected-mode no", "--driver", "w1, w2=node worker.js"}},
       {"ring", {"--programs", "n1..n3=python3 router.py"}}};
   for (const auto& [kind, programs] : arguments) {
-    CAPTURE(kind);
     const Folder folder;
     std::vector<std::string> words{"new", "mine", "-o", folder.at("mine"), "--records", kind};
     words.insert(words.end(), programs.begin(), programs.end());
@@ -158,7 +157,7 @@ TEST_CASE("the example libraries use the generated faults") {
     const Json generated = scenario_of(folder.at("mine"));
     const Json shipped = Json::parse(read_file("scenarios/libraries/_" + kind + ".json").value());
     for (const char* key : {"duration", "recovery", "workload", "faults", "check"})
-      CHECK(generated.value(key, Json()) == shipped.value(key, Json()));
+      CHECK_MESSAGE(generated.value(key, Json()) == shipped.value(key, Json()), shipped.at("name"));
   }
   CHECK(has(orrery({"new", "x", "--programs", "n1=true", "--records", "paxos"}).err, "one of raft, lock, ring"));
 }
