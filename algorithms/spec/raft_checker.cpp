@@ -146,7 +146,7 @@ class RaftChecker final : public RecordChecker {
       const RaftStatus& status = server.status();
       const bool is_member = status.role != RaftRole::shutdown && (!voters || voters->contains(server.id()));
       const bool has_caught_up = status.role && (status.commit >= due_index_ || logs_.is_in_log(server, due_index_));
-      if (is_member && !has_caught_up && !world.parted(node, leader)) return node;
+      if (is_member && !has_caught_up && world.up(node) && !world.parted(node, leader)) return node;
     }
     return no_node;
   }

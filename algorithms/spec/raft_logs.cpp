@@ -17,19 +17,20 @@ RaftVoters voters_or_all(const std::optional<RaftVoters>& reported, const RaftSe
   return all;
 }
 
-/// The servers that have an entry, whether they are up or down.
+/// The servers that have an entry, whether they are up or down. A voter that no node is any longer has lost its disk,
+/// which is not the algorithm's fault, so its copy still counts.
 struct EntryCopies {
   ServerIds ids;
   std::string text;
 
   EntryCopies(const RaftStep& step, const RaftVoters& voters, std::uint64_t index, HashedEntry entry) {
-    bool is_any_known = false;
-    for (const auto& [node, server] : step.servers) {
-      is_any_known = is_any_known || voters.contains(server.id());
-      if (voters.contains(server.id()) && server.has(index, entry)) ids.insert(server.id());
-    }
     ServerIds all = voters.current;
     all.insert(voters.old.begin(), voters.old.end());
+    ServerIds gone = all;
+    for (const auto& [node, server] : step.servers)
+      if (gone.erase(server.id()) > 0 && server.has(index, entry)) ids.insert(server.id());
+    const bool is_any_known = gone.size() < all.size();
+    if (is_any_known) ids.merge(gone);
     text = fmt::format("only {} of {} voters{}", ids.size(), all.size(),
                        is_any_known ? "" : R"( (no server has a voter's ID: do the records lack "id"?))");
   }

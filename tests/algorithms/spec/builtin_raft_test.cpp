@@ -112,6 +112,11 @@ void check_raft_without_alarms(std::uint64_t seeds) {
 }  // namespace
 
 TEST_CASE("the built-in Raft satisfies the specification") { check_raft_without_alarms(5); }
+TEST_CASE("a lost disk or a halted server is no fault of the algorithm") {
+  for (const std::uint64_t seed : {11U, 40U})
+    CHECK(raft_violation(swarm::load("scenarios/raft/chaos-full.json"), seed) == "");
+  CHECK(raft_violation(swarm::load("scenarios/raft/chaos.json"), 947) == "");
+}
 TEST_CASE("the built-in Raft satisfies the specification in 2,000 seeds" * tier::nightly()) {
   check_raft_without_alarms(1'000);
 }
