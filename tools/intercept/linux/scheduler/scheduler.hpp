@@ -36,8 +36,8 @@ class Scheduler {
  public:
   Scheduler(Kernel& kernel, const ThreadOrder& order) : kernel_(kernel), order_(order) {}
 
-  /// Catches up with the simulator's time, given as an uptime. The clock of a suspended turn stands still, unless the
-  /// turn should have ended by now.
+  /// Catches up with the simulator's time, given as an uptime. The clock does not advance during a suspended turn,
+  /// unless that turn should have ended by now.
   void advance_to(Duration now);
   /// Runs a turn, or goes on with the suspended one.
   void run_turn(Picker& random);
