@@ -20,6 +20,8 @@ void Server::adopt_configuration(LogIndex index, Configuration configuration) {
 
 void Server::drop_configurations(Context& context, LogIndex from) {
   if (state.membership->configurations.back().index < from) return;
+  const bool keeps_snapshot_configuration = state.membership->configurations.front().index < from;
+  ENSURE(keeps_snapshot_configuration);
   rules_->membership->roll_back(state.membership.write(), context, from);
   count_members();
 }
