@@ -97,13 +97,13 @@ TEST_CASE("a grace period passes a late recovery with a warning, and still fails
 TEST_CASE("split votes that outlast a deadline are no violation within the grace period") {
   constexpr std::uint64_t seed = 704'103'137'037;
   const auto outcome = [](const std::string& change) {
-    const std::string text = R"({"extends": "scenarios/raft/chaos-full.json",
+    const std::string text = R"({"extends": "tests/data/scenarios/split-votes.json",
       "check+": [{"property": "raft", "within": "3s"}], )" +
                              change + "}";
     return sim::run(plan_of(load_scenarios("a.json", text, catalog(), swarm::text_of, {}).at(0), seed), seed).outcome;
   };
   CHECK(outcome(R"("duration": "60s")") == sim::RunOutcome::violation);
-  CHECK(outcome(R"("duration.faults": "50s")") == sim::RunOutcome::pass);
+  CHECK(outcome(R"("duration": {"max": "60s", "grace": "20s"})") == sim::RunOutcome::pass);
 }
 
 TEST_CASE("the shipped swarms keep their questions, because their own seed is a long run") {
