@@ -20,8 +20,8 @@ struct Clause {
   const Type* observed = nullptr;    ///< null: it runs after every event
   const StateType* state = nullptr;  ///< null: it takes none
   bool reads_cluster = false;
-  bool has_verdict = false;   ///< it returns bool; otherwise it only updates the state
-  bool has_captures = false;  ///< they may change, and cannot be compared
+  bool has_verdict = false;           ///< it returns bool; otherwise it only updates the state
+  bool has_mutable_captures = false;  ///< they may change, and cannot be compared
 };
 
 template <class Parameter>
@@ -62,7 +62,10 @@ Clause clause_of(F function, Signature<Result, Parameters...>) {
   static_assert(std::is_standard_layout_v<F> || !std::is_trivially_copy_constructible_v<F>,
                 "a property must not capture by reference, because all runs would share the variable: add a parameter "
                 "such as `std::set<int>& seen`");
-  Clause clause{.has_verdict = !std::is_void_v<Result>, .has_captures = std::is_class_v<F> && !std::is_empty_v<F>};
+  // Other captures, such as a std::function, can change even in a lambda that is not `mutable`.
+  constexpr bool is_constant =
+      std::is_trivially_copy_constructible_v<F> && std::is_invocable_v<const F&, Parameters...>;
+  Clause clause{.has_verdict = !std::is_void_v<Result>, .has_mutable_captures = !std::is_empty_v<F> && !is_constant};
   (add_parameter<Parameters>(clause), ...);
   clause.call = [own = std::move(function)]([[maybe_unused]] const Cluster& cluster,
                                             [[maybe_unused]] const void* observed,

@@ -103,7 +103,7 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
   bool recall(Remembered& memory) const override {
     if (info_.kind == ClaimKind::eventually) memory.note(last_true_ ? 1 : 0, no_node, no_node);
     if (info_.kind != ClaimKind::always) return true;
-    if (!std::ranges::any_of(clauses_, &Clause::has_captures)) {
+    if (!std::ranges::any_of(clauses_, &Clause::has_mutable_captures)) {
       memory.note(state_.hash(), no_node, no_node);
       return true;
     }
@@ -115,7 +115,8 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
 
   [[nodiscard]] bool is_local() const override {
     return info_.kind != ClaimKind::always || std::ranges::all_of(clauses_, [](const Clause& each) {
-             return !each.reads_cluster || (each.observed == nullptr && each.state == nullptr && !each.has_captures);
+             return !each.reads_cluster ||
+                    (each.observed == nullptr && each.state == nullptr && !each.has_mutable_captures);
            });
   }
 
@@ -176,7 +177,7 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
     bool is_remembered = false;
     for (Clause& clause : clauses_) {
       if (!takes(clause, observed)) continue;
-      is_remembered |= clause.state != nullptr || clause.has_captures;
+      is_remembered |= clause.state != nullptr || clause.has_mutable_captures;
       const bool result = call(clause, step, observed);
       if (!clause.has_verdict) continue;
       if (!*property_.was_evaluated) *property_.was_evaluated = true;  // workers share its cache line

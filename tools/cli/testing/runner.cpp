@@ -433,10 +433,15 @@ Report TestRunner::review_search(const trace::Json& answer, const ExploreLimits&
 }
 
 Report TestRunner::recheck(const std::string& file) const {
-  const CommandResult result = command({"recheck", "--out", directory_ / "recheck", "--", file});
+  const std::filesystem::path out = directory_ / "recheck";
+  const CommandResult result = command({"recheck", "--out", out, "--", file});
   // The program `orrery` does not have this test's code.
   Report report{result.status == as_expected, in_terms_of_tests(sim::replaced(result.output, "orrery run ", ""))};
   if (result.status != undecided) report.verdict = report.passed ? Report::Verdict::passed : Report::Verdict::violated;
+  if (report.verdict == Report::Verdict::violated) {
+    report.file = out / std::filesystem::path(file).filename().replace_extension(".json");  // the run that failed now
+    report.violated = replay(plan_in(report.file), "", false).violated;
+  }
   // A harmless edit can invalidate the steps of a bug that fuzzing rarely finds.
   if (const std::optional<ExploreLimits> limits = limits_that_found(file); limits && report.passed) {
     std::vector<detail::Property> invariants = test_.properties;  // the file asks for no more

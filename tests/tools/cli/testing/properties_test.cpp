@@ -44,7 +44,10 @@ TEST_CASE_FIXTURE(Fixture, "a failure has its seed, steps and diagram, and stays
   CHECK(text_of(report) == Contains("client receives `Answer value=1` from server"));
   CHECK(std::filesystem::exists(report.diagram));
   CHECK(buggy.run(report.seed.value()).violated == "is unique");
-  CHECK_FALSE(buggy.recheck(report.file));
+  const Report again = buggy.recheck(report.file);
+  CHECK_FALSE(again);
+  CHECK(again.violated == "is unique");
+  CHECK(std::filesystem::exists(again.file));
 
   const Test fixed = counter_test(true).always("is unique", is_new);
   CHECK(fixed.fuzz({.seeds = 200}));
@@ -151,6 +154,14 @@ TEST_CASE_FIXTURE(Fixture, "a lambda's captures are copied with the world") {
   const auto unique = [earlier = std::set<int>()](Seen seen) mutable { return is_new(seen, earlier); };
   CHECK(counter_test(false).always("unique", unique).explore({.crashes = 1, .timers = 1}).violated == "unique");
   CHECK(counter_test(true).always("unique", unique).explore({.crashes = 1, .timers = 1}));
+}
+
+TEST_CASE_FIXTURE(Fixture, "a captured constant does not keep the model checker from merging states") {
+  const auto states_with = [](auto invariant) {
+    return counter_test(true).always("fine", invariant).explore({.crashes = 1, .timers = 1}).states;
+  };
+  CHECK(states_with([most = 5U](const Cluster& cluster) { return cluster.group("client").size() < most; }) ==
+        states_with([](const Cluster& cluster) { return cluster.group("client").size() < 5; }));
 }
 
 TEST_CASE_FIXTURE(Fixture, "linearizability catches a lost and a repeated increment" * tier::slow()) {
