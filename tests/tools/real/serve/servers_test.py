@@ -132,7 +132,9 @@ class Cluster:
         return (self.folder / f"{name}.log").read_text(encoding="utf-8")
 
     def members(self, name: str) -> list[str]:
-        return [line.split()[2] for line in self.client(name)("MEMBER LIST")]
+        """Empty while the server cannot answer, as during an election."""
+        reply = self.client(name)("MEMBER LIST")
+        return [] if isinstance(reply, Error) else [line.split()[2] for line in reply]
 
     def leader(self) -> str:
         leaders: list[str] = []
