@@ -66,7 +66,8 @@ class RaftAdapter {
       if (member.outgoing) record.old_voters->push_back(member_id);
       if (state.role != raft::Role::leader) continue;
       const std::uint32_t rank = server.config().rank_of(member.server);
-      record.match[member_id] = state.match_index[rank].value;
+      // After a lost disk, the leader's indexes are for whichever replica answered last.
+      record.match[member_id] = state.progress[rank].replica == member.replica ? state.match_index[rank].value : 0;
       record.next[member_id] = state.progress[rank].next_index.value;
     }
     return record;
@@ -113,7 +114,7 @@ void check_raft_without_alarms(std::uint64_t seeds) {
 
 TEST_CASE("the built-in Raft satisfies the specification") { check_raft_without_alarms(5); }
 TEST_CASE("a lost disk or a halted server is no fault of the algorithm") {
-  for (const std::uint64_t seed : {11U, 40U})
+  for (const std::uint64_t seed : {9U, 11U, 40U, 735U, 773U})
     CHECK(raft_violation(swarm::load("scenarios/raft/chaos-full.json"), seed) == "");
   CHECK(raft_violation(swarm::load("scenarios/raft/chaos.json"), 947) == "");
 }
