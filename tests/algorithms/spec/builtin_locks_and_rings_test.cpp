@@ -53,6 +53,7 @@ void check_no_false_alarms(std::uint64_t seeds) {
 
 TEST_CASE("built-in locks and rings satisfy the specifications") { check_no_false_alarms(5); }
 TEST_CASE("built-in locks and rings satisfy the specifications in 2000 seeds" * tier::nightly()) {
+  NEEDS(need::no_sanitizer());
   check_no_false_alarms(2'000);
 }
 

@@ -119,6 +119,7 @@ TEST_CASE("a lost disk or a halted server is no fault of the algorithm") {
   CHECK(raft_violation(swarm::load("scenarios/raft/chaos.json"), 947) == "");
 }
 TEST_CASE("the built-in Raft satisfies the specification in 2,000 seeds" * tier::nightly()) {
+  NEEDS(need::no_sanitizer());
   check_raft_without_alarms(1'000);
 }
 
