@@ -46,6 +46,9 @@ provide_cluster_servers() {
   for directory in /usr/sbin /usr/lib/postgresql/*/bin /usr/lib/rabbitmq/bin "$root/build-programs-conda/bin"; do
     export PATH=$directory:$PATH
   done
+  # Only Debian's Python has the client modules, and another one may be first on PATH.
+  mkdir -p -- "$root/build-programs-conda/bin"
+  ln -sf -- /usr/bin/python3 "$root/build-programs-conda/bin/python3"
   link_conda_program etcd=3.4.3 etcd etcd-3.4.3
   link_conda_program mongodb=8.3 mongod
   link_conda_program seaweedfs=4.18 weed
