@@ -20,9 +20,10 @@ struct OperationInvoked {
 
 struct OperationEnded {
   std::uint32_t task = 0;
+  Call call{};
   Outcome outcome{};
   HistoryValue result;
-  ORRERY_DESCRIBE(OperationEnded, task, outcome, result);
+  ORRERY_DESCRIBE(OperationEnded, task, call, outcome, result);
 };
 
 }  // namespace orrery::detail

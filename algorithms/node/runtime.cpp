@@ -76,13 +76,16 @@ Message NodeRuntime::release_timer(TimerId timer) {
 void NodeRuntime::invoke(OperationInvoked operation) {
   end_operation(Outcome::unknown);
   operation.task = current_task;
-  tasks_in_operation_.push_back(current_task);
+  open_operations_.push_back({current_task, operation.call});
   observe(Message::of(std::move(operation)));
 }
 
 bool NodeRuntime::end_operation(Outcome outcome, HistoryValue result) {
-  if (std::erase(tasks_in_operation_, current_task) == 0) return false;
-  observe(Message::of(OperationEnded{current_task, outcome, std::move(result)}));
+  const auto open = std::ranges::find(open_operations_, current_task, &OpenOperation::task);
+  if (open == open_operations_.end()) return false;
+  const Call call = open->call;
+  open_operations_.erase(open);
+  observe(Message::of(OperationEnded{current_task, call, outcome, std::move(result)}));
   return true;
 }
 
@@ -95,7 +98,7 @@ std::vector<std::string> NodeRuntime::describe_timers() const {
 
 void NodeRuntime::digest(DigestSink& sink) const {
   encode(sink, timers_);
-  encode(sink, tasks_in_operation_);
+  encode(sink, open_operations_);
   encode(sink, send_barrier_);
 }
 

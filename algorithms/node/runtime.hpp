@@ -67,6 +67,11 @@ class NodeRuntime final : public Picker {
     Message value;
     ORRERY_DESCRIBE(Timer, id, value);
   };
+  struct OpenOperation {
+    std::uint32_t task = 0;
+    Call call{};
+    ORRERY_DESCRIBE(OpenOperation, task, call);
+  };
   template <class Effect>
   void summarize(const Message& message, std::uint64_t number = 0) {
     if (summary_ != nullptr)
@@ -78,7 +83,7 @@ class NodeRuntime final : public Picker {
   Context* context_ = nullptr;
   EventSummary* summary_ = nullptr;
   std::vector<Timer> timers_;  // those that are running, sorted by ID
-  std::vector<std::uint32_t> tasks_in_operation_;
+  std::vector<OpenOperation> open_operations_;
   Lsn send_barrier_{};  // messages wait until this record is durable
 };
 

@@ -30,6 +30,14 @@ std::string history_value_text(const HistoryValue& value) {
   return value.index() == 0 ? "" : std::visit([](const auto& each) { return print(each); }, value);
 }
 
+/// Empty if the operation has no result.
+std::string operation_result_text(const OperationEnded& ended) {
+  std::string text = history_value_text(ended.result);
+  const bool returns_value = ended.outcome == Outcome::ok && (ended.call == Call::read || ended.call == Call::dequeue);
+  if (!text.empty() || !returns_value) return text;
+  return std::holds_alternative<std::string>(ended.result) ? R"("")" : "nil";
+}
+
 std::optional<ToldOperation> operation_for_diagram(const Message& fact) {
   if (const auto* const invoked = fact.as<OperationInvoked>()) {
     std::vector<std::string> words{std::string(name_of(invoked->call)), invoked->key,
@@ -39,7 +47,7 @@ std::optional<ToldOperation> operation_for_diagram(const Message& fact) {
   }
   const auto* const ended = fact.as<OperationEnded>();
   if (ended == nullptr) return std::nullopt;
-  const std::string result = history_value_text(ended->result);
+  const std::string result = operation_result_text(*ended);
   return ToldOperation{std::to_string(ended->task),
                        {},
                        ended->outcome,

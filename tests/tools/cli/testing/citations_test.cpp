@@ -21,6 +21,7 @@ using Labels = std::vector<std::string>;
 struct Cited {
   Labels observations;  // and invocations
   std::vector<std::size_t> nodes;
+  Labels results;  // of all operations
 };
 
 Cited cited_by(const Test& test) {
@@ -41,11 +42,13 @@ Cited cited_by(const Test& test) {
       cited.nodes = violated->nodes;
     }
   for (const trace::TraceRecord& record : records) {
+    const auto* const step = std::get_if<trace::OperationStep>(&record.what);
+    const bool is_invocation = step != nullptr && step->phase == trace::OperationPhase::invoke;
+    if (step != nullptr && !is_invocation) cited.results.push_back(step->result.member("value").value_or(""));
     if (!events.contains(record.event)) continue;
     if (const auto* const fact = std::get_if<trace::FactObserved>(&record.what))
       cited.observations.push_back(fact->body.member("value").value_or(""));
-    if (const auto* const step = std::get_if<trace::OperationStep>(&record.what))
-      if (step->phase == trace::OperationPhase::invoke) cited.observations.push_back(step->label);
+    if (is_invocation) cited.observations.push_back(step->label);
   }
   return cited;
 }
@@ -117,6 +120,19 @@ Task<> read_stale_value(Node& node) {
 TEST_CASE("a history that is not linearizable cites the operations that contradict each other") {
   const Test test = Test("sample").faults(Faults::none()).node("client", read_stale_value).linearizable("register");
   CHECK(cited_by(test).observations == Labels{"write x 1", "write x 2", "read x"});
+}
+
+Task<> lose_write(Node& node) {
+  node.invoke(Call::write, "x", 1);
+  node.complete();
+  co_await node.sleep(1ms);
+  node.invoke(Call::read, "x");
+  node.complete();
+}
+
+TEST_CASE("a read that finds nothing has the result nil, and a write has none") {
+  const Test test = Test("sample").faults(Faults::none()).node("client", lose_write).linearizable("register");
+  CHECK(cited_by(test).results == Labels{"", "nil"});
 }
 
 }  // namespace
