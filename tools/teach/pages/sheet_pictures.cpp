@@ -177,7 +177,8 @@ TraceTime last_ring(const diagrams::TraceFile& trace) {
 }
 
 // Keeps only the current ring. Showing what its last change moved would answer another question.
-void keep_last_ring(diagrams::TraceFile& trace) {
+void keep_last_ring(Recording& recording) {
+  diagrams::TraceFile& trace = recording.trace;
   std::set<std::size_t> told;  // by whom
   std::vector<diagrams::TraceRecord> kept;
   for (auto record = trace.records.rbegin(); record != trace.records.rend(); ++record) {
@@ -186,6 +187,10 @@ void keep_last_ring(diagrams::TraceFile& trace) {
   }
   std::reverse(kept.begin(), kept.end());
   trace.records = std::move(kept);
+  // The model refers to records by their position.
+  const bool is_excerpt = recording.model.is_excerpt;
+  recording = diagrams::recording_of(std::move(trace));
+  recording.model.is_excerpt = is_excerpt;
 }
 
 Recording titled(Recording recording, std::string title) {
@@ -203,11 +208,11 @@ std::vector<Figure> draw_ring_answer(const Recording& recording, Recording known
   std::vector<Figure> figures;
   if (const bool is_changed = last_ring(known.trace) > asked; is_changed) {
     Recording before = run_up_to(recording, asked);
-    keep_last_ring(before.trace);
+    keep_last_ring(before);
     figures = draw_or_lines(recording, before, picture, options);
     options.after_only = true;
   } else {
-    keep_last_ring(known.trace);
+    keep_last_ring(known);
   }
   for (Figure& figure : draw_or_lines(recording, known, picture, options)) figures.push_back(std::move(figure));
   return figures;
@@ -219,7 +224,7 @@ QuestionFigures draw_with_messages(const Recording& recording, const QuestionPic
   const diagrams::View& view = *picture.drawing.view;
   const bool is_ring = view.name == "ring";
   Recording seen = run_up_to(recording, asked, {true, is_about_now, !is_ring});
-  if (is_ring) keep_last_ring(seen.trace);
+  if (is_ring) keep_last_ring(seen);
   // The variant's name and its mutants often reveal the answer.
   seen.trace.header.variant.clear();
   ViewOptions options = options_until(seen, picture.drawing, asked, messages);

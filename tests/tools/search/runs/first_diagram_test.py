@@ -274,5 +274,12 @@ class LongRuns(DiagramTest):
         self.assertEqual(text, self.slides(file, "--view", "sequence"))  # a named view gets all records
 
 
+class Exercises(DiagramTest):
+    def test_a_ring_can_be_drawn_for_an_answer_that_follows_a_violation(self):
+        scenario = TESTS.parent / "scenarios/hashing/rebalance-during-writes.json#lets-go-too-soon"
+        self.orrery("catalogue", scenario, "--for", "lecturers", "-o", "site")
+        self.assertTrue(list(self.directory.glob("site/**/*answers*.html")))
+
+
 if __name__ == "__main__":
     sys.exit(run_and_summarise())
