@@ -148,12 +148,12 @@ TEST_CASE("a run with too many events for a diagram is drawn up to the limit") {
   Console console{in, out, out, {catalog().begin(), catalog().end()}};
   const std::vector<scenario::Scenario> scenarios = load_all({{"scenarios/raft/leader-crash.json"}, {}, {}}, console);
   const Drawing drawing{diagrams::find_view("timeline"), {}};
-  const DrawnRun whole = drawn_run(scenarios.front().plan, spec_of(scenarios.front().plan), drawing);
-  const DrawnRun part = drawn_run(scenarios.front().plan, spec_of(scenarios.front().plan), drawing, 500);
-  CHECK_FALSE(whole.recorded_to.has_value());
-  REQUIRE(part.recorded_to.has_value());
-  CHECK(*part.recorded_to < whole.subject.recording.model.end);
-  CHECK(part.subject.recording.trace.records.size() < whole.subject.recording.trace.records.size() / 2);
+  const RecordedRun whole = drawn_run(scenarios.front().plan, spec_of(scenarios.front().plan), drawing);
+  const RecordedRun part = drawn_run(scenarios.front().plan, spec_of(scenarios.front().plan), drawing, 500);
+  CHECK_FALSE(whole.full_at.has_value());
+  REQUIRE(part.full_at.has_value());
+  CHECK(*part.full_at < whole.recording.model.end);
+  CHECK(part.recording.trace.records.size() < whole.recording.trace.records.size() / 2);
 }
 
 TEST_CASE("a key of `draw` that its view does not use is reported") {

@@ -68,7 +68,8 @@ void LiveFiles::draw(const sim::RunResult& result, tools::Console& console) {
   real.header.real = true;
   std::vector<tools::Subject> subjects;
   subjects.push_back({"the real run", diagrams::recording_of(std::move(real))});
-  subjects.push_back(tools::drawn_run(plan_, tools::spec_of(plan_, overrides_), drawing).subject);
+  subjects.push_back(
+      {tools::label_of(plan_), tools::drawn_run(plan_, tools::spec_of(plan_, overrides_), drawing).recording});
   tools::draw_to(paths_.diagram, drawing, subjects, &console);
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -48,6 +49,15 @@ TraceTime followed_to(const sim::Plan& plan, TraceTime fall, const diagrams::Vie
   return std::max(seen, answered);
 }
 
+std::optional<RunSpec> continuation(const sim::Plan& plan, RunSpec spec, const sim::RunResult& result,
+                                    const Drawing& drawing) {
+  const bool has_end = spec.limits.until_event || spec.limits.until_time;
+  if (!result.violation || has_end || !drawing.view->shows_consequences) return std::nullopt;
+  spec.limits.until_time = Duration(followed_to(plan, result.violation->at.count(), drawing.options));
+  if (spec.limits.until_time <= result.violation->at) return std::nullopt;
+  return spec;
+}
+
 }  // namespace
 
 diagrams::Recording with_fall(const sim::Plan& plan, const RunSpec& spec, diagrams::TraceFile longer,
@@ -90,34 +100,26 @@ sim::Plan unjudged(sim::Plan plan) {
   return plan;
 }
 
-std::optional<RunSpec> continuation(const sim::Plan& plan, RunSpec spec, const sim::RunResult& result,
-                                    const Drawing& drawing) {
-  const bool has_end = spec.limits.until_event || spec.limits.until_time;
-  if (!result.violation || has_end || !drawing.view->shows_consequences) return std::nullopt;
-  spec.limits.until_time = Duration(followed_to(plan, result.violation->at.count(), drawing.options));
-  if (spec.limits.until_time <= result.violation->at) return std::nullopt;
-  return spec;
-}
-
 trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most) {
   return {drawing.options.to ? *drawing.options.to + beyond_window : diagrams::kNever, events_most};
 }
 
-DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, trace::Reach reach,
-                   RecordedRun first) {
-  if (const auto further = continuation(plan, spec, first.result, drawing); further && !first.full_at) {
-    // Only a complete recording can be compared with that of the longer run.
-    if (first.recording.model.messages_dropped) first = recorded_run(plan, spec, reach);
-    RecordedRun longer = recorded_run(unjudged(plan), *further, reach);
-    first.recording = with_fall(plan, spec, std::move(longer.recording.trace), first.recording.trace);
-    first.full_at = longer.full_at;
-  }
-  return {{label_of(plan), std::move(first.recording)}, first.full_at};
+RecordedRun with_consequences(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, RecordLimits limits,
+                              RecordedRun run) {
+  const bool lacks_routine = run.omitted.messages == Omission::Messages::routine;
+  const bool fits = !run.full_at && (lacks_routine || run.omitted.messages == Omission::Messages::none);
+  const std::optional<RunSpec> further = continuation(plan, spec, run.result, drawing);
+  if (!further || !fits) return run;
+  limits.omit.messages = Omission::Messages::none;  // or the two recordings could not be compared
+  if (lacks_routine) run = recorded_run(plan, spec, limits);
+  RecordedRun longer = recorded_run(unjudged(plan), *further, limits);
+  if (!longer.full_at) run.recording = with_fall(plan, spec, std::move(longer.recording.trace), run.recording.trace);
+  return run;
 }
 
-DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, std::uint64_t events_most) {
-  const trace::Reach reach = reach_of(drawing, events_most);
-  return drawn_run(plan, spec, drawing, reach, recorded_run(plan, spec, reach));
+RecordedRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, std::uint64_t events_most) {
+  const RecordLimits limits{reach_of(drawing, events_most)};
+  return with_consequences(plan, spec, drawing, limits, recorded_run(plan, spec, limits));
 }
 
 namespace {

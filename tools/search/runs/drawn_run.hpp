@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,27 +18,17 @@ namespace orrery::tools {
 /// The maximum number of events recorded for a diagram, which takes about two gigabytes of memory.
 inline constexpr std::uint64_t drawn_events_most = 1'000'000;
 
-struct DrawnRun {
-  Subject subject;
-  /// Where the recording stops, if the run has more events than are recorded.
-  std::optional<diagrams::TraceTime> recorded_to;
-};
-
 /// How much of a run a drawing needs.
 [[nodiscard]] trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most = drawn_events_most);
 
-/// Prepares a recorded run for a drawing. A run ends at a violation; for views in which time runs to the right it is
-/// continued. Throws Nondeterminism. REQUIRES: `first` is the run of `spec`, recorded with `reach`.
-[[nodiscard]] DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, trace::Reach reach,
-                                 RecordedRun first);
+/// A run ends at a violation. For a view that shows consequences, this continues it: to the end of the requested
+/// window, or for a twelfth of the time before the violation, and until every question is answered. If that is too much
+/// to record, the run is unchanged. Throws Nondeterminism. REQUIRES: `run` is that of `spec`, recorded with `limits`.
+[[nodiscard]] RecordedRun with_consequences(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing,
+                                            RecordLimits limits, RecordedRun run);
 /// The same, but makes the run too.
-[[nodiscard]] DrawnRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing,
-                                 std::uint64_t events_most = drawn_events_most);
-
-/// The run that continues past the violation in `result`, if the drawing needs one: to the end of the requested window,
-/// or for a twelfth of the time before the violation, and until every question is answered.
-[[nodiscard]] std::optional<RunSpec> continuation(const sim::Plan& plan, RunSpec spec, const sim::RunResult& result,
-                                                  const Drawing& drawing);
+[[nodiscard]] RecordedRun drawn_run(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing,
+                                    std::uint64_t events_most = drawn_events_most);
 
 /// The same plan without properties. Its run is identical up to a violation, and then continues.
 [[nodiscard]] sim::Plan unjudged(sim::Plan plan);

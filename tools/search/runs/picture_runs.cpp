@@ -25,11 +25,11 @@ sim::Plan first_of(const scenario::Scenario& scenario) {
 }
 
 /// A view or a window that the user chose may show any message, and the packets of binaries are decoded as a stream.
-RecordCollector::Omit omission_for(const Drawing& drawing, const scenario::Scenario& scenario) {
-  if (drawing.view->needs_clocks) return RecordCollector::Omit::nothing;
+Omission omission_for(const Drawing& drawing, const scenario::Scenario& scenario) {
+  if (drawing.view->needs_clocks) return {};
   const bool needs_all = drawing.is_view_named || !drawing.presentation.hide.empty() ||
                          diagrams::selects_messages(drawing.options) || sim::backend_of(*scenario.system).runs_binaries;
-  return needs_all ? RecordCollector::Omit::clocks : RecordCollector::Omit::clocks_and_routine;
+  return {.clocks = true, .messages = needs_all ? Omission::Messages::none : Omission::Messages::routine};
 }
 
 /// Prints what the diagram omits, and which `draw` keys have no effect.
@@ -58,10 +58,10 @@ PictureRecorder::PictureRecorder(const std::vector<scenario::Scenario>& scenario
   if (words.to.empty() && to)  // extend both to the end of the longer one
     for (const scenario::Scenario* each : chosen_.runs)
       to = std::max(*to, drawing_of(each, words).options.to.value_or(*to));
-  reach_ = reach_of(drawing_, events_most);
-  for (const scenario::Scenario* each : chosen_.runs)
-    shown_.emplace(each, Shown{std::make_unique<RecordCollector>(first_of(*each), overrides, reach_,
-                                                                 omission_for(drawing_, *each))});
+  for (const scenario::Scenario* each : chosen_.runs) {
+    const RecordLimits limits{reach_of(drawing_, events_most), omission_for(drawing_, *each)};
+    shown_.emplace(each, Shown{limits, std::make_unique<RecordCollector>(first_of(*each), overrides, limits)});
+  }
 }
 
 Output* PictureRecorder::output_for(const scenario::Scenario& scenario) {
@@ -88,10 +88,10 @@ PictureRuns PictureRecorder::finish(Console& console) {
     Shown& shown = shown_.at(each);
     RecordedRun recorded = shown.records->take(shown.result);
     out.drawing.view = &view_for(out.drawing, recorded.recording);
-    DrawnRun drawn = drawn_run(first_of(*each), shown.spec, out.drawing, reach_, std::move(recorded));
-    if (!each->plan.sweep.empty()) drawn.subject.recording.trace.header.overrides.push_back(each->plan.sweep);
-    if (drawn.recorded_to) recorded_to = std::min(*drawn.recorded_to, recorded_to.value_or(diagrams::kNever));
-    out.subjects.push_back(std::move(drawn.subject));
+    RecordedRun drawn = with_consequences(first_of(*each), shown.spec, out.drawing, shown.limits, std::move(recorded));
+    if (!each->plan.sweep.empty()) drawn.recording.trace.header.overrides.push_back(each->plan.sweep);
+    if (drawn.full_at) recorded_to = std::min(*drawn.full_at, recorded_to.value_or(diagrams::kNever));
+    out.subjects.push_back({label_of(each->plan), std::move(drawn.recording)});
   }
   out.drawing.is_view_chosen = true;
   if (recorded_to && (!out.drawing.options.to || *out.drawing.options.to > *recorded_to)) {

@@ -37,6 +37,7 @@ class PictureRecorder {
 
  private:
   struct Shown {
+    RecordLimits limits;
     std::unique_ptr<RecordCollector> records;
     RunSpec spec{};
     sim::RunResult result{};
@@ -45,7 +46,6 @@ class PictureRecorder {
   DrawingWords words_;
   Drawing drawing_;
   ChosenRuns chosen_;
-  trace::Reach reach_;
   std::map<const scenario::Scenario*, Shown> shown_;  // only for lookups
 };
 

@@ -22,14 +22,14 @@ bool is_record_of(const trace::TraceRecord& record) {
   return (std::holds_alternative<Kinds>(record.what) || ...);
 }
 
+}  // namespace
+
 std::optional<std::uint64_t> message_in(const trace::TraceRecord& record) {
   if (const auto* const sent = std::get_if<trace::Sent>(&record.what)) return sent->message;
   if (const auto* const delivered = std::get_if<trace::Delivered>(&record.what)) return delivered->message;
   if (const auto* const lost = std::get_if<trace::Lost>(&record.what)) return lost->message;
   return std::nullopt;
 }
-
-}  // namespace
 
 void RoutineTrafficFilter::add(trace::TraceFile& trace, trace::TraceRecord record) {
   if (is_key_event(trace.header, record)) key_events_.insert(record.event);

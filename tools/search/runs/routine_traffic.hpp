@@ -13,6 +13,9 @@
 
 namespace orrery::tools {
 
+/// The message that the record sends, delivers or loses.
+[[nodiscard]] std::optional<std::uint64_t> message_in(const trace::TraceRecord& record);
+
 /// Drops messages between nodes of one kind, timers, syncs and changes of state, where nothing else happens. It keeps
 /// all other records, so the statistics of operations and facts stay exact.
 class RoutineTrafficFilter {

@@ -23,24 +23,20 @@ void refuse_overrides(const std::string& trace, const Overrides& overrides, cons
 
 }  // namespace
 
-RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach, Omit omit)
+RecordCollector::RecordCollector(const sim::Plan& plan, const Overrides& overrides, const RecordLimits& limits)
     : trace_{header_of(plan, overrides), {}, {}},
-      output_(
-          [this, omit](trace::TraceRecord record) {
-            if (omit != Omit::nothing) record.clock = std::vector<std::uint64_t>();
-            if (omit == Omit::clocks_and_routine) return filter_.add(trace_, std::move(record));
-            trace_.records.push_back(std::move(record));
-          },
-          reach) {}
+      filter_(trace_, limits),
+      output_([this](trace::TraceRecord record) { filter_.add(std::move(record)); }, limits.reach) {}
 
 RecordedRun RecordCollector::take(sim::RunResult result) {
   diagrams::Recording recording = diagrams::recording_of(std::move(trace_));
-  recording.model.messages_dropped = filter_.messages_dropped();
-  return {std::move(result), output_.full_at(), std::move(recording)};
+  recording.model.messages_dropped = filter_.routine_messages();
+  const std::optional<trace::TraceTime> full_at = filter_.full_at() ? filter_.full_at() : output_.full_at();
+  return {std::move(result), full_at, filter_.omitted(), std::move(recording)};
 }
 
-RecordedRun recorded_run(const sim::Plan& plan, const RunSpec& spec, trace::Reach reach) {
-  RecordCollector records(plan, spec.source.overrides, reach);
+RecordedRun recorded_run(const sim::Plan& plan, const RunSpec& spec, const RecordLimits& limits) {
+  RecordCollector records(plan, spec.source.overrides, limits);
   return records.take(Executor(silent_process()).run(plan, spec, {&records.output()}).result);
 }
 

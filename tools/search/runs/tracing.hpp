@@ -1,7 +1,6 @@
 // A run as a recording, which diagrams and exports read: made from a scenario, or read from a trace file.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,24 +13,21 @@
 #include "tools/search/executor/executor.hpp"
 #include "tools/search/executor/outputs.hpp"
 #include "tools/search/runs/drawing.hpp"
-#include "tools/search/runs/routine_traffic.hpp"
+#include "tools/search/runs/record_filter.hpp"
 
 namespace orrery::tools {
 
 struct RecordedRun {
   sim::RunResult result;
-  std::optional<trace::TraceTime> full_at;  ///< see RecordOutput::full_at()
+  std::optional<trace::TraceTime> full_at;  ///< where the recording stops, if the run was too long
+  Omission omitted;
   diagrams::Recording recording;
 };
 
 /// Collects the records of one run.
 class RecordCollector {
  public:
-  /// In a large cluster, vector clocks take most of the memory, and then routine traffic (routine_traffic.hpp).
-  enum class Omit : std::uint8_t { nothing, clocks, clocks_and_routine };
-
-  RecordCollector(const sim::Plan& plan, const Overrides& overrides, trace::Reach reach = {},
-                  Omit omit = Omit::nothing);
+  RecordCollector(const sim::Plan& plan, const Overrides& overrides, const RecordLimits& limits = {});
 
   /// Give this to the executor.
   [[nodiscard]] Output& output() { return output_; }
@@ -40,12 +36,12 @@ class RecordCollector {
 
  private:
   trace::TraceFile trace_;
-  RoutineTrafficFilter filter_;
+  RecordFilter filter_;
   RecordOutput output_;
 };
 
-/// Makes the run and records it, as far as `reach` goes. If it kills its process, the records end in that event.
-[[nodiscard]] RecordedRun recorded_run(const sim::Plan& plan, const RunSpec& spec, trace::Reach reach = {});
+/// Makes the run and records it. If it kills its process, the records end in that event.
+[[nodiscard]] RecordedRun recorded_run(const sim::Plan& plan, const RunSpec& spec, const RecordLimits& limits = {});
 /// The same for a run that was made before. Throws Nondeterminism.
 [[nodiscard]] RecordedRun recorded_rerun(const sim::Plan& plan, const RunSpec& spec, const Fingerprint& first);
 

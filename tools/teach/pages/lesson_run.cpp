@@ -22,8 +22,8 @@
 #include "tools/render/html/html.hpp"
 #include "tools/search/executor/executor.hpp"
 #include "tools/search/runs/drawing.hpp"
+#include "tools/search/runs/drawn_run.hpp"
 #include "tools/search/runs/sweeping.hpp"
-#include "tools/teach/pages/bounded_run.hpp"
 #include "tools/teach/pages/lesson_slides.hpp"
 #include "tools/teach/pages/page_figures.hpp"
 #include "tools/teach/pages/sheet.hpp"
@@ -77,7 +77,7 @@ bool is_drawn_from_all(const scenario::Scenario& first, const Drawing& own) {
 struct VariantRuns {
   Drawing drawing;  // as the scenario says
   Drawing own;      // of one run
-  BoundedRun first;
+  RecordedRun first;
   std::uint64_t unexpected = 0;                 // number of sweep points
   std::optional<diagrams::SweepResults> sweep;  // where all points are in one picture
 };
@@ -101,6 +101,14 @@ diagrams::SweepResults sweep_of(std::vector<scenario::Scenario> points, const Co
   return collector.take();
 }
 
+/// Several lessons are made at once, so each gets less memory than `orrery draw`.
+RecordLimits lesson_limits(const Drawing& own) {
+  const bool is_load = own.view->name == "load";
+  return {.omit = {.clocks = true, .messages = is_load ? Omission::Messages::all_but_load : Omission::Messages::all},
+          .memory = is_load ? 30'000'000U : 120'000'000U,
+          .records = is_load ? 2'000'000U : 500'000U};
+}
+
 // The first run is recorded last, because every other run forks this process and would inherit the trace.
 VariantRuns run_variant(const std::vector<scenario::Scenario>& points, SiteReaders readers, const Console& console) {
   const scenario::Scenario& first = points.front();
@@ -114,12 +122,12 @@ VariantRuns run_variant(const std::vector<scenario::Scenario>& points, SiteReade
     for (std::size_t i = 1; i < points.size(); ++i)
       runs.unexpected += Executor().run(points[i].plan, spec_of(points[i].plan)).result.as_expected ? 0U : 1U;
   runs.own.options.is_view_automatic = !runs.own.is_view_named;
-  runs.first = bounded_run(first.plan, runs.own);
-  if (const diagrams::View& suited = view_for(runs.own, runs.first.recording); &suited != runs.own.view) {
-    runs.own.view = &suited;
-    if (runs.first.result.violation) runs.first = bounded_run(first.plan, runs.own);  // the view may show what follows
-  }
-  if (!runs.first.has_messages && runs.own.view->name != kWithoutMessages)
+  const RunSpec spec = spec_of(first.plan);
+  const RecordLimits limits = lesson_limits(runs.own);
+  RecordedRun recorded = recorded_run(first.plan, spec, limits);
+  runs.own.view = &view_for(runs.own, recorded.recording);
+  runs.first = with_consequences(first.plan, spec, runs.own, limits, std::move(recorded));
+  if (runs.first.omitted.messages == Omission::Messages::all && runs.own.view->name != kWithoutMessages)
     runs.own = {diagrams::find_view(kWithoutMessages), {}};
   runs.unexpected += runs.first.result.as_expected ? 0U : 1U;
   return runs;
@@ -133,7 +141,7 @@ class LessonRun {
 
   /// Returns nullopt if Graphviz rejected one of the figures in a batch.
   std::optional<MadeRun> show() {
-    const BoundedRun& run = runs_.first;
+    const RecordedRun& run = runs_.first;
     shown_.unexpected = runs_.unexpected;
     shown_.as_expected = shown_.unexpected == 0;
     shown_.questions = questions_of(run.recording);
@@ -143,7 +151,7 @@ class LessonRun {
       remark_on(run);
       if (runs_.sweep) add_sweep(*runs_.sweep);
       add_own(run.recording, runs_.own);
-      if (run.kept != KeptOfRun::load && run.has_messages) add_others(run, runs_.own);
+      if (run.omitted.messages == Omission::Messages::none) add_others(run, runs_.own);
     }
     if (shown_.questions > 0) shown_.student = add_sheet(run.recording, SheetKind::student);
     if (shown_.questions > 0 && place_.readers == SiteReaders::lecturers)
@@ -177,14 +185,15 @@ class LessonRun {
 
   void add_remark(const std::string& sentence) { shown_.remark += (shown_.remark.empty() ? "" : " ") + sentence; }
 
-  void remark_on(const BoundedRun& run) {
-    if (run.kept == KeptOfRun::load)
+  void remark_on(const RecordedRun& run) {
+    if (run.omitted.messages == Omission::Messages::all_but_load)
       shown_.remark = "This run has too many events to draw, so the diagram shows only its load.";
-    if (run.kept == KeptOfRun::beginning)
+    if (run.full_at)
       shown_.remark =
           fmt::format("This run has too many events to draw, so the diagram shows only its beginning, up to {}.",
-                      diagrams::time_text(run.recording.model.end));
-    if (!run.has_messages) add_remark("The nodes exchange too much data to draw, so the diagram shows no messages.");
+                      diagrams::time_text(*run.full_at));
+    if (run.omitted.messages == Omission::Messages::all)
+      add_remark("The nodes exchange too much data to draw, so the diagram shows no messages.");
   }
 
   /// All points in one picture.
@@ -227,12 +236,12 @@ class LessonRun {
       if (!picture.figures[i].image.path.empty()) picture.figures[i].narrow = image_of(addresses[i], narrow[i]);
   }
 
-  void add_others(const BoundedRun& run, const Drawing& own) {
+  void add_others(const RecordedRun& run, const Drawing& own) {
     diagrams::ViewOptions options{.max_messages = kMessagesOfOtherViews};
     for (const diagrams::View& view : diagrams::views()) {
       const bool seldom = std::find(kSeldomTelling.begin(), kSeldomTelling.end(), view.name) != kSeldomTelling.end();
       if (view.scenes == nullptr || view.name == own.view->name || seldom) continue;
-      if (view.name == kCauses && run.kept != KeptOfRun::all) continue;
+      if (view.name == kCauses && run.omitted.clocks) continue;
       try {
         const std::vector<diagrams::Figure> drawn = draw_view(view, run.recording, options, own.presentation);
         const bool fits = std::all_of(drawn.begin(), drawn.end(), [](const diagrams::Figure& figure) {

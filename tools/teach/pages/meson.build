@@ -1,7 +1,6 @@
 # HTML pages: lessons, slides, exercise sheets.
 pages_sources = files(
   'answer_trials.cpp',
-  'bounded_run.cpp',
   'catalogue.cpp',
   'courses.cpp',
   'deck_page.cpp',
@@ -10,7 +9,6 @@ pages_sources = files(
   'lesson_run.cpp',
   'lesson_slides.cpp',
   'light_svg.cpp',
-  'load_sieve.cpp',
   'page_figures.cpp',
   'printed_page.cpp',
   'reference_page.cpp',

@@ -273,6 +273,12 @@ class LongRuns(DiagramTest):
         text = self.assert_shows(file, "RequestVote T2", f'of {self.statistic(file, "messages.sent")} messages')
         self.assertEqual(text, self.slides(file, "--view", "sequence"))  # a named view gets all records
 
+    @slow
+    def test_a_lesson_fits_in_memory_although_its_question_is_long_after_the_violation(self):
+        self.orrery("catalogue", TESTS.parent / "scenarios/cluster/disk-fills.json#hovering", "--for", "readers",
+                    "-o", "site")
+        self.assertIn("VIOLATED at", labels_in(self.directory / "site/figures/disk-fills-hovering-metrics.svg"))
+
 
 class Exercises(DiagramTest):
     def test_a_ring_can_be_drawn_for_an_answer_that_follows_a_violation(self):

@@ -13,10 +13,9 @@
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/search/runs/load_sieve.hpp"
 #include "tools/search/runs/tracing.hpp"
-#include "tools/teach/pages/bounded_run.hpp"
 #include "tools/teach/pages/light_svg.hpp"
-#include "tools/teach/pages/load_sieve.hpp"
 #include "tools/teach/pages/told_text.hpp"
 
 namespace orrery::tools::site_test {
@@ -105,31 +104,36 @@ TEST_CASE("a filtered run shows the same load in a fraction of the lines") {
     CHECK_MESSAGE(std::abs(expected[i] - found[i]) <= 1 + expected[i] * 0.05, i, ": ", expected[i], " and ", found[i]);
 }
 
+RecordedRun recorded_within(const sim::Plan& plan, std::size_t memory, Omission::Messages messages) {
+  return recorded_run(plan, spec_of(plan), {.omit = {.clocks = true, .messages = messages}, .memory = memory});
+}
+
 TEST_CASE("with less memory a run drops its clocks, then its end; a load diagram keeps what it needs") {
   const std::string file = "scenarios/raft/leader-crash.json";
   const sim::Plan plan = scenario::load_scenarios(file, read_file(file).value_or(""), catalog()).front().plan;
-  const Drawing own{diagrams::find_view("space-time"), {}};
-  const auto has_clocks = [](const BoundedRun& run) {
+  const auto has_clocks = [](const RecordedRun& run) {
     return std::ranges::any_of(run.recording.trace.records, [](const auto& record) { return !record.clock.empty(); });
   };
-  const BoundedRun all = bounded_run(plan, own);
+  const RecordedRun all = recorded_within(plan, 100'000'000, Omission::Messages::all);
   const std::size_t records = all.recording.trace.records.size();
-  CHECK(all.kept == KeptOfRun::all);
+  CHECK(!all.omitted.clocks);
   CHECK(has_clocks(all));
 
-  const BoundedRun most = bounded_run(plan, own, records * 225);
-  CHECK(most.kept == KeptOfRun::without_clocks);
+  const std::size_t memory = records * sizeof(trace::TraceRecord);
+  const RecordedRun most = recorded_within(plan, memory, Omission::Messages::all);
+  CHECK(most.omitted.clocks);
+  CHECK(most.omitted.messages == Omission::Messages::none);
   CHECK(most.recording.trace.records.size() == records);
   CHECK(!has_clocks(most));
 
-  const BoundedRun half = bounded_run(plan, own, records * 110);
-  CHECK(half.kept == KeptOfRun::beginning);
-  CHECK(half.recording.trace.records.size() == records / 2 + 1);
+  const RecordedRun half = recorded_run(plan, spec_of(plan), {.records = records / 2});
+  CHECK(half.full_at == half.recording.model.end);
   CHECK(half.recording.model.end < all.recording.model.end);
+  CHECK(half.recording.trace.records.size() == records / 2 + 1);
   CHECK(half.result.digest == all.result.digest);
 
-  const BoundedRun load = bounded_run(plan, {diagrams::find_view("load"), {}}, records * 110);
-  CHECK(load.kept == KeptOfRun::load);
+  const RecordedRun load = recorded_within(plan, memory / 2, Omission::Messages::all_but_load);
+  CHECK(load.omitted.messages == Omission::Messages::all_but_load);
   CHECK(load.recording.trace.records.size() < records);
   CHECK(load.recording.model.end == all.recording.model.end);
 }
@@ -139,19 +143,18 @@ TEST_CASE("a run whose messages carry too much data is kept to its end, without 
       "faults": [{"at": "1500ms", "crash": "n1"}, {"at": "1s", "client": "c1", "op": "put k )" +
                            std::string(400'000, 'x') + R"("}]})";
   const sim::Plan plan = scenario::load_scenarios("large.json", text, catalog()).front().plan;
-  const Drawing own{diagrams::find_view("space-time"), {}};
-  const auto sends = [](const BoundedRun& run) {
+  const auto sends = [](const RecordedRun& run) {
     return std::ranges::count_if(run.recording.trace.records,
                                  [](const auto& record) { return std::holds_alternative<trace::Sent>(record.what); });
   };
-  const BoundedRun all = bounded_run(plan, own);
-  CHECK(all.has_messages);
+  const RecordedRun all = recorded_within(plan, 100'000'000, Omission::Messages::all);
+  CHECK(all.omitted.messages == Omission::Messages::none);
   CHECK(sends(all) > 0);
 
-  const BoundedRun less = bounded_run(plan, own, 500'000);
-  CHECK(!less.has_messages);
+  const RecordedRun less = recorded_within(plan, 500'000, Omission::Messages::all);
+  CHECK(less.omitted.messages == Omission::Messages::all);
   CHECK(sends(less) == 0);
-  CHECK(less.kept == KeptOfRun::without_clocks);
+  CHECK(less.omitted.clocks);
   CHECK(less.recording.model.end == all.recording.model.end);
   CHECK(has(diagrams::draw_view(*diagrams::find_view("timeline"), less.recording, {}).at(0).dot, "crash n1"));
 }

@@ -11,7 +11,7 @@
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/teach/pages/bounded_run.hpp"
+#include "tools/search/runs/drawn_run.hpp"
 #include "tools/teach/pages/courses.hpp"
 #include "tools/teach/pages/lesson_slides.hpp"
 #include "tools/teach/pages/sheet_pictures.hpp"
@@ -26,6 +26,10 @@ std::vector<scenario::Scenario> loaded(const std::string& target) {
   return load_all({{target}, {}, {}}, console);
 }
 
+diagrams::Recording recording_for(const sim::Plan& plan, const Drawing& own) {
+  return with_consequences(plan, spec_of(plan), own, {}, recorded_run(plan, spec_of(plan))).recording;
+}
+
 /// As on the lesson's page, in the automatic view if the scenario names none.
 std::vector<diagrams::Figure> story_of(const diagrams::Recording& recording, Drawing own) {
   own.view = &view_for(own, recording);
@@ -36,12 +40,12 @@ std::vector<diagrams::Figure> story_of(const diagrams::Recording& recording, Dra
 std::vector<diagrams::Figure> story_of(const std::string& target) {
   const scenario::Scenario scenario = loaded(target).front();
   const Drawing own = drawing_of(&scenario, {});
-  return story_of(bounded_run(scenario.plan, own).recording, own);
+  return story_of(recording_for(scenario.plan, own), own);
 }
 
 /// Questions, answers and the story.
 std::vector<diagrams::Figure> all_figures_of(const scenario::Scenario& scenario, const Drawing& own) {
-  const diagrams::Recording recording = bounded_run(scenario.plan, own).recording;
+  const diagrams::Recording recording = recording_for(scenario.plan, own);
   std::vector<diagrams::Figure> all = story_of(recording, own);
   const PlaceFigures keep = [&](const std::string& name, const std::vector<diagrams::Figure>& figures) {
     all.insert(all.end(), figures.begin(), figures.end());
@@ -105,7 +109,7 @@ TEST_CASE("the answer to one question does not reveal what the next one asks") {
     if (name == "slide-answer-1") first_answer = figures.front().alt;
     return std::vector<std::string>(figures.size(), name);
   };
-  (void)question_slides(bounded_run(scenario.plan, drawing_of(&scenario, {})).recording, SheetKind::answers,
+  (void)question_slides(recording_for(scenario.plan, drawing_of(&scenario, {})), SheetKind::answers,
                         sheet_words(scenario), keep);
   CHECK(first_answer.find("(c)") != std::string::npos);
   CHECK(first_answer.find("overwrites") == std::string::npos);
@@ -132,7 +136,7 @@ TEST_CASE("one slide shows both elections of a split vote") {
 TEST_CASE("a question about logs fits on one slide, and its small diagram has only the current logs") {
   const scenario::Scenario scenario = loaded("scenarios/raft/figure-8.json#correct").front();
   const Drawing own = drawing_of(&scenario, {});
-  const diagrams::Recording recording = bounded_run(scenario.plan, own).recording;
+  const diagrams::Recording recording = recording_for(scenario.plan, own);
   const PlaceFigures check = [&](const std::string& name, const std::vector<diagrams::Figure>& figures) {
     CHECK_MESSAGE(figures.size() == 1, name);
     return std::vector<std::string>(figures.size(), name);
@@ -146,7 +150,7 @@ TEST_CASE("an answer has no diagram if its wait-for graph is empty") {
   const PlaceFigures keep = [](const std::string& name, const std::vector<diagrams::Figure>& figures) {
     return std::vector<std::string>(figures.size(), name);
   };
-  const std::vector<Slide> slides = question_slides(bounded_run(scenario.plan, drawing_of(&scenario, {})).recording,
+  const std::vector<Slide> slides = question_slides(recording_for(scenario.plan, drawing_of(&scenario, {})),
                                                     SheetKind::answers, sheet_words(scenario), keep);
   CHECK(slides.at(1).image == "slide-question-1");
   CHECK(slides.back().heading.starts_with("Answer 1"));

@@ -1,5 +1,5 @@
 // A response cancels any request from the same time slice, because load counts requests without identifying them.
-#include "tools/teach/pages/load_sieve.hpp"
+#include "tools/search/runs/load_sieve.hpp"
 
 #include <algorithm>
 #include <utility>
