@@ -110,8 +110,9 @@ def debian_13():
 def qemu():
     needs.program("qemu-system-x86_64")
     run("mkfs.ext4", "-d", prepared_root(), WORK / "disk", "4G")
-    # With -icount the guest's clock counts instructions, so that slow emulation does not look like a hang.
-    return run("qemu-system-x86_64", "-cpu", "EPYC", "-icount", "shift=0,sleep=off", "-m", "4G", "-nographic",
+    # With -icount the guest's clock counts instructions, so that slow emulation does not look like a hang. While
+    # the guest is idle its clock must follow the host's: with sleep=off, a wait for the disk would time out at once.
+    return run("qemu-system-x86_64", "-cpu", "EPYC", "-icount", "shift=0,sleep=on", "-m", "4G", "-nographic",
                "-no-reboot", "-nic", "none", "-drive", f"file={WORK}/disk,format=raw,if=none,id=disk",
                "-device", "nvme,drive=disk,serial=1", "-kernel", *downloads().glob("boot/vmlinuz*"),
                "-append", "root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet panic=-1 mitigations=off init=/init",
