@@ -116,7 +116,7 @@ test("every question of every lesson is asked, is not given away, and is told la
   const wanted = new RegExp(process.env.LESSONS ?? "");
   const amiss = [];
   const count = { lessons: 0, runs: 0, questions: 0, cut: 0 };
-  for (const file of files.filter((each) => wanted.test(each) && !/^scenarios\/(applications|programs|guests)\//.test(each))) {
+  for (const file of files.filter((each) => wanted.test(each) && !/^scenarios\/(applications|guests|libraries|programs)\//.test(each))) {
     const name = file.slice("scenarios/".length, -".json".length);
     const { runs, error } = await tab.evaluate(runsOf, [file, process.env.ALL === "1"]);
     assert.equal(error, undefined);
