@@ -138,11 +138,12 @@ test("an interrupted run ends with status 130, and leaves no temporary file", as
   assert.deepEqual(readdirSync(at("interrupted")), []);
 });
 
-test("the plug-in draws a block, and shows an error as text with its line", async () => {
-  const require = createRequire(at("package.json"));
-  const { default: plugin } = await import(pathToFileURL(require.resolve("orrery-sim/markdown-it")));
-  const render = (text, options) => require("markdown-it")().use(plugin, options).render(text.replaceAll("\n", "\r\n"), { path: at("talk.md") });
-  const block = (text, info = "") => `# Title\n\n\`\`\`orrery ${info}\n${text}\`\`\`\n`;
+const require = createRequire(at("package.json"));
+const { default: plugin } = await import(pathToFileURL(require.resolve("orrery-sim/markdown-it")));
+const render = (text, options, path = at("talk.md")) => require("markdown-it")().use(plugin, options).render(text.replaceAll("\n", "\r\n"), { path });
+const block = (text, info = "") => `# Title\n\n\`\`\`orrery ${info}\n${text}\`\`\`\n`;
+
+test("the plug-in draws a block, and shows an error as text with its line", () => {
   const svg = (html) => atob(/base64,([^"]+)"/.exec(html)[1]);
   const html = render(block(scenario.replace("Crash", "<b onload=\\\"x\\\">"), "--rename 'n2=Node two' --footer on"));
   assert.match(svg(html), /Node two[^]*seed/);
@@ -151,6 +152,26 @@ test("the plug-in draws a block, and shows an error as text with its line", asyn
   assert.throws(() => render(block(scenario, "--view nope"), { throwOnError: true }), /talk\.md:3: .*nope/);
   assert.match(render(block(scenario), { timeoutMs: 1 }), /talk\.md:3: not drawn within 1 ms/);
   assert.match(render("```json\n{}\n```\n"), /class="language-json"/);
+});
+
+test("the plug-in reports what a diagram leaves out", (context) => {
+  const { mock } = context.mock.method(console, "warn", () => undefined);
+  const warnings = (text) => {
+    mock.resetCalls();
+    assert.match(render(text), /<img/);
+    return mock.calls.map((call) => call.arguments[0]).join("\n");
+  };
+  assert.equal(warnings(block(scenario)), "");
+  assert.match(warnings(block(scenario.replace('"faults"', '"variants": {"a": {}, "b": {}, "c": {}}, "faults"'))), /talk\.md:3: note: .*not drawn: .*#c/);
+  assert.match(warnings(block("", "ring-join-leave#ring --view ring --size slide")), /talk\.md:3: note: \d pages/);
+});
+
+test("the plug-in rejects bad options, and flags that ask for other output", () => {
+  assert.throws(() => render("", { timeout: 1 }), /unknown option "timeout"; expected .*timeoutMs/);
+  assert.throws(() => render("", { flags: "--theme dark" }), /"flags": expected an array/);
+  for (const flags of ["--help", "-o a.png", "--as=mermaid"])
+    assert.throws(() => render(block(scenario, flags), { throwOnError: true }), /talk\.md:3: \S+ does not apply to a block/);
+  assert.throws(() => render(block(scenario), { throwOnError: true }, at("gone/talk.md")), /talk\.md:3: .*gone: no such directory/);
 });
 
 test("the example deck has three diagrams that fit their slides in Chromium", async () => {

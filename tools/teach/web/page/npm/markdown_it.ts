@@ -1,7 +1,7 @@
 // A markdown-it plug-in that replaces each fenced `orrery` block with its diagram. markdown-it cannot wait, so each block
 // is drawn by a child process that runs `orrery draw`.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,6 +14,23 @@ export interface Options {
   throwOnError?: boolean;
   timeoutMs?: number;
 }
+
+const optionChecks: Record<string, [expected: string, isValid: (value: unknown) => boolean]> = {
+  flags: ["an array of strings", (value) => Array.isArray(value) && value.every((word) => typeof word === "string")],
+  throwOnError: ["true or false", (value) => typeof value === "boolean"],
+  timeoutMs: ["a positive integer", (value) => Number.isInteger(value) && Number(value) > 0],
+};
+
+function checkOptions(options: Options): void {
+  for (const [name, value] of Object.entries(options)) {
+    const check = optionChecks[name];
+    if (check === undefined) throw new Error(`orrery: unknown option "${name}"; expected ${Object.keys(optionChecks).join(", ")}`);
+    if (value !== undefined && !check[1](value)) throw new Error(`orrery: option "${name}": expected ${check[0]}`);
+  }
+}
+
+/** With these flags, `orrery draw` would not write the SVG file that the plug-in reads. */
+const otherOutput = /^(-[oh]|--(output|as|sheet|help)(=|$))/;
 
 interface Block {
   /** What follows `orrery` after the opening fence: arguments of `orrery draw`. */
@@ -31,23 +48,31 @@ function wordsOf(info: string): string[] {
   return words.map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, "$1$2"));
 }
 
-/** Throws an Error whose message begins with the place in the Markdown file. */
+/** Prints warnings. They, and the message of the Error that it throws, begin with the place in the Markdown file. */
 function draw({ words, text, file, line }: Block, { flags = [], timeoutMs = 60_000 }: Options): string {
+  const place = (message: string): string => located(message, file ?? "Markdown", line);
+  const all = overridden(["--footer", "off"], overridden(flags, words));
+  const refused = all.find((word) => otherOutput.test(word));
+  if (refused !== undefined) throw new Error(place(`${refused} does not apply to a block, which always becomes an SVG image`));
+  const cwd = file === undefined ? "." : dirname(file);
+  if (!existsSync(cwd)) throw new Error(place(`${cwd}: no such directory`));
   const directory = mkdtempSync(join(tmpdir(), "orrery-"));
   try {
     const output = join(directory, "diagram.svg");
-    const all = overridden(["--footer", "off"], overridden(flags, words));
     const program = fileURLToPath(new URL("orrery.js", import.meta.url));
     const subject = text.trim() === "" ? [] : ["-"];
     const { status, stderr, error } = spawnSync(process.execPath, [program, "draw", ...subject, "-o", output, ...all], {
       input: "\n".repeat(line) + text,  // so that an error's line is that of the Markdown file
-      cwd: file === undefined ? undefined : dirname(file),
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" },
+      cwd, env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" },
       encoding: "utf8", timeout: timeoutMs, killSignal: "SIGKILL",
     });
-    if (status === 0) return readFileSync(output, "utf8");
-    const reason = status === null && error?.message.includes("ETIMEDOUT") ? `not drawn within ${timeoutMs} ms` : stderr || String(error);
-    throw new Error(located(reason, file ?? "Markdown", line));
+    if (status === null && error?.message.includes("ETIMEDOUT")) throw new Error(place(`not drawn within ${timeoutMs} ms`));
+    if (status !== 0) throw new Error(place(stderr || String(error)));
+    const warnings = stderr.split(/\r?\n/).filter((each) => each !== "" && !each.startsWith("wrote "));
+    const pages = readdirSync(directory).length - 1;  // several pages also get a file each
+    if (pages > 1) warnings.push(`note: ${pages} pages are stacked in one image; --from and --to select a part`);
+    for (const warning of warnings) console.warn(place(warning));
+    return readFileSync(output, "utf8");
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
@@ -79,6 +104,7 @@ function imageOf(svg: string): string {
 }
 
 export default function orrery(markdown: MarkdownIt, options: Options = {}): void {
+  checkOptions(options);
   const otherFence = markdown.renderer.rules.fence;
   markdown.renderer.rules.fence = (tokens, index, settings, env: { path?: string } | undefined, renderer) => {
     const token = tokens[index];
