@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/plan/backend.hpp"
+#include "tools/base/console/version.hpp"
 #include "tools/render/diagrams/default_view.hpp"
 #include "tools/render/events/text.hpp"
 
@@ -112,7 +113,12 @@ PictureRuns picture_runs(const std::vector<scenario::Scenario>& scenarios, const
     if (output == nullptr) continue;
     RunSpec spec = spec_of(each.plan, overrides);
     spec.limits = limits_until(until);
-    recorder.add(each, spec, Executor(silent_process()).run(first_of(each), spec, {output}).result);
+    const sim::RunResult result = Executor(silent_process()).run(first_of(each), spec, {output}).result;
+    // A diagram shows a violation, but not the other ways in which a run can go wrong.
+    if (!result.as_expected && !result.violation && until.empty() && console.verbosity >= 0)
+      console.err << fmt::format("warning: {}: the run did not end as expected; `{} run` gives the reason\n",
+                                 label_of(each.plan), program_name());
+    recorder.add(each, spec, result);
   }
   return recorder.finish(console);
 }

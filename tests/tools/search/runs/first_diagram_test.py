@@ -280,6 +280,22 @@ class LongRuns(DiagramTest):
         self.assertIn("VIOLATED at", labels_in(self.directory / "site/figures/disk-fills-hovering-metrics.svg"))
 
 
+class UnexpectedRuns(DiagramTest):
+    def warnings(self, fault, *options):
+        (self.directory / "a.json").write_text(json.dumps({
+            "name": "A crash", "duration": "400ms", "system": {"kind": "raft", "nodes": 3},
+            "faults": [{"crash": "n1", **fault}]}))
+        return subprocess.run([ORRERY, "draw", "a.json", "-o", "a.svg", *options], cwd=self.directory,
+                              capture_output=True, encoding="utf-8", check=True).stderr
+
+    def test_a_fault_that_never_fires_is_drawn_with_a_warning(self):
+        self.assertIn("warning: a.json: the run did not end as expected", self.warnings({"when": "n1.term == 9"}))
+
+    def test_a_passing_or_shortened_run_gets_no_warning(self):
+        self.assertNotIn("warning", self.warnings({"at": "300ms"}))
+        self.assertNotIn("warning", self.warnings({"at": "300ms"}, "--until", "200ms"))
+
+
 class Exercises(DiagramTest):
     def test_a_ring_can_be_drawn_for_an_answer_that_follows_a_violation(self):
         scenario = TESTS.parent / "scenarios/hashing/rebalance-during-writes.json#lets-go-too-soon"
