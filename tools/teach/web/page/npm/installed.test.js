@@ -22,6 +22,8 @@ after(() => rmSync(home, { recursive: true }));
 writeFileSync(at("package.json"), "{}");
 execFileSync("npm", ["install", "--ignore-scripts", "--no-audit", "--no-fund", archive, "markdown-it", "@marp-team/marp-cli"], { cwd: home, stdio: "pipe" });
 const packaged = at("node_modules/.bin/orrery");
+const require = createRequire(at("package.json"));
+const { default: plugin } = await import(pathToFileURL(require.resolve("orrery-sim/markdown-it")));
 
 function run(program, words, options = {}) {
   const { status, stdout, stderr } = spawnSync(program, words, { argv0: "orrery", cwd: home, encoding: "utf8", maxBuffer: 1e9, ...options });
@@ -138,8 +140,6 @@ test("an interrupted run ends with status 130, and leaves no temporary file", as
   assert.deepEqual(readdirSync(at("interrupted")), []);
 });
 
-const require = createRequire(at("package.json"));
-const { default: plugin } = await import(pathToFileURL(require.resolve("orrery-sim/markdown-it")));
 const render = (text, options, path = at("talk.md")) => require("markdown-it")().use(plugin, options).render(text.replaceAll("\n", "\r\n"), { path });
 const block = (text, info = "") => `# Title\n\n\`\`\`orrery ${info}\n${text}\`\`\`\n`;
 
@@ -163,7 +163,7 @@ test("the plug-in reports what a diagram leaves out", (context) => {
   };
   assert.equal(warnings(block(scenario)), "");
   assert.match(warnings(block(scenario.replace('"faults"', '"variants": {"a": {}, "b": {}, "c": {}}, "faults"'))), /talk\.md:3: note: .*not drawn: .*#c/);
-  assert.match(warnings(block("", "ring-join-leave#ring --view ring --size slide")), /talk\.md:3: note: \d pages/);
+  assert.match(warnings(block("", "leader-crash --view sequence --pages 2")), /talk\.md:3: note: 2 pages/);
 });
 
 test("the plug-in rejects bad options, and flags that ask for other output", () => {

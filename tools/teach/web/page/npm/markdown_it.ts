@@ -70,7 +70,7 @@ function draw({ words, text, file, line }: Block, { flags = [], timeoutMs = 60_0
     if (status !== 0) throw new Error(place(stderr || String(error)));
     const warnings = stderr.split(/\r?\n/).filter((each) => each !== "" && !each.startsWith("wrote "));
     const pages = readdirSync(directory).length - 1;  // several pages also get a file each
-    if (pages > 1) warnings.push(`note: ${pages} pages are stacked in one image; --from and --to select a part`);
+    if (pages > 1) warnings.push(`note: ${pages} pages share one image; --from and --to select a part`);
     for (const warning of warnings) console.warn(place(warning));
     return readFileSync(output, "utf8");
   } finally {
