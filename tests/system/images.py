@@ -34,6 +34,9 @@ ROOT, ORDINARY_USER = 0, 65534
 REGISTRY_PORT = 5000
 REGISTRY = f"localhost:{REGISTRY_PORT}"
 SHOP_IMAGES = ("app", "nginx", "postgres", "redis")
+# The shop reports no leader, lock holder or change of state, so these generated faults have nothing to aim at.
+FAULTS_THAT_NEED_STATE_RECORDS = {"leader_partition", "leader_links", "leader_crash", "holder_pause", "stall_at_change",
+                                  "crash_at_change"}
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 HIDE_SERVERS = """set -e
 for path in /usr/lib/postgresql /usr/share/postgresql /etc/nginx /usr/lib/python3* /usr/bin/python3* /usr/bin/gunicorn \
@@ -176,7 +179,8 @@ def fixed_version_passes(workspace, user):
     (result,) = report["results"]
     assert result["outcomes"]["pass"] == seeds, result["outcomes"]
     assert not result.get("warnings"), result["warnings"]
-    assert all(fault["fired"] for fault in result["faults"]), result["faults"]
+    unfired = {fault["id"] for fault in result["faults"] if not fault["fired"]}
+    assert unfired == FAULTS_THAT_NEED_STATE_RECORDS, unfired
 
 
 def digest_repeats(workspace):

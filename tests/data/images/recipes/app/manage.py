@@ -52,8 +52,8 @@ def audit():
     print(f"{len(acknowledged)} orders were acknowledged, and {counts.total()} are stored")
     if not acknowledged:
         sys.exit("no order was acknowledged")
-    if lost := sorted(acknowledged - counts.keys()):
-        sys.exit(f"lost orders: {' '.join(lost)}")
+    lost = sorted(acknowledged - counts.keys())
+    print(json.dumps({"assert": "always", "name": "no order is lost", "holds": not lost, "details": {"lost": lost}}))
     if duplicates := [order for order, count in counts.items() if count > 1]:
         sys.exit(f"duplicate orders: {' '.join(duplicates)}")
 
