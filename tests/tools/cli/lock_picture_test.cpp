@@ -34,6 +34,12 @@ TEST_CASE("the picture of a fenced lock: belief, truth, the end of the lease, th
   CHECK(shows(unfenced, "The resource rejects late writes"));
 }
 
+TEST_CASE("a rejected write does not have the sign of a violation") {
+  const Folder folder;
+  CHECK(!shows(picture(folder, "scenarios/locking/gc-pause.json#fenced", "a.dot"), "octagon"));
+  CHECK(shows(picture(folder, "scenarios/locking/gc-pause.json#unfenced", "b.dot"), "octagon"));
+}
+
 TEST_CASE("the picture of Redlock: each server says whom it has given the lock") {
   const Folder folder;
   const std::string jump = picture(folder, "scenarios/locking/redlock-clock-jump.json#wall-clock", "a.dot");

@@ -161,7 +161,7 @@ class LockLanes {
       });
     for (const Index refusal : refusals_[node])
       panel_.points.push_back(
-          {{fact_at(refusal)->label, {Tone::harm}, {refusal}}, lane, {record(refusal).time, refusal}, Symbol::stop});
+          {{fact_at(refusal)->label, {Tone::harm}, {refusal}}, lane, {record(refusal).time, refusal}, Symbol::dot});
   }
 
   void add_state_changes(Mark& mark, TraceTime time, std::uint64_t event) const {
