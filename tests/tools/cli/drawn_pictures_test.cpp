@@ -133,6 +133,18 @@ TEST_CASE("of more variants the first is drawn, and the others are named; --vari
   CHECK_FALSE(folder.has("c.dot"));
 }
 
+TEST_CASE("pages of an earlier, longer diagram are kept and reported") {
+  const Folder folder;
+  const auto draw = [&](const char* pages) {
+    return orrery({"draw", "leader-crash", "--view", "sequence", "--pages", pages, "-o", folder.at("a.dot")}).err;
+  };
+  CHECK_FALSE(has(draw("3"), "not a page"));
+  CHECK_FALSE(has(draw("3"), "not a page"));
+  CHECK(has(draw("2"), "a-3.dot exists, but is not a page of this diagram"));
+  CHECK(has(draw("1"), "a-1.dot exists, but is not a page of this diagram"));
+  CHECK(folder.has("a-3.dot"));
+}
+
 TEST_CASE("the diagram shows a write that violates a property, and what it overwrote") {
   const Folder folder;
   CHECK(orrery({"draw", "scenarios/locking/gc-pause.json#unfenced", "-o", folder.at("a.dot")}).status == 0);

@@ -1,8 +1,10 @@
 // Draws runs and writes the files. The options are read in drawing_options.cpp.
 #include "tools/search/runs/drawing.hpp"
 
+#include <filesystem>
 #include <ostream>
 #include <stdexcept>
+#include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
@@ -40,6 +42,15 @@ void warn_of_missing_fonts(const std::vector<diagrams::Figure>& figures, const s
     console.err << fmt::format("warning: {}: {}\n", path, warning);
 }
 
+/// A file that looks like the next page is probably left from a longer diagram. It may be the user's, so it is kept.
+void warn_of_further_page(std::size_t pages, const std::string& path, Console& console) {
+  const std::vector<std::string> longer = diagrams::page_paths(path, pages + 1);
+  const std::string& next = pages == 1 ? longer.front() : longer.back();
+  std::error_code failed;
+  if (console.verbosity >= 0 && std::filesystem::exists(next, failed))
+    console.err << fmt::format("note: {} exists, but is not a page of this diagram\n", next);
+}
+
 /// `make` may throw std::invalid_argument.
 template <class Make>
 void write_figures(const std::string& path, const std::string& name, Console* console, Make&& make,
@@ -52,7 +63,9 @@ void write_figures(const std::string& path, const std::string& name, Console* co
     const std::string note = figures.front().note.empty() ? "" : " (" + figures.front().note + ")";
     for (const std::string& written : diagrams::render_all(figures, path, {animated, warn}))
       if (console != nullptr && console->verbosity >= 0) console->err << "wrote " << written << note << '\n';
-    if (console != nullptr) warn_of_missing_fonts(figures, path, *console);
+    if (console == nullptr) return;
+    warn_of_missing_fonts(figures, path, *console);
+    warn_of_further_page(figures.size(), path, *console);
   } catch (const diagrams::RenderError& error) {
     throw BadInput(error.what());
   } catch (const std::invalid_argument& error) {
