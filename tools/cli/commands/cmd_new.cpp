@@ -107,9 +107,10 @@ int new_project(Console& console, const NewOptions& options) {
       throw BadInput(fmt::format("{}: expected a new or empty directory", options.project));
   write_files(options.project,
               options.one_file ? one_file_project(system, options.git) : project_files(system, options.git));
-  if (console.verbosity >= 0)
-    console.err << fmt::format("wrote {0}; next: cd {0} && meson setup build && meson test -C build{1}\n",
-                               shell_word(options.project), options.one_file ? " -v" : "");
+  if (console.verbosity < 0) return as_expected;
+  console.err << fmt::format("wrote {0}; next: cd {0} && meson setup build && meson test -C build{1}\n",
+                             shell_word(options.project), options.one_file ? " -v" : "");
+  if (options.git.empty()) console.err << "it needs the library of Orrery's Debian package, or else --git\n";
   return as_expected;
 }
 
