@@ -154,6 +154,13 @@ test("the plug-in draws a block, and shows an error as text with its line", () =
   assert.match(render("```json\n{}\n```\n"), /class="language-json"/);
 });
 
+test("an error's column counts the prefixes of a list and a quote", () => {
+  const column = (prefix) =>
+    Number(/talk\.md:7:(\d+):/.exec(render(block(scenario.replace('"n1"', '"n9"')).replaceAll(/^(?=.)/gm, prefix)))[1]);
+  assert.equal(column("> "), column("") + 2);
+  assert.equal(column(">   > "), column("") + 6);
+});
+
 test("the plug-in reports what a diagram leaves out", (context) => {
   const { mock } = context.mock.method(console, "warn", () => undefined);
   const warnings = (text) => {

@@ -103,8 +103,18 @@ function imageOf(svg: string): string {
     `src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}"></p>\n`;
 }
 
+/** markdown-it removes the prefixes of lists and quotes from a block. Spaces in their place keep an error's column right. */
+function indented(content: string, sourceLines: string[]): string {
+  return content.split("\n").map((line, index) => line && line.padStart(sourceLines[index]?.length ?? 0)).join("\n");
+}
+
 export default function orrery(markdown: MarkdownIt, options: Options = {}): void {
   checkOptions(options);
+  markdown.core.ruler.push("orrery", ({ src, tokens }) => {
+    for (const token of tokens)
+      if (token.type === "fence" && token.map !== null && wordsOf(token.info)[0] === "orrery")
+        token.content = indented(token.content, src.split("\n").slice(token.map[0] + 1));
+  });
   const otherFence = markdown.renderer.rules.fence;
   markdown.renderer.rules.fence = (tokens, index, settings, env: { path?: string } | undefined, renderer) => {
     const token = tokens[index];
