@@ -209,7 +209,10 @@ void require_system(const Console& console, std::string_view name) {
 std::vector<Target> targets_of(const std::vector<std::string>& arguments, Console& console) {
   if (arguments.empty() && !console.default_target.empty()) return {{console.default_target, {}}};
   std::vector<PassedOver> passed_over;
-  std::vector<Target> targets = find_targets(arguments, &passed_over);
+  std::vector<std::string> native_systems;
+  native_systems.reserve(console.native_systems.size());
+  for (const System* system : console.native_systems) native_systems.push_back(system->name);
+  std::vector<Target> targets = find_targets(arguments, &passed_over, native_systems);
   for (const Target& target : targets)
     if (is_pack(target.file) && targets.size() > 1)
       throw BadInput(

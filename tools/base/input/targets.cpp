@@ -113,7 +113,8 @@ std::string missing_in(const nlohmann::json& system) {
 }
 
 /// What is missing to run the file's system, or the system of a file that it extends; empty if nothing is.
-std::string missing_for(const nlohmann::json& json, const fs::path& file, int depth = 0) {
+std::string missing_for(const nlohmann::json& json, const fs::path& file,
+                        const std::vector<std::string>& native_systems, int depth = 0) {
   constexpr int most_depth = 8;
   if (!json.is_object()) return "";
   for (const nlohmann::json& base : json.value("extends", nlohmann::json())) {
@@ -121,24 +122,27 @@ std::string missing_for(const nlohmann::json& json, const fs::path& file, int de
     const fs::path path = file.parent_path() / base.get<std::string>();
     const PlainText plain = read_plain(located(path.string()));
     if (!plain.why_not.empty() || scenario::is_nested_too_deep(plain.text)) continue;
-    if (std::string missing = missing_for(nlohmann::json::parse(plain.text, nullptr, false), path, depth + 1);
+    if (std::string missing =
+            missing_for(nlohmann::json::parse(plain.text, nullptr, false), path, native_systems, depth + 1);
         !missing.empty())
       return missing;
   }
   if (!json.contains("system") || !json["system"].is_object()) return "";
   const std::string kind = json["system"].value("kind", nlohmann::json()).is_string() ? json["system"]["kind"] : "";
+  if (sim::contains(native_systems, kind)) return fmt::format("the system {} needs the native program for Linux", kind);
   if (std::string missing = missing_in(json["system"]); !missing.empty()) return missing;
   const std::string_view package = guest::missing_package(kind);
   return package.empty() ? "" : fmt::format("it is available only if {} is installed at build time", package);
 }
 
 /// Why the file is skipped. Returns nothing if it has a top-level key unique to scenarios, or is not JSON.
-std::optional<PassedOver> reason_to_skip_file(const std::string& path) {
+std::optional<PassedOver> reason_to_skip_file(const std::string& path, const std::vector<std::string>& native_systems) {
   const PlainText plain = read_plain(located(path));
   if (!plain.why_not.empty() || scenario::is_nested_too_deep(plain.text)) return std::nullopt;
   const nlohmann::json json = nlohmann::json::parse(plain.text, nullptr, false);
   if (json.is_discarded()) return std::nullopt;
-  if (const std::string missing = missing_for(json, path); !missing.empty()) return PassedOver{path, missing};
+  if (const std::string missing = missing_for(json, path, native_systems); !missing.empty())
+    return PassedOver{path, missing};
   static constexpr std::array<const char*, 5> telling{"orrery", "system", "extends", "workload", "faults"};
   if (std::ranges::any_of(telling, [&](const char* key) { return json.contains(key); })) return std::nullopt;
   return PassedOver{path, json.is_object() ? why_no_scenario(json) : ""};
@@ -147,8 +151,8 @@ std::optional<PassedOver> reason_to_skip_file(const std::string& path) {
 bool is_base(const std::string& path) { return fs::path(path).filename().string().starts_with('_'); }
 
 /// The scenarios in a directory, optionally with the base files that they extend.
-std::vector<std::string> scenarios_in(const std::string& folder, bool with_bases,
-                                      std::vector<PassedOver>* passed_over) {
+std::vector<std::string> scenarios_in(const std::string& folder, bool with_bases, std::vector<PassedOver>* passed_over,
+                                      const std::vector<std::string>& native_systems) {
   std::vector<std::string> files;
   std::string meant;
   const auto pass_over = [&](PassedOver file) {
@@ -157,7 +161,7 @@ std::vector<std::string> scenarios_in(const std::string& folder, bool with_bases
   };
   for (std::string& path : json_files_in(folder)) {
     if (path.ends_with("schema.json") || (is_base(path) && !with_bases)) continue;
-    std::optional<PassedOver> passed = is_base(path) ? std::nullopt : reason_to_skip_file(path);
+    std::optional<PassedOver> passed = is_base(path) ? std::nullopt : reason_to_skip_file(path, native_systems);
     if (passed)
       pass_over(*std::move(passed));
     else
@@ -214,12 +218,14 @@ std::optional<std::string> generated_system(const std::string& argument) {
 
 std::vector<std::string> json_files_in(const std::string& folder) { return files_in(folder, json_endings); }
 
-std::vector<Target> find_targets(const std::vector<std::string>& arguments, std::vector<PassedOver>* passed_over) {
+std::vector<Target> find_targets(const std::vector<std::string>& arguments, std::vector<PassedOver>* passed_over,
+                                 const std::vector<std::string>& native_systems) {
   if (arguments.empty()) throw BadInput("nothing selected; expected a scenario: FILE, DIR, FILE#variant or -");
   std::vector<Target> targets;
   for (const std::string& argument : arguments) {
     if (is_folder(argument)) {
-      for (std::string& file : scenarios_in(argument, false, passed_over)) targets.push_back({std::move(file), {}});
+      for (std::string& file : scenarios_in(argument, false, passed_over, native_systems))
+        targets.push_back({std::move(file), {}});
     } else {
       targets.push_back(generated_system(argument) ? Target{argument, {}} : find_file(argument));
     }
@@ -232,7 +238,7 @@ std::vector<std::string> find_files(const std::vector<std::string>& arguments) {
   std::vector<std::string> files;
   for (const std::string& argument : arguments) {
     if (is_folder(argument)) {
-      for (std::string& file : scenarios_in(argument, true, nullptr)) files.push_back(std::move(file));
+      for (std::string& file : scenarios_in(argument, true, nullptr, {})) files.push_back(std::move(file));
       continue;
     }
     Target target = find_file(argument);

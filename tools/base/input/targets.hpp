@@ -28,9 +28,11 @@ struct PassedOver {
 /// The files that the arguments name, folders replaced by the scenarios in them: JSON files whose names don't begin
 /// with `_` and that have the look of a scenario, or can't be read as JSON at all, so that a broken one is not
 /// overlooked. What else is there is added to `passed_over`, if that is not null. Throws BadInput: a file that is not
-/// there, a folder without a scenario, no argument at all.
+/// there, a folder without a scenario, no argument at all. Directory entries that use one of `native_systems` are
+/// skipped, because this build cannot run them.
 [[nodiscard]] std::vector<Target> find_targets(const std::vector<std::string>& arguments,
-                                               std::vector<PassedOver>* passed_over = nullptr);
+                                               std::vector<PassedOver>* passed_over = nullptr,
+                                               const std::vector<std::string>& native_systems = {});
 
 /// As find_targets(), without variants: in folders also the files that begin with `_`, which scenarios extend.
 [[nodiscard]] std::vector<std::string> find_files(const std::vector<std::string>& arguments);

@@ -56,6 +56,17 @@ TEST_CASE("what is JSON but no scenario is passed over in a folder, and so are b
         std::string::npos);
 }
 
+TEST_CASE("a directory skips the scenarios of a system that needs the native program, and those that extend them") {
+  const Folder folder;
+  const std::string good = folder.write("good.json", echo_scenario);
+  folder.write("_server.json", R"({"system": {"kind": "programs", "nodes": {"n1": "no-such-server"}}})");
+  folder.write("server.json", R"({"extends": "_server.json"})");
+  std::vector<PassedOver> skipped;
+  CHECK(files_of(find_targets({folder.str()}, &skipped, {"programs"})) == std::vector<std::string>{good});
+  REQUIRE(skipped.size() == 1);
+  CHECK(skipped[0].why == "the system programs needs the native program for Linux");
+}
+
 TEST_CASE("a folder says which file was probably meant to be a scenario") {
   const Folder folder;
   folder.write("good.JSON", echo_scenario);

@@ -130,6 +130,15 @@ test("what needs the native program says so", () => {
   }
 });
 
+test("a directory skips the scenarios that need the native program", () => {
+  mkdirSync(at("mixed"));
+  writeFileSync(at("mixed/raft.json"), scenario);
+  cpSync("tests/outside/unsynced-counter.json", at("mixed/binaries.json"));
+  const { status, stderr } = run(packaged, ["run", "mixed"]);
+  assert.equal(status, 0, stderr);
+  assert.match(stderr, /binaries.json: skipped: the system programs needs the native program/);
+});
+
 test("an interrupted run ends with status 130, and leaves no temporary file", async () => {
   mkdirSync(at("interrupted"));
   const child = spawn(packaged, ["run", "leader-crash", "--set", "duration=100h", "--trace", "t.jsonl"], { cwd: at("interrupted"), stdio: "ignore" });
