@@ -75,6 +75,7 @@ Json report_of(const Shrunk& shrunk, const std::string& file, std::uint64_t seed
   json["depends"] = shrunk.depends;
   json["without_mutants"] = shrunk.without_mutants;
   json["fewer_faults"] = shrunk.fewer_faults;
+  json["changed_options"] = shrunk.changed_options;
   json["tries"] = shrunk.tries;
   json["file"] = file;
   json["reproduce"] = file.empty() ? "" : program_name() + " run " + shell_word(file);
@@ -108,6 +109,8 @@ void write_words(Console& console, const Shrunk& shrunk, const std::string& file
       console.out << "the time limit cut the work short, so another machine may give another file\n";
     if ((!shrunk.minimal || shrunk.timed_out) && !was_interrupted) console.out << more_time(time) << '\n';
     if (!shrunk.depends.empty()) console.out << fmt::format("depends on {}\n", shrunk.depends);
+    for (const std::string& change : shrunk.changed_options)
+      console.out << fmt::format("changed option {}\n", visible(change));
     if (!shrunk.fewer_faults.empty()) console.out << visible_lines(shrunk.fewer_faults) << '\n';
     if (!shrunk.without_mutants.empty())
       console.out << fmt::format(

@@ -7,6 +7,7 @@
 
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
+#include "sim/language/words.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -84,6 +85,15 @@ std::optional<Duration> duration_in(const Json& object, const std::string& key) 
   } catch (const sim::ValueError&) {
     return std::nullopt;
   }
+}
+
+Json::json_pointer place_of(const OptionSpec& option) {
+  return Json::json_pointer("/system/" + sim::replaced(option.name, ".", "/"));
+}
+
+const OptionValue& value_of(const OptionSpec& option, const sim::Plan& plan) {
+  const auto written = plan.system_setup.options.find(option.name);
+  return written == plan.system_setup.options.end() ? option.standard : written->second;
 }
 
 std::string rounded(Duration time, int digits) {

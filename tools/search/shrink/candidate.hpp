@@ -68,6 +68,10 @@ struct Candidate {  // NOLINT(bugprone-exception-escape): JSON moves without thr
 [[nodiscard]] std::size_t length_of(const Json& file, const char* list);
 /// Returns nullopt if the member is missing or is not a single duration.
 [[nodiscard]] std::optional<Duration> duration_in(const Json& object, const std::string& key);
+/// Where a scenario file sets the option.
+[[nodiscard]] Json::json_pointer place_of(const OptionSpec& option);
+/// The option's value in the plan, or else its default.
+[[nodiscard]] const OptionValue& value_of(const OptionSpec& option, const sim::Plan& plan);
 /// Formats a duration with this many significant digits.
 [[nodiscard]] std::string rounded(Duration time, int digits);
 

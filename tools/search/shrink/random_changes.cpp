@@ -16,7 +16,6 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/digest.hpp"
-#include "sim/language/words.hpp"
 #include "tools/search/shrink/fault_list.hpp"
 #include "tools/search/shrink/passes.hpp"
 
@@ -34,9 +33,8 @@ std::uint64_t weight_of(const Candidate& candidate) {
 }
 
 /// Values that may shorten a run, the boldest first. A duration may be a timeout or an interval, so it moves both ways.
-std::vector<Json> other_values(const OptionSpec& option, const orrery::OptionValues& current) {
-  const auto written = current.find(option.name);
-  const OptionValue& value = written == current.end() ? option.standard : written->second;
+std::vector<Json> other_values(const OptionSpec& option, const sim::Plan& current) {
+  const OptionValue& value = value_of(option, current);
   const auto scaled = [](Duration time, std::int64_t percent) { return rounded(time / 100 * percent, 2); };
   std::vector<Json> values;
   for (const std::int64_t percent : {10, 1'000, 400, 50, 200}) {
@@ -54,7 +52,7 @@ std::vector<Json> other_values(const OptionSpec& option, const orrery::OptionVal
 }
 
 Json with_option(Json file, const OptionSpec& option, Json value) {
-  const Json::json_pointer place("/system/" + sim::replaced(option.name, ".", "/"));
+  const Json::json_pointer place = place_of(option);
   if (file.contains(place.parent_pointer()) && !file[place.parent_pointer()].is_object()) return nullptr;
   file[place] = std::move(value);
   return file;
@@ -67,7 +65,7 @@ bool may_change_timing(const Reduction& reduction) {
 }
 
 /// Takes the first other value of the option that shortens the run notably.
-void change_option(Reduction& reduction, const OptionSpec& option, const orrery::OptionValues& current) {
+void change_option(Reduction& reduction, const OptionSpec& option, const sim::Plan& current) {
   const std::vector<Json> values = other_values(option, current);
   const auto file_at = [&](std::size_t i) { return with_option(reduction.file(), option, values[i]); };
   reduction.take_first(values.size(), file_at, {.seeds = 2, .events_percent = 85});
@@ -132,7 +130,7 @@ class RandomChanges {
     // Many options have no other values.
     for (std::size_t tries = 0; tries < options.size(); ++tries) {
       const OptionSpec& option = options[below(options.size())];
-      const std::vector<Json> values = other_values(option, plan_.system_setup.options);
+      const std::vector<Json> values = other_values(option, plan_);
       if (values.empty()) continue;
       Json changed = with_option(file_, option, values[below(values.size())]);
       if (!changed.is_null()) file_ = std::move(changed);
@@ -229,8 +227,7 @@ void pass::shorten_run(Reduction& reduction) {
   for (std::uint64_t before = ~std::uint64_t{0}; reduction.current().events() < before && !is_done();) {
     before = reduction.current().events();
     remove_nodes(reduction);
-    const orrery::OptionValues current =
-        plan_with_seed(*recorded.plan.system, reduction.file(), reduction.current().seed).system_setup.options;
+    const sim::Plan current = plan_with_seed(*recorded.plan.system, reduction.file(), reduction.current().seed);
     for (const OptionSpec& option : recorded.plan.system->options)
       if (!is_done()) change_option(reduction, option, current);
     if (is_list_of_steps(reduction.file())) continue;

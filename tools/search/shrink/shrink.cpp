@@ -27,7 +27,8 @@ namespace orrery::tools {
 // For passing the result between processes. Both run the same program, so this format need not be stable.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Shrunk::Size, actions, events)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Shrunk, outcome, why, claim, crash, text, seed, before, after, has_steps, nodes,
-                                   depends, rare, without_mutants, fewer_faults, minimal, timed_out, tries)
+                                   depends, rare, without_mutants, fewer_faults, changed_options, minimal, timed_out,
+                                   tries)
 
 namespace {
 
@@ -168,6 +169,20 @@ void describe_seeds(const Candidate& candidate, Shrunk& report) {
                         : fmt::format("{} of {} other seeds fail in the same way", others.failing, others.tried);
 }
 
+/// See Shrunk::changed_options. `plan` was loaded from `file`.
+std::vector<std::string> options_changed_in(const Json& file, const sim::Plan& plan, const Recorded& original) {
+  std::vector<std::string> changes;
+  for (const OptionSpec& option : plan.system->options) {
+    if (option.name == "nodes" || value_of(option, plan) == value_of(option, original.plan)) continue;
+    const Json::json_pointer place = place_of(option);
+    const auto text_in = [&](const Json& root) {
+      return root.contains(place) ? trace::line_of(root.at(place)) : "default";
+    };
+    changes.push_back(fmt::format("{}: {} -> {}", option.name, text_in(original.document), text_in(file)));
+  }
+  return changes;
+}
+
 /// Writes the candidate as a scenario file, with its origin and a summary of its run.
 void write_minimized(const BestOfSeeds& best, const Recorded& found, const Acceptance& acceptance, Shrunk& report) {
   const Candidate& candidate = best.candidate;
@@ -189,6 +204,7 @@ void write_minimized(const BestOfSeeds& best, const Recorded& found, const Accep
   expect_failure(file, found.failure);
   const sim::Plan plan = plan_with_seed(*found.plan.system, file, candidate.seed);
   report.nodes = static_cast<std::uint32_t>(plan.nodes.size());
+  report.changed_options = options_changed_in(file, plan, found);
   acceptance.budget().report("writing the summary");
   const FailureSummary summary =
       candidate.fell.summary.text.empty() ? summary_of_failure(plan, acceptance.budget()) : candidate.fell.summary;

@@ -76,6 +76,8 @@ struct Shrunk {
   std::string without_mutants;
   /// If fewer faults also make unmodified binaries fail, but in a run that is larger than the input: those faults.
   std::string fewer_faults;
+  /// The system's options that differ from the original run's, such as `heartbeat: "50ms" -> default`.
+  std::vector<std::string> changed_options;
   bool minimal = false;     ///< no step or node can be removed; false: the budget ran out before this was known
   bool timed_out = false;   ///< time ran out before the budget did, so another machine may give another file
   std::uint64_t tries = 0;  ///< runs and parts of runs that were tried

@@ -38,6 +38,14 @@ TEST_CASE_FIXTURE(BrokenFile, "for machines") {
   CHECK(report.at("events").at("after") < report.at("events").at("before"));
 }
 
+TEST_CASE_FIXTURE(BrokenFile, "the report lists the options that the minimized file has changed") {
+  const std::string small = folder.at("small.json");
+  CHECK(Json::parse(orrery({"shrink", file, "-o", small, "--json"}).out).at("changed_options").empty());
+  const Ran shrunk = orrery({"shrink", file, "--set", "system.retry=900ms", "-o", small});
+  REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
+  CHECK(shrunk.out.find("\nchanged option retry: \"900ms\" -> default\n") != std::string::npos);
+}
+
 TEST_CASE_FIXTURE(BrokenFile, "two processes find what one finds") {
   Json reports[2];
   std::string texts[2];
