@@ -237,7 +237,7 @@ class LessonRun {
   }
 
   void add_others(const RecordedRun& run, const Drawing& own) {
-    diagrams::ViewOptions options{.max_messages = kMessagesOfOtherViews};
+    diagrams::ViewOptions options{.max_messages = kMessagesOfOtherViews, .is_view_extra = true};
     for (const diagrams::View& view : diagrams::views()) {
       const bool seldom = std::find(kSeldomTelling.begin(), kSeldomTelling.end(), view.name) != kSeldomTelling.end();
       if (view.scenes == nullptr || view.name == own.view->name || seldom) continue;

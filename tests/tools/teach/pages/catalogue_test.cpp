@@ -175,6 +175,17 @@ TEST_CASE("a lesson's page has the view that suits its run, with the author's na
   CHECK(has(read_file(folder.at("site/figures/lock-run-lock-narrow.svg")).value_or(""), "Client 1"));
 }
 
+TEST_CASE("a lesson offers the views lock and failover only for a run that has a lock or a failover") {
+  const Folder folder;
+  folder.write("lessons/swim.json", R"({"name": "Quiet", "duration": "2s", "system": {"kind": "swim", "nodes": 3}})");
+  folder.write("lessons/pair.json", R"({"name": "Quiet", "duration": "1s", "system": {"kind": "failover"}})");
+  REQUIRE(orrery({"catalogue", folder.at("lessons"), "-o", folder.at("site")}).status == 0);
+  const auto files = contents_of(folder.at("site/figures"));
+  CHECK(files.contains("swim-run-timeline.svg"));
+  CHECK_FALSE(files.contains("swim-run-lock.svg"));
+  CHECK_FALSE(files.contains("pair-run-failover.svg"));
+}
+
 TEST_CASE("a catalog is complete, works offline and is reproducible") {
   const Folder folder;
   folder.write("lessons/asks.json", asking_scenario);

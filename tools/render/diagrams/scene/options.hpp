@@ -55,7 +55,10 @@ struct ViewOptions {
   std::vector<std::string> highlight{};
   std::optional<Direction> direction{};  // nullopt: the view chooses
   bool is_view_automatic = false;        // the view was chosen for the key events, so it should show them all
+  bool is_view_extra = false;            // nobody asked for the view; it is offered beside another one
 
+  /// Whether the view refuses a run that lacks its subject, instead of drawing what little there is.
+  [[nodiscard]] bool needs_subject() const { return is_view_automatic || is_view_extra; }
   [[nodiscard]] std::size_t message_limit() const { return max_messages.value_or(60); }
 };
 

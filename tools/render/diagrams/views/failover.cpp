@@ -39,7 +39,7 @@ class FailoverLanes {
   }
 
   Scene take_scene() {
-    if (handovers_.empty() && input_.options.is_view_automatic) throw std::invalid_argument("no failover occurred");
+    if (handovers_.empty() && input_.options.needs_subject()) throw std::invalid_argument("no failover occurred");
     for (const Handover& handover : handovers_) add_lost_node(handover);
     for (const RoleSpan& span : serving_) lane_for(span.face->node);
     for (const Handover& handover : handovers_)

@@ -357,7 +357,7 @@ std::vector<Scene> lock_scenes(const ViewInput& input) {
     return !kind.truth && !kind.doubt && !kind.ends.empty();
   };
   if (input.header.intervals.empty() ||
-      (input.options.is_view_automatic && std::ranges::none_of(input.header.intervals, is_held_by_belief)))
+      (input.options.needs_subject() && std::ranges::none_of(input.header.intervals, is_held_by_belief)))
     throw std::invalid_argument("this view needs a system that reports locks or leases, and this one does not");
   return {LockLanes(input).take_scene()};
 }
