@@ -342,9 +342,9 @@ class Duties {
   std::uint32_t facts_ = 0;
   std::uint32_t outcomes_ = 0;
   std::vector<std::uint32_t> matched_early_;  // the positions of messages that were matched out of order
-  std::uint32_t wanted_ = 0;       // a bit for each timer passed to wake()
-  std::uint32_t untouchable_ = 0;  // the same for leave_alone()
-  std::uint64_t judged_ = 0;  // a bit for each rule
+  std::uint32_t wanted_ = 0;                  // a bit for each timer passed to wake()
+  std::uint32_t untouchable_ = 0;             // the same for leave_alone()
+  std::uint64_t judged_ = 0;                  // a bit for each rule
   Rule governs_{};
   const char* why_ = nullptr;
   std::optional<std::pair<Rule, std::string>> broken_;

@@ -52,7 +52,7 @@ struct Budget {
   Costs most{};
   std::uint64_t terms = 0;  ///< how far the highest term (System::rank_field) may rise
   std::vector<Ask> asks{};
-  bool instant_disks = false;  ///< a sync completes before anything else happens
+  bool instant_disks = false;    ///< a sync completes before anything else happens
   bool finds_deadlocks = false;  ///< a run that ends while a liveness property has never been true fails
   Duration latest{};             ///< random walks may let time pass between events, up to this time
 };

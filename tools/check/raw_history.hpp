@@ -54,7 +54,7 @@ class RawHistory {
   std::string_view format;        ///< as ReadHistory has it
   bool is_own = false;            ///< the file declares Orrery's own format
   bool is_truncated = false;
-  std::string model;              ///< the model that the file names; empty: none
+  std::string model;  ///< the model that the file names; empty: none
   Place model_place;
   history::ValueId initial = absent;
   std::int64_t time_unit = 0;  ///< as Clock has it

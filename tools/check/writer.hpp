@@ -38,9 +38,9 @@ class HistoryWriter final : public sim::Observer {
   Sink sink_;
   std::optional<PrintedEntries> printed_;
   bool has_settings_ = false;  ///< the options of workloads have been written
-  std::string_view model_;  ///< empty: nobody has called yet
-  std::string before_;      ///< lines of that time
-  std::set<NodeId> open_;   ///< clients whose operation is a call of the model and has not ended
+  std::string_view model_;     ///< empty: nobody has called yet
+  std::string before_;         ///< lines of that time
+  std::set<NodeId> open_;      ///< clients whose operation is a call of the model and has not ended
 };
 
 }  // namespace orrery::tools

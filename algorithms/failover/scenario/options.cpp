@@ -310,15 +310,15 @@ std::shared_ptr<const Config> make_config(const Options& options, Cast cast, std
     config->shard_of[node.value] = shard;
     config->members[shard].push_back(node);
     if (!cast.controllers.empty()) config->controller_of[node.value] = cast.controllers[rank % cast.controllers.size()];
-    }
-    read_local_options(*config, setup, cast.nodes, "servers");
-    read_local_options(*config, setup, cast.monitors, "monitors");
-    read_local_options(*config, setup, cast.controllers, "controllers");
-    read_local_options(*config, setup, cast.clients, "clients");
-    config->cast = std::move(cast);
-    check_heartbeats(*config);
-    if (options.decided_by == Decision::raft) config->log = log_of(*config);
-    return config;
+  }
+  read_local_options(*config, setup, cast.nodes, "servers");
+  read_local_options(*config, setup, cast.monitors, "monitors");
+  read_local_options(*config, setup, cast.controllers, "controllers");
+  read_local_options(*config, setup, cast.clients, "clients");
+  config->cast = std::move(cast);
+  check_heartbeats(*config);
+  if (options.decided_by == Decision::raft) config->log = log_of(*config);
+  return config;
 }
 
 }  // namespace orrery::failover

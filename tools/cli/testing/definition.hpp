@@ -26,8 +26,8 @@ struct TestDefinition {
   std::vector<spec::RecordKind> specifications{};
   Faults faults{};
   Duration duration = std::chrono::seconds(2);
-  std::vector<std::string> patches{};  ///< JSON
-  std::vector<std::string> errors{};   ///< reported when the test is run
+  std::vector<std::string> patches{};                                ///< JSON
+  std::vector<std::string> errors{};                                 ///< reported when the test is run
   std::vector<std::pair<std::string, DurationRange>> late_starts{};  ///< by node or group
 
   [[nodiscard]] static const TestDefinition& of(const Test& test) { return *test.definition_; }

@@ -70,11 +70,11 @@ class ClientAnswers {
     Duration sent{};
     std::uint16_t port = 0;
     bool is_connected = false;
-    std::uint64_t stream_end = 0;             // how much the client has sent on the connection
-    bool is_open = true;                      // it waits for an answer
-    bool is_one_way = false;                  // the client closed its side right after sending
-    bool is_reply_due = false;                // by its protocol, or because a driver has blocked for one
-    Duration last_data{};                     // from the server
+    std::uint64_t stream_end = 0;  // how much the client has sent on the connection
+    bool is_open = true;           // it waits for an answer
+    bool is_one_way = false;       // the client closed its side right after sending
+    bool is_reply_due = false;     // by its protocol, or because a driver has blocked for one
+    Duration last_data{};          // from the server
     ReplyReader replies{};
   };
   /// What a server's port has done before, and clients therefore wait for.

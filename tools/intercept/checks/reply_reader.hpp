@@ -18,7 +18,7 @@ class ReplyReader {
  public:
   struct Reply {
     bool is_http = false;
-    std::string error{};  ///< the status line, if the status is 5xx
+    std::string error{};      ///< the status line, if the status is 5xx
     bool is_refusal = false;  ///< the status is 4xx
   };
 

@@ -29,7 +29,7 @@ struct SearchStart {  // NOLINT(bugprone-exception-escape): likewise
   sim::World world;
   explore::Budget budget;
   explore::Likeness likeness;
-  std::vector<std::string> operations;  ///< the text of each entry in Budget::asks
+  std::vector<std::string> operations;      ///< the text of each entry in Budget::asks
   std::vector<sim::WrittenClaim> left_out;  ///< properties written in the scenario that `plan` lacks
   bool is_at_boot = false;
 };

@@ -37,8 +37,8 @@ struct Faults {
   bool loss = true;
   bool partitions = true;
   bool pauses = true;
-  bool reordering = true;               ///< false: each link is FIFO
-  std::vector<std::string> reliable{};  ///< nodes and groups that never crash or pause
+  bool reordering = true;                 ///< false: each link is FIFO
+  std::vector<std::string> reliable{};    ///< nodes and groups that never crash or pause
   std::vector<std::string> crash_stop{};  ///< nodes and groups that never restart
   std::optional<int> max_down{};          ///< how many nodes may have crashed and not restarted at the same time
 
