@@ -1,9 +1,6 @@
 // Draws the bundled scenarios with other seeds, each in its own view, and checks the layout: no text overlaps, leaves
 // the page, is too small, or is placed at the wrong time.
-#include <algorithm>
 #include <cstdint>
-#include <filesystem>
-#include <iostream>
 #include <sstream>
 #include <stdexcept>
 #include <string>
@@ -19,6 +16,7 @@
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/input/targets.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/search/runs/picture_runs.hpp"
 
@@ -80,31 +78,24 @@ TEST_CASE("where the failovers of two shards overlap, neither hides a label of t
   for (const std::string& fault : checked.faults) FAIL_CHECK(fault);
 }
 
-TEST_CASE("200 runs of all shipped scenarios give pictures without a fault" * tier::nightly()) {
+TEST_CASE("an arrow does not show through the text of a translucent bar") {
+  const Checked checked = check_run("scenarios/locking/raft-lock-chaos.json", 1104, 60'000);
+  CHECK(checked.pages > 0);
+  for (const std::string& fault : checked.faults) FAIL_CHECK(fault);
+}
+
+TEST_CASE("200 runs of the shipped C++ scenarios give diagrams without a layout defect" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
-  std::vector<std::string> files;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator("scenarios"))
-    if (entry.path().extension() == ".json" && entry.path().filename() != "scenario.schema.json" &&
-        entry.path().filename() != "courses.json")
-      files.push_back(entry.path().string());
-  std::sort(files.begin(), files.end());
+  const std::vector<Target> targets = find_targets({"scenarios"}, nullptr, {"programs"});
   std::size_t pages = 0;
-  std::size_t faults = 0;
   for (std::size_t run = 0; run < 200; ++run) {
-    const std::string& file = files[run % files.size()];
-    std::string target = file;
-    try {
-      const Checked checked = check_run(target, 1000 + run, 60'000);
-      pages += checked.pages;
-      faults += checked.faults.empty() ? 0U : 1U;
-      for (std::size_t i = 0; i < std::min<std::size_t>(checked.faults.size(), 4); ++i)
-        std::cout << checked.faults[i] << '\n';
-    } catch (const std::exception& error) {
-      std::cout << target << ": " << error.what() << '\n';
-    }
+    const std::string& file = targets[run % targets.size()].file;
+    CAPTURE(file);
+    const Checked checked = check_run(file, 1000 + run, 60'000);
+    pages += checked.pages;
+    for (const std::string& fault : checked.faults) FAIL_CHECK(fault);
   }
-  std::cout << fmt::format("{} pages, {} of 200 runs with a fault\n", pages, faults);
-  CHECK(faults == 0);
+  CHECK(pages >= 200);
 }
 
 TEST_CASE("a file with two variants gives one diagram of both at the same scale") {

@@ -95,10 +95,12 @@ bool write_inside(Sheet& sheet, const SpanMark& span, const std::string& text, R
   if (along.high > space.high) return true;
   const Rect rect = sheet.orientation.rect(Range::around(across.middle(), label_line), along);
   sheet.texts.set_classes(classes_of("label", span.mark));
-  if (follows)
+  if (follows) {
     clear_behind(sheet, rect);
-  else
+  } else {
+    if (!is_opaque(paint.box.fill)) sheet.texts.box(rect, {sheet.area.theme.background, ""});  // hides arrows
     sheet.texts.box(rect, {paint.box.fill, ""});
+  }
   sheet.texts.text(rect.center(), text, {label_size, follows ? paint.text : paint.text_inside, is_bold});
   return true;
 }

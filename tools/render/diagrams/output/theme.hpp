@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <string>
+#include <string_view>
 
 #include "tools/render/diagrams/scene/options.hpp"
 
@@ -13,6 +14,8 @@ namespace orrery::diagrams {
 
 // A colour as Graphviz writes it: "#RRGGBB" or "#RRGGBBAA".
 using Color = std::string;
+
+[[nodiscard]] inline bool is_opaque(const Color& color) { return color.size() == std::string_view("#RRGGBB").size(); }
 
 struct RoleLook {
   Color fill;
