@@ -187,6 +187,10 @@ TEST_CASE("a slide keeps its text size when the captions of four nodes do not fi
   check_layout("scenarios/locking/lease-failover-chaos.json");
 }
 
+TEST_CASE("a slide keeps its text size when a ring, its numbers and a violation share the height") {
+  check_layout("scenarios/hashing/node-failure-not-moved.json");
+}
+
 TEST_CASE("storyboards of all shipped lessons have no layout defects" * tier::nightly()) {
   NEEDS(need::no_sanitizer());
   for (const char* directory : {"raft", "locking", "cluster", "hashing", "keyspace", "transactions", "echo"})

@@ -17,6 +17,7 @@ using RingLabels = std::vector<RingPanel::Position>;
 constexpr double ring_band = 14;
 constexpr double ring_outer_arc = ring_band / 2 + 4;  ///< from the middle of the band, like the next
 constexpr double ring_label_gap = ring_band / 2 + 13;
+constexpr double ring_bare_margin = ring_outer_arc + 2;  ///< around a ring without labels
 constexpr double ring_radius_min = 36;
 constexpr double ring_radius_max = 130;
 constexpr std::size_t ring_many = 60;  ///< more keys are small dots, and more tokens have no ticks
@@ -156,12 +157,14 @@ class RingCircle {
 
 }  // namespace
 
+double ring_height_min() { return 2 * (ring_radius_min + ring_bare_margin); }
+
 DrawnPanel draw_ring_circle(const RingPanel& panel, const Theme& theme, double width, double height) {
   DrawnPanel drawn{.width = width};
   for (const RingLabels& labels : {visible_labels(panel.tokens), visible_labels(owner_labels(panel)), RingLabels()}) {
     double widest = 0;
     for (const RingPanel::Position& label : labels) widest = std::max(widest, ring_label_width(label));
-    const double margin = labels.empty() ? ring_outer_arc + 2 : ring_label_gap + label_line;
+    const double margin = labels.empty() ? ring_bare_margin : ring_label_gap + label_line;
     const double radius = std::min({ring_radius_max, width / 2 - ring_label_gap - widest, height / 2 - margin});
     if (radius < ring_radius_min && !labels.empty()) continue;
     const double used = std::max(radius, ring_radius_min);

@@ -6,6 +6,9 @@
 
 namespace orrery::diagrams {
 
+/// The height of the smallest ring, which has no labels.
+[[nodiscard]] double ring_height_min();
+
 /// As large as fits in `width` and `height`, and centered in the width. The result has only the height that it needs.
 [[nodiscard]] DrawnPanel draw_ring_circle(const RingPanel& panel, const Theme& theme, double width, double height);
 

@@ -156,8 +156,8 @@ std::vector<DrawnPanel> draw_panel(const RingPanel& panel, const PanelArea& area
   const bool is_beside = area.width > 1.4 * height && !(panel.summary.empty() && panel.loads.empty());
   const double ring_width = is_beside ? std::min(area.width * 0.54, height + 90) : area.width;
   const double numbers_left = is_beside ? ring_width + 8 : 0;
-  const DrawnPanel numbers =
-      RingNumbers(area.theme, area.width - numbers_left).draw(panel, is_beside ? height : height / 2);
+  const double numbers_height = is_beside ? height : std::min(height / 2, height - ring_height_min());
+  const DrawnPanel numbers = RingNumbers(area.theme, area.width - numbers_left).draw(panel, numbers_height);
   DrawnPanel page = draw_ring_circle(panel, area.theme, ring_width, is_beside ? height : height - numbers.height);
   const double numbers_top = is_beside ? std::max(0.0, (page.height - numbers.height) / 2) : page.height;
   page.canvas.add(numbers.canvas, {numbers_left, numbers_top});
