@@ -97,8 +97,12 @@ TEST_CASE("a failure that needs many steps keeps its clock, lists its operations
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string small = folder.at("small.json");
-  const Ran shrunk = orrery({"shrink", "scenarios/locking/raft-lock-chaos.json", "--mutant", "lock.acts_in_jeopardy",
-                             "--set", "duration=40s", "--seed", "32", "--time", "20s", "-o", small, "--jobs", "1"});
+  const std::string busy = folder.write("busy.json", R"({"name": "A holder is cut off", "duration": "10s",
+    "mutants": ["lock.acts_in_jeopardy"], "check": ["lock.belief_exclusion"],
+    "system": {"kind": "raft-lock", "nodes": 3, "ttl": "400ms", "renew": "300ms", "grace": "2s"},
+    "workload": [{"kind": "locks", "clients": 3, "rate": "100/s"}],
+    "faults": [{"every": "1s", "isolate": "1 of clients", "for": "1500ms"}]})");
+  const Ran shrunk = orrery({"shrink", busy, "--time", "20s", "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   const Json file = Json::parse(read_file(small).value());
   CHECK(file.at("luck") == "quiet");
@@ -112,7 +116,7 @@ TEST_CASE("a random search finds few steps where removing steps leaves dozens" *
   const Folder folder;
   const std::string small = folder.at("small.json");
   const Ran shrunk = orrery({"shrink", "scenarios/raft/chaos-full.json", "--mutant", "raft.config_not_rolled_back",
-                             "--seed", "1", "-o", small, "--jobs", "1"});
+                             "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   CHECK(Json::parse(read_file(small).value()).at("steps").size() <= 12);
   CHECK(orrery({"run", small}).status == 0);
