@@ -141,6 +141,7 @@ void Monitor::agree_to(Context& context, const ShardConfig& config) {
     view.block_told = false;
     view.stands_at.reset();
     view.well_since.reset();
+    if (view.attempt && view.attempt->phase == Phase::voting) view.attempt.reset();
     if (failed_over) view.blocked_until = context.now() + options().recovery_block;
     // No hand-over can have come to nothing since a primary was chosen in this very epoch.
     if (config.reign == config.epoch) view.spared_until = context.now();

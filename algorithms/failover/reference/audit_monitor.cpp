@@ -131,6 +131,7 @@ void MonitorAudit::adopt(const Audit& audit, Watch& watch, const ShardConfig& co
     watch.vacant = false;
     watch.agreed = Truth::no;
     watch.due.reset();
+    if (watch.standing && !watch.standing->attempt.elected) watch.standing.reset();
   }
   watch.view.config = config;
   if (!watch.standing || config.epoch < watch.standing->attempt.epoch) return;
