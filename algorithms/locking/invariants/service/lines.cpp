@@ -11,10 +11,10 @@
 
 namespace orrery::locking {
 
-void Lines::read_log(const raft::State& server, std::uint64_t event) {
+void Lines::read_log(const raft::State& server) {
   if (server.applied_index <= read) return;
   for (raft::LogIndex index = std::max(read + 1, server.log.first_index()); index <= server.applied_index; ++index)
-    if (const auto* request = server.log.at(index).entry.command.as<kv::Request>()) take_in(*request, event);
+    if (const auto* request = server.log.at(index).entry.command.as<kv::Request>()) take_in(*request, index);
   read = server.applied_index;
 }
 
@@ -42,19 +42,19 @@ void Lines::end(kv::SessionId session) {
   if (Asked* last = find_asked(session)) last->left = 0;
 }
 
-void Lines::take_in(const kv::Request& request, std::uint64_t event) {
+void Lines::take_in(const kv::Request& request, raft::LogIndex index) {
   const std::string* lock = lock_of(request.command);
   if (lock == nullptr) return;
   Asked* last = find_asked(request.session);
   if (last == nullptr) {
     const auto at =
         std::find_if(asked.begin(), asked.end(), [&](const Asked& each) { return request.session < each.session; });
-    last = &*asked.insert(at, Asked{request.session, {}, {}, {}, 0, false, 0});
+    last = &*asked.insert(at, Asked{request.session, {}, {}, {}, {}, false, 0});
   }
+  if (request.serial >= last->serial) last->index = index;
   if (request.serial <= last->serial) return;  // a duplicate
   last->serial = request.serial;
   last->lock = *lock;
-  last->event = event;
   last->answered = false;
   last->left = 0;
   if (const auto* create = request.command.as<Create>()) last->mode = create->mode;

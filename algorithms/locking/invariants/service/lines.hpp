@@ -38,8 +38,8 @@ struct Asked {
   kv::SessionId session{};
   kv::Serial serial{};
   std::string lock;
-  Mode mode{};              ///< the mode of the session's last lock request
-  std::uint64_t event = 0;  ///< the event in which a server first applied it
+  Mode mode{};             ///< the mode of the session's last lock request
+  raft::LogIndex index{};  ///< of the request's last copy in the log
   bool answered = false;
   std::uint64_t left = 0;  ///< a Drop after earlier ones: how many times the client still held the lock
 };
@@ -50,7 +50,7 @@ struct Lines {
   raft::LogIndex read{};     ///< the log has been read up to here
 
   /// Processes the entries that a server has applied and that have not been seen before.
-  void read_log(const raft::State& server, std::uint64_t event);
+  void read_log(const raft::State& server);
   /// Null if it has asked for nothing. Valid until the next read_log().
   [[nodiscard]] Asked* find_asked(kv::SessionId session);
   /// The Take that this reply answers, if it is the first reply; otherwise null.
@@ -65,7 +65,7 @@ struct Lines {
   void end(kv::SessionId session);
 
  private:
-  void take_in(const kv::Request& request, std::uint64_t event);
+  void take_in(const kv::Request& request, raft::LogIndex index);
   void leave(Line& line, const Place& place);
 };
 

@@ -12,14 +12,16 @@
 namespace orrery::locking {
 
 void QueueChecker::before_step(const TableStep& step) {
-  if (const auto* server = step.process.as<raft::Server>()) lines_.read_log(server->state, step.event);
+  if (const auto* server = step.process.as<raft::Server>()) lines_.read_log(server->state);
 }
 
 void QueueChecker::on_reply(const TableStep& step, const kv::Reply& reply, std::vector<Asked>& woken) {
   if (reply.status != kv::Status::ok) return;
   Asked* last = lines_.find_asked(reply.session);
   const bool first = last != nullptr && last->serial == reply.serial && !last->answered;
-  if (first && last->event < step.event) {
+  // A client was waiting only if this server had applied its request before. Others may have applied it long ago.
+  const auto* before = step.before.get<raft::Face>();
+  if (first && before != nullptr && last->index <= before->applied_index) {
     const Asked* other = find_where(woken, [&](const Asked& each) {
       return each.lock == last->lock && each.session.client != reply.session.client &&
              (each.mode == Mode::exclusive || last->mode == Mode::exclusive);
