@@ -18,7 +18,6 @@ namespace orrery::diagrams {
 namespace {
 
 constexpr double kPointsPerInch = 72.0;
-constexpr std::size_t kOpaqueColor = 7;  // characters: "#RRGGBB"
 // The fraction of a text that a box may hide: its rectangle is taller than its letters.
 constexpr double kCoveredMost = 0.15;
 constexpr std::size_t kQuotedMax = 12'000;  // characters in a line of a quoted string
@@ -136,7 +135,7 @@ void Canvas::shape(Point center, double width, double height, std::string attrib
 
 void Canvas::box(const Rect& rect, const BoxStyle& style, std::string_view tooltip) {
   shape(rect.center(), rect.width(), rect.height(), box_attributes(style) + tooltip_attribute("tooltip", tooltip));
-  elements_.back().opaque = style.fill.size() == kOpaqueColor;
+  elements_.back().opaque = is_opaque(style.fill);
 }
 
 void Canvas::line(const std::vector<Point>& points, const LineStyle& style, std::string_view tooltip) {
