@@ -75,8 +75,8 @@ class Configuration(ImageRuns):
         self.assertAlmostEqual(self.times("| begins")[0], 2, delta=0.1)
 
     def test_an_image_needs_no_shell(self) -> None:
-        program = next(entry for entry in host_program("busybox", "/sleep") if entry.path == "/sleep")
-        Image([[program]], {"Cmd": ["/sleep", "1000"]}).write_docker_archive(self.directory / "bare.tar")
+        image = Image([host_program("busybox", "/sleep")], {"Cmd": ["/sleep", "1000"]})
+        image.write_docker_archive(self.directory / "bare.tar")
         self.passes({"images": {"n1": "bare.tar"}, "ready": {"n1": "/sleep 2"}, "drivers": {"d": "echo begins"}})
         self.assertAlmostEqual(self.times("| begins")[0], 2, delta=0.1)
 

@@ -19,6 +19,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
+from test_images import host_program, tar_of  # noqa: E402
 from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
 
 LATE_CRASH = 'faults=[{"at": "700ms", "crash": "n1", "lose": "nothing", "for": "100ms"}]'
@@ -176,9 +177,9 @@ class SavedFailures(ScenarioRuns):
             self.assertIn("b.pack: ", self.call("run", "b.pack", status=2))
 
     def test_a_pack_has_images_and_volumes(self):
-        needs.file("/bin/busybox")
-        (self.directory / "root/bin").mkdir(parents=True)
-        shutil.copy("/bin/busybox", self.directory / "root/bin")
+        layer = tar_of(host_program("busybox", "/bin/busybox"))
+        (self.directory / "root").mkdir()
+        subprocess.run(["tar", "-x"], input=layer, cwd=self.directory / "root", check=True)
         self.write({"nodes": {"n1": "/bin/busybox wc /app/server.py /once"}, "image": "./root",
                     "volumes": {"/app": "./rare", "/once": "{cwd}/once.py"}})
         self.call("pack", "s.json", "-o", "../a.pack", status=0)
