@@ -104,6 +104,30 @@ class Configuration(ImageRuns):
             with self.subTest(message):
                 self.assertIn(message, self.refuses({"images": {"n1": image}, **options}))
 
+    def test_a_missing_interpreter_is_named(self) -> None:
+        layer = host_program("true", "/bin/dynamic")
+        loaders = [entry.path for entry in layer if pathlib.PurePath(entry.path).name.startswith("ld-")]
+        needs.that(loaders, "the program true, dynamically linked")
+        missing_loader = f"is dynamically linked, and the loader {loaders[0]} is missing"
+        scripts = [file("/bin/nested", "#!/bin/dynamic\n", 0o755), file("/bin/bash-script", "#! /bin/bash -e\n", 0o755),
+                   file("/bin/windows", "#!/bin/dynamic\r\n", 0o755)]
+        (self.directory / "mounted").write_text("#!/bin/perl\n")
+        (self.directory / "mounted").chmod(0o755)
+        image = Image([[entry for entry in layer if entry.path not in loaders], scripts])
+        image.write_docker_archive(self.directory / "bare.tar")
+        for program, message in [
+            ("/bin/dynamic", f"it {missing_loader}"),
+            ("dynamic", f"it {missing_loader}"),
+            ("./bin/dynamic", f"it {missing_loader}"),
+            ("/bin/nested", f"its interpreter /bin/dynamic {missing_loader}"),
+            ("/bin/bash-script", "it needs the interpreter /bin/bash, which is missing"),
+            ("/mounted", "it needs the interpreter /bin/perl, which is missing"),
+            ("/bin/windows", r'it has Windows line endings, so it needs the interpreter "/bin/dynamic\r"'),
+        ]:
+            with self.subTest(program):
+                system = {"images": {"n1": "bare.tar"}, "nodes": {"n1": program}, "volumes": {"/mounted": "./mounted"}}
+                self.assertIn(f"cannot execute {program} in its image: {message}", self.refuses(system))
+
     def test_a_directory_runs_without_the_servers_that_were_not_fetched(self) -> None:
         self.assertIn("fetch.py etcd=3.5", self.refuses({"image": "etcd=3.5", "nodes": {"n1": "etcd"}}))
         (self.directory / "s.json").rename(self.directory / "etcd.json")

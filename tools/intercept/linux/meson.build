@@ -64,6 +64,7 @@ linux_sources = files(
   'sandbox/image_mounts.cpp',
   'sandbox/init_process.cpp',
   'sandbox/initial_stack.cpp',
+  'sandbox/interpreters.cpp',
   'sandbox/isolation.cpp',
   'sandbox/kernel_mounts.cpp',
   'sandbox/layers.cpp',

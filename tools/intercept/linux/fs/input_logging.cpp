@@ -1,15 +1,11 @@
 // The files of an image are not logged, because its digest stands for them. Its volumes are.
 #include "tools/intercept/linux/fs/input_logging.hpp"
 
-#include <cstring>
-#include <sstream>
-
-#include <elf.h>
 #include <fmt/format.h>
 
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/run_inputs.hpp"
 #include "tools/intercept/linux/fs/seen_paths.hpp"
+#include "tools/intercept/linux/sandbox/interpreters.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -22,22 +18,6 @@ std::string input_path(const Places& places, const std::string& seen) {
   const bool is_in_image =
       is_within(path, places.image->root) || (places.first_image && is_within(path, places.first_image->root));
   return is_in_image ? "" : path;
-}
-
-/// `start`: the beginning of an executable file. Empty if it needs no interpreter.
-std::string interpreter_in(const std::string& start) {
-  std::string path;
-  if (start.starts_with("#!")) std::istringstream(start.substr(2)) >> path;
-  Elf64_Ehdr file{};
-  if (!start.starts_with(ELFMAG) || start.size() < sizeof file) return path;
-  std::memcpy(&file, start.data(), sizeof file);
-  Elf64_Phdr segment{};
-  for (std::size_t at = file.e_phoff, left = file.e_phnum; left > 0 && at <= start.size() - sizeof segment;
-       --left, at += sizeof segment) {
-    std::memcpy(&segment, start.data() + at, sizeof segment);
-    if (segment.p_type == PT_INTERP && segment.p_offset < start.size()) return start.c_str() + segment.p_offset;
-  }
-  return {};
 }
 
 }  // namespace
@@ -58,13 +38,11 @@ void log_listing(const Places& places, const std::string& seen) {
 }
 
 void log_interpreters(const Places& places, const Thread& thread, std::string seen) {
-  constexpr int depth_max = 5;  // as in Linux
-  constexpr std::size_t header_bytes = 1U << 16U;
-  for (int depth = 0; tools::input_log() && depth < depth_max && !seen.empty(); ++depth) {
+  for (int depth = 0; tools::input_log() && depth < interpreter_depth_max && !seen.empty(); ++depth) {
     log_lookup(places, thread, seen);
     const Descriptor file = open_as_seen_by(thread, seen);
     if (!S_ISREG(host_status(file.get()).status.st_mode)) return;
-    seen = interpreter_in(tools::read_beginning(fmt::format("/proc/self/fd/{}", file.get()), header_bytes));
+    seen = interpreter_of(fmt::format("/proc/self/fd/{}", file.get()));
   }
 }
 

@@ -21,8 +21,8 @@
 #include <unistd.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/intercept/linux/containers/image_paths.hpp"
 #include "tools/intercept/linux/sandbox/init_process.hpp"
+#include "tools/intercept/linux/sandbox/interpreters.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/linux/scheduler/tracee.hpp"
 
@@ -171,11 +171,9 @@ void Sandbox::report_failed_start(int status) const {
   if (status < exec_failure) refuse_interception(status);
   const int error = status - exec_failure;
   if (!command_.container) throw NotAllowed(fmt::format("cannot execute /bin/sh: {}", std::strerror(error)));
-  const bool is_there = exists_in_image(*command_.container->image, last_program_) && last_program_.starts_with('/');
+  const std::string missing = error == ENOENT ? explain_missing_interpreter(command_, last_program_) : "";
   throw tools::BadInput(fmt::format("{}: cannot execute {} in its image: {}", command_.host_name, last_program_,
-                                    error == ENOENT && is_there
-                                        ? "its interpreter is missing; does the file have Windows line endings?"
-                                        : std::strerror(error)));
+                                    missing.empty() ? std::strerror(error) : missing));
 }
 
 }  // namespace orrery::programs
