@@ -121,6 +121,10 @@ kept_library_test = executable('kept_library_0640210', 'data/formats/0640210/lib
   kwargs: as_users_build)
 test('files of 0640210', python, args: [files('tools/cli/kept_0640210_test.py'), orrery, kept_library_test], suite: 'unit',
   timeout: test_time)
+kept_library_test = executable('kept_library_303a1e0', 'data/formats/303a1e0/library_test.cpp', link_with: one_file_main,
+  kwargs: as_users_build)
+test('files of 303a1e0', python, args: [files('tools/cli/kept_303a1e0_test.py'), orrery, kept_library_test], suite: 'unit',
+  timeout: test_time)
 
 # The core alone, and with each component alone. A program that links has all that it calls.
 partial_programs = []

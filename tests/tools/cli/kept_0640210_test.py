@@ -43,9 +43,11 @@ def key_paths(value: Any, path: str = "") -> set[str]:
 
 
 class Kept0640210(KeptFiles):
+    commit = "0640210"
+
     def setUp(self) -> None:
         temporary = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.directory = shutil.copytree(TESTS / "data/formats/0640210", temporary / "kept")
+        self.directory = shutil.copytree(TESTS / "data/formats" / self.commit, temporary / "kept")
         self.enterContext(unittest.mock.patch.dict(
             os.environ, ORRERY_CACHE=str(temporary / "cache"), ORRERY_OUT=str(temporary / "out"), ORRERY_SEED=""))
 
