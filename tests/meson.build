@@ -188,6 +188,7 @@ test('diagrams against traces', python, args: [files('tools/render/diagrams/svg_
 
 test('settings', python, args: [files('sim/scenario/settings_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
+test('open loop', python, args: [files('sim/scenario/open_loop_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 test('outputs of one run', python, args: [files('tools/search/runs/run_files_test.py'), orrery], suite: 'unit',
   timeout: test_time)

@@ -150,11 +150,6 @@ class ClaimsBinder {
   /// See Parts::promised.
   void select_standard() {
     for (const std::string& name : binding_.parts.promised) add_named(binding_.root, name, selected_);
-    // A history has one operation of a client at a time.
-    if (std::ranges::any_of(plan_.streams, [](const sim::StreamSetup& stream) {
-          return stream.spec != nullptr && stream.spec->overlaps && !stream.closed;
-        }))
-      selected_.erase(std::string(linearizable_claim.name));
     if (!binding_.parts.promised.empty()) return select_expected(given(binding_.root, "expect"));
     for (const BundleSpec& bundle : binding_.system.bundles)
       if (bundle.name == binding_.system.name) {

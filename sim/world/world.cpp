@@ -54,8 +54,13 @@ World::World(std::shared_ptr<const WorldSetup> setup, std::unique_ptr<Director> 
   if (setup_->linearizable) {
     const history::Model* model = history::model_named(setup_->system->history.model);
     ENSURE(model != nullptr);
-    monitor_.write().emplace(*model).try_commit_order();
-    for (Cow<JudgeBox>& box : judges_) box.write().verdicts->commits().emplace();
+    monitor_.write().emplace(*model);
+    // A commit names only a client, which does not identify one of several overlapping operations.
+    const auto overlaps = [](const StreamSetup& stream) { return stream.spec->overlaps && !stream.closed; };
+    if (std::ranges::none_of(setup_->streams, overlaps)) {
+      monitor_.write()->try_commit_order();
+      for (Cow<JudgeBox>& box : judges_) box.write().verdicts->commits().emplace();
+    }
   }
   if (*director_) director_.write()->begin(*this);
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) boot({i});

@@ -1,6 +1,7 @@
 // Operations: arrivals by schedule, one operation at a time for each client (unless its workload's operations may
 // overlap), and how each ended.
 #include <algorithm>
+#include <limits>
 #include <optional>
 
 #include <fmt/format.h>
@@ -52,6 +53,15 @@ auto outstanding_of(AnyNode& client, OperationId id) {
                                   [&](const Outstanding& each) { return each.id == id; });
   ENSURE(found != client.outstanding.end());
   return found;
+}
+
+/// A process of a history has one operation at a time, so each operation that may overlap others of its client is a
+/// process of its own. The client is the process modulo the number of nodes.
+std::uint32_t history_process(const WorldSetup& setup, NodeId client, OperationId id, std::uint32_t stream) {
+  if (stream == no_stream || setup.streams[stream].closed || !setup.streams[stream].spec->overlaps) return client.value;
+  const std::uint64_t process = id.value * setup.nodes.size() + client.value;
+  ENSURE(process <= std::numeric_limits<std::uint32_t>::max());
+  return static_cast<std::uint32_t>(process);
 }
 
 }  // namespace
@@ -165,7 +175,7 @@ void World::begin_operation(NodeId client, Message command, Duration timeout, No
   if (*monitor_) {
     read_commits();
     if (const std::optional<HistoryCall> call = setup_->system->history.call(command))
-      monitor_.write()->invoke(client.value, *call, now_);
+      monitor_.write()->invoke(history_process(*setup_, client, id, stream), *call, now_);
   }
   const Operation operation{id, std::move(command), timeout, to, retry, stream == no_stream};
   Event event;
@@ -190,11 +200,12 @@ void World::finish_operation(NodeId client, Node& node, const Finish& finish) {
     record.outcome = finish.outcome;
     record.result = finish.result;
   }
-  if (*monitor_ && (*monitor_)->has_open(client.value)) {
+  if (*monitor_ && (*monitor_)->has_open(history_process(*setup_, client, id, stream))) {
     read_commits();
     const HistorySpec& spec = setup_->system->history;
     const bool told = finish.outcome == Outcome::ok && !finish.result.empty();
-    monitor_.write()->finish(client.value, finish.outcome, told ? spec.result(finish.result) : HistoryValue(), now_);
+    monitor_.write()->finish(history_process(*setup_, client, id, stream), finish.outcome,
+                             told ? spec.result(finish.result) : HistoryValue(), now_);
     judge_history();
   }
   if (stream != no_stream) {
@@ -234,15 +245,16 @@ void World::judge_history() {
   const auto& broken = (*monitor_)->broken();
   if (!broken) return;
   const history::Operation& wrong = broken->operation;
+  const NodeId client{wrong.process % node_count()};
   fail({std::string(linearizable_claim.name),
-        {wrong.process},
+        client,
         now_,
         events_,
         fmt::format("`{}` by {}, from {} to {}, cannot be linearized: {} can only have held {}", broken->text,
-                    name({wrong.process}), print_duration(wrong.invoked_at), print_duration(wrong.ended_at),
+                    name(client), print_duration(wrong.invoked_at), print_duration(wrong.ended_at),
                     broken->key.empty() ? "the object" : broken->key, broken->states),
         wrong.ended_at < now_ ? std::optional(wrong.ended_at) : std::nullopt,
-        {.nodes = {{wrong.process}}, .times = {wrong.invoked_at, wrong.ended_at}, .keys = {broken->key}}});
+        {.nodes = {client}, .times = {wrong.invoked_at, wrong.ended_at}, .keys = {broken->key}}});
 }
 
 void World::settle_history() {

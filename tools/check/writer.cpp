@@ -55,6 +55,12 @@ void HistoryWriter::write(const std::string& line) {
     sink_(line);
 }
 
+std::string HistoryWriter::idle_process(std::string_view client) const {
+  std::string process(client);
+  for (int number = 2; busy_.contains(process); ++number) process = fmt::format("{}.{}", client, number);
+  return process;
+}
+
 void HistoryWriter::on_invoke(const sim::World& world, NodeId client, const orrery::Operation& operation) {
   const std::optional<HistoryCall> asked = plan_.system->history.call(operation.command);
   if (!asked) return;
@@ -62,8 +68,9 @@ void HistoryWriter::on_invoke(const sim::World& world, NodeId client, const orre
   const std::string_view model = call.model.empty() ? plan_.system->history.model : call.model;
   if (model_.empty()) begin(model);
   if (model != model_) return;
-  open_.insert(client);
-  trace::Json item{{"process", world.name(client)}, {"type", "invoke"}, {"op", name_of(call.call)}, {"key", call.key}};
+  const std::string& process = open_[operation.id] = idle_process(world.name(client));
+  busy_.insert(process);
+  trace::Json item{{"process", process}, {"type", "invoke"}, {"op", name_of(call.call)}, {"key", call.key}};
   if (call.call == Call::cas)
     item["value"] = trace::Json::array({json_of(call.argument), json_of(call.second)});
   else if (!std::holds_alternative<std::monostate>(call.argument))
@@ -72,9 +79,11 @@ void HistoryWriter::on_invoke(const sim::World& world, NodeId client, const orre
   write(json_line(item));
 }
 
-void HistoryWriter::on_finish(const sim::World& world, NodeId client, const Finish& finish) {
-  if (open_.erase(client) == 0) return;
-  trace::Json item{{"process", world.name(client)}, {"type", name_of(finish.outcome)}};
+void HistoryWriter::on_finish(const sim::World& world, NodeId, const Finish& finish) {
+  const auto open = open_.extract(finish.operation);
+  if (open.empty()) return;
+  busy_.erase(open.mapped());
+  trace::Json item{{"process", open.mapped()}, {"type", name_of(finish.outcome)}};
   if (finish.outcome == Outcome::ok && !finish.result.empty()) {
     const HistoryValue result = plan_.system->history.result(finish.result);
     if (!std::holds_alternative<std::monostate>(result)) item["result"] = json_of(result);

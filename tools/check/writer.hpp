@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -33,6 +34,8 @@ class HistoryWriter final : public sim::Observer {
  private:
   void write(const std::string& line);
   void begin(std::string_view model);
+  /// A process has one operation at a time, so those that overlap are by "c1", "c1.2", "c1.3" and so on.
+  [[nodiscard]] std::string idle_process(std::string_view client) const;
 
   const sim::Plan& plan_;
   Sink sink_;
@@ -40,7 +43,9 @@ class HistoryWriter final : public sim::Observer {
   bool has_settings_ = false;  ///< the options of workloads have been written
   std::string_view model_;     ///< empty: nobody has called yet
   std::string before_;         ///< lines of that time
-  std::set<NodeId> open_;      ///< clients whose operation is a call of the model and has not ended
+  /// The process of each operation that is a call of the model and has not ended.
+  std::map<OperationId, std::string> open_;
+  std::set<std::string> busy_;  ///< those processes
 };
 
 }  // namespace orrery::tools
