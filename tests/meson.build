@@ -186,6 +186,8 @@ test('first diagrams', python, args: [files('tools/search/runs/first_diagram_tes
 test('diagrams against traces', python, args: [files('tools/render/diagrams/svg_against_trace_test.py'), orrery],
   suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
 
+test('faults without effect', python, args: [files('sim/scenario/faults_without_effect_test.py'), orrery], suite: 'unit',
+  timeout: test_time)
 test('settings', python, args: [files('sim/scenario/settings_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('open loop', python, args: [files('sim/scenario/open_loop_test.py'), orrery], suite: 'unit', timeout: test_time)

@@ -76,11 +76,20 @@ void degrade_links(const Injection& fault) {
 
 void restore_links(const Injection& fault) { fault.world.change_network().lift(handle_of(fault)); }
 
+struct RecordRange {
+  Lsn first{};
+  std::uint64_t count = 0;
+};
+
+/// `checkpoint`: the checkpoint counts as the first record.
+RecordRange durable_records(const Disk& disk, bool checkpoint) {
+  const Lsn first = disk.base() + (checkpoint && disk.has_checkpoint() ? 0 : 1);
+  return {first, std::min(disk.durable(), disk.appended()) + 1 - first};
+}
+
 /// Distinct durable records, chosen at random; fewer if there are no more.
 std::vector<Lsn> some_records(const Injection& fault, std::uint32_t wanted, bool checkpoint = false) {
-  const Disk& disk = fault.world.node(fault.node).disk;
-  const Lsn first = disk.base() + (checkpoint && disk.has_checkpoint() ? 0 : 1);
-  const std::uint64_t count = std::min(disk.durable(), disk.appended()) + 1 - first;
+  const auto [first, count] = durable_records(fault.world.node(fault.node).disk, checkpoint);
   std::vector<std::uint64_t> chosen;  // in order, counted from the first
   std::vector<Lsn> records;
   for (std::uint32_t i = 0; i < std::min<std::uint64_t>(wanted, count); ++i) {
@@ -251,7 +260,76 @@ FaultEffect effect_of(Verb verb) {
   return {};
 }
 
+/// A paused node counts, and so does one that is about to boot for the first time.
+bool is_booted(const World& world, NodeId id) {
+  const Node& node = world.node(id);
+  return node.boot == 0 || node.status == Status::up || node.status == Status::paused;
+}
+
+/// A node stays booted while `terminate` keeps its program stopped.
+bool is_alive(const World& world, NodeId id) {
+  const NodeMachine* const machine = world.machine_of(id);
+  return is_booted(world, id) && (machine == nullptr || !machine->is_terminated());
+}
+
+/// The files of an unmodified binary are not visible here, and are assumed to exist.
+bool has_durable_records(const Injection& fault, std::uint64_t wanted, bool checkpoint = false) {
+  return fault.world.machine_of(fault.node) != nullptr ||
+         durable_records(fault.world.node(fault.node).disk, checkpoint).count >= wanted;
+}
+
+bool changes_next_start(const Action& action) {
+  return action.machine &&
+         (!action.machine->command.empty() || !action.machine->image.empty() || action.machine->new_address);
+}
+
 }  // namespace
+
+bool would_take_effect(const Injection& fault) {
+  const World& world = fault.world;
+  switch (fault.action.verb) {
+    case Verb::restart:
+      return !is_booted(world, fault.node);
+    case Verb::disk_rot:
+      return has_durable_records(fault, 1, true);
+    case Verb::disk_lose:
+      return has_durable_records(fault, 1);
+    case Verb::disk_misdirect:
+      return has_durable_records(fault, 2);
+    case Verb::disk_wipe:
+      return has_durable_records(fault, 1, true) || world.node(fault.node).disk.unsynced() > 0;
+    case Verb::clock_jump:  // only the wall clock survives a crash
+      return fault.action.clock != ClockKind::monotonic || is_alive(world, fault.node);
+    case Verb::replace:
+      return true;
+    default:
+      return fault.node == no_node || is_alive(world, fault.node);
+  }
+}
+
+bool is_taking_effect(const Injection& fault) {
+  const World& world = fault.world;
+  const FaultTarget target = fault_kind(fault.action.verb).target;
+  if (target == FaultTarget::link || target == FaultTarget::partition)
+    return std::ranges::any_of(fault.instance.links,
+                               [&](Link link) { return is_alive(world, link.from) && is_alive(world, link.to); });
+  if (target != FaultTarget::nodes || changes_next_start(fault.action)) return true;
+  const Node& node = world.node(fault.node);
+  switch (fault.action.verb) {
+    case Verb::crash:  // a second crash or pause matters once it outlasts the first
+      return is_same_boot(fault) && fault.crashes[fault.node.value] == 1;
+    case Verb::pause:
+      return is_same_boot(fault) && is_alive(world, fault.node) && node.pauses == (node.blocked ? 2U : 1U);
+    case Verb::terminate:
+      return is_booted(world, fault.node);
+    case Verb::disk_full:  // it may halt the node as that boots
+      return is_alive(world, fault.node) || node.status == Status::halted;
+    case Verb::clock_drift:  // the wall clock runs while its node is down
+      return true;
+    default:
+      return is_alive(world, fault.node);
+  }
+}
 
 Duration draw_jump(World& world, const Action& action, NodeId node) {
   return action.by.at(action.by.is_fixed() ? 0 : world.pick(site_by, mix(action.key, node.value), full_range));

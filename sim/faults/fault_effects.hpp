@@ -30,6 +30,7 @@ struct FaultInstance {
   std::vector<NodeId> names;   ///< DNS verbs: whose names are affected
   std::uint32_t trap = 0;      ///< if it waited for a system call: the number of its trap
   bool over = false;
+  bool lacks_effect = false;   ///< it has changed nothing so far, and counts as skipped
   std::vector<NodeId> missed;  ///< of `nodes`: those that were down when they were to be paused
 };
 
@@ -51,6 +52,11 @@ struct Injection {
 void start_effect(const Injection& fault);
 /// REQUIRES: the unit has started.
 void end_effect(const Injection& fault);
+
+/// Whether the unit will change anything when it starts now. Only for kinds of fault that have no end.
+[[nodiscard]] bool would_take_effect(const Injection& fault);
+/// Whether the unit changes anything at present. REQUIRES: it has started, and has not ended.
+[[nodiscard]] bool is_taking_effect(const Injection& fault);
 
 /// Chooses how far a clock_jump moves the node's clock.
 [[nodiscard]] Duration draw_jump(World& world, const Action& action, NodeId node);

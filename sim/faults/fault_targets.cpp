@@ -67,7 +67,8 @@ std::vector<PendingEvent> Faults::in_flight(const World& world, const Messages& 
 }
 
 std::uint64_t Faults::fired(const World& world, std::size_t action) const {
-  if (fault_kind(plan_->faults[action].verb).target != FaultTarget::messages) return actions_[action].fired;
+  if (fault_kind(plan_->faults[action].verb).target != FaultTarget::messages)
+    return actions_[action].fired - actions_[action].without_effect;
   std::uint64_t acted = acted_[action];
   for (const auto& [number, instance] : instances_)
     if (instance.action == action && !instance.over && !instance.handles.empty())

@@ -131,6 +131,7 @@ void Faults::act(World& world, DirectorEvent event, std::uint32_t what, std::uin
 
 void Faults::tidy(World& world) {
   for (const std::uint32_t number : std::exchange(over_, {})) instances_.erase(number);
+  for (auto& [number, instance] : instances_) look_for_effect(world, instance);  // a node may have restarted
   update_quiet(world);
 }
 
@@ -163,7 +164,7 @@ void Faults::trigger(World& world, std::uint32_t index) {
     if (action.until_time && world.now() >= origin() + *action.until_time) return exhaust(index);
     const Duration next =
         world.now() + std::max(Duration(1), draw_duration(world, *action.every, action.key, site_every));
-    if (!action.times || state.fired + state.skipped + 1 < *action.times)
+    if (!action.times || state.occurrences() + 1 < *action.times)
       world.schedule_fault(next, code_of(DirectorEvent::fire, index));
   }
   fire(world, index);
@@ -203,10 +204,36 @@ bool Faults::start_within_budget(World& world, Instance instance) {
   const Action& action = plan_->faults[index];
   const bool starts = !is_limited(action) || (within_budget(world, *plan_, harm_of(world, action, instance)) &&
                                               (action.verb != Verb::crash || has_room_to_crash(world, instance.nodes)));
-  ++(starts ? actions_[index].fired : actions_[index].skipped);
+  ActionState& state = actions_[index];
+  ++(starts ? state.fired : state.skipped);
+  instance.lacks_effect = starts && must_take_effect(action);
+  if (instance.lacks_effect) {
+    ++state.skipped;
+    ++state.without_effect;
+  }
   if (starts) start(world, std::move(instance));
   count_firing(index);
   return starts;
+}
+
+bool Faults::must_take_effect(const Action& action) const {
+  if (fault_kind(action.verb).target == FaultTarget::messages) return false;  // fired() counts the messages instead
+  // Without strict mode, a run fails if such a fault never fires. Starting has always been enough to prevent that.
+  const bool decides_status =
+      !plan_->is_strict && !plan_->is_minimized && !action.every && !action.chance && !action.is_step;
+  return !decides_status;
+}
+
+void Faults::count_effect(Instance& instance) {
+  instance.lacks_effect = false;
+  --actions_[instance.action].skipped;
+  --actions_[instance.action].without_effect;
+}
+
+void Faults::look_for_effect(World& world, Instance& instance) {
+  for (std::uint32_t unit = 0; instance.lacks_effect && unit < instance.units; ++unit)
+    if (instance.states[unit] == Instance::Unit::active && is_taking_effect(injection(world, instance, unit)))
+      count_effect(instance);
 }
 
 bool Faults::is_limited(const Action& action) const {
@@ -217,7 +244,7 @@ void Faults::count_firing(std::uint32_t index) {
   const Action& action = plan_->faults[index];
   ActionState& state = actions_[index];
   const std::uint64_t limit = action.times ? *action.times : (action.every ? ~std::uint64_t{0} : 1);
-  if (state.fired + state.skipped >= limit) exhaust(index);
+  if (state.occurrences() >= limit) exhaust(index);
 }
 
 void Faults::disarm(std::uint32_t index) {
@@ -329,10 +356,16 @@ void Faults::note_counts(const World& world, const std::string& id, RunState::Fa
 /// An instantaneous action is over once it has reached its last node.
 void Faults::begin_unit(World& world, Instance& instance, std::uint32_t unit) {
   if (instance.states[unit] == Instance::Unit::ended) return;  // the recovery period began first
-  start_effect(injection(world, instance, unit));
+  const Action& action = plan_->faults[instance.action];
+  const Injection fault = injection(world, instance, unit);
+  if (instance.lacks_effect && !action.lasts() && would_take_effect(fault)) count_effect(instance);
+  start_effect(fault);
   instance.states[unit] = Instance::Unit::active;
-  stays_since_now_ = stays_since_now_ || !ends(plan_->faults[instance.action]);
-  if (!plan_->faults[instance.action].lasts()) finish_unit(world, instance, unit);
+  stays_since_now_ = stays_since_now_ || !ends(action);
+  if (action.lasts())
+    look_for_effect(world, instance);
+  else
+    finish_unit(world, instance, unit);
 }
 
 /// Undoes what is in force; a unit that never began never will.

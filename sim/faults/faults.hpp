@@ -81,9 +81,12 @@ class Faults {
     bool waiting = false;    ///< its selector was empty
     bool was_true = false;   ///< its condition, when last asked
     bool exhausted = false;  ///< it will not start again
-    std::uint64_t fired = 0;
-    std::uint64_t skipped = 0;
+    std::uint64_t fired = 0;           ///< how often it started
+    std::uint64_t skipped = 0;         ///< how often it had no target, no budget or no effect
+    std::uint64_t without_effect = 0;  ///< these are among both `fired` and `skipped`
     NodeId trigger = no_node;  ///< whose event last made its condition true
+
+    [[nodiscard]] std::uint64_t occurrences() const { return fired + skipped - without_effect; }
   };
   [[nodiscard]] const std::vector<ActionState>& actions() const { return actions_; }
   /// How often an action had an effect: a message rule only counts once a message met it.
@@ -140,6 +143,12 @@ class Faults {
   void begin_unit(World& world, Instance& instance, std::uint32_t unit);
   void end_unit(World& world, Instance& instance, std::uint32_t unit);
   void finish_unit(World& world, Instance& instance, std::uint32_t unit);
+  /// Whether an occurrence of the action counts as skipped until it has had an effect.
+  [[nodiscard]] bool must_take_effect(const Action& action) const;
+  /// REQUIRES: instance.lacks_effect.
+  void count_effect(Instance& instance);
+  /// Counts the instance as fired if one of its active units has an effect now.
+  void look_for_effect(World& world, Instance& instance);
   void count_firing(std::uint32_t action);
   void disarm(std::uint32_t action);
   /// It will not start again.

@@ -66,6 +66,17 @@ class Exec(ImageRuns):
 
 
 class Restarts(ImageRuns):
+    def test_faults_of_a_stopped_program_are_skipped(self) -> None:
+        others = [{"exec": "n1", "command": "true"}, {"tcp_reset": "n1"}, {"pause": "n1", "for": "100ms"},
+                  {"dns_fail": "n1", "for": "100ms"}, {"disk_error": "n1", "for": "100ms"}]
+        for restart in RESTARTS:
+            with self.subTest(restart):
+                faults = [{"at": "1s", "for": "2s", **restart}]
+                faults += [{"every": "2s", "times": 2, **each} for each in others]
+                result = self.passes(IDLE, faults=faults, budget="none")
+                self.assertEqual([(each["fired"], each["skipped"]) for each in result["faults"]],
+                                 [(1, 0)] + [(1, 1)] * len(others))
+
     def test_a_new_command_stays(self) -> None:
         for restart in RESTARTS:
             with self.subTest(restart):
