@@ -266,6 +266,10 @@ class Files(ImageRuns):
                     volumes=volumes, files={"/etc/token": "{node}\n"})
         self.assertEqual([path.read_text() for path in (self.directory / "source").iterdir()], ["host\n"])
 
+    def test_mount_tables_escape_spaces_and_backslashes(self) -> None:
+        self.expect(self.image(), "grep -ho '/my[^ ]*' /proc/mounts /proc/self/mountinfo", [r"/my\040a\134b"] * 3,
+                    volumes={"/my a\\b": ""})
+
     def test_a_shared_volume_has_the_same_files_and_owners(self) -> None:
         (self.directory / "host").mkdir()
         (self.directory / "host/seed").write_text("")

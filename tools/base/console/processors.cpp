@@ -2,6 +2,7 @@
 #include "tools/base/console/processors.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdint>
 #include <fstream>
 #include <string>
@@ -17,6 +18,20 @@ namespace {
 namespace fs = std::filesystem;
 
 bool lists_cpu(std::string_view controllers) { return std::ranges::count(sim::parts_of(controllers, ','), "cpu") > 0; }
+
+/// In mountinfo, a space, tab, newline or backslash in a path is written as a backslash and three octal digits.
+fs::path unescaped_path(std::string_view field) {
+  std::string path;
+  while (!field.empty()) {
+    const std::string_view digits = field.substr(1, 3);
+    unsigned char code = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), code, 8);
+    const bool is_escape = field.front() == '\\' && error == std::errc() && end - digits.data() == 3;
+    path += is_escape ? static_cast<char>(code) : field.front();
+    field.remove_prefix(is_escape ? 4 : 1);
+  }
+  return path;
+}
 
 fs::path own_cgroup(const fs::path& root, bool is_v2) {
   std::ifstream lines(root / "proc/self/cgroup");
@@ -47,9 +62,9 @@ unsigned within_cpu_quota(unsigned processors, const fs::path& root) {
     if (fields.size() < 10) continue;
     const std::string_view type = fields[fields.size() - 3];
     if (type != "cgroup2" && (type != "cgroup" || !lists_cpu(fields.back()))) continue;
-    const fs::path below = own_cgroup(root, type == "cgroup2").lexically_relative(fields[3]);
+    const fs::path below = own_cgroup(root, type == "cgroup2").lexically_relative(unescaped_path(fields[3]));
     if (below.empty() || *below.begin() == "..") continue;  // the mount shows another part of the hierarchy
-    fs::path cgroup = root / fs::path(fields[4]).relative_path();
+    fs::path cgroup = root / unescaped_path(fields[4]).relative_path();
     processors = within_quota_of(cgroup, processors);
     for (const fs::path& name : below) processors = within_quota_of(cgroup /= name, processors);
   }

@@ -48,6 +48,19 @@ TEST_CASE("a container may mount only its own part of a v1 hierarchy") {
   CHECK(with("/docker/b", "400000") == 64);
 }
 
+TEST_CASE("paths have octal escapes in mountinfo, but not in the list of cgroups") {
+  const auto with = [](const std::string& mount, const std::string& cgroup, const std::string& directory) {
+    return of_64_with({{"proc/self/mountinfo", "30 25 0:26 " + mount + " ro - cgroup cgroup rw,cpu,cpuacct"},
+                       {"proc/self/cgroup", "4:cpu,cpuacct:" + cgroup},
+                       {directory + "/cpu.cfs_quota_us", "200000"},
+                       {directory + "/cpu.cfs_period_us", "100000"}});
+  };
+  CHECK(with(R"(/ci\134x2djobs.slice/docker-abc.scope /cg)", R"(/ci\x2djobs.slice/docker-abc.scope)", "cg") == 2);
+  CHECK(with(R"(/a\040b /my\040c\011g\012)", "/a b/job", "my c\tg\n/job") == 2);
+  CHECK(with(R"(/a\134040 /cg)", R"(/a\040)", "cg") == 2);
+  CHECK(with(R"(/a\400\18\04 /cg\)", R"(/a\400\18\04)", R"(cg\)") == 2);  // none of these is an escape
+}
+
 TEST_CASE("the default number of jobs follows the affinity mask") {
   cpu_set_t before{};
   cpu_set_t one{};

@@ -138,6 +138,18 @@ std::string task_fdinfo(const std::string& real) {
   return copy_fields(real, {"pos", "flags"}) + "mnt_id:\t1\n" + copy_fields(real, {"eventfd-count", "sigmask", "Pid"});
 }
 
+/// Linux escapes the separators of a mount table, and the backslash, in octal.
+std::string escaped_mount_path(std::string_view path) {
+  std::string escaped;
+  for (const char each : path) {
+    if (each == ' ' || each == '\t' || each == '\n' || each == '\\')
+      escaped += fmt::format("\\{:03o}", static_cast<int>(each));
+    else
+      escaped += each;
+  }
+  return escaped;
+}
+
 /// The mounts of node_mounts.cpp or image_mounts.cpp, as if the writable directories were parts of one disk.
 std::string mount_table(const Places& places, bool is_mountinfo) {
   struct Mount {
@@ -164,9 +176,11 @@ std::string mount_table(const Places& places, bool is_mountinfo) {
   add_disk(places.home.seen, "rw");
   std::string text;
   for (int id = 1; const Mount& each : mounts)
-    text += is_mountinfo ? fmt::format("{} 1 {} {} {} {},relatime - {} {} rw\n", id++, each.device, each.root,
-                                       each.path, each.access, each.type, each.source)
-                         : fmt::format("{} {} {} {},relatime 0 0\n", each.source, each.path, each.type, each.access);
+    text += is_mountinfo ? fmt::format("{} 1 {} {} {} {},relatime - {} {} rw\n", id++, each.device,
+                                       escaped_mount_path(each.root), escaped_mount_path(each.path), each.access,
+                                       each.type, each.source)
+                         : fmt::format("{} {} {} {},relatime 0 0\n", each.source, escaped_mount_path(each.path),
+                                       each.type, each.access);
   return text;
 }
 
