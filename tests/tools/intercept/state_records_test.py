@@ -95,6 +95,11 @@ class StateRecords(ScenarioRuns):
         self.violates("behind", system, check=[{"id": "behind", "never": "n1.epoch < leader.epoch"}])
         self.assertEqual(len(self.times('"epoch": 10')), 1)
 
+    def test_a_field_may_change_its_type(self) -> None:
+        self.passes(printing(n1=[{"ring": ["a"]}, {"ring": {"a": 1, "b": 2}}, {"ring": ["b"]}]))
+        states = [{"state": {"peers": each}} for each in (3, {"a": 1}, {"b": 2})]
+        self.violates("both", printing(n1=states), check=[{"id": "both", "never": "n1.peers.a < n1.peers.b"}])
+
     def test_named_groups_are_fields(self) -> None:
         system = {**printing(n1=["commit=9 last=10", "commit=11 last=10"]),
                   "facts": {"state": r"commit=(?<commit>\d+) last=(?<last>\d+)"}}

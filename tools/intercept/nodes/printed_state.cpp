@@ -38,6 +38,17 @@ void visit_json(Visitor& visitor, const trace::Json& value) {
   }
 }
 
+/// Objects are merged key by key. Any other value replaces the old one, which may have had another type.
+void merge_fields(trace::Json& fields, const trace::Json& reported) {
+  for (const auto& [key, value] : reported.items()) {
+    trace::Json& field = fields[key];
+    if (field.is_object() && value.is_object())
+      merge_fields(field, value);
+    else
+      field = value;
+  }
+}
+
 Role program_role_of(spec::RaftRole role) {
   using enum spec::RaftRole;
   if (role == leader) return Role::leader;
@@ -57,7 +68,7 @@ void PrintedState::add_record(Context& context, const StateRecord& record, Face&
   if (!record.fact.empty()) context.observe_message(record.fact);
   has_records_ = has_records_ || !record.fact.empty();
   std::string change = announce_fields(context, record.other_fields);
-  fields_.update(record.fields, true);
+  merge_fields(fields_, record.fields);
   if (const auto* const raft = record.fact.as<spec::RaftRecord>()) {
     if (const std::string_view own = follow_raft(*raft, face); !own.empty()) change = own;
   } else if (const auto* const ring = record.fact.as<spec::RingRecord>()) {
