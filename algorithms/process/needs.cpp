@@ -42,6 +42,13 @@ std::string need_text(const System& system, const Need& need, std::string_view u
   return fmt::format("`{}` is {}", name, need.is_negated ? "0" : "above 0");
 }
 
+/// Nodes can differ in an option, so a condition and its opposite can both be met.
+bool is_opposite(const AnyNeed& first, const AnyNeed& second) {
+  if (first.size() != 1 || second.size() != 1) return false;
+  return first[0].is_negated != second[0].is_negated && first[0].name == second[0].name &&
+         first[0].relation == second[0].relation && first[0].operand == second[0].operand;
+}
+
 std::string ends_text(const System& system, const OptionSpec& option, const std::vector<RangeEnd>& ends) {
   std::vector<std::string> texts;
   for (const RangeEnd& end : ends) {
@@ -156,7 +163,13 @@ std::string needs_text(const System& system, const AnyNeed& any, std::string_vie
 
 std::string needs_text(const System& system, std::string_view needs, std::string_view user) {
   std::string text;
-  for (const AnyNeed& any : parse_needs(needs)) text += (text.empty() ? "" : ", and ") + needs_text(system, any, user);
+  const std::vector<AnyNeed> all = parse_needs(needs);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (i > 0 && is_opposite(all[i - 1], all[i]))
+      text += " on some nodes but not on others";
+    else
+      text += (i == 0 ? "" : ", and ") + needs_text(system, all[i], user);
+  }
   return text;
 }
 

@@ -8,6 +8,7 @@
 //   never                false: for an option of an embedded algorithm that this system has no use for
 //   !stores              the opposite
 //   a/b c                (a or b) and c
+//   a !a                 an option differs between nodes
 #pragma once
 
 #include <span>

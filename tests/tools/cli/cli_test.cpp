@@ -128,6 +128,10 @@ TEST_CASE("a system is described with its options: type, default and unit") {
   CHECK(has(raft.out, "max_entries_per_append  count ("));
 }
 
+TEST_CASE("a limitation of nodes with different options is described as such") {
+  CHECK(has(orrery({"describe", "raft"}).out, "if `reads` is lease on some nodes but not on others:"));
+}
+
 TEST_CASE("a system's mutants have their sources, and its messages say who tells whom what") {
   const std::string raft = orrery({"describe", "raft"}).out;
   CHECK(has(
