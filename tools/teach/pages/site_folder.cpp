@@ -74,6 +74,13 @@ bool stands_there(const fs::path& path) {
   return fs::exists(fs::symlink_status(path, failed));
 }
 
+/// A site can take the place of an empty directory, unless the process is working in it.
+bool is_replaceable_empty_directory(const fs::path& path) {
+  std::error_code failed;
+  return fs::is_directory(fs::symlink_status(path, failed)) && fs::is_empty(path, failed) &&
+         !fs::equivalent(path, ".", failed);
+}
+
 void refuse_foreign(const fs::path& folder) {
   if (stands_there(folder) && !stands_there(folder / kJournalName))
     throw BadInput(
@@ -88,7 +95,7 @@ SiteFolder::SiteFolder(const std::string& site, std::string_view readers)
       making_(place_.string() + ".part"),
       old_(making_.string() + ".old"),
       readers_(readers) {
-  refuse_foreign(place_);
+  if (!is_replaceable_empty_directory(place_)) refuse_foreign(place_);
   refuse_others(place_, readers);
   refuse_foreign(making_);
   std::error_code failed;
@@ -199,7 +206,8 @@ void SiteFolder::finish() {
   std::error_code failed;
   if (stands_there(old_ / kJournalName)) fs::remove_all(old_, failed);
   failed.clear();
-  if (stands_there(place_)) fs::rename(place_, old_, failed);
+  // Only a site is moved aside. The second rename replaces an empty directory, and fails if that has gained files.
+  if (stands_there(place_ / kJournalName)) fs::rename(place_, old_, failed);
   if (!failed) fs::rename(making_, place_, failed);
   if (failed) throw BadInput(fmt::format("{}: {}", place_.string(), failed.message()));
   finished_ = true;

@@ -514,6 +514,16 @@ TEST_CASE("a deck is one file; the students' has the questions, the lecturers' a
   CHECK_FALSE(has(students, "id=\"slide-5\""));  // the class, the lesson, what is given, the question
 }
 
+TEST_CASE("a site can be built in an empty directory") {
+  const Folder folder;
+  folder.write("lessons/plain.json", echo_scenario);
+  std::filesystem::create_directory(folder.at("site"));
+  const Ran built = orrery({"catalogue", folder.at("lessons"), "-o", folder.at("site")});
+  CHECK_MESSAGE(built.status == 0, built.err);
+  CHECK(folder.has("site/plain.html"));
+  CHECK_FALSE(folder.has("site.part"));
+}
+
 TEST_CASE("files that the catalog did not create are left alone") {
   const Folder folder;
   folder.write("lessons/plain.json", echo_scenario);
