@@ -268,6 +268,11 @@ class Form(unittest.TestCase):
         for text in ["#pragma once  " + IDEA, "#pragma once\n" + IDEA, block]:
             self.assertEqual(check({"sim/a.hpp": text}), [], text)
 
+    def test_a_source_file_with_a_header_needs_no_idea_of_its_own(self):
+        files = {"sim/a.cpp": "int a;\n", "sim/meson.build": "files('a.cpp')\n"}
+        self.assertEqual(check({**files, "sim/a.hpp": HEADER}), [])
+        self.assertEqual(check({**files, "sim/b.hpp": HEADER}), [("sim/a.cpp", 1, "idea")])
+
     def test_files_are_at_most_600_lines(self):
         self.assertEqual(check({"sim/a.hpp": HEADER + "\n" * 598}), [])
         self.assertEqual(check({"sim/a.hpp": HEADER + "\n" * 599}), [("sim/a.hpp", 601, "length")])

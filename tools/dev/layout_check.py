@@ -214,11 +214,12 @@ def opening_comment(text):
     return " ".join(re.sub(r"[/*]+", " ", found).split())
 
 
-def check_form(source):
+def check_form(source, known):
     """What every file looks like: guard, idea, length, nothing left for later, no path of one machine."""
     if source.path.endswith(".hpp") and not re.search(r"^#pragma once\b", source.code, re.MULTILINE):
         yield Finding(source.path, 1, "pragma-once", "a header says #pragma once")
-    if source.is_cpp and len(opening_comment(source.text)) < IDEA_MIN:
+    has_header = source.path.endswith(".cpp") and source.path.removesuffix(".cpp") + ".hpp" in known
+    if source.is_cpp and not has_header and len(opening_comment(source.text)) < IDEA_MIN:
         yield Finding(source.path, 1, "idea", f"a file opens with its idea: a comment of {IDEA_MIN} characters or more")
     length = source.text.count("\n")
     if pathlib.PurePosixPath(source.path).suffix in CPP | {".py"} and length > LENGTH_MAX:
@@ -333,7 +334,7 @@ def check(root):
     known = set(paths)
     findings = [*check_top_level(tracked), *check_cycles(sources)]
     for source in sources.values():
-        findings += [*check_form(source), *check_test_script_listed(source, root)]
+        findings += [*check_form(source, known), *check_test_script_listed(source, root)]
         if source.is_cpp:
             findings += [*check_includes(source, known), *check_json(source), *check_bans(source),
                          *check_run_starts(source), *check_size_members(source), *check_listed(source, root)]
