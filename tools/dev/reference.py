@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Writes the pages of the manual that come from the program: options, properties, scenarios and system calls.
+"""Writes the pages of the manual that come from the program: options, properties, scenarios, terms and system calls.
 
-Usage: reference.py ORRERY              updates system-calls.md, the only one that is kept in git
+Usage: reference.py ORRERY              updates glossary.md and system-calls.md, which are kept in git
        reference.py ORRERY --out DIR    writes the others, for the package and the site
-       reference.py ORRERY --check      checks that the first is up to date, and that the others have content
+       reference.py ORRERY --check      checks that those two are up to date, and that the others have content
 """
 
 import json
@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterable
 
 REFERENCE = pathlib.Path(__file__).resolve().parents[1] / "docs/reference"
 SYSCALL_TABLE = REFERENCE.parents[1] / "intercept/linux/syscalls/table.cpp"
+TERM_TABLE = REFERENCE.parents[1] / "search/reports/standard_terms.cpp"
 SCENARIOS = REFERENCE.parents[2] / "scenarios"
 GENERATED = "<!-- Written by tools/dev/reference.py. Change the program's text, not this page. -->\n"
 
@@ -122,6 +123,27 @@ These fail with `ENOSYS` and violate `programs.calls_known`.
 {names(("unsupported",))}"""
 
 
+def standard_terms() -> list[list[str]]:
+    """Returns the rows of the program's table, without those that are marked as textbook terms."""
+    literal = r'"(?:\\.|[^"\\])*"'
+    fields = ",".join([rf"((?:\s*{literal})+)"] * 5)
+    return [["".join(map(json.loads, re.findall(literal, field))) for field in row]
+            for row in re.findall(rf"(?m)^ +\{{{fields}\}},$", TERM_TABLE.read_text(encoding="utf-8"))]
+
+
+def glossary() -> str:
+    rows = "".join(f"| {name} | {meaning} | {names} |\n" for name, _, meaning, names, _ in sorted(standard_terms()))
+    return f"""# Glossary
+
+This manual uses the field's standard terms, from which some of Orrery's identifiers differ. `orrery list terms` also
+defines textbook terms, such as linearizability and quorum.
+
+| term | meaning | in scenarios, commands, output and code |
+|---|---|---|
+{rows}"""
+
+
+TRACKED_PAGES = {"glossary.md": glossary, "system-calls.md": system_calls}
 PACKAGED_PAGES = {"command-options.md": command_options, "properties.md": properties,
                   "system-options.md": system_options, "shipped-scenarios.md": shipped_scenarios}
 
@@ -134,16 +156,21 @@ def write_packaged_pages(orrery: str, directory: pathlib.Path) -> None:
 
 def check(orrery: str) -> int:
     problems = [f"{name} has no entries" for name, make in PACKAGED_PAGES.items() if "\n## " not in make(orrery)]
-    if (REFERENCE / "system-calls.md").read_text(encoding="utf-8") != GENERATED + system_calls():
-        problems.append(f"system-calls.md is out of date: run tools/dev/reference.py {orrery}")
-    print(*problems, f"{len(PACKAGED_PAGES) + 1 - len(problems)} passed, {len(problems)} failed", sep="\n")
+    problems += [f"{name} is out of date: run tools/dev/reference.py {orrery}" for name, make in TRACKED_PAGES.items()
+                 if (REFERENCE / name).read_text(encoding="utf-8") != GENERATED + make()]
+    textbook_terms = len(re.findall(r"\btextbook\},", TERM_TABLE.read_text(encoding="utf-8")))
+    if len(standard_terms()) + textbook_terms != len(terms_of(orrery, "terms")):
+        problems.append(f"some rows of {TERM_TABLE.name} could not be read")
+    checks = len(PACKAGED_PAGES) + len(TRACKED_PAGES) + 1
+    print(*problems, f"{checks - len(problems)} passed, {len(problems)} failed", sep="\n")
     return 1 if problems else 0
 
 
 def main(arguments: list[str]) -> int:
     match arguments:
         case [_]:
-            (REFERENCE / "system-calls.md").write_text(GENERATED + system_calls(), encoding="utf-8")
+            for name, make in TRACKED_PAGES.items():
+                (REFERENCE / name).write_text(GENERATED + make(), encoding="utf-8")
         case [orrery, "--out", directory]:
             write_packaged_pages(orrery, pathlib.Path(directory))
         case [orrery, "--check"]:
