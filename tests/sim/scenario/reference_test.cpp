@@ -1,5 +1,5 @@
 // The reference of the format (scenario-format.md): each example in it runs over the frame that stands there, in each
-// of its variants, and ends as it says. What no system of the catalogue has is shown with one of the tests.
+// of its variants, and ends as it says.
 #include <fstream>
 #include <iterator>
 #include <string>
@@ -10,7 +10,6 @@
 #include "algorithms/catalog.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
-#include "tests/sim/scenario/desk_system.hpp"
 
 namespace orrery::scenario::reference_test {
 namespace {
@@ -44,8 +43,7 @@ TEST_CASE("every example of the reference runs and ends as it says") {
   const ReadFile frame = [&](const std::string& path) -> std::optional<std::string> {
     return path == "frame.json" ? std::optional<std::string>(blocks.front().second) : std::nullopt;
   };
-  std::vector<const System*> systems(catalog().begin(), catalog().end());
-  systems.push_back(&desk::system());
+  const std::vector<const System*> systems(catalog().begin(), catalog().end());
   for (std::size_t i = 1; i < blocks.size(); ++i) {
     CAPTURE(blocks[i].second);
     std::vector<Scenario> scenarios;
