@@ -25,13 +25,13 @@ subdir('sim/scenario')
 subdir('sim/trace')
 subdir('system')
 subdir('tools')
-subdir('tools/cli/testing')
-subdir('tools/search/executor')
-subdir('tools/search/campaign')
+subdir('tools/sdk/testing')
+subdir('tools/engine/executor')
+subdir('tools/engine/campaign')
 subdir('tools/intercept/compose')
 subdir('tools/render/traffic')
 subdir('tools/render/diagrams')
-subdir('tools/search/explore')
+subdir('tools/engine/explore')
 subdir('tools/render/exports')
 subdir('tools/check')
 subdir('tools/teach/labs')
@@ -113,7 +113,7 @@ foreach version : ['9c976f2', '1209208']
   test('project of ' + version, python, args: [files('outside/kept_project_test.py'), kept_project], suite: ['unit', 'slow'],
     timeout: test_time, workdir: meson.current_source_dir() / kept)
 endforeach
-test('one-file programs', python, args: [files('tools/cli/testing/programs_test.py'), orrery, one_file_programs],
+test('one-file programs', python, args: [files('tools/sdk/testing/programs_test.py'), orrery, one_file_programs],
   suite: ['unit', 'slow'], timeout: test_time)
 test('files of 1209208', python, args: [files('tools/cli/kept_files_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('files of 28a3d85', python, args: [files('tools/cli/kept_28a3d85_test.py'), orrery], suite: 'unit', timeout: test_time)
@@ -172,15 +172,17 @@ test('schema', schema_python.found() ? schema_python : python, suite: ['unit', '
 test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], suite: ['cluster', 'slow'], timeout: 600,
   workdir: meson.project_source_root())
 
-test('hidden failures', python, args: [files('tools/search/campaign/hidden_failures_test.py'), orrery], suite: 'unit',
+test('obligations', python, args: [files('tools/engine/verdict/obligations_test.py'), orrery], suite: 'unit',
   timeout: test_time, workdir: meson.project_source_root())
-test('questions', python, args: [files('tools/search/campaign/questions_test.py'), orrery], suite: 'unit', timeout: 600,
+test('hidden failures', python, args: [files('tools/engine/campaign/hidden_failures_test.py'), orrery], suite: 'unit',
+  timeout: test_time, workdir: meson.project_source_root())
+test('questions', python, args: [files('tools/engine/campaign/questions_test.py'), orrery], suite: 'unit', timeout: 600,
   workdir: meson.project_source_root())
 
-test('names and labels', python, args: [files('tools/search/runs/display_names_test.py'), orrery], suite: 'unit',
+test('names and labels', python, args: [files('tools/report/runs/display_names_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
-test('first diagrams', python, args: [files('tools/search/runs/first_diagram_test.py'), orrery], suite: 'unit',
+test('first diagrams', python, args: [files('tools/report/runs/first_diagram_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
 test('diagrams against traces', python, args: [files('tools/render/diagrams/svg_against_trace_test.py'), orrery],
@@ -192,10 +194,10 @@ test('settings', python, args: [files('sim/scenario/settings_test.py'), orrery],
 test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('open loop', python, args: [files('sim/scenario/open_loop_test.py'), orrery], suite: 'unit', timeout: test_time)
 
-test('outputs of one run', python, args: [files('tools/search/runs/run_files_test.py'), orrery], suite: 'unit',
+test('outputs of one run', python, args: [files('tools/report/runs/run_files_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
-test('swarms script', python, args: [files('tools/search/campaign/swarms_test.py'), orrery], suite: 'unit', timeout: 600)
+test('swarms script', python, args: [files('tools/engine/campaign/swarms_test.py'), orrery], suite: 'unit', timeout: 600)
 
 test('second Slurm campaign', python, args: [files('tools/cluster/second_campaign_test.py'), orrery], suite: 'cluster',
   timeout: 600)

@@ -2,7 +2,6 @@
 subdir('base/console')
 subdir('base/input')
 subdir('base/scaffold')
-subdir('base/verdict')
 subdir('render/traffic')
 subdir('render/events')
 subdir('render/diagrams')
@@ -12,14 +11,20 @@ subdir('check')
 subdir('intercept')
 subdir('intercept/maelstrom')
 subdir('intercept/compose')
-subdir('search/executor')
-subdir('search/campaign')
-subdir('search/shrink')
-subdir('search/reports')
-subdir('search/runs')
-subdir('search/replay')
-subdir('search/why')
-subdir('search/explore')
+subdir('engine/executor')
+subdir('engine/verdict')
+subdir('engine/campaign')
+subdir('engine/run')
+subdir('engine/shrink')
+subdir('engine/replay')
+subdir('engine/explore')
+subdir('engine/fuzz')
+subdir('report/verdict')
+subdir('report/results')
+subdir('report/runs')
+subdir('report/why')
+subdir('report/explore')
+subdir('report/fuzz')
 subdir('real/host')
 subdir('real/serve')
 subdir('real/live')
@@ -29,7 +34,7 @@ subdir('teach/web/core')
 subdir('dev/bench')
 subdir('cli/templates')
 subdir('cli/commands')
-subdir('cli/testing')
+subdir('sdk/testing')
 subdir('cli/wasm')
 subdir('check/commands')
 subdir('intercept/commands')
@@ -55,7 +60,8 @@ libraries = {
   'failover': {'level': warm, 'sources': failover_sources},
   'membership': {'level': warm, 'sources': membership_sources},
   'cluster': {'level': warm, 'sources': [monitoring_sources, balancing_sources, cluster_sources]},
-  'explore': {'level': warm, 'sources': [sim_explore_sources, explore_sources, explore_command_sources]},
+  'explore': {'level': warm, 'sources': [sim_explore_sources, explore_sources, explore_seeds_sources, explore_report_sources,
+    explore_command_sources]},
   'isolation': {'level': warm, 'sources': [recorded_history_sources, isolation_sources, transactions_sources]},
   'check': {'level': warm, 'sources': [histories_sources, check_command_sources]},
   'keyspace': {'level': warm, 'uses': lua_dep, 'sources': [keyspace_sources, lua_dep.found() ? lua_sources : no_lua_sources]},
@@ -65,19 +71,21 @@ libraries = {
   'bench': {'level': warm, 'sources': [bench_sources, bench_command_sources]},
   'node': {'level': warm, 'sources': [node_sources, property_sources]},
   'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
-    'sources': [scenario_sources, console_sources, input_sources, scaffold_sources, verdict_sources]},
+    'sources': [scenario_sources, console_sources, input_sources, scaffold_sources]},
   'render': {'level': cool, 'args': traffic_args + diagrams_args,
     'sources': [traffic_sources, events_sources, diagrams_sources, exports_sources, html_sources]},
-  'search': {'level': cool, 'sources': [executor_sources, campaign_sources, shrink_sources, replay_sources]},
+  'engine': {'level': cool,
+    'sources': [executor_sources, verdict_sources, campaign_sources, run_scenario_sources, shrink_sources, replay_sources,
+      fuzz_sources]},
+  'report': {'level': cool, 'sources': [verdict_report_sources, reports_sources, runs_sources, why_sources, fuzz_report_sources]},
   'cli': {'level': cool, 'uses': own_systems,
-    'sources': [reports_sources, runs_sources, why_sources, guest_words_sources, catalog_sources, templates_sources,
-      embedded_source, commands_sources]},
+    'sources': [guest_words_sources, catalog_sources, templates_sources, embedded_source, commands_sources]},
   'testing': {'level': cool, 'sources': testing_sources},
   'program_tools': {'level': cool, 'sources': [program_tools_sources, compose_sources, programs_command_sources]},
   'lessons': {'level': cool, 'sources': [pages_sources, lessons_command_sources]},
   'labs': {'level': cool, 'sources': [labs_sources, labs_command_sources]},
 }
-core = ['sim', 'sim_checks', 'raft', 'trace', 'base', 'render', 'search', 'cli', 'packages', 'commit']
+core = ['sim', 'sim_checks', 'raft', 'trace', 'base', 'render', 'engine', 'report', 'cli', 'packages', 'commit']
 # The libraries that each component adds to the core. cli/commands/stand_ins.cpp says which commands and systems need it.
 components = {
   'hashing': ['hashing'],

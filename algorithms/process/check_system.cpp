@@ -334,6 +334,8 @@ class Check {
         if (taken.find(claim) == taken.end())
           fail("the property group \"{}\" names an unknown property \"{}\"", bundle.name, claim);
     }
+    for (const std::string& claim : system_.main_claims)
+      if (!taken.contains(claim)) fail("the main property \"{}\" is unknown", claim);
     std::set<std::string, std::less<>> mutants;
     for (const MutantSpec& mutant : system_.mutants) {
       name("mutant", mutant.name, mutants, ".");

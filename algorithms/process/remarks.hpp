@@ -1,12 +1,36 @@
 // What the report of a run says besides its outcome: evidence, doubts, and the words of the programs under test.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
 #include "algorithms/process/doubt.hpp"
 
 namespace orrery {
+
+/// What it means if an obligation stays open. From the weakest to the strongest.
+enum class ObligationLevel : std::uint8_t {
+  waived,    ///< nothing: it does not apply to this run, or the scenario has dismissed its doubt
+  wanted,    ///< the result is undecided
+  blocking,  ///< the same, and even a result that is not strict has the exit status for that
+  required,  ///< the result is violated; in strict mode, where only what is seen can be a violation, it is undecided
+  expected,  ///< the result is violated
+};
+
+/// One thing that a scenario or test asks for, and what one run did about it.
+struct Obligation {
+  /// `TOPIC:SUBJECT`, such as `fault:crash_leader`, or the name of a doubt about the whole run. The same thing has the
+  /// same ID in every run.
+  std::string id;
+  std::uint64_t met = 0;  ///< how often
+  ObligationLevel level = ObligationLevel::wanted;
+  /// Why it was not met, and what to change. Its kind says whether another run can make up for that. The texts are only
+  /// ever shown.
+  Doubt doubt{};
+  bool can_dismiss = false;  ///< by the name of its doubt
+  std::string cause{};       ///< the ID of an obligation that explains this one if it is open too; may be empty
+};
 
 /// All text is valid UTF-8.
 struct Remarks {
@@ -20,9 +44,12 @@ struct Remarks {
   std::vector<Output> last_lines{};
   /// The output that tells this violation from others of the same property, without its numbers. May be empty.
   std::string signature{};
-  /// Those that are open. A run that fails has none.
+  /// Those of the obligations that this run leaves open. A run that fails has none. A system may add its own.
   std::vector<Doubt> doubts{};
   PassEvidence evidence{};
+  std::vector<Obligation> obligations{};
+  /// What may explain a failure. These replace the warnings of a run that fails.
+  std::vector<std::string> clues{};
 };
 
 }  // namespace orrery

@@ -304,6 +304,7 @@ struct EvidenceAdvice {
   std::string_view no_load = R"(add a "workload")";
   std::string_view short_load = "let the load begin before a fault and go on after it";
   std::string_view no_checks = R"(add a property to "check")";
+  std::string_view no_faults = R"(add "faults")";
 };
 
 struct Exploring;
@@ -359,6 +360,9 @@ struct System {
   std::vector<std::string> generic_claims{};
   EvidenceAdvice evidence_advice{};
   ConfigurationSpace space{};
+  /// The few properties without which a pass says little. A result in which one of them was not checked is undecided,
+  /// unless the scenario leaves it out or lacks what it needs.
+  std::vector<std::string> main_claims{};
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

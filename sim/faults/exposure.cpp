@@ -1,7 +1,10 @@
-// The counters only grow, so one reading at the right fault and one at the end are enough.
+// The counters only grow, so one reading at the start of each fault and one at the end are enough.
 #include "sim/faults/exposure.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
 
@@ -21,28 +24,47 @@ LoadCounts load_so_far(const World& world) {
 }
 
 void Exposure::begin(const Faults& faults) {
-  seen_ = faults.tally();
-  if (seen_.started > 0) checks_before_ = 0;
-  if (seen_.started > seen_.ended) attempts_before_ = 0;
+  readings_.assign(faults.actions().size(), {});
+  note(faults, 0, [] { return 0; });
 }
 
 void Exposure::note_change(const World& world, const Faults& faults, const WrittenClaims& written) {
+  note(faults, load_so_far(world).attempted, [&] { return checks_so_far(world, written); });
+}
+
+void Exposure::note(const Faults& faults, std::uint64_t attempts, const std::function<std::uint64_t()>& checks) {
   seen_ = faults.tally();
-  if (!checks_before_) checks_before_ = checks_so_far(world, written);
-  const std::uint64_t attempts = load_so_far(world).attempted;
-  if (attempts == 0 && seen_.started == seen_.ended)
-    attempts_before_.reset();
-  else if (!attempts_before_)
-    attempts_before_ = attempts;
+  for (std::size_t i = 0; i < readings_.size(); ++i) {
+    Readings& own = readings_[i];
+    const Action& action = faults.plan().faults[i];
+    if (faults.actions()[i].fired == 0 || fault_kind(action.verb).is(FaultKind::benign)) continue;
+    const bool has_started = std::exchange(own.fired, faults.actions()[i].fired) < faults.actions()[i].fired;
+    if (!own.checks_before) own.checks_before = checks();
+    if (attempts == 0 && faults.state().faults.at(action.id).active == 0)
+      own.attempts_before.reset();
+    else if (has_started && !own.attempts_before)
+      own.attempts_before = attempts;
+  }
 }
 
-bool Exposure::has_met_load(const World& world) const {
-  return attempts_before_ && load_so_far(world).attempted > *attempts_before_;
+std::optional<std::uint64_t> Exposure::earliest(std::optional<std::uint64_t> Readings::*reading, const World& world,
+                                                const Faults& faults) const {
+  std::optional<std::uint64_t> least;
+  for (std::size_t i = 0; i < readings_.size(); ++i)
+    if (const std::optional<std::uint64_t>& own = readings_[i].*reading; own && faults.fired(world, i) > 0)
+      least = std::min(*own, least.value_or(*own));
+  return least;
 }
 
-std::uint64_t Exposure::checks_after_fault(const World& world, const WrittenClaims& written) const {
+bool Exposure::has_met_load(const World& world, const Faults& faults) const {
+  const std::optional<std::uint64_t> before = earliest(&Readings::attempts_before, world, faults);
+  return before && load_so_far(world).attempted > *before;
+}
+
+std::uint64_t Exposure::checks_after_fault(const World& world, const Faults& faults,
+                                           const WrittenClaims& written) const {
   const std::uint64_t checks = checks_so_far(world, written);  // a checker that gives up takes its count back
-  return checks - std::min(checks, checks_before_.value_or(checks));
+  return checks - std::min(checks, earliest(&Readings::checks_before, world, faults).value_or(checks));
 }
 
 }  // namespace orrery::sim

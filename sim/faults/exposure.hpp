@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <vector>
 
 #include "algorithms/process/doubt.hpp"
 #include "sim/faults/faults.hpp"
@@ -25,17 +27,28 @@ class Exposure {
   /// Call instead of follow() for the faults that start before any node boots.
   void begin(const Faults& faults);
 
-  /// Whether a fault was in force at some time between the first operation and the last.
-  [[nodiscard]] bool has_met_load(const World& world) const;
-  /// The part of checks_so_far() that came after the first fault.
-  [[nodiscard]] std::uint64_t checks_after_fault(const World& world, const WrittenClaims& written) const;
+  /// Whether a fault with an effect was in force at some time between the first operation and the last.
+  [[nodiscard]] bool has_met_load(const World& world, const Faults& faults) const;
+  /// The part of checks_so_far() that came after the start of the first fault with an effect.
+  [[nodiscard]] std::uint64_t checks_after_fault(const World& world, const Faults& faults,
+                                                 const WrittenClaims& written) const;
 
  private:
+  /// Each fault has its own, because only the end of the run tells which had an effect.
+  struct Readings {
+    std::uint64_t fired = 0;
+    std::optional<std::uint64_t> checks_before;    ///< its first start
+    std::optional<std::uint64_t> attempts_before;  ///< its first start that was not over before the load began
+  };
+
   void note_change(const World& world, const Faults& faults, const WrittenClaims& written);
+  /// `checks` is called only when a fault has started for the first time.
+  void note(const Faults& faults, std::uint64_t attempts, const std::function<std::uint64_t()>& checks);
+  [[nodiscard]] std::optional<std::uint64_t> earliest(std::optional<std::uint64_t> Readings::*reading,
+                                                      const World& world, const Faults& faults) const;
 
   Faults::Tally seen_;
-  std::optional<std::uint64_t> checks_before_;    // at the first fault
-  std::optional<std::uint64_t> attempts_before_;  // at the first fault that was not over before the load began
+  std::vector<Readings> readings_;  // in the order of Plan::faults
 };
 
 }  // namespace orrery::sim

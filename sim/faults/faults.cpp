@@ -192,6 +192,7 @@ void Faults::fire(World& world, std::uint32_t index) {
     }
     return;
   }
+  state.had_target = true;
   wait_for_target(index, false);
   if (waits_for_syscall(action))
     set_trap(world, std::move(instance));
@@ -206,7 +207,8 @@ bool Faults::start_within_budget(World& world, Instance instance) {
                                               (action.verb != Verb::crash || has_room_to_crash(world, instance.nodes)));
   ActionState& state = actions_[index];
   ++(starts ? state.fired : state.skipped);
-  instance.lacks_effect = starts && must_take_effect(action);
+  // Of a rule for messages, fired() counts the messages instead.
+  instance.lacks_effect = starts && fault_kind(action.verb).target != FaultTarget::messages;
   if (instance.lacks_effect) {
     ++state.skipped;
     ++state.without_effect;
@@ -214,14 +216,6 @@ bool Faults::start_within_budget(World& world, Instance instance) {
   if (starts) start(world, std::move(instance));
   count_firing(index);
   return starts;
-}
-
-bool Faults::must_take_effect(const Action& action) const {
-  if (fault_kind(action.verb).target == FaultTarget::messages) return false;  // fired() counts the messages instead
-  // Without strict mode, a run fails if such a fault never fires. Starting has always been enough to prevent that.
-  const bool decides_status =
-      !plan_->is_strict && !plan_->is_minimized && !action.every && !action.chance && !action.is_step;
-  return !decides_status;
 }
 
 void Faults::count_effect(Instance& instance) {

@@ -84,6 +84,7 @@ class Faults {
     std::uint64_t fired = 0;           ///< how often it started
     std::uint64_t skipped = 0;         ///< how often it had no target, no budget or no effect
     std::uint64_t without_effect = 0;  ///< these are among both `fired` and `skipped`
+    bool had_target = false;           ///< its selector matched at least once when it was due
     NodeId trigger = no_node;  ///< whose event last made its condition true
 
     [[nodiscard]] std::uint64_t occurrences() const { return fired + skipped - without_effect; }
@@ -98,6 +99,7 @@ class Faults {
     bool operator==(const Tally&) const = default;
   };
   [[nodiscard]] Tally tally() const { return tally_; }
+  [[nodiscard]] const Plan& plan() const { return *plan_; }
   /// How many actions are in force.
   [[nodiscard]] std::size_t in_force() const { return instances_.size(); }
   [[nodiscard]] const RunState& state() const { return state_; }
@@ -143,8 +145,6 @@ class Faults {
   void begin_unit(World& world, Instance& instance, std::uint32_t unit);
   void end_unit(World& world, Instance& instance, std::uint32_t unit);
   void finish_unit(World& world, Instance& instance, std::uint32_t unit);
-  /// Whether an occurrence of the action counts as skipped until it has had an effect.
-  [[nodiscard]] bool must_take_effect(const Action& action) const;
   /// REQUIRES: instance.lacks_effect.
   void count_effect(Instance& instance);
   /// Counts the instance as fired if one of its active units has an effect now.

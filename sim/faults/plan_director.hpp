@@ -37,7 +37,7 @@ class PlanDirector final : public Director {
   [[nodiscard]] const Exposure& exposure() const { return exposure_; }
   [[nodiscard]] std::uint64_t checks(const World& world) const { return checks_so_far(world, written_); }
   [[nodiscard]] std::uint64_t checks_after_fault(const World& world) const {
-    return exposure_.checks_after_fault(world, written_);
+    return exposure_.checks_after_fault(world, faults_, written_);
   }
 
   // --- for the step follower

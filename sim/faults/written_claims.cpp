@@ -10,6 +10,7 @@
 
 #include "algorithms/process/visit.hpp"
 #include "sim/faults/explain.hpp"
+#include "sim/language/operation_result.hpp"
 #include "sim/measure/statistic_names.hpp"
 
 namespace orrery::sim {
@@ -57,6 +58,38 @@ bool waits_for_fault_or_operation(const Condition& condition, const Evaluator& e
   });
 }
 
+/// The result of an operation, or a field of nodes that are always there. That no node ever has a role or passes a test
+/// may be just what a property says.
+bool needs_value(const Expression& side, const Plan& plan) {
+  const auto* const path = std::get_if<Path>(&side);
+  if (path == nullptr || is_statistic(plan, *path)) return false;
+  return operation_of(side) != nullptr ||
+         (!path->steps.empty() && path->root.tests.empty() && path->root.members.empty() &&
+          path->root.meaning.kind != Meaning::Kind::role);
+}
+
+std::vector<const ComparisonAtom*> comparisons_that_need_values(const WrittenClaim& claim, const Plan& plan) {
+  std::vector<const ComparisonAtom*> found;
+  if (claim.kind != WrittenClaim::Kind::always && claim.kind != WrittenClaim::Kind::never) return found;
+  for (const Conjunction& all_of : claim.condition.any_of)
+    for (const ConditionLiteral& literal : all_of)
+      if (const auto* const each = std::get_if<ComparisonAtom>(&literal.atom))
+        if (needs_value(each->left, plan) || needs_value(each->right, plan)) found.push_back(each);
+  return found;
+}
+
+/// A text is neither less nor greater than a number.
+bool has_values(const ComparisonAtom& atom, const Plan& plan, const Evaluator& evaluator) {
+  const auto has_value = [&](const Expression& side, const Expression& other) {
+    const bool needs_number = std::holds_alternative<Decimal>(other) && atom.comparison != Comparison::equal &&
+                              atom.comparison != Comparison::not_equal;
+    return !needs_value(side, plan) || std::ranges::any_of(evaluator.values(side), [&](const PathValue& value) {
+      return !needs_number || !std::holds_alternative<std::string>(value);
+    });
+  };
+  return has_value(atom.left, atom.right) && has_value(atom.right, atom.left);
+}
+
 }  // namespace
 
 WrittenClaims::WrittenClaims(std::shared_ptr<const Plan> plan) : plan_(std::move(plan)) {
@@ -64,6 +97,8 @@ WrittenClaims::WrittenClaims(std::shared_ptr<const Plan> plan) : plan_(std::move
   for (const WrittenClaim& claim : plan_->written_claims)
     depends_.push_back({only_of_faces(claim.condition, *plan_), only_of_roles(claim.condition),
                         needs_fact_or_news(claim.condition, *plan_)});
+  for (std::size_t i = 0; i < states_.size(); ++i)
+    states_[i].without_value = comparisons_that_need_values(plan_->written_claims[i], *plan_);
 }
 
 void WrittenClaims::judge(World& world, const RunState& run, const Director::Happening& happening, bool roles_differ) {
@@ -83,6 +118,8 @@ void WrittenClaims::judge(World& world, const RunState& run, const Director::Hap
     if (!faces && (!eventually || settled) && depends_[i].on_faces)
       continue;  // a pending time limit may expire at any event
     ++state.checks;
+    std::erase_if(state.without_value,
+                  [&](const ComparisonAtom* each) { return has_values(*each, *plan_, evaluator); });
     // A reachability property that was reached needs no further checks.
     if (claim.kind == WrittenClaim::Kind::sometimes && (state.holds || state.asleep)) continue;
     const bool waits = claim.kind == WrittenClaim::Kind::sometimes || claim.kind == WrittenClaim::Kind::never;

@@ -20,6 +20,8 @@ class WrittenClaims {
     ComingTrue coming{};
     bool asleep = false;                  ///< sometimes: cannot become true until a fault or an operation changes state
     std::optional<Duration> too_early{};  ///< eventually: when its event last happened while faults had not ended
+    /// always, never: the comparisons that have so far been false only for lack of a value. They are in the plan.
+    std::vector<const ComparisonAtom*> without_value{};
   };
 
   explicit WrittenClaims(std::shared_ptr<const Plan> plan);

@@ -1,6 +1,7 @@
-// Every remedy ends with the line of "check" that settles the doubt.
+// Doubts and obligations. A dismissed doubt keeps its reason, so that reports can say what was accepted.
 #include "sim/plan/doubts.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -13,18 +14,51 @@ std::vector<DoubtSpec> doubts_of(const System& system) {
   return all;
 }
 
-void raise_doubt(Remarks& remarks, const Stances& stances, const DoubtSpec& spec, std::string reason,
-                 std::string_view remedy) {
-  if (stance_on(spec, stances) != Stance::open) return;
-  // Scripts that were written before there were verdicts look for these among the warnings.
-  if (spec.kind != DoubtKind::no_evidence && !spec.fails_unless_strict) remarks.warnings.push_back(reason);
+std::string obligation_id(std::string_view topic, std::string_view subject) {
+  return fmt::format("{}:{}", topic, subject);
+}
 
-  std::string advice(remedy.empty() ? spec.remedy : remedy);
-  if (!advice.empty()) advice += "; or ";
-  advice += spec.kind == DoubtKind::suspicion
-                ? fmt::format(R"(add "{0}" to "check" if this is a bug, or "!{0}" if it is not)", spec.name)
-                : fmt::format(R"(add "!{}" to "check" to accept this)", spec.name);
-  remarks.doubts.push_back({std::string(spec.name), spec.kind, std::move(reason), std::move(advice)});
+std::string_view topic_of(std::string_view id) { return id.substr(0, id.find(':')); }
+
+std::string_view subject_of(std::string_view id) { return id.substr(std::min(topic_of(id).size() + 1, id.size())); }
+
+std::string full_remedy(const Doubt& doubt, bool can_dismiss, Audience audience) {
+  if (!can_dismiss) return doubt.remedy;
+  const std::string first = doubt.remedy.empty() ? "" : doubt.remedy + "; or ";
+  if (audience == Audience::test) return fmt::format(R"({}call dismiss("{}") to accept this)", first, doubt.name);
+  if (doubt.kind == DoubtKind::suspicion)
+    return fmt::format(R"({0}add "{1}" to "check" if this is a bug, or "!{1}" if it is not)", first, doubt.name);
+  return fmt::format(R"({}add "!{}" to "check" to accept this)", first, doubt.name);
+}
+
+Obligation& ObligationWriter::count(std::string id, std::uint64_t met, const DoubtSpec& spec, std::string reason,
+                                    std::string_view remedy) {
+  auto found = std::ranges::find(list_, id, &Obligation::id);
+  if (found == list_.end())
+    found = list_.insert(
+        found, {.id = std::move(id),
+                .level = stance_on(spec, stances_) == Stance::open ? ObligationLevel::wanted : ObligationLevel::waived,
+                .doubt = {std::string(spec.name), spec.kind, std::move(reason),
+                          std::string(remedy.empty() ? spec.remedy : remedy)},
+                .can_dismiss = true});
+  found->met += met;
+  return *found;
+}
+
+void ObligationWriter::waive(std::string id, std::uint64_t met, std::string reason) {
+  if (const auto found = std::ranges::find(list_, id, &Obligation::id); found != list_.end())
+    found->met += met;
+  else
+    list_.push_back({std::move(id), met, ObligationLevel::waived, {"", DoubtKind::unexercised, std::move(reason)}});
+}
+
+Obligation& ObligationWriter::raise(const DoubtSpec& spec, std::string reason, std::string_view remedy) {
+  return count(std::string(spec.name), 0, spec, std::move(reason), remedy);
+}
+
+bool ObligationWriter::is_open(std::string_view id) const {
+  const auto found = std::ranges::find(list_, id, &Obligation::id);
+  return found != list_.end() && found->met == 0 && found->level != ObligationLevel::waived;
 }
 
 }  // namespace orrery::sim

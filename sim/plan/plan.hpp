@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "algorithms/process/remarks.hpp"
 #include "algorithms/process/system.hpp"
 #include "sim/plan/action.hpp"
 #include "sim/plan/question.hpp"
@@ -99,6 +100,7 @@ struct Plan : WorldSetup {
   bool counts_from_setup = false;            ///< the times of its faults count from the end of the setup
   std::vector<std::string> named_claims{};   ///< the properties that "check" names by themselves
   std::vector<DefaultDeadline> deadlines{};  ///< for reports; the run uses `claims`
+  std::vector<Obligation> left_out{};  ///< what "generate" or a workload's "chance" has left out or added, and why
 };
 
 /// The names of the statistics that somebody wants to know: expected ones, and those of the picture.

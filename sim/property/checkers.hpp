@@ -1,6 +1,7 @@
 // The properties of a test, as checkers that a world can run and fork.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -20,8 +21,8 @@ struct Property {
   Duration within{};  ///< the deadline of a liveness property
   std::vector<Clause> clauses{};
   std::string model{};  ///< if not empty, the property is linearizability against this model
-  /// Set when any world evaluates the invariant. No run reads it.
-  std::shared_ptr<bool> was_evaluated = std::make_shared<bool>();
+  /// For each lambda, or for the model, a flag that is set when any world calls it. No run reads it. May be empty.
+  std::vector<std::shared_ptr<bool>> was_called{};
   /// Likewise, when its linearizability checker gives up. If this is null, giving up fails the run.
   std::shared_ptr<bool> was_abandoned{};
 
@@ -35,6 +36,9 @@ using RunIsolated = bool (*)(const std::function<bool()>& function);
 [[nodiscard]] std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology,
                                                          RunIsolated run_isolated);
 [[nodiscard]] std::unique_ptr<Judge> make_linearizability_checker(const Property& property);
+
+/// How often each lambda of the property has been called in this world.
+[[nodiscard]] std::vector<std::uint64_t> calls_of(const Property& property, const WorldView& world);
 
 /// Whether a linearizability checker of this world has given up.
 [[nodiscard]] bool has_abandoned_check(const WorldView& world);

@@ -69,6 +69,7 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return {&info_, 1}; }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LambdaChecker>(*this); }
+  [[nodiscard]] const std::vector<std::uint64_t>& calls() const { return calls_; }
 
   [[nodiscard]] bool concerns(const Step& step) const override {
     const auto is_wanted = [&](const Type* type) { return std::ranges::count(clauses_, type, &Clause::observed) != 0; };
@@ -175,12 +176,14 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
   bool run_clauses(const Step& step, const Message& observed, Verdicts& verdicts) {
     bool any_true = false;
     bool is_remembered = false;
-    for (Clause& clause : clauses_) {
+    for (std::size_t i = 0; i < clauses_.size(); ++i) {
+      Clause& clause = clauses_[i];
       if (!takes(clause, observed)) continue;
+      if (calls_[i]++ == 0 && i < property_.was_called.size() && !*property_.was_called[i])
+        *property_.was_called[i] = true;  // only once, because workers share its cache line
       is_remembered |= clause.state != nullptr || clause.has_mutable_captures;
       const bool result = call(clause, step, observed);
       if (!clause.has_verdict) continue;
-      if (!*property_.was_evaluated) *property_.was_evaluated = true;  // workers share its cache line
       any_true |= result;
       if (info_.kind == ClaimKind::always)
         verdicts.check(0, result, step.node, [&] {
@@ -223,6 +226,7 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
   const Topology& topology_;
   RunIsolated run_isolated_;
   std::vector<Clause> clauses_;  // copies, because a lambda may change what it captured
+  std::vector<std::uint64_t> calls_ = std::vector<std::uint64_t>(clauses_.size());
   AnyState state_;
   std::uint64_t calls_hash_ = 0;
   std::optional<Duration> last_true_;
@@ -230,7 +234,27 @@ class LambdaChecker final : public sim::LocalChecker, public CitingChecker {
   std::optional<Observation> failed_at_;  // its value is empty if the lambda takes none
 };
 
+/// Visits the checkers of a world, and keeps the counts of one.
+struct CallReader final : Remembered {
+  std::string_view property;
+  std::vector<std::uint64_t> calls;
+
+  bool read(const Judge& checker) override {
+    const auto* const own = dynamic_cast<const LambdaChecker*>(&checker);
+    if (own != nullptr && own->claims().front().name == property) calls = own->calls();
+    return true;
+  }
+  void note(std::uint64_t, NodeId, NodeId) override {}
+};
+
 }  // namespace
+
+std::vector<std::uint64_t> calls_of(const Property& property, const WorldView& world) {
+  CallReader reader;
+  reader.property = property.id;
+  dynamic_cast<const sim::World&>(world).recall(reader);
+  return std::move(reader.calls);
+}
 
 std::unique_ptr<Judge> make_lambda_checker(const Property& property, const Topology& topology,
                                            RunIsolated run_isolated) {

@@ -75,7 +75,7 @@ class LinearizabilityChecker final : public sim::LocalChecker, public CitingChec
  public:
   explicit LinearizabilityChecker(const Property& property)
       : info_(property.info()),
-        was_evaluated_(*property.was_evaluated),
+        was_evaluated_(property.was_called.empty() ? nullptr : property.was_called.front().get()),
         was_abandoned_(property.was_abandoned.get()),
         model_(*history::model_named(property.model)),
         monitor_(model_) {}
@@ -163,7 +163,7 @@ class LinearizabilityChecker final : public sim::LocalChecker, public CitingChec
     const bool learns =
         ended.outcome == Outcome::ok && (reading_.contains(process_of(step, ended.task)) || ended.result.index() != 0);
     if (!learns && !decided.broken()) return;
-    was_evaluated_ = true;
+    if (was_evaluated_ != nullptr) *was_evaluated_ = true;
     verdicts.check(0, !decided.broken(), step.node, [&] {
       const history::Monitor::Broken& broken = *decided.broken();
       const NodeId client{broken.operation.process % step.world.node_count()};
@@ -175,7 +175,7 @@ class LinearizabilityChecker final : public sim::LocalChecker, public CitingChec
   }
 
   ClaimInfo info_;
-  bool& was_evaluated_;
+  bool* was_evaluated_;
   bool* was_abandoned_;
   bool has_given_up_ = false;
   const history::Model& model_;

@@ -123,7 +123,9 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
   // Such a run owes no faults. In strict mode, one that is missing only leaves the result undecided.
   if (!ended_early && !plan.is_strict)
     for (const FaultReport& fault : result.faults)
-      if (fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !missed_by_chance(plan, fault))
+      if (const bool had_no_effect = fault.started && fault.skipped > 0;  // that is a doubt
+          fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !had_no_effect &&
+          !missed_by_chance(plan, fault))
         reports.push_back({"fault " + fault.id, "fires",
                            fault.skipped > 0 ? "never fired (over the fault budget, or no target)" : "never fired",
                            false});
@@ -144,7 +146,7 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
                        [&](const ClaimReport& each) { return each.info.name == name && each.holds; });
   };
   for (const std::string& name : expect.sometimes)
-    if (const bool came = reached(name); came || !part)
+    if (const bool came = reached(name); came || !(part || plan.is_fuzzed))  // a campaign needs it of some seed only
       reports.push_back({"sometimes " + name, "reached", came ? "reached" : "not reached", came});
   for (const std::string& name : expect.not_reached)
     if (const bool came = reached(name); came || !part)

@@ -2,6 +2,7 @@
 #include "sim/run/expected_statistics.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 
 #include <fmt/format.h>
@@ -119,7 +120,33 @@ std::string expected_text(const Expectation::Statistic& statistic) {
   return fmt::format("{} ({})", text, statistic.published->source);
 }
 
+/// Nothing if the runs have no sample. REQUIRES: name.summary.
+std::optional<ExpectationReport> judge_summary(const Expectation::Statistic& statistic, const StatisticName& name,
+                                               std::span<const RunResult* const> runs) {
+  const Pool pool = pool_of(runs, name);
+  const auto figure = summarize(pool.samples, *name.summary, pool.unit);
+  if (!figure) return std::nullopt;
+  const Unit unit = unit_of(*name.summary, pool.unit);
+  ExpectationReport report{"stat " + statistic.name, expected_text(statistic), text_of_figure(*figure, unit), false};
+  if (statistic.published)
+    judge_published(pool, *name.summary, statistic, *figure, report);
+  else
+    report.ok = passes(*figure, statistic.test, scale_of(unit));
+  return report;
+}
+
 }  // namespace
+
+bool needs_all_runs(const Expectation::Statistic& statistic) {
+  using Limits = std::numeric_limits<std::int64_t>;
+  const std::optional<Summary> summary = parse_statistic(statistic.name).summary;
+  if (!summary) return false;
+  std::optional<NumberTest> test = read_number_test(statistic.test);
+  if (!test) test = read_number_test(statistic.test, count_unit);  // a fraction
+  if (!test || test->but_those || statistic.published) return true;
+  return !(summary == Summary::max && test->first == Limits::min()) &&
+         !(summary == Summary::min && test->last == Limits::max());
+}
 
 std::optional<Figure> figure_over_runs(std::span<const RunResult* const> runs, const StatisticName& name) {
   const Pool pool = pool_of(runs, name);
@@ -155,7 +182,13 @@ std::vector<ExpectationReport> judge_statistics_of_run(const Plan& plan, const R
   std::vector<ExpectationReport> reports;
   for (const Expectation::Statistic& statistic : plan.expect.statistics) {
     const StatisticName name = parse_statistic(statistic.name);
-    if (name.summary) continue;
+    if (name.summary) {
+      const RunResult* const only = &run;
+      const bool is_among_others = plan.runs > 1 || plan.one_of_many;  // else judge_statistics_over_runs() has it
+      if (is_among_others && !needs_all_runs(statistic))
+        if (auto report = judge_summary(statistic, name, std::span(&only, 1))) reports.push_back(*std::move(report));
+      continue;
+    }
     ExpectationReport report{"stat " + statistic.name, expected_text(statistic), "not measured", false};
     if (const auto measured = run.measurements.find(name.base); measured != run.measurements.end()) {
       const auto from = beginning(run, name);
@@ -178,17 +211,10 @@ std::vector<ExpectationReport> judge_statistics_over_runs(const Plan& plan, std:
   for (const Expectation::Statistic& statistic : plan.expect.statistics) {
     const StatisticName name = parse_statistic(statistic.name);
     if (!name.summary) continue;
-    const Pool pool = pool_of(runs, name);
-    const Unit unit = unit_of(*name.summary, pool.unit);
-    ExpectationReport report{"stat " + statistic.name, expected_text(statistic), "not measured", false};
-    if (const auto figure = summarize(pool.samples, *name.summary, pool.unit)) {
-      report.actual = text_of_figure(*figure, unit);
-      if (statistic.published)
-        judge_published(pool, *name.summary, statistic, *figure, report);
-      else
-        report.ok = passes(*figure, statistic.test, scale_of(unit));
-    }
-    reports.push_back(std::move(report));
+    if (auto report = judge_summary(statistic, name, runs))
+      reports.push_back(*std::move(report));
+    else if (!plan.is_strict || !pool_of(runs, name).samples.empty())  // in strict mode, no sample is a doubt
+      reports.push_back({"stat " + statistic.name, expected_text(statistic), "not measured", false});
   }
   return reports;
 }

@@ -15,7 +15,11 @@
 
 namespace orrery::sim {
 
-/// Tests that each run must pass by itself: `kv.ops.unknown`, without a summary.
+/// Whether a test can only be judged on all runs together, as that of a mean can. An upper limit on a maximum, a lower
+/// limit on a minimum and a test without a summary hold if they hold for each run.
+[[nodiscard]] bool needs_all_runs(const Expectation::Statistic& statistic);
+
+/// Tests that each run must pass by itself.
 [[nodiscard]] std::vector<ExpectationReport> judge_statistics_of_run(const Plan& plan, const RunResult& run);
 
 /// Tests of summaries (`web.latency.max`) over all runs together, and those against published values. A name that

@@ -1,11 +1,16 @@
 # One run of a plan, from its first event to its report.
 sim_run_sources = files(
   'exercise_questions.cpp',
+  'expectation_obligations.cpp',
   'expectations.cpp',
   'expected_statistics.cpp',
+  'fault_obligations.cpp',
+  'load_obligations.cpp',
+  'obligations.cpp',
+  'property_obligations.cpp',
   'run.cpp',
   'run_driver.cpp',
-  'run_remarks.cpp',
+  'run_review.cpp',
   'scheduler.cpp',
   'step_follower.cpp',
 )

@@ -12,9 +12,9 @@
 #include "sim/plan/simulator_limit.hpp"
 #include "sim/run/end_observer.hpp"
 #include "sim/run/expectations.hpp"
+#include "sim/run/obligations.hpp"
 #include "sim/run/result_of.hpp"
 #include "sim/run/run_driver.hpp"
-#include "sim/run/run_remarks.hpp"
 #include "sim/world/whereabouts.hpp"
 
 namespace orrery::sim {
@@ -120,6 +120,9 @@ RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
     result.outcome = RunOutcome::violation;
   }
   result.claims = world.claims();
+  for (ClaimReport& claim : result.claims)  // that it was true before the last fault is no pass
+    if (claim.info.kind == ClaimKind::eventually && contains(plan.system->main_claims, claim.info.name))
+      claim.holds = claim.came_true;
   add_written_claims(plan, director_of(world), result.claims);
   for (std::size_t i = 0; i < plan.faults.size(); ++i) {
     const Action& action = plan.faults[i];
@@ -143,13 +146,13 @@ RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
     if (measurement.kind == Measurement::Kind::counts) result.statistics[name] = measurement.total(Duration(0));
   for (const Type* type : faults.state().delivered) result.delivered.push_back(type->name);
   for (const FactCount& fact : faults.state().facts) result.observed.push_back(fact.type->name);
-  add_remarks(plan, world, result);
   result.events = world.events();
   result.simulated = world.now();
   result.digest = world.digest();
   result.expectations = judge_expectations(plan, result, Evaluator(world, plan, faults.state()));
   result.as_expected = std::all_of(result.expectations.begin(), result.expectations.end(),
                                    [](const ExpectationReport& each) { return each.ok; });
+  review_run(plan, world, result);
   return result;
 }
 

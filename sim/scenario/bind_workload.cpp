@@ -12,6 +12,7 @@
 
 #include "sim/language/nearest.hpp"
 #include "sim/language/zipf.hpp"
+#include "sim/plan/doubts.hpp"
 #include "sim/scenario/binding.hpp"
 
 namespace orrery::scenario {
@@ -62,6 +63,12 @@ class WorkloadBinder {
     return picked >= sim::billion - *chance;
   }
 
+  void leave_out(const std::string& id) {
+    plan_.left_out.push_back({.id = sim::obligation_id(sim::topics::workload, id),
+                              .level = ObligationLevel::waived,
+                              .doubt = {"", {}, fmt::format(R"(the "chance" of the workload "{}" left it out)", id)}});
+  }
+
   void stream(const JsonValue& workload, const Binding::WorkloadCast& cast, bool present) {
     read_.check_keys(workload, workload_keys(), std::vector<std::string>{"ops", "repeat"});
     if (const JsonValue* repeat = given(workload, "repeat"))
@@ -83,7 +90,7 @@ class WorkloadBinder {
         setup.until = *until;
       }
     pace(workload, cast.clients.size(), setup);
-    if (!present) return;
+    if (!present) return leave_out(cast.id);
     setup.first = static_cast<std::uint32_t>(plan_.streams.size());
     for (const NodeId client : cast.clients) {
       setup.client = client;
@@ -225,7 +232,7 @@ class WorkloadBinder {
       read_.check_keys(ops.items[i], operation_keys());
       script.operations.push_back(read_operation(binding_, ops.items[i], cast.operation_ids[i], timeout));
     }
-    if (!present) return;
+    if (!present) return leave_out(cast.id);
     for (const NodeId client : cast.clients) {
       sim::Script own = script;
       own.client = client;

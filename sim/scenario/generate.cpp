@@ -10,6 +10,7 @@
 
 #include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/doubts.hpp"
 #include "sim/plan/needs.hpp"
 #include "sim/scenario/generate_parts.hpp"
 
@@ -37,11 +38,12 @@ Duration time_scale_of(const sim::Plan& plan) {
 /// One attempt to complete a document.
 class ConfigurationDraw {
  public:
-  ConfigurationDraw(JsonValue root, const System& system, const std::vector<std::string>& parts, const Sampler& random)
-      : root_(std::move(root)), system_(system), parts_(parts), random_(random) {}
+  ConfigurationDraw(const JsonValue& root, const System& system, const std::vector<std::string>& parts,
+                    const Sampler& random)
+      : given_(root), root_(root), system_(system), parts_(parts), random_(random) {}
 
   /// Nothing if there are errors.
-  std::optional<JsonValue> run(const BindDocument& bind, bool checks_given, ErrorList& errors) && {
+  std::optional<JsonValue> run(const BindDocument& bind, bool checks_given, ErrorList& errors) {
     draw_hardware();
     draw_nodes();
     if (draws_length_) supply(root_, "duration", R"("1000h")");  // until the options are known
@@ -59,11 +61,18 @@ class ConfigurationDraw {
     draw_clocks();
     for (std::size_t i = 0; i < loads_.size(); ++i) draw_pace(i, times.period);
     if (draws_faults_) generate_faults(root_, plan_, random_["faults"], times);
-    exclude_unpromised_properties();
+    for (const ConfigurationSpace::Limitation& limitation : space_.limitations)
+      if (sim::has_what_it_needs(plan_, limitation.when))
+        leave_out(limitation);
+      else if (is_chosen(limitation.when))
+        keep(limitation);
     plan_ = bind(root_, errors);
+    if (draws_faults_) waive_drawn_faults();
     if (draws_length_) set_length(times);  // deadlines also depend on the load
     return errors.errors().empty() ? std::optional(std::move(root_)) : std::nullopt;
   }
+
+  [[nodiscard]] const std::vector<Obligation>& obligations() const { return obligations_; }
 
  private:
   [[nodiscard]] bool draws(std::string_view part) const {
@@ -191,18 +200,59 @@ class ConfigurationDraw {
       supply(workload, "keys", fmt::to_string(own["keys"].between(1, 16)));
   }
 
+  /// Whether the document decides this condition, so that no other seed makes up for what it leaves out.
+  [[nodiscard]] bool is_chosen(std::string_view condition) const {
+    const auto is_given = [this](const Need& need) {
+      const JsonValue* value = given_.find("system");
+      for (const std::string_view key : sim::parts_of(need.name, '.'))
+        value = value == nullptr ? value : value->find(key);
+      return value != nullptr || !draws("system");
+    };
+    return !condition.empty() && std::ranges::all_of(parse_needs(condition), [&](const AnyNeed& any) {
+      return std::ranges::all_of(any, is_given);
+    });
+  }
+
   /// A property that the document's "check" names stays.
-  void exclude_unpromised_properties() {
-    for (const ConfigurationSpace::Limitation& limitation : space_.limitations) {
-      if (!sim::has_what_it_needs(plan_, limitation.when)) continue;
-      for (const std::string_view property : sim::words_in(limitation.properties)) {
-        supply(root_, "check", "[]");
-        std::vector<JsonValue>& check = root_.members.value_of("check")->items;
-        const std::string exclusion = fmt::format("!{}", property);
-        if (!sim::contains(plan_.named_claims, property) && std::ranges::count(check, exclusion, &JsonValue::text) == 0)
-          check.push_back(read_json("generated", json_string(exclusion)));
-      }
+  void leave_out(const ConfigurationSpace::Limitation& limitation) {
+    const ObligationLevel level = is_chosen(limitation.when) ? ObligationLevel::wanted : ObligationLevel::waived;
+    std::string first;
+    const auto report = [&](std::string id, std::string_view what, std::string remedy) {
+      std::string reason = fmt::format(R"("generate" left out {}, because {})", what, limitation.why);
+      obligations_.push_back(
+          {.id = id, .level = level, .doubt = {"", {}, std::move(reason), std::move(remedy)}, .cause = first});
+      if (first.empty()) first = std::move(id);
+    };
+    for (const std::string_view property : sim::words_in(limitation.properties)) {
+      supply(root_, "check", "[]");
+      std::vector<JsonValue>& check = root_.members.value_of("check")->items;
+      const std::string exclusion = fmt::format("!{}", property);
+      if (sim::contains(plan_.named_claims, property) || std::ranges::count(check, exclusion, &JsonValue::text) > 0)
+        continue;
+      check.push_back(read_json("generated", json_string(exclusion)));
+      report(sim::obligation_id(sim::topics::property, property), property,
+             fmt::format(R"(change the options, or add "{}" to "check" to see it fail)", property));
     }
+    if (draws_faults_ && !limitation.faults.empty())
+      report(sim::obligation_id("generate", limitation.faults),
+             fmt::format("the faults {}", fmt::join(sim::words_in(limitation.faults), ", ")),
+             R"(change the options, or write the "faults" yourself)");
+  }
+
+  /// With a "pick", this seed makes up for what another one leaves out.
+  void keep(const ConfigurationSpace::Limitation& limitation) {
+    for (const std::string_view property : sim::words_in(limitation.properties))
+      obligations_.push_back({.id = sim::obligation_id(sim::topics::property, property), .met = 1});
+    if (draws_faults_ && !limitation.faults.empty())
+      obligations_.push_back({.id = sim::obligation_id("generate", limitation.faults), .met = 1});
+  }
+
+  /// The same ID is another fault in each seed.
+  void waive_drawn_faults() {
+    for (const sim::Action& each : plan_.faults)
+      obligations_.push_back({.id = sim::obligation_id(sim::topics::fault, each.id),
+                              .level = ObligationLevel::waived,
+                              .doubt = {"", {}, fmt::format(R"(the generated fault "{}" never fired)", each.id)}});
   }
 
   [[nodiscard]] bool has_own_faults() const {
@@ -210,6 +260,7 @@ class ConfigurationDraw {
     return faults != nullptr && !faults->items.empty();
   }
 
+  const JsonValue& given_;
   JsonValue root_;
   const System& system_;
   const ConfigurationSpace& space_ = system_.space;
@@ -220,6 +271,7 @@ class ConfigurationDraw {
   Duration own_recovery_{};                      // that the document has
   std::vector<ConfigurationSpace::Load> loads_;  // of the generated workloads
   sim::Plan plan_;                               // of the document as far as it is drawn
+  std::vector<Obligation> obligations_;
 };
 
 std::vector<std::string> read_generated_parts(const JsonValue& value, const Reader& read) {
@@ -232,7 +284,7 @@ std::vector<std::string> read_generated_parts(const JsonValue& value, const Read
 }  // namespace
 
 bool generate_configuration(JsonValue& root, const System& system, Luck& luck, const BindDocument& bind,
-                            const Reader& read) {
+                            const Reader& read, std::vector<Obligation>& obligations) {
   const JsonValue* const request = given(root, "generate");
   if (request == nullptr) return true;
   if (system.runs_programs) {
@@ -247,9 +299,10 @@ bool generate_configuration(JsonValue& root, const System& system, Luck& luck, c
   ErrorList errors;
   for (int i = 0; i < attempts; ++i) {
     errors = {};
-    std::optional<JsonValue> complete =
-        ConfigurationDraw(root, system, parts, random[fmt::to_string(i)]).run(bind, i < attempts / 2, errors);
+    ConfigurationDraw draw(root, system, parts, random[fmt::to_string(i)]);
+    std::optional<JsonValue> complete = draw.run(bind, i < attempts / 2, errors);
     if (!complete) continue;
+    obligations = draw.obligations();
     root = *std::move(complete);
     return true;
   }

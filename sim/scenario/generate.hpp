@@ -15,8 +15,8 @@ namespace orrery::scenario {
 using BindDocument = std::function<sim::Plan(const JsonValue& root, ErrorList& errors)>;
 
 /// Replaces the key "generate" by what it asks for. Values that the document has are kept. Does nothing without the
-/// key. Returns false after reporting an error.
+/// key. Returns false after reporting an error. `obligations` gets the value for Plan::generated.
 bool generate_configuration(JsonValue& root, const System& system, Luck& luck, const BindDocument& bind,
-                            const Reader& read);
+                            const Reader& read, std::vector<Obligation>& obligations);
 
 }  // namespace orrery::scenario

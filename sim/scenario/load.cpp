@@ -2,6 +2,7 @@
 #include "sim/scenario/load.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -89,11 +90,12 @@ sim::Plan bind_plan(const JsonValue& root, const Document& document, const std::
   return std::move(binding.plan);
 }
 
-bool generate_into(JsonValue& root, const System& system, Luck& luck, const Reader& read) {
+bool generate_into(JsonValue& root, const System& system, Luck& luck, const Reader& read,
+                   std::vector<Obligation>& obligations) {
   const auto bind = [&](const JsonValue& draft, ErrorList& errors) {
     return bind_plan(draft, {}, {}, system, luck, Reader(errors));
   };
-  return generate_configuration(root, system, luck, bind, read);
+  return generate_configuration(root, system, luck, bind, read, obligations);
 }
 
 /// One binding of a document, with this luck.
@@ -114,8 +116,10 @@ Bound bind_document(const Document& document, const std::string& file, std::span
     for (const ScenarioError& error : about_system.errors()) errors.add(error);
   } else {
     if (options.before_binding) options.before_binding(*result.system);
-    if (!generate_into(own.root, *result.system, luck, read)) return {};
+    std::vector<Obligation> generated;
+    if (!generate_into(own.root, *result.system, luck, read, generated)) return {};
     sim::Plan plan = bind_plan(own.root, own, file, *result.system, luck, read, review);
+    std::ranges::move(generated, std::back_inserter(plan.left_out));
     if (errors.errors().size() == before) sim::bind_names(result.plan.emplace(std::move(plan)));
   }
   result.varies = luck.used();
@@ -211,7 +215,8 @@ JsonValue resolved(const Scenario& scenario) {
   resolve_picks(root, luck, errors);
   errors.throw_if_any();
   shorten_run(root);
-  generate_into(root, *scenario.system, luck, Reader(errors));
+  std::vector<Obligation> generated;
+  generate_into(root, *scenario.system, luck, Reader(errors), generated);
   errors.throw_if_any();
   return root;
 }

@@ -413,11 +413,14 @@ std::vector<ClaimReport> World::claims() const {
     const auto infos = box.judge->claims();
     const auto marks = box.verdicts->marks();
     for (std::size_t i = 0; i < infos.size(); ++i) {
-      bool holds = marks[i].holds;
-      for (const Eventual& eventual : eventuals_)
-        if (eventual.judge == j && eventual.claim == i)
-          holds = eventual.coming.holds(quiet_) || (marks[i].excused && marks[i].holds);
-      reports.push_back({infos[i], marks[i].checks, marks[i].ignored, holds, marks[i].broken, marks[i].excused});
+      ClaimReport report{infos[i],       marks[i].checks, marks[i].ignored,
+                         marks[i].holds, marks[i].broken, marks[i].excused};
+      for (const Eventual& eventual : eventuals_) {
+        if (eventual.judge != j || eventual.claim != i) continue;
+        report.came_true = eventual.coming.holds(quiet_);
+        report.holds = report.came_true || (marks[i].excused && marks[i].holds);
+      }
+      reports.push_back(report);
     }
   }
   // Judged only while every part of it could be: what was given up on is not said to hold.

@@ -114,6 +114,7 @@ struct ClaimReport {
   bool holds = false;    ///< eventually: came true in time; sometimes: reached
   bool broken = false;   ///< always, step: was false, be it in the event of another claim's violation
   bool excused = false;  ///< eventually: it is not required in the current state
+  bool came_true = false;  ///< eventually: as `holds`, but not if it was last true before it was excused
 };
 
 struct Counters {

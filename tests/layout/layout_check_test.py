@@ -126,8 +126,8 @@ class RunStarts(unittest.TestCase):
         for line in self.STARTS:
             with self.subTest(line):
                 self.assertEqual(rules_of(line, "tools/cli/commands/a.hpp"), ["executor"])
-                self.assertEqual(rules_of(line, "tools/search/shrink/a.hpp"), ["executor"])
-                self.assertEqual(rules_of(line, "tools/search/executor/a.hpp"), [])
+                self.assertEqual(rules_of(line, "tools/engine/shrink/a.hpp"), ["executor"])
+                self.assertEqual(rules_of(line, "tools/engine/executor/a.hpp"), [])
                 self.assertEqual(rules_of(line, "tools/dev/bench/a.hpp"), [])
 
     def test_asking_the_executor_is_allowed(self):
@@ -170,26 +170,26 @@ class Includes(unittest.TestCase):
         ("sim/run", "sim/faults", True), ("sim/run", "sim/scenario", False), ("sim/plan", "sim/trace", False),
         ("sim", "sim/run", True), ("sim/run", "sim", False), ("sim/language", "sim/world", False),
         ("sim/scenario", "sim/plan", True), ("sim/scenario", "algorithms/raft", False), ("sim/scenario", "sim/trace", False),
-        ("sim/trace", "sim/scenario", True), ("sim", "tools/search/runs", False), ("algorithms/kv", "tests", False),
-        ("tools/search/runs", "sim/trace", True), ("tools/render/diagrams", "algorithms/raft", True),
-        ("tests/sim", "tools/search/runs", True),
+        ("sim/trace", "sim/scenario", True), ("sim", "tools/report/runs", False), ("algorithms/kv", "tests", False),
+        ("tools/report/runs", "sim/trace", True), ("tools/render/diagrams", "algorithms/raft", True),
+        ("tests/sim", "tools/report/runs", True),
         ("tools/render/diagrams/views", "tools/render/diagrams/scene", True),
         ("tools/render/diagrams", "tools/render/diagrams/views", True),
         ("tools/render/events", "tools/render/diagrams/scene", False),
         *((f"tools/render/diagrams/{lister}", f"tools/render/diagrams{painter}", False) for lister in ("views", "scene")
           for painter in ("", "/output", "/layout", "/lanes", "/state", "/charts", "/graphs")),
-        ("tools/search/campaign", "tools/search/executor", True),
-        ("tools/search/executor", "tools/search/campaign", False),
+        ("tools/engine/campaign", "tools/engine/executor", True),
+        ("tools/engine/executor", "tools/engine/campaign", False),
         ("tools/intercept/linux/net", "tools/intercept/linux/fs", True),
         ("tools/intercept/nodes", "tools/intercept/linux/net", True),
-        ("tools/intercept/nodes", "tools/search/executor", False),
+        ("tools/intercept/nodes", "tools/engine/executor", False),
         *(("tools/intercept/linux/fs", f"tools/intercept/{above}", False)
           for above in ("nodes", "checks", "containers", "images", "compose")),
-        *((core, f"tools/{component}", False) for core in ("tools/cli/commands", "tools/search/runs")
+        *((core, f"tools/{component}", False) for core in ("tools/cli/commands", "tools/report/runs")
           for component in ("check", "intercept/nodes", "real/serve", "teach/pages", "dev/bench")),
         ("tools/real/commands", "tools/cli/commands", True), ("tools/real/serve", "tools/cli/commands", False),
         ("tools/teach/labs", "tools/cli/templates", False),
-        ("tools/cli/commands", "tools/search/why", True), ("tools/base/console", "tools/cli/commands", False),
+        ("tools/cli/commands", "tools/report/why", True), ("tools/base/console", "tools/cli/commands", False),
         ("tools/base/input", "tools/render/diagrams", False),
     ]
 

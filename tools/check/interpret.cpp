@@ -313,13 +313,13 @@ bool begins_with_empty_text(const history::History& history, const history::Mode
   return finds_empty;
 }
 
-void find_unexercised_calls(ReadHistory& read) {
-  std::map<Call, bool> has_succeeded;
+void count_calls(ReadHistory& read) {
+  std::map<Call, std::uint64_t> succeeded;
   for (const history::Operation& each : read.history.operations)
-    has_succeeded[each.call] |= each.outcome == Outcome::ok;
-  for (const auto& [call, succeeded] : has_succeeded)
-    if (!succeeded)
-      read.coverage.unexercised.push_back(fmt::format(R"(no "{}" of the history succeeded)", name_of(call)));
+    succeeded[each.call] += each.outcome == Outcome::ok ? 1U : 0U;
+  for (const auto& [call, count] : succeeded)
+    read.coverage.operations.push_back(
+        {std::string(name_of(call)), count, fmt::format(R"(no "{}" of the history succeeded)", name_of(call))});
 }
 
 /// Sets are checked as lists of their elements.
@@ -376,7 +376,7 @@ ReadHistory interpret(RawHistory& raw, const ReadingOptions& options) {
   if (warn_of_contradicting_times(raw)) ask_for_order(read, options, raw);
   read.coverage = coverage_of(raw);
   Interpreter(raw, options).run(read);
-  find_unexercised_calls(read);
+  count_calls(read);
   if (read.model == nullptr) read.model = guess_model(read.history);
   if (read.model == nullptr && read.history.operations.empty()) {
     raw.remarks.push_back("the history has no client operations");

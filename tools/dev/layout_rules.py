@@ -68,25 +68,27 @@ class Component(NamedTuple):
 
 # The core includes none of the other directories. Those add to it through their layer `commands`, which may include
 # all of the core.
-CORE = ("base", "render", "search", "sdk", "cli")
+CORE = ("base", "render", "engine", "report", "sdk", "cli")
 # tools/dev/architecture.py draws this table.
 COMPONENTS = {
-    "base": Component("console, input files, verdicts", (), ("console", "input", "scaffold", "verdict")),
+    "base": Component("console, input files", (), ("console", "input", "scaffold")),
     "render": Component("key events, diagrams, exports", ("base",),
                         ("traffic", "events", "diagrams/scene", "diagrams/requests", "diagrams/views",
                          "diagrams/output", "diagrams/layout", "diagrams/lanes", "diagrams/state", "diagrams/charts",
                          "diagrams/graphs", "diagrams", "exports", "html")),
-    "search": Component("the executor; fuzzing, shrinking, model checking", ("base", "render"),
-                        ("executor", "campaign", "shrink", "reports", "runs", "replay", "why", "explore")),
-    "sdk": Component("the installed library", ()),
-    "cli": Component("the command line", ("base", "render", "search", "sdk"),
-                     ("templates", "commands", "testing", "wasm")),
+    "engine": Component("runs, verdicts; fuzzing, shrinking, model checking", ("base", "render"),
+                        ("executor", "verdict", "campaign", "run", "shrink", "replay", "explore", "fuzz")),
+    "report": Component("results as text, JSON, JUnit and diagrams", ("base", "render", "engine"),
+                        ("verdict", "results", "runs", "why", "explore", "fuzz")),
+    "sdk": Component("the installed library; C++ tests", ("base", "render", "engine", "report"), ("", "testing")),
+    "cli": Component("the command line", ("base", "render", "engine", "report", "sdk"),
+                     ("templates", "commands", "wasm")),
     "check": Component("recorded histories", ("base", "render"), ("checkers", "", "commands")),
     "intercept": Component("unmodified binaries", ("base", "check"),
                            ("linux", "images", "", "debug", "doctor", "maelstrom", "compose", "commands")),
-    "real": Component("nodes outside the simulator", ("base", "render", "check", "search"),
+    "real": Component("nodes outside the simulator", ("base", "render", "check", "engine", "report"),
                       ("host", "serve", "live", "commands")),
-    "teach": Component("lessons, labs, the web page", ("base", "render", "intercept", "search"),
+    "teach": Component("lessons, labs, the web page", ("base", "render", "intercept", "engine", "report"),
                        ("pages", "labs", "web", "commands")),
     "dev": Component("benchmarks, build scripts", ("base", "render", "check", "intercept", "real"), ("", "commands")),
 }
@@ -178,12 +180,12 @@ LIBM = _rules("libm", "its last bit differs between machines: use algorithms/pro
               rf"(?P<name>\b__builtin_{_LIBM_NAMES}\b)")
 
 # Only the executor starts runs and worlds, or forks.
-STARTS_RUN = _rules("executor", "runs are started by tools/search/executor: use Executor, run_here or start_world",
+STARTS_RUN = _rules("executor", "runs are started by tools/engine/executor: use Executor, run_here or start_world",
                     r"(?P<name>\bsim\s*::\s*(?:run|run_attempt|run_picks|picks_of|make_world|decided))\s*\(",
                     r"(?P<name>\busing\s+namespace\s+(?:orrery\s*::\s*)?sim\b)",
                     r"(?<![\w.>])(?P<name>v?fork|fork_into)\s*\(")
 MAY_START_RUNS = (
-    "tools/search/executor/",
+    "tools/engine/executor/",
     "tools/dev/bench/",
     "tools/teach/web/core/",  # a browser has no processes
     # These start the process of one node, within a run.

@@ -19,7 +19,7 @@ PRODUCT = ("algorithms/", "sim/", "tools/", "scenarios/")
 NOT_SHOWN = (
     "tools/dev/",  # `orrery bench --compare` finds a measurement by its name
     "tools/teach/web/page/tests/",
-    "tools/search/reports/standard_terms.cpp",  # explains the released names
+    "tools/report/results/standard_terms.cpp",  # explains the released names
 )
 JSON_STRING = re.compile(r'"(?:\\.|[^"\\\n])*"')
 SCRIPT_TOKEN = re.compile(r'//[^\n]*|/\*.*?\*/|(?P<string>"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`)', re.DOTALL)

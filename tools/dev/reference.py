@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterable
 
 REFERENCE = pathlib.Path(__file__).resolve().parents[1] / "docs/reference"
 SYSCALL_TABLE = REFERENCE.parents[1] / "intercept/linux/syscalls/table.cpp"
-TERM_TABLE = REFERENCE.parents[1] / "search/reports/standard_terms.cpp"
+TERM_TABLE = REFERENCE.parents[1] / "report/results/standard_terms.cpp"
 SCENARIOS = REFERENCE.parents[2] / "scenarios"
 GENERATED = "<!-- Written by tools/dev/reference.py. Change the program's text, not this page. -->\n"
 

@@ -351,6 +351,7 @@ System make_system() {
        {&type_of<monitoring::DiskUsed>(), &type_of<Fetch>(), &type_of<Fetched>(), &type_of<balancing::JoinPool>(),
         &type_of<balancing::LeavePool>(), &type_of<balancing::Pooled>()})
     system.records.push_back(type);
+  system.main_claims = {"cluster.recovers"};
   system.bundles = bundles();
   system.mutants = balancing::mutant_specs();
   for (MutantSpec& mutant : monitoring::mutant_specs()) system.mutants.push_back(std::move(mutant));

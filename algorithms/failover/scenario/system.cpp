@@ -86,6 +86,7 @@ System make_system() {
   BundleSpec bundle{"failover", {}};
   for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
   for (const ClaimInfo& info : rule_infos()) bundle.claims.emplace_back(info.name);
+  system.main_claims = {"failover.one_primary_per_epoch", "failover.primary_again"};
   system.bundles = {std::move(bundle), reference_bundle(rule_infos())};
   system.mutants = mutant_specs();
   system.operations = kv::operations();

@@ -96,6 +96,7 @@ System make_system() {
   system.records.insert(system.records.end(), {&type_of<RedisLine>(), &type_of<RedisReplies>()});
   for (MessageSpec& spec : system.messages)
     if (spec.type == &type_of<kv::Request>()) spec.label = request_label;
+  system.main_claims = {"raft.election_safety", "raft.leader_elected", "raft.progress"};
   system.bundles = {bundle_of("raft", raft::claim_infos()), bundle_of("keyspace", claim_infos())};
   system.mutants = mutant_specs();
   for (OperationSpec& operation : redis_operations()) system.operations.push_back(std::move(operation));

@@ -58,6 +58,7 @@ struct JudgeConfig {
   Duration retry_time{};
   std::vector<NodeId> servers{};
   std::int64_t servers_down_max = 0;   ///< how many may be down while clients must still get a free lock
+  std::int64_t servers_needed = 0;     ///< no progress is promised while fewer are up
   std::vector<ClientTimes> clients{};  ///< by NodeId
   /// What a client may have to wait for before it gets a lock that nobody uses.
   std::function<DeadlineTerms(const ScenarioDelays&)> recovery_terms{};

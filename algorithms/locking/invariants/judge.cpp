@@ -109,7 +109,7 @@ void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
   checkers.beliefs.after_step(step);
   checkers.renewals[step.node.value].on_step(step, config_->clients[step.node.value]);
   const bool is_held = taken || checkers.beliefs.is_in_use(awaited, step.world);
-  checkers.free_locks.after_step(step, checkers.progress.after_step(step, is_held, config_->indispensable));
+  checkers.free_locks.after_step(step, checkers.progress.after_step(step, is_held, *config_));
 }
 
 void LockJudge::on_send(const LockStep& step, const Send& send) {

@@ -44,10 +44,11 @@ class ProgressChecker {
     return first == nullptr ? std::string() : first->lock;
   }
   /// `is_held`: whether some client has or just got the lock that was awaited before the step's effects.
-  /// No progress is promised while one of the `indispensable` nodes is down. Returns whether the property holds.
-  [[nodiscard]] bool after_step(const LockStep& step, bool is_held, std::span<const NodeId> indispensable) const {
+  /// No progress is promised without the servers that `config` needs. Returns whether the property holds.
+  [[nodiscard]] bool after_step(const LockStep& step, bool is_held, const JudgeConfig& config) const {
     const auto is_up = [&](NodeId node) { return step.world.up(node); };
-    if (!wanted_ || !std::all_of(indispensable.begin(), indispensable.end(), is_up)) {
+    if (!wanted_ || !std::ranges::all_of(config.indispensable, is_up) ||
+        std::ranges::count_if(config.servers, is_up) < config.servers_needed) {
       step.claims.excuse(step.verdicts, Claim::progress);
       return false;
     }

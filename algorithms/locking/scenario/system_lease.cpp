@@ -101,6 +101,7 @@ Parts bind(const SystemSetup& setup) {
   checked->drift = highest(*configs, drift_of);
   checked->servers = setup.servers;
   const std::int64_t needed = independent ? checked->quorum : 1 + highest(*configs, &LeaseOptions::acks);
+  checked->servers_needed = needed;
   checked->servers_down_max = std::ssize(setup.servers) - needed;
   checked->recovery_terms = [configs](const ScenarioDelays& delays) { return lease_recovery_terms(*configs, delays); };
   checked->clients.resize(configs->size());
@@ -218,6 +219,7 @@ System make_lease_system() {
   };
   system.rank_field = "epoch";
   system.rank_letter = "E";
+  system.main_claims = {"lock.belief_exclusion", "lock.progress"};
   system.bundles = {bundle_of("lock", lease_claims)};
   add_rules(system, lease_rules(false));
   system.mutants = lease_mutant_specs();
@@ -249,6 +251,7 @@ System make_redlock_system() {
   BundleSpec without_resource = all;
   without_resource.name = "redlock";
   std::erase(without_resource.claims, "lock.resource_never_goes_back");
+  system.main_claims = {"lock.belief_exclusion", "lock.progress"};
   system.bundles = {std::move(without_resource), std::move(all)};
   add_rules(system, lease_rules(true));
   system.mutants = redlock_mutant_specs();

@@ -156,6 +156,7 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
   judged->claims.assign(client_claims.begin(), client_claims.end());
   judged->retry_time = std::chrono::seconds(1);
   judged->servers = setup.servers;
+  judged->servers_needed = std::ssize(setup.servers) / 2 + 1;
   judged->recovery_terms = [configs](const ScenarioDelays& delays) { return service_recovery_terms(*configs, delays); };
   judged->clients.resize(configs->size());
   for (const NodeId client : setup.clients)
@@ -349,6 +350,7 @@ System make_service_system(LockService service) {
   for (const TableClaim claim : claims_of(service))
     bundle.claims.emplace_back(lock_claim_infos()[static_cast<std::size_t>(claim)].name);
   for (const ClaimInfo& info : session_claim_infos()) bundle.claims.emplace_back(info.name);
+  system.main_claims = {"lock.belief_exclusion", "lock.progress"};
   system.bundles = {std::move(bundle)};
   add_rules(system, service_rules(service));
   system.bundles.push_back(bundle_of("raft", raft::claim_infos()));

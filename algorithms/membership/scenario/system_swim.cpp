@@ -185,6 +185,7 @@ System make_swim_system() {
   BundleSpec bundle{"swim", {}};
   for (const auto infos : {swim_claim_infos(), swim_rule_infos(), join_claim_infos()})
     for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);
+  system.main_claims = {"swim.completeness", "swim.accuracy"};
   system.bundles = {std::move(bundle), reference_bundle(swim_rule_infos())};
   system.mutants = swim_mutant_specs();
   system.operations = membership_operations();

@@ -143,6 +143,7 @@ System make_system() {
   for (const Type* type : directory_records()) system.records.push_back(type);
   BundleSpec bundle{"hashing", {}};
   for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
+  system.main_claims = {"hashing.owners_are_members"};
   system.bundles = {std::move(bundle)};
   system.mutants = mutant_specs();
   system.operations = hashing::operations();

@@ -142,6 +142,7 @@ System make_system() {
         &type_of<AddServer>(), &type_of<AddLearner>(), &type_of<RemoveServer>(), &type_of<SetVoters>(),
         &type_of<TransferLeadership>(), &type_of<ForceNewCluster>()})
     system.records.push_back(type);
+  system.main_claims = {"raft.election_safety", "raft.leader_elected", "raft.progress"};
   system.bundles = {bundle_of("raft", claims_and_rules()), reference_bundle(rule_infos())};
   system.mutants = mutant_specs();
   system.rare_paths.assign(rare_path_list.begin(), rare_path_list.end());

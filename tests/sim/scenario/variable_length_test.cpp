@@ -69,8 +69,8 @@ TEST_CASE("a time limit beyond the recovery period is waited for, or else report
   const std::string stuck = R"({"check": [{"id": "a", "eventually": "count(leader) == 3", "within": "10.5s"}])";
   CHECK(sim::run(scenario_with(stuck + "}").plan, 1).outcome == sim::RunOutcome::violation);
   const sim::RunResult fixed = sim::run(scenario_with(stuck + R"(, "duration": "30s"})").plan, 1);
-  REQUIRE(fixed.remarks.warnings.size() == 1);
-  CHECK(fixed.remarks.warnings.front().starts_with("a was still false"));
+  REQUIRE_FALSE(fixed.remarks.doubts.empty());
+  CHECK(fixed.remarks.doubts.front().reason.starts_with("a was still false"));
 }
 
 TEST_CASE("a short run need not contain every recurring fault") {

@@ -1,5 +1,6 @@
 // A run and `orrery check` give one verdict on generated histories, however their entries are spelled, and a search of
 // all orders confirms it.
+#include <algorithm>
 #include <array>
 #include <map>
 #include <stdexcept>
@@ -13,7 +14,7 @@
 #include "sim/language/words.hpp"
 #include "tests/sim/history/brute_force.hpp"
 #include "tests/tools/program.hpp"
-#include "tools/base/verdict/findings.hpp"
+#include "tools/engine/verdict/tally.hpp"
 #include "tools/intercept/checks/printed_history.hpp"
 #include "tools/intercept/checks/record_reader.hpp"
 #include "tools/intercept/clients/printed_operations.hpp"
@@ -164,8 +165,9 @@ TestVerdict verdict_of_run(const Lines& lines, std::string_view model) {
   }
   if (verdicts.broken() || printed.conclude()) return TestVerdict::violated;
   Remarks remarks;
-  notes.remark(OneNode(), remarks);
-  return remarks.doubts.empty() ? TestVerdict::passed : TestVerdict::undecided;
+  notes.remark(OneNode(), false, remarks);
+  const auto is_open = [](const Obligation& each) { return each.met == 0 && each.level != ObligationLevel::waived; };
+  return std::ranges::none_of(remarks.obligations, is_open) ? TestVerdict::passed : TestVerdict::undecided;
 }
 
 /// Input that is refused as malformed or ambiguous counts as undecided.

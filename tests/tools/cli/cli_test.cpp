@@ -195,12 +195,12 @@ TEST_CASE("run and fuzz print the verdict first, and list what was not exercised
   const std::string file = "scenarios/raft/leader-crash.json";
   const std::string run = orrery({"run", file}).out;
   CHECK(run.starts_with("Leader crash and re-election: pass, as expected"));
-  CHECK(has(run, " not exercised (see -v)"));
+  CHECK_FALSE(has(run, "not exercised"));
   CHECK_FALSE(has(run, "raft.vote_not_withheld"));
   CHECK(has(orrery({"run", file, "-v"}).out, "not exercised by this run: raft."));
   const std::string fuzz = orrery({"fuzz", file, "--seeds", "2", "--jobs", "1"}).out;
   CHECK(fuzz.starts_with("passed: 2 seeds, "));
-  CHECK(has(fuzz, " not exercised (see -v)"));
+  CHECK_FALSE(has(fuzz, "not exercised"));
   CHECK_FALSE(has(fuzz, "raft.config_safety"));
   CHECK(has(orrery({"fuzz", file, "--seeds", "2", "--jobs", "1", "-v"}).out,
             "NOT CHECKED raft.commands_end, raft.config_safety"));

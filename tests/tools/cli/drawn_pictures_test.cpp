@@ -18,7 +18,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/targets.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/search/runs/picture_runs.hpp"
+#include "tools/report/runs/picture_runs.hpp"
 
 namespace orrery::tools::drawn_pictures_test {
 namespace {

@@ -12,7 +12,7 @@
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/search/runs/picture_runs.hpp"
+#include "tools/report/runs/picture_runs.hpp"
 
 namespace orrery::tools::drawn_views_test {
 namespace {

@@ -89,7 +89,7 @@ TEST_CASE("an old report is merged unchanged") {
     const Json was = Json::parse(*read_file(file(version, "report.json")));
     Json is = Json::parse(orrery({"merge", file(version, "report.json"), "--json"}).out);
     CHECK(is.at("verdict") == "violated");
-    for (const char* added : {"verdict", "strict", "evidence", "doubts"}) is["results"][0].erase(added);
+    for (const char* added : {"verdict", "strict", "evidence", "doubts", "obligations"}) is["results"][0].erase(added);
     for (const char* key : {"schema", "seeds_run", "events", "sometimes", "results", "failures"}) {
       CAPTURE(key);
       CHECK(is.at(key) == was.at(key));

@@ -50,6 +50,9 @@ class Kept303a1e0(Kept0640210):
         report = self.report_like(kept_file, *arguments, status=status)
         self.assert_contains(report, {key: kept[key] for key in TOTALS})
         (result,), (kept_result,) = report["results"], kept["results"]
+        for claim in kept_result["claims"]:  # that version said "held" of a liveness property that never came true
+            if (claim["kind"], claim["status"], claim["reached"]) == ("eventually", "held", 0):
+                claim["status"] = "not_judged"
         keys = ("verdict", "strict", "outcomes", "evidence", "faults", "claims")
         self.assert_contains(result, {key: kept_result[key] for key in keys})
         self.assertEqual(doubts_in(result), doubts_in(kept_result))

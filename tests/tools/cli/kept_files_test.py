@@ -61,7 +61,7 @@ class Campaign:
         merged = json.loads(self.orrery("merge", "report.json", "--json", statuses=(1,)).stdout)
         for result in merged["results"]:  # what later versions add
             self.assertEqual(result.pop("verdict"), "violated")
-            del result["strict"], result["evidence"], result["doubts"]
+            del result["strict"], result["evidence"], result["doubts"], result["obligations"]
         for key in ("schema", "seeds_run", "events", "sometimes", "results", "failures"):
             self.assertEqual(merged[key], kept[key], key)
 

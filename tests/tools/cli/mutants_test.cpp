@@ -16,8 +16,8 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/picks_file.hpp"
-#include "tools/search/reports/mutant_report.hpp"
-#include "tools/search/reports/mutant_score.hpp"
+#include "tools/report/results/mutant_report.hpp"
+#include "tools/report/results/mutant_score.hpp"
 
 namespace orrery::tools::mutants_test {
 namespace {

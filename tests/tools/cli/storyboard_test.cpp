@@ -16,7 +16,7 @@
 #include "tests/tools/render/diagrams/traces.hpp"
 #include "tools/render/diagrams/default_view.hpp"
 #include "tools/render/diagrams/draw.hpp"
-#include "tools/search/runs/picture_runs.hpp"
+#include "tools/report/runs/picture_runs.hpp"
 
 namespace orrery::tools::storyboard_test {
 namespace {

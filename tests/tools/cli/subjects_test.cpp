@@ -14,7 +14,7 @@
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tests/tools/render/diagrams/space_time_marks.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/search/runs/picture_runs.hpp"
+#include "tools/report/runs/picture_runs.hpp"
 
 namespace orrery::tools::subjects_test {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/render/events/key_events.hpp"
-#include "tools/search/runs/tracing.hpp"
+#include "tools/report/runs/tracing.hpp"
 
 namespace orrery::tools::summary_test {
 namespace {

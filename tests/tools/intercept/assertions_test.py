@@ -124,13 +124,13 @@ class Assertions(ScenarioRuns):
     def test_a_campaign_says_how_often_one_was_evaluated(self) -> None:
         self.write(node(f"if {COIN}; then {printed('always', 'a', holds=True)}; fi"), check=["programs", "assert: a"])
         text, report = self.fuzz("1..12", status=0)
-        (never,) = report["results"][0]["warnings"].values()
-        self.assertTrue(0 < never < 12)
-        self.assertIn(f"a: evaluated in {12 - never} of 12 seeds", text)
+        (own,) = [each for each in report["results"][0]["obligations"] if each["id"] == "property:assert: a"]
+        self.assertTrue(0 < own["runs_met"] < 12)
+        self.assertEqual(own["runs_unmet"], 12 - own["runs_met"])
         self.assertNotIn("confidence", text)  # there are no faults
         self.write(node("true"), check=["programs", "assert: a"])
         text, _ = self.fuzz("1..2", status=1)
-        self.assertIn("assert: a was evaluated in no seed", text)
+        self.assertIn('the assertion "a" was never evaluated', text)
         self.assertNotIn("confidence", text)
 
     def test_several_runs_are_counted_by_name(self) -> None:

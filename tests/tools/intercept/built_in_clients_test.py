@@ -61,12 +61,12 @@ def parrot(response: str) -> dict:
 
 
 class BuiltInClients(ScenarioRuns):
-    def test_a_run_in_which_every_operation_fails_gets_a_warning(self) -> None:
+    def test_a_run_in_which_every_operation_fails_is_undecided(self) -> None:
         needs.program("redis-server")
-        for command, warns in [(REDIS, False), (REDIS + " --protected-mode yes", True)]:
+        for command, fails in [(REDIS, False), (REDIS + " --protected-mode yes", True)]:
             result = self.passes({"nodes": {"n1": command}, "client": "redis"}, duration="2s",
                                  workload=[{"id": "load", "kind": "kv", "rate": "10/s", "from": "500ms"}])
-            self.assertEqual("no operation of the built-in clients succeeded" in str(result.get("warnings")), warns)
+            self.assertEqual("workload:load" in [each["id"] for each in result["doubts"]], fails)
 
     def test_a_scripted_operation_goes_to_its_server(self) -> None:
         needs.program("redis-server")
@@ -111,7 +111,11 @@ class BuiltInClients(ScenarioRuns):
 
     def test_one_kind_of_operation_always_fails(self) -> None:
         workload = script(*[("put x 1", "n1", "fail"), ("get x", "n1", "ok")] * 3)
-        result = self.passes(http_server((415, ""), (404, "")), workload=workload)
+        server = http_server((415, ""), (404, ""))
+        self.assertEqual(self.passes(server, workload=workload)["doubts"], [])  # the script expects that
+        for operation in workload[0]["ops"]:
+            del operation["expect"]
+        result = self.passes(server, workload=workload)
         self.assertIn("no put of the built-in", str(result.get("warnings")))
 
     def test_printed_results_in_the_forms_of_jepsen_and_redis(self) -> None:

@@ -2,9 +2,9 @@
 #include <cpuid.h>
 #include <doctest/doctest.h>
 
+#include "tools/engine/replay/recheck.hpp"
 #include "tools/intercept/linux/net/flows.hpp"
 #include "tools/intercept/linux/proc/processor_model.hpp"
-#include "tools/search/replay/recheck.hpp"
 
 namespace orrery::programs {
 

@@ -19,6 +19,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/not_built.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/console/version.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -289,6 +290,31 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
   std::erase_if(all, [&](const scenario::Scenario& each) { return !mentions(each.plan, selection.keyword); });
   if (all.empty()) throw BadInput(fmt::format("nothing selected: no scenario matches \"{}\"", selection.keyword));
   return all;
+}
+
+TargetLoader loader_of(Console& console) {
+  return
+      [&console](const Target& target, const Overrides& overrides) { return load_target(target, overrides, console); };
+}
+
+/// Unlike `run`, this skips no scenario of a directory: a regression test that cannot run must not pass.
+std::vector<scenario::Scenario> load_saved_failures(Selection selection, Console& console) {
+  // `recheck DIR/*` names the manifests too.
+  std::erase_if(selection.targets, [](const std::string& target) { return target.ends_with(".manifest"); });
+  std::vector<PassedOver> skipped;
+  for (const Target& target : find_targets(selection.targets, &skipped))
+    if (is_pack(target.file))
+      throw BadInput(fmt::format("{}: expected a saved failure; a pack holds the programs as they were before any fix",
+                                 target.file));
+  for (const PassedOver& each : skipped)
+    if (!each.why.empty()) throw BadInput(fmt::format("{}: {}", each.file, each.why));
+  std::vector<scenario::Scenario> scenarios = load_all(selection, console);
+  for (const scenario::Scenario& each : scenarios)
+    if (each.document.root.find("origin") == nullptr && each.plan.expect.violates.empty())
+      throw BadInput(fmt::format(
+          R"({}: expected a saved failure, which has "origin" or expects a violation; `{} fuzz` tests other scenarios)",
+          each.file, program_name()));
+  return scenarios;
 }
 
 const scenario::Scenario& the_one_run(const std::vector<scenario::Scenario>& scenarios, std::string_view who_needs) {

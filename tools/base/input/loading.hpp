@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -65,6 +66,14 @@ void require_system(const Console& console, std::string_view name);
 /// override of the seed their plans are of that seed alone. Throws BadInput or scenario::BadScenario.
 [[nodiscard]] std::vector<scenario::Scenario> load_target(const Target& target, const Overrides& overrides,
                                                           Console& console);
+
+/// load_target(), for code that has no console.
+using TargetLoader = std::function<std::vector<scenario::Scenario>(const Target& target, const Overrides& overrides)>;
+/// `console` must outlive the result.
+[[nodiscard]] TargetLoader loader_of(Console& console);
+
+/// The scenarios of saved failures. Throws BadInput for a target that is none.
+[[nodiscard]] std::vector<scenario::Scenario> load_saved_failures(Selection selection, Console& console);
 
 /// The scenarios of all targets, in order. Throws BadInput with the errors of every file, or when nothing is selected.
 [[nodiscard]] std::vector<scenario::Scenario> load_all(const Selection& selection, Console& console);

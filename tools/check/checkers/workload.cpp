@@ -106,6 +106,21 @@ std::vector<Anomaly> summarize(const Workload& workload, const std::vector<Findi
   return anomalies;
 }
 
+void count_operations(const Workload& workload, std::span<const Op> operations, bool has_seen_write, Report& report) {
+  const auto add = [&](std::string_view kind, std::uint64_t succeeded, std::string_view reason) {
+    report.coverage.operations.push_back(
+        {fmt::format("{}.{}", workload.name, kind), succeeded, fmt::format("{}: {}", workload.name, reason)});
+  };
+  std::map<std::string_view, std::uint64_t> succeeded;
+  for (const Op& op : operations) succeeded[op.name] += op.is_ok() ? 1U : 0U;
+  for (const auto& [name, count] : succeeded) add(name, count, fmt::format("no {} succeeded", name));
+  if (!std::ranges::any_of(operations, tries_to_write)) return;
+  constexpr std::string_view unread = "no read followed a successful write";
+  add("read_after_write", has_seen_write ? 1 : 0, unread);
+  report.coverage.explains_caveat = !has_seen_write && report.caveat.empty();
+  if (report.coverage.explains_caveat) report.caveat = unread;
+}
+
 }  // namespace
 
 const Workload& workload_named(std::string_view name) {
@@ -174,16 +189,7 @@ Report check(const Workload& workload, std::span<const Op> operations, const Set
     if (report.caveat.empty()) report.caveat = findings.caveat;
     if (!findings.ambiguity.empty()) report.coverage.unchecked = {findings.ambiguity};
   }
-  std::map<std::string_view, bool> has_succeeded;
-  for (const Op& op : operations) has_succeeded[op.name] |= op.is_ok();
-  for (const auto& [name, succeeded] : has_succeeded)
-    if (!succeeded && report.undecided.empty())
-      report.coverage.unexercised.push_back(fmt::format("{}: no {} succeeded", workload.name, name));
-  if (!has_seen_write && std::ranges::any_of(operations, tries_to_write) && report.undecided.empty()) {
-    constexpr std::string_view reason = "no read followed a successful write";
-    if (report.caveat.empty()) report.caveat = reason;
-    report.coverage.unexercised.push_back(fmt::format("{}: {}", workload.name, reason));
-  }
+  if (report.undecided.empty()) count_operations(workload, operations, has_seen_write, report);
   report.anomalies = summarize(workload, all, settings);
   return report;
 }

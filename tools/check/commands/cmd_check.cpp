@@ -21,7 +21,6 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
-#include "tools/base/verdict/findings_output.hpp"
 #include "tools/check/anomaly_picture.hpp"
 #include "tools/check/commands/history_report.hpp"
 #include "tools/check/micro_ops.hpp"
@@ -30,6 +29,7 @@
 #include "tools/check/workload_request.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/render/diagrams/output/render.hpp"
+#include "tools/report/verdict/tally_text.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -458,14 +458,15 @@ void check_picture(const CheckOptions& options, std::size_t files) {
   check_place(options.diagram);
 }
 
-void print_check_verdict(Console& console, const Findings& all) {
-  if (all.is_violated) return;
+void print_check_verdict(Console& console, const Tally& all) {
+  if (all.has_failure) return;
   const PassEvidence& evidence = all.evidence;
   console.out << fmt::format("{}: {}\n", orrery::name_of(all.verdict()),
                              evidence.faults_fired > 0
                                  ? evidence_text(evidence)
                                  : counted(evidence.operations_succeeded, "operation") + " succeeded");
-  if (all.verdict() == TestVerdict::undecided && !all.is_strict) console.out << not_strict_note << '\n';
+  if (all.verdict() == TestVerdict::undecided && exit_status_of(all) == as_expected)
+    console.out << not_strict_note << '\n';
 }
 
 int check_command(Console& console, const CheckOptions& options) {
@@ -476,16 +477,18 @@ int check_command(Console& console, const CheckOptions& options) {
   std::array<std::uint64_t, 3> counts{};
   for (const std::string& file : asked.files) {
     try {
-      Findings of_file;
+      const std::size_t first = histories.size();
       for (CheckedHistory& checked : Checking(console, options, asked).run(file)) {
         ++counts[static_cast<std::size_t>(checked.verdict)];
-        checked.findings = findings_of_history(checked, options.strict);
-        of_file.join(checked.findings);
+        checked.tally = tally_of_history(checked, options.strict);
         histories.push_back(std::move(checked));
       }
-      if (options.json || of_file.is_violated) continue;
-      for (const DoubtTally& each : of_file.open_doubts())
-        console.out << "  " << visible(doubt_text(of_file, each)) << '\n';
+      const Tally of_file = joined_tally(std::span(histories).subspan(first), {});
+      if (options.json || of_file.has_failure) continue;
+      for (const DoubtText& each : doubt_texts(of_file)) {
+        console.out << "  " << visible(each.headline) << '\n';
+        for (const std::string& line : each.details()) console.out << "    " << visible(line) << '\n';
+      }
     } catch (const BadInput& error) {
       if (asked.files.size() == 1) throw;
       console.err << program_name() << ": " << visible(error.what()) << '\n';
@@ -506,7 +509,7 @@ int check_command(Console& console, const CheckOptions& options) {
                                also(unreadable.size(), "unreadable"));
   }
   if (!unreadable.empty()) return bad_input;
-  const Findings all = joined_findings(histories, unreadable);
+  const Tally all = joined_tally(histories, unreadable);
   if (!options.json) print_check_verdict(console, all);
   return exit_status_of(all);
 }

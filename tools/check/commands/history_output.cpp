@@ -1,5 +1,5 @@
 // Connects the writer of history files to the executor.
-#include "tools/search/runs/history_output.hpp"
+#include "tools/report/runs/history_output.hpp"
 
 #include "tools/check/writer.hpp"
 

@@ -3,14 +3,16 @@
 #include "tools/check/commands/history_report.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/plan/doubts.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/verdict/findings_output.hpp"
 #include "tools/check/second_opinion.hpp"
+#include "tools/engine/verdict/tally_json.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -20,6 +22,13 @@ using history::Explanation;
 using history::History;
 using history::Verdict;
 using history::WeakerVerdict;
+
+void leave_open(Tally& tally, const std::string& reason, ObligationLevel level) {
+  tally.add_overall({fmt::format("history:{}", tally.obligations.size() + 1),
+                     0,
+                     level,
+                     {"unchecked.history", DoubtKind::unfinished, reason}});
+}
 
 std::string lines_of(const history::Operation& operation) {
   if (operation.line == 0) return "assumed";
@@ -261,35 +270,42 @@ std::string weaker_of(const CheckedHistory& checked) {
   return text;
 }
 
-Findings findings_of_history(const CheckedHistory& checked, bool is_strict) {
-  Findings findings;
-  const auto leave_open = [&](const std::string& reason) {
-    findings.add_doubt({"unchecked.history", DoubtKind::unfinished, reason});
-  };
+Tally tally_of_history(const CheckedHistory& checked, bool is_strict) {
+  Tally tally{.is_strict = is_strict, .has_failure = checked.verdict == Verdict::no && checked.split_object.empty()};
   const auto add = [&](const HistoryCoverage& coverage) {
-    findings.add_evidence(coverage.evidence);
-    std::ranges::for_each(coverage.unchecked, leave_open);
-    for (const std::string& each : coverage.unexercised)
-      findings.add_doubt({"unchecked.operation", DoubtKind::unexercised, each});
+    tally.add_evidence(coverage.evidence);
+    for (const std::string& each : coverage.unchecked) leave_open(tally, each, ObligationLevel::wanted);
+    for (const auto& [kind, succeeded, reason] : coverage.operations)
+      tally.add_overall({sim::obligation_id(sim::topics::operation, kind),
+                         succeeded,
+                         ObligationLevel::wanted,
+                         {std::string(sim::doubts::operation.name), DoubtKind::unexercised, reason},
+                         false,
+                         std::string(sim::doubts::no_load.name)});
   };
   add(checked.read.coverage);
   if (checked.transactions) add(checked.transactions->read.coverage);
   if (checked.workloads) std::ranges::for_each(checked.workloads->reports, add, &checkers::Report::coverage);
-  if (findings.evidence.operations_succeeded == 0)
-    findings.add_doubt({"evidence.load", DoubtKind::no_evidence, "no operation succeeded"});
-  if (checked.verdict == Verdict::unknown) leave_open("the checker reached no verdict");
-  if (!checked.split_object.empty()) leave_open(checked.split_object);
-  findings.is_violated = checked.verdict == Verdict::no && checked.split_object.empty();
-  findings.is_strict = is_strict || checked.verdict == Verdict::unknown || !checked.split_object.empty();
-  return findings;
+  if (tally.evidence.operations_succeeded == 0)
+    tally.add_doubt({std::string(sim::doubts::no_load.name), DoubtKind::no_evidence, "no operation succeeded"});
+  if (checked.verdict == Verdict::unknown)
+    leave_open(tally, "the checker reached no verdict", ObligationLevel::blocking);
+  if (!checked.split_object.empty()) leave_open(tally, checked.split_object, ObligationLevel::blocking);
+  return tally;
 }
 
-Findings joined_findings(const std::vector<CheckedHistory>& histories,
-                         const std::vector<UnreadableHistory>& unreadable) {
-  Findings all;
-  for (const CheckedHistory& each : histories) all.join(each.findings);
-  for (const UnreadableHistory& each : unreadable)
-    all.add_doubt({"unchecked.history", DoubtKind::unfinished, each.why});
+Tally joined_tally(std::span<const CheckedHistory> histories, const std::vector<UnreadableHistory>& unreadable) {
+  Tally all;
+  for (std::size_t i = 0; i < histories.size(); ++i) {
+    Tally own = histories[i].tally;
+    for (auto& [id, obligation] : std::exchange(own.obligations, {})) {  // no history makes up for another
+      if (histories.size() > 1 && !obligation.cause.empty())
+        obligation.cause = fmt::format("{}:{}", obligation.cause, i + 1);
+      own.obligations[histories.size() == 1 ? id : fmt::format("{}:{}", id, i + 1)] = obligation;
+    }
+    all.join(own);
+  }
+  for (const UnreadableHistory& each : unreadable) leave_open(all, each.why, ObligationLevel::wanted);
   return all;
 }
 
@@ -316,7 +332,7 @@ Json check_report(const std::vector<CheckedHistory>& histories, const std::vecto
     results.push_back(history_json(each));
     ++counts[static_cast<std::size_t>(each.verdict)];
   }
-  for (std::size_t i = 0; i < histories.size(); ++i) add_findings_json(histories[i].findings, results[i]["test"]);
+  for (std::size_t i = 0; i < histories.size(); ++i) add_tally_json(histories[i].tally, results[i]["test"]);
   Json report{{"schema", "orrery.check/1"},
               {"build", build_name()},
               {"results", std::move(results)},
@@ -327,7 +343,7 @@ Json check_report(const std::vector<CheckedHistory>& histories, const std::vecto
                 {"unknown", counts[2]},
                 {"timing", {{"wall_ns", wall_ns}}}}}};
   if (valid[0] + valid[1] > 0) report["summary"].update({{"valid", valid[0]}, {"not_valid", valid[1]}});
-  add_findings_json(joined_findings(histories, unreadable), report);
+  add_tally_json(joined_tally(histories, unreadable), report);
   if (unreadable.empty()) return report;
   for (const UnreadableHistory& each : unreadable)
     report["unreadable"].push_back(Json{{"file", each.file}, {"why", each.why}});

@@ -3,18 +3,19 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "sim/history/explain.hpp"
 #include "sim/history/weaker.hpp"
-#include "tools/base/verdict/findings.hpp"
 #include "tools/check/etcd_report.hpp"
 #include "tools/check/reader.hpp"
 #include "tools/check/transactions_report.hpp"
 #include "tools/check/workload_files.hpp"
-#include "tools/search/reports/report_json.hpp"
+#include "tools/engine/verdict/tally.hpp"
+#include "tools/report/results/report_json.hpp"
 
 namespace orrery::tools {
 
@@ -35,7 +36,7 @@ struct CheckedHistory {
   /// Set for a history of workloads, likewise.
   std::optional<CheckedWorkloads> workloads{};
   std::string split_object{};  ///< of the whole file, as checkers::Recorder has it
-  Findings findings{};
+  Tally tally{};
 };
 
 /// A file that could not be read as a history.
@@ -54,10 +55,10 @@ struct UnreadableHistory {
 [[nodiscard]] std::string explanation_of(const CheckedHistory& checked);
 [[nodiscard]] std::string weaker_of(const CheckedHistory& checked);
 /// `is_strict`: --strict. Without it, only a history on which a checker reaches no verdict is strict.
-[[nodiscard]] Findings findings_of_history(const CheckedHistory& checked, bool is_strict);
+[[nodiscard]] Tally tally_of_history(const CheckedHistory& checked, bool is_strict);
 /// Those of all histories together.
-[[nodiscard]] Findings joined_findings(const std::vector<CheckedHistory>& histories,
-                                       const std::vector<UnreadableHistory>& unreadable);
+[[nodiscard]] Tally joined_tally(std::span<const CheckedHistory> histories,
+                                 const std::vector<UnreadableHistory>& unreadable);
 /// `orrery.check/1`.
 [[nodiscard]] Json check_report(const std::vector<CheckedHistory>& histories,
                                 const std::vector<UnreadableHistory>& unreadable = {});

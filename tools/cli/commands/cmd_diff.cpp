@@ -14,9 +14,9 @@
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/events/difference.hpp"
 #include "tools/render/events/text.hpp"
-#include "tools/search/reports/report_json.hpp"
-#include "tools/search/runs/drawing.hpp"
-#include "tools/search/runs/tracing.hpp"
+#include "tools/report/results/report_json.hpp"
+#include "tools/report/runs/drawing.hpp"
+#include "tools/report/runs/tracing.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -18,11 +18,11 @@
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/exports/exports.hpp"
-#include "tools/search/runs/drawing.hpp"
-#include "tools/search/runs/drawing_names.hpp"
-#include "tools/search/runs/picture_runs.hpp"
-#include "tools/search/runs/sweeping.hpp"
-#include "tools/search/runs/tracing.hpp"
+#include "tools/report/runs/drawing.hpp"
+#include "tools/report/runs/drawing_names.hpp"
+#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/runs/sweeping.hpp"
+#include "tools/report/runs/tracing.hpp"
 
 namespace orrery::tools {
 namespace {

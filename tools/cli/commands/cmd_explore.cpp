@@ -1,32 +1,20 @@
 // orrery explore: bounded model checking of all interleavings, from the initial state or from a point in a run.
-#include <algorithm>
 #include <array>
 #include <chrono>
 #include <iostream>
 #include <memory>
 #include <optional>
-#include <sstream>
 
 #include <fmt/format.h>
 
 #include "sim/language/text_values.hpp"
-#include "sim/world/event_text.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/base/input/moment.hpp"
-#include "tools/base/verdict/findings_output.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/search/executor/crash_stack.hpp"
-#include "tools/search/executor/supervised_search.hpp"
-#include "tools/search/explore/answer.hpp"
-#include "tools/search/explore/rare_search.hpp"
-#include "tools/search/runs/drawing.hpp"
-#include "tools/search/runs/tracing.hpp"
-#include "tools/search/shrink/failing_seed.hpp"
+#include "tools/engine/shrink/failing_seed.hpp"
+#include "tools/report/explore/explore_report.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -88,22 +76,15 @@ StartWords start_words(const ExploreOptions& options) {
   if (!options.operations.empty()) words.budget["ops"] = options.operations;
   if (options.instant_disks) words.budget["instant_disks"] = *options.instant_disks;
   words.exact = options.exact;
-  words.at_end = options.at == "end";
-  if (options.at.empty() || options.at == "rare" || words.at_end) return words;
-  if (options.at.front() >= '0' && options.at.front() <= '9') words.at = moment_of("--at", options.at).time;
-  if (!words.at)
-    throw BadInput(
-        fmt::format(R"(--at: expected a time such as 12s, "end" or "rare", found "{}")", visible(options.at)));
   return words;
 }
 
 SearchLimits search_limits(const ExploreOptions& options) {
-  constexpr std::uint64_t states_at_rare_moment = 5'000;
   const bool rare = options.at == "rare";
   SearchLimits limits;
   limits.order = options.order.value_or(explore::Order::breadth);
   limits.depth = static_cast<std::uint32_t>(at_most("--depth", options.depth.value_or(limits.depth), limits.depth));
-  limits.states = options.states.value_or(rare ? states_at_rare_moment : limits.states);
+  limits.states = options.states.value_or(limits.states);
   limits.time = positive_time("--time", options.time);
   try {
     limits.memory = sim::parse_size(options.memory);
@@ -118,154 +99,37 @@ SearchLimits search_limits(const ExploreOptions& options) {
         "--order walks cannot be used with --keep or --jobs: random walks store no states and run in one process");
   limits.keep = options.keep;
   limits.reduces = !options.no_reduction;
-  limits.interrupted = InterruptWatch::interrupted;
   return limits;
 }
 
-/// The name for a counterexample, such as `leader-crash-election_safety`.
-std::string found_name(const sim::Plan& plan, const std::string& claim) {
-  std::string stem = plan.file.substr(plan.file.rfind('/') + 1);
-  stem = stem == "-" ? "explored" : stem.substr(0, stem.rfind(".json"));
-  if (!plan.variant.empty()) stem += "-" + plan.variant;
-  return fmt::format("{}-{}.json", stem, sim::is_handler_failure(claim) ? "crash" : claim.substr(claim.rfind('.') + 1));
-}
-
-/// Draws only the steps that the search found, not the run up to its starting point.
-void draw_found(const Console& console, const SearchAnswer& answer) {
-  const scenario::Scenario found = scenario::load_scenarios(answer.file, answer.found->text, console.systems).at(0);
-  // Messages take no time in model checking, so events are spaced a nanosecond apart to give each its own line.
-  trace::TraceFile trace{header_of(found.plan, {}), {}, {}};
-  RecordOutput output([&records = trace.records](trace::TraceRecord record) {
-    if (!records.empty())
-      record.time = std::max(record.time, records.back().time + (record.event > records.back().event ? 1 : 0));
-    records.push_back(std::move(record));
-  });
-  Executor(answer.found->ends_process ? limits_after_death() : silent_process())
-      .run(found.plan, spec_of(found.plan), {&output});
-  std::vector<Subject> subjects;
-  subjects.push_back({answer.file, diagrams::recording_of(std::move(trace))});
-  DrawingWords words;
-  words.time = "events";
-  words.from = print_duration(answer.start.world.now());
-  draw_to(answer.picture, drawing_of(&found, words), subjects, nullptr);
-}
-
-int report_exploration(Console& console, const ExploreOptions& options, const sim::Plan& plan, SearchAnswer answer) {
-  const Exploration::End end = answer.exploration.end;
-  if (end == Exploration::End::found) {
-    answer.found = found_run(answer.start, answer.exploration.acts, answer.target);
-    answer.file = options.output.empty() ? found_name(plan, answer.found->claim) : options.output;
-    answer.picture =
-        (answer.file.ends_with(".json") ? answer.file.substr(0, answer.file.size() - 5) : answer.file) + ".svg";
-    write_whole(answer.file, answer.found->text);
-    draw_found(console, answer);
-  }
-  if (options.json)
-    console.out << json_of(answer).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
-  else
-    write_answer(console, answer);
-  return end == Exploration::End::interrupted ? interrupted : exit_status_of(answer.findings);
-}
-
-std::uint64_t nanoseconds_since(std::chrono::steady_clock::time_point begin) {
-  return static_cast<std::uint64_t>(std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count());
-}
-
-/// Runs small searches from the points where each seed first reaches a reachability property, until one finds a
-/// violation or time runs out.
-int explore_rare_moments(Console& console, const ExploreOptions& options, const scenario::Scenario& given,
-                         const StartWords& words, const SearchLimits& limits) {
-  const auto begin = std::chrono::steady_clock::now();
-  const std::string target = label_of(given.plan);
-  const std::uint64_t first = given.plan.seed;
-  std::uint64_t seed = first;
-  std::uint64_t searches = 0;
-  SearchCounts all;
-  for (SearchLimits left = limits; !limits.interrupted() && left.time.count() > 0; ++seed) {
-    RareSearch rare = search_rare_moments(given, seed, words, left, options.order);
-    searches += rare.moments;
-    all.states += rare.states;
-    all.events += rare.events;
-    all.checkers.add(rare.checkers);
-    if (rare.found) {
-      RareFinding& found = *rare.found;
-      if (!options.json)
-        console.out << fmt::format(
-            "searching from seed {} at {}, where the reachability property {} was first reached:\n", seed,
-            print_duration(found.start.world.now()), found.claim);
-      found.exploration.counts.states = all.states;
-      found.exploration.counts.events = all.events;
-      found.exploration.counts.checkers = all.checkers;
-      return report_exploration(
-          console, options, given.plan,
-          {target, found.start, found.limits, found.exploration, {}, {}, {}, nanoseconds_since(begin)});
-    }
-    if (rare.run_fails && console.verbosity >= 0)
-      console.err << fmt::format("seed {} fails even without model checking; see `shrink --seed {}`\n", seed, seed);
-    left.time = limits.time - std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - begin);
-  }
-  const Doubt doubt{"unchecked.states", DoubtKind::unfinished,
-                    fmt::format("no violation in {} explored from {} of {}", counted(all.states, "state"),
-                                counted(searches, "starting point"), counted(seed - first, "seed")),
-                    fmt::format("continue with --seed {}", seed)};
-  Findings findings{.is_strict = true, .evidence = all.checkers.evidence};
-  findings.add_doubt(doubt);
-  Json json{{"schema", "orrery.explore/1"},
-            {"scenario", target},
-            {"end", limits.interrupted() ? "interrupted" : "time"},
-            {"seeds", seed - first},
-            {"moments", searches},
-            {"states", all.states},
-            {"timing", {{"wall_ns", nanoseconds_since(begin)}, {"events", all.events}}}};
-  add_findings_json(findings, json);
-  if (options.json)
-    console.out << json.dump(2) << '\n';
-  else
-    console.out << fmt::format("undecided: {}; {}\nevidence:  {}\n", doubt.reason, doubt.remedy,
-                               evidence_text(findings.evidence));
-  return limits.interrupted() ? interrupted : exit_status_of(findings);
-}
-
-int explore_scenario(Console& console, const ExploreOptions& options, const scenario::Scenario& scenario) {
-  const StartWords words = start_words(options);
-  SearchLimits limits = search_limits(options);
-  const InterruptWatch watch;
-  if (options.at == "rare") return explore_rare_moments(console, options, scenario, words, limits);
-  const SearchStart start = start_of(scenario, words);
-  StatusLine status(console, {.in_log = std::chrono::seconds(30)});
-  limits.progress = [&status, order = limits.order](const SearchCounts& counts) {
-    if (status.is_due()) status.show(progress_text(counts, order));
-  };
-  const auto begin = std::chrono::steady_clock::now();
-  const Exploration exploration = explore_from(start, limits);
-  status.clear();
-  return report_exploration(
-      console, options, scenario.plan,
-      {label_of(scenario.plan), start, limits, exploration, {}, {}, {}, nanoseconds_since(begin)});
-}
-
-/// The child process returns the exit status as one byte, followed by its output.
 int explore_command(Console& console, ExploreOptions options) {
   const std::vector<scenario::Scenario> scenarios = load_all(options.selection, console);
   const scenario::Scenario& scenario = the_scenario(scenarios, "explore needs");
-  const scenario::JsonValue plain = scenario::resolved(scenario);
-  if (const auto* own = plain.find("explore"); own != nullptr && own->find("at") != nullptr && options.at.empty())
-    options.at = own->find("at")->text;
-  if (is_under_debugger()) return explore_scenario(console, options, scenario);
-  const auto search = [&] {
-    std::ostringstream out;
-    Console own{console.in,       out,           std::cerr,        console.systems,
-                console.terminal, console.color, console.progress, console.verbosity,
-                console.program};
-    const int status = explore_scenario(own, options, scenario);
-    return static_cast<char>(status) + out.str();
-  };
-  ProcessLimits limits = event_limits();
-  limits.forwards_signals = true;
-  limits.on_output = [&console](std::string_view text) { console.err << text << std::flush; };
-  const std::string answer = supervised_search(search, limits);
-  console.out << std::string_view(answer).substr(1);
-  return static_cast<unsigned char>(answer.front());
+  if (options.at.empty()) options.at = written_start(scenario);
+  ModelCheckRequest request{.scenario = scenario,
+                            .start = start_words(options),
+                            .limits = search_limits(options),
+                            .rare_order = options.order,
+                            .file = options.output};
+  request.start_at(options.at);
+  // The process of the search shows its progress on its own standard error, which this one passes on.
+  Console of_search{console.in,       console.out,   std::cerr,        {},
+                    console.terminal, console.color, console.progress, console.verbosity};
+  StatusLine status(of_search, {.in_log = std::chrono::seconds(30)});
+  if (!request.from_rare_points)
+    request.limits.progress = [&status, order = request.limits.order](const SearchCounts& counts) {
+      if (status.is_due()) status.show(progress_text(counts, order));
+    };
+  request.on_search_end = [&status] { status.clear(); };
+  request.on_output = [&console](std::string_view text) { console.err << text << std::flush; };
+  const ModelCheck result = model_check(request);
+  if (result.found) draw_counterexample(result, *scenario.system);
+  write_failing_seeds(console, result);
+  if (options.json)
+    console.out << model_check_json(result).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+  else
+    write_model_check(console, result);
+  return result.end == Exploration::End::interrupted ? interrupted : exit_status_of(result.tally());
 }
 
 }  // namespace

@@ -22,7 +22,7 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/nodes.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/search/reports/report_json.hpp"
+#include "tools/report/results/report_json.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -12,9 +12,9 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/search/reports/glossary.hpp"
-#include "tools/search/reports/report_json.hpp"
-#include "tools/search/reports/standard_terms.hpp"
+#include "tools/report/results/glossary.hpp"
+#include "tools/report/results/report_json.hpp"
+#include "tools/report/results/standard_terms.hpp"
 
 namespace orrery::tools {
 namespace {

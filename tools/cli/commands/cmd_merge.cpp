@@ -9,8 +9,8 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/search/campaign/report_json.hpp"
-#include "tools/search/reports/fuzz_summary.hpp"
+#include "tools/engine/campaign/report_json.hpp"
+#include "tools/report/results/fuzz_summary.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -28,12 +28,11 @@ int merge_command(Console& console, const MergeOptions& options) {
   for (const std::string& file : options.files)
     reports.emplace_back(file, campaign::read_report(file, text_of(file, console)));
   campaign::Report whole = campaign::merged(reports);
-  for (campaign::ScenarioTally& each : whole.scenarios) each.findings.is_strict |= options.strict;
-  if (!options.summary.empty()) write_whole(options.summary, markdown_summary(campaign::as_far_as_it_went(whole)));
-  console.out << (options.json ? campaign::text_of(whole)
-                               : plain_summary(campaign::as_far_as_it_went(whole), "", console.verbosity > 0));
+  for (campaign::ScenarioTally& each : whole.scenarios) each.is_strict |= options.strict;
+  if (!options.summary.empty()) write_whole(options.summary, markdown_summary(whole));
+  console.out << (options.json ? campaign::text_of(whole) : plain_summary(whole, "", console.verbosity > 0));
   if (whole.interrupted) return interrupted;
-  return exit_status_of(campaign::findings_of(whole));
+  return exit_status_of(campaign::tallies_of(whole));
 }
 
 }  // namespace

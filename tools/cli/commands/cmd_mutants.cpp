@@ -28,12 +28,12 @@
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shipped.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/search/campaign/record.hpp"
-#include "tools/search/executor/run_here.hpp"
-#include "tools/search/executor/worker_pool.hpp"
-#include "tools/search/reports/mutant_report.hpp"
-#include "tools/search/reports/mutant_score.hpp"
-#include "tools/search/reports/report_json.hpp"
+#include "tools/engine/campaign/record.hpp"
+#include "tools/engine/executor/run_here.hpp"
+#include "tools/engine/executor/worker_pool.hpp"
+#include "tools/report/results/mutant_report.hpp"
+#include "tools/report/results/mutant_score.hpp"
+#include "tools/report/results/report_json.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -14,9 +14,9 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/engine/shrink/failing_seed.hpp"
 #include "tools/render/html/web_page.hpp"
-#include "tools/search/reports/report_json.hpp"
-#include "tools/search/shrink/failing_seed.hpp"
+#include "tools/report/results/report_json.hpp"
 
 namespace orrery::tools {
 namespace {

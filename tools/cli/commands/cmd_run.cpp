@@ -1,7 +1,6 @@
 // orrery run: runs scenarios and reports the results. The trace, history, log and diagram are recorded in the same run
 // that is checked.
 #include <algorithm>
-#include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <ctime>
@@ -26,18 +25,17 @@
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
-#include "tools/search/campaign/campaign.hpp"
-#include "tools/search/campaign/junit.hpp"
-#include "tools/search/executor/crash_stack.hpp"
-#include "tools/search/executor/executor.hpp"
-#include "tools/search/replay/replay_note.hpp"
-#include "tools/search/replay/run_record.hpp"
-#include "tools/search/reports/report_text.hpp"
-#include "tools/search/reports/story_output.hpp"
-#include "tools/search/runs/drawing.hpp"
-#include "tools/search/runs/picture_runs.hpp"
-#include "tools/search/runs/run_files.hpp"
-#include "tools/search/runs/sweeping.hpp"
+#include "tools/engine/executor/crash_stack.hpp"
+#include "tools/engine/executor/executor.hpp"
+#include "tools/engine/replay/replay_note.hpp"
+#include "tools/engine/replay/run_record.hpp"
+#include "tools/report/results/junit.hpp"
+#include "tools/report/results/report_text.hpp"
+#include "tools/report/results/story_output.hpp"
+#include "tools/report/runs/drawing.hpp"
+#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/runs/run_files.hpp"
+#include "tools/report/runs/sweeping.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -103,28 +101,6 @@ class StopAt final : public Output, private sim::Observer {
   std::uint64_t event_;
 };
 
-/// Adds one plan's runs to the JUnit report. An expectation that fails only over all runs is charged to the first.
-void add_to_junit(campaign::Report& report, const std::vector<SeededRun>& runs, const PlanResult& result) {
-  const sim::Plan& plan = *result.plan;
-  std::vector<campaign::SeedRecord> records;
-  records.reserve(runs.size());
-  for (const SeededRun& run : runs)
-    records.push_back(campaign::record_of(plan, report.scenarios.size(), run.result, false));
-  const bool told = std::ranges::any_of(records, [](const auto& each) { return each.failure.has_value(); });
-  if (!told && !result.as_expected)
-    for (const ExpectationResult& each : result.expectations)
-      if (!each.ok)
-        records.front().failure =
-            campaign::Failure{"expectation",
-                              {each.what},
-                              0,
-                              0,
-                              "",
-                              fmt::format("{}: expected {}, got {}", each.what, each.expected, each.actual)};
-  report.scenarios.push_back(campaign::empty_tally(plan));
-  for (const campaign::SeedRecord& record : records) report.add(record);
-}
-
 /// Where the results of all scenarios go, other than the console.
 struct RunSinks {
   RunFiles& files;
@@ -143,37 +119,19 @@ std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, 
   for (const std::unique_ptr<Output>& aid : sinks.aids) batch.outputs.push_back(aid.get());
   std::optional<StopAt> stop;
   if (options.stop_at) batch.outputs.push_back(&stop.emplace(*options.stop_at));
-  const auto begin = std::chrono::steady_clock::now();
-  std::vector<SeededRun> runs;
-  std::optional<sim::PctReport> pct;
-  std::uint32_t lost = 0;
-  Executor(process_limits(options, console)).run_all(scenario, spec, batch, [&](Execution execution) {
-    if (execution.pct) pct = execution.pct;
-    if (execution.death) ++lost;
-    SeededRun run{std::move(execution.result)};
-    if (run.result.violation && run.result.violation->node != no_node)
-      run.violated_at = plan_of_run(scenario, static_cast<std::uint32_t>(runs.size()))
-                            .nodes.at(run.result.violation->node.value)
-                            .name;
-    runs.push_back(std::move(run));
-    progress.advance(plan.name);
-  });
-  if (runs.empty()) return std::nullopt;
-  const auto took = std::chrono::steady_clock::now() - begin;
-  const auto wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(took).count();
-  PlanResult result = combined(plan, runs, static_cast<std::uint64_t>(wall_ns));
-  result.pct = pct;
-  result.verified = options.verify;
-  result.lost = lost;
+  std::optional<ScenarioRuns> made =
+      run_scenario({scenario, spec, process_limits(options, console), batch, [&] { progress.advance(plan.name); }});
+  if (!made) return std::nullopt;
+  const std::vector<SeededRun>& runs = made->runs;
   sinks.files.add(scenario, spec, runs.front().result);
-  if (!options.junit.empty()) add_to_junit(sinks.junit, runs, result);
+  if (!options.junit.empty()) campaign::add_to_junit(sinks.junit, *made);
   if (sinks.sweep != nullptr && sinks.sweep->takes(plan)) {
     std::vector<const sim::RunResult*> all;
     all.reserve(runs.size());
     for (const SeededRun& run : runs) all.push_back(&run.result);
     sinks.sweep->add(all);
   }
-  return result;
+  return std::move(made->result);
 }
 
 void keep_first_runs(std::vector<scenario::Scenario>& scenarios, std::uint64_t most) {
@@ -235,8 +193,10 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
     std::optional<PlanResult> result = run_plan(console, options, each, progress, sinks, outputs);
     if (!result) break;
     RunSpec telling = spec_from(options, each.plan);
-    telling.seed = result->telling_seed;
-    results.push_back({*std::move(result), reproduction_command(telling)});
+    telling.seed = result->telling_seed.value_or(telling.seed);
+    std::string command =
+        reproduction_command(telling, result->telling_seed ? std::nullopt : std::optional(result->runs));
+    results.push_back({*std::move(result), std::move(command)});
     progress.clear();
     if (has_story) add_run_summary(console, options, each.plan, story, results.back());
     if (!options.json) write_result(console, results.back());
@@ -246,7 +206,7 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
       report_replay(console, options, compare_replay(origin, results.back().result, record.checkpoints()),
                     results.back());
     if (InterruptWatch::interrupted() ||
-        (options.stop_at_first && exit_status_of(results.back().result.findings) != as_expected))
+        (options.stop_at_first && exit_status_of(results.back().result.tally) != as_expected))
       break;
   }
   return results;
@@ -301,7 +261,7 @@ int run_command(Console& console, RunOptions options) {
     console.err << fmt::format("interrupted: {} of {} done\n", grouped(done), counted(count_runs(scenarios), "run"));
     return interrupted;
   }
-  return exit_status_of(findings_of(results));
+  return exit_status_of(tallies_of(results));
 }
 
 }  // namespace

@@ -14,10 +14,10 @@
 #include "tools/base/input/trace_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
-#include "tools/search/executor/outlive.hpp"
-#include "tools/search/executor/start_world.hpp"
-#include "tools/search/reports/world_view.hpp"
-#include "tools/search/runs/tracing.hpp"
+#include "tools/engine/executor/outlive.hpp"
+#include "tools/engine/executor/start_world.hpp"
+#include "tools/report/results/world_view.hpp"
+#include "tools/report/runs/tracing.hpp"
 
 namespace orrery::tools {
 namespace {

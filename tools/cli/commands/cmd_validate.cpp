@@ -11,7 +11,7 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/extensions.hpp"
-#include "tools/search/reports/report_json.hpp"
+#include "tools/report/results/report_json.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
-#include "tools/search/executor/executor.hpp"
+#include "tools/engine/executor/executor.hpp"
 
 namespace orrery::tools {
 

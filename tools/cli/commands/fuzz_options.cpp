@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "tools/base/console/interrupt.hpp"
-#include "tools/search/executor/run_spec.hpp"
+#include "tools/engine/campaign/campaign.hpp"
+#include "tools/engine/executor/run_spec.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -93,7 +93,7 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into) {
   command.option(
       "--branch N", into.branch,
       "in a C++ test, also search for deep bugs by branching from rare states, once for every N seeds, such as 50");
-  command.option("--time TIME", into.time, "run seeds for this long, such as 10m");
+  command.option("--time TIME", into.time, "run seeds for this long, such as 10m, and then end those that still run");
   command.option("--jobs N", into.jobs, "the number of worker processes (default: one per CPU)");
   command.option("--shard I/N", into.shard,
                  "run only shard I of N; `auto` reads I and N from Slurm's or GitLab's environment variables, and "
@@ -161,12 +161,9 @@ void take_over(FuzzOptions& options, const campaign::JournalHead& head, std::chr
 }
 
 WorkerLimits worker_limits(const FuzzOptions& options) {
-  WorkerLimits limits;
-  limits.workers = jobs_of(options.jobs);
-  limits.time = seed_time_of(options);
+  WorkerLimits limits = campaign::seed_workers(jobs_of(options.jobs), seed_time_of(options));
   limits.allows_slow_runs = options.seed_time.empty() || options.seed_time.ends_with(per_simulated_second);
-  limits.memory = options.seed_memory.value_or(4'096) << 20U;
-  limits.interrupted = InterruptWatch::interrupted;
+  if (options.seed_memory) limits.memory = *options.seed_memory << 20U;
   return limits;
 }
 

@@ -11,8 +11,8 @@
 #include "tools/base/console/arguments.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
-#include "tools/search/campaign/journal.hpp"
-#include "tools/search/executor/worker_pool.hpp"
+#include "tools/engine/campaign/journal.hpp"
+#include "tools/engine/executor/worker_pool.hpp"
 
 namespace orrery::tools {
 

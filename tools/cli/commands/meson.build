@@ -20,12 +20,7 @@ commands_sources = files(
   'cmd_why.cpp',
   'debug_options.cpp',
   'first_use.cpp',
-  'fuzz_baseline.cpp',
-  'fuzz_branch.cpp',
-  'fuzz_files.cpp',
-  'fuzz_known.cpp',
   'fuzz_options.cpp',
-  'fuzz_saving.cpp',
   'testbed.cpp',
 )
 # These are compiled with their components.
@@ -34,5 +29,4 @@ hash_command_sources = files(
 )
 explore_command_sources = files(
   'cmd_explore.cpp',
-  'fuzz_explore.cpp',
 )

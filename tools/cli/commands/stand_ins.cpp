@@ -3,8 +3,8 @@
 #include "tools/base/console/not_built.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/extensions.hpp"
-#include "tools/cli/commands/fuzz_explore.hpp"
-#include "tools/search/runs/history_output.hpp"
+#include "tools/engine/fuzz/explore_seeds.hpp"
+#include "tools/report/runs/history_output.hpp"
 
 namespace orrery::cluster {
 [[gnu::weak]] const System& system() { return tools::stand_in_system("cluster", "clusters"); }

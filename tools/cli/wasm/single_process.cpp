@@ -7,9 +7,9 @@
 
 #include "tools/base/console/interrupt.hpp"
 #include "tools/cli/wasm/native_only.hpp"
-#include "tools/search/executor/crash_stack.hpp"
-#include "tools/search/executor/supervision.hpp"
-#include "tools/search/executor/thrown.hpp"
+#include "tools/engine/executor/crash_stack.hpp"
+#include "tools/engine/executor/supervision.hpp"
+#include "tools/engine/executor/thrown.hpp"
 
 // See tools/teach/web/wasm/imports.js.
 extern "C" void orrery_watch_interrupts(bool is_watching);

@@ -135,9 +135,10 @@ void PrintedHistory::review(const checkers::Report& result) {
   }
   if (violation_ || !settings_.is_complete) return;
   for (const std::string& each : result.coverage.unchecked) notes_.raise(doubts::history, no_node, each);
-  for (const std::string& each : result.coverage.unexercised) notes_.raise(doubts::operation, no_node, each);
-  const std::string caveat = fmt::format("{}: {}", name, result.caveat);
-  if (!result.caveat.empty() && std::ranges::count(result.coverage.unexercised, caveat) == 0) notes_.warn(caveat);
+  for (const auto& [kind, succeeded, reason] : result.coverage.operations)
+    notes_.count(sim::obligation_id(sim::topics::operation, kind), succeeded, sim::doubts::operation, reason);
+  if (!result.caveat.empty() && !result.coverage.explains_caveat)
+    notes_.warn(fmt::format("{}: {}", name, result.caveat));
   if (result.undecided.empty()) return;
   const std::string what = name.empty() ? "printed history" : "workload " + name;
   notes_.raise(is_ignored_[history_checked_property] ? doubts::history : doubts::unchecked_history, no_node,

@@ -1,4 +1,5 @@
-// Collects what the report of a run of programs says besides its outcome: last lines, warnings and doubts.
+// Collects what the report of a run of programs says besides its outcome: last lines, warnings, obligations and
+// suspicions.
 #pragma once
 
 #include <cstdint>
@@ -7,10 +8,12 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "algorithms/process/claim.hpp"
 #include "algorithms/process/phases.hpp"
 #include "algorithms/process/remarks.hpp"
+#include "sim/plan/doubts.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/checks/suspicions.hpp"
 #include "tools/intercept/nodes/config.hpp"
@@ -31,9 +34,14 @@ class RunNotes {
   [[nodiscard]] const std::set<std::string>& printed_fields() const { return fields_; }
   /// A packet has arrived.
   void add_packet(NodeId from, NodeId to, const Message& packet);
-  /// For built-in clients, which perform one operation at a time. `verb` has static storage.
-  void begin_operation(NodeId client, std::string_view verb) { open_operations_[client] = verb; }
-  void end_operation(NodeId client, bool has_succeeded);
+  /// A line has matched the pattern with this name.
+  void add_match(const std::string& pattern) { ++matches_[pattern]; }
+  /// See ObligationWriter::count().
+  void count(std::string id, std::uint64_t met, const DoubtSpec& doubt, std::string reason,
+             std::string_view cause = {}) {
+    writer().count(std::move(id), met, doubt, std::move(reason)).cause = cause;
+  }
+  [[nodiscard]] sim::ObligationWriter writer() { return {obligations_, config_.stances}; }
   [[nodiscard]] bool is_promoted(const DoubtSpec& doubt) const {
     return stance_on(doubt, config_.stances) == Stance::promoted;
   }
@@ -42,6 +50,8 @@ class RunNotes {
   /// At the end of a run: the first promoted suspicion.
   [[nodiscard]] std::optional<Phases::Overdue> conclude();
   void warn(std::string warning) { warnings_.insert(std::move(warning)); }
+  /// A warning that the report of a failure has too, because it may explain that.
+  void add_clue(std::string clue) { warn(*clues_.insert(std::move(clue)).first); }
   /// Adds a line that may explain a failure to the node's last lines.
   void hint(NodeId node, const std::string& text) { hints_[node] = "orrery: " + text; }
   /// Names the node that violates a property, and the failure's signature. Only the first call counts.
@@ -50,7 +60,8 @@ class RunNotes {
   void set_unreported_crash(NodeId node, Message crash) { unreported_crashes_[node] = std::move(crash); }
   [[nodiscard]] const std::map<NodeId, Message>& unreported_crashes() const { return unreported_crashes_; }
 
-  void remark(const WorldView& world, Remarks& remarks);
+  /// `needs_traffic`: the run has faults, some of which test nothing without it.
+  void remark(const WorldView& world, bool needs_traffic, Remarks& remarks);
 
  private:
   struct Raised {
@@ -59,8 +70,8 @@ class RunNotes {
     std::string reason;
   };
 
-  void review_operations();
-  void review_traffic(const WorldView& world);
+  void review_traffic(const WorldView& world, bool is_needed);
+  void review_patterns();
 
   const Config& config_;
   std::map<NodeId, OutputTail> output_;
@@ -70,9 +81,9 @@ class RunNotes {
   std::vector<Raised> raised_;
   std::map<NodeId, Message> unreported_crashes_;
   std::map<NodeId, std::string> hints_;
-  std::map<NodeId, std::string_view> open_operations_;
-  std::set<std::string_view> succeeded_;
-  std::map<std::string_view, std::uint64_t> failures_;
+  std::map<std::string, std::uint64_t> matches_;
+  std::set<std::string> clues_;
+  std::vector<Obligation> obligations_;
   bool has_leader_ = false;
   NodeId blamed_ = no_node;
   std::string signature_;

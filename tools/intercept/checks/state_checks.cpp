@@ -8,13 +8,17 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "sim/faults/plan_director.hpp"
 #include "sim/measure/running_statistics.hpp"
 #include "sim/plan/bind_names.hpp"
+#include "sim/plan/syscall_trigger.hpp"
 #include "tools/intercept/linux/net/segment.hpp"
+#include "tools/intercept/nodes/facts.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -34,6 +38,22 @@ class NewDataTest {
   std::map<std::tuple<NodeId, NodeId, std::uint32_t, bool>, std::uint64_t> stream_ends_;
 };
 
+bool names_role(const sim::Nodes& nodes) {
+  return std::ranges::any_of(nodes.terms, [](const sim::Term& term) {
+    return term.meaning.kind == sim::Meaning::Kind::role && !term.negated;
+  });
+}
+
+bool waits_for_state(const sim::Action& action) {
+  const auto is_change = [](const sim::ConditionLiteral& literal) {
+    const auto* const fact = std::get_if<sim::FactAtom>(&literal.atom);
+    return fact != nullptr && fact->type.text == type_of<StateChanged>().name;
+  };
+  return action.when && std::ranges::all_of(action.when->any_of, [&](const sim::Conjunction& all_of) {
+           return std::ranges::any_of(all_of, is_change);
+         });
+}
+
 }  // namespace
 
 std::vector<spec::RecordKind> printed_record_kinds() { return spec::record_kinds(NewDataTest()); }
@@ -47,10 +67,25 @@ void review_fields(sim::Plan plan, RunNotes& notes) {
   for (const sim::Path& path : sim::bind_names(plan)) {
     if (path.steps.empty() || sim::is_statistic(plan, path)) continue;
     const std::string& field = path.steps.front().name.text;
-    if (is_declared(field) || printed.contains(field)) continue;
-    notes.raise(doubts::field, no_node,
+    if (is_declared(field)) continue;
+    notes.count(sim::obligation_id(sim::topics::field, field), printed.count(field), doubts::field,
                 fmt::format("a condition reads the field \"{}\", but the programs printed {}", field,
-                            printed.empty() ? "no fields" : fmt::format("only {}", fmt::join(printed, ", "))));
+                            printed.empty() ? "no fields" : fmt::format("only {}", fmt::join(printed, ", "))),
+                "pattern:leader");
+  }
+}
+
+void waive_inapplicable_faults(const sim::World& world, RunNotes& notes) {
+  const std::vector<sim::Action>& faults = sim::director_of(world).plan().faults;
+  for (std::size_t i = 0; i < faults.size(); ++i) {
+    const sim::Action& action = faults[i];
+    const sim::Faults::ActionState& state = sim::faults_of(world).actions()[i];
+    if (!action.chance || !state.in_run) continue;
+    const bool met_nothing = state.fired > 0 || (state.had_target && sim::waits_for_syscall(action));
+    if (met_nothing || waits_for_state(action) || (!state.had_target && sim::any_selector(action, names_role)))
+      notes.writer().waive(
+          sim::obligation_id(sim::topics::fault, action.id), 0,
+          fmt::format(R"(the fault "{}" waits for something that the programs did not do)", action.id));
   }
 }
 

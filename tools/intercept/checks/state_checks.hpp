@@ -12,8 +12,12 @@ namespace orrery::programs {
 /// With checkers that can tell a program's messages from its kernel's ACKs and retransmissions.
 [[nodiscard]] std::vector<spec::RecordKind> printed_record_kinds();
 
-/// A misspelled field makes every comparison false. Raises a doubt for each field that a condition of the plan reads,
-/// but no program has printed.
+/// A misspelled field makes every comparison false. So each field that a condition of the plan reads is an obligation,
+/// which a program meets by printing it.
 void review_fields(sim::Plan plan, RunNotes& notes);
+
+/// A template offers faults for everything that programs may have, each with a `chance`. Waives those that wait for
+/// what these programs do not show: a role, a change of state, a system call or a kind of traffic.
+void waive_inapplicable_faults(const sim::World& world, RunNotes& notes);
 
 }  // namespace orrery::programs

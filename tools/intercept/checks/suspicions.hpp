@@ -60,11 +60,9 @@ inline constexpr DoubtSpec unsupported_call =
 
 inline constexpr DoubtSpec history{"unchecked.history", DoubtKind::unfinished,
                                    "a part of the printed history is ambiguous or belongs to no checker"};
-inline constexpr DoubtSpec operation{"unchecked.operation", DoubtKind::unexercised,
-                                     "one kind of operation never succeeded"};
 inline constexpr DoubtSpec network{"unchecked.network", DoubtKind::unexercised, "the nodes exchanged no data"};
 inline constexpr DoubtSpec pattern{"unchecked.pattern", DoubtKind::unexercised,
-                                   "no line matched the pattern for a leader, or nothing was printed for `facts`"};
+                                   "no line matched the pattern for a leader, or a pattern in `facts`"};
 inline constexpr DoubtSpec field{"unchecked.field", DoubtKind::unexercised,
                                  "a condition reads a field that no program printed"};
 inline constexpr DoubtSpec record{"unchecked.record", DoubtKind::unfinished,
@@ -91,7 +89,6 @@ inline constexpr std::array all{crash_report,
                                 invalid_operation,
                                 unsupported_call,
                                 history,
-                                operation,
                                 network,
                                 pattern,
                                 field,

@@ -12,7 +12,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/intercept/doctor/diagnosis.hpp"
-#include "tools/search/reports/report_json.hpp"
+#include "tools/report/results/report_json.hpp"
 
 #ifdef ORRERY_PROGRAMS
 #include "tools/intercept/images/image.hpp"

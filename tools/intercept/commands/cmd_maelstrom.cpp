@@ -18,9 +18,9 @@
 #include "tools/base/input/files.hpp"
 #include "tools/cli/commands/cli.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/engine/executor/run_here.hpp"
 #include "tools/intercept/maelstrom/flags.hpp"
 #include "tools/intercept/maelstrom/summary.hpp"
-#include "tools/search/executor/run_here.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -15,8 +15,8 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/cli/commands/extensions.hpp"
+#include "tools/engine/replay/run_record.hpp"
 #include "tools/intercept/commands/secrets.hpp"
-#include "tools/search/replay/run_record.hpp"
 
 #ifdef ORRERY_PROGRAMS
 #include "tools/intercept/images/pack.hpp"

@@ -6,7 +6,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/run_inputs.hpp"
 #include "tools/cli/commands/extensions.hpp"
-#include "tools/search/executor/executor.hpp"
+#include "tools/engine/executor/executor.hpp"
 
 #ifdef ORRERY_PROGRAMS
 #include "tools/intercept/debug/run_sessions.hpp"

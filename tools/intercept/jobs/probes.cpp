@@ -34,9 +34,16 @@ std::vector<FailedTest> failures_of(const Probes::Attempt& attempt) {
 
 Probes::Probes(const Config& config, LoadCounter& load, RunNotes& notes) : config_(config), load_(load), notes_(notes) {
   for (const auto& [node, plan] : config.plans)
-    if (plan.is_probe())
+    if (plan.is_probe()) {
       probes_.emplace(node, Probe{plan.kind == NodeKind::suite,
                                   optional_pattern("tolerated_failures", config.own.at(node).tolerated_failures)});
+      count_success(config.names[node.value], 0);
+    }
+}
+
+void Probes::count_success(const std::string& probe, std::uint64_t times) {
+  notes_.count(sim::obligation_id("probe", probe), times, {doubts::probe.name, DoubtKind::unexercised, {}},
+               fmt::format("{} never checked the application after the faults", probe), doubts::probe.name);
 }
 
 void Probes::begin_stage(Stage stage, Duration now) {
@@ -164,10 +171,12 @@ Probed Probes::ended(NodeId node, const Attempt& attempt) {
   } else {
     probe.has_succeeded = true;
     if (fact.stage == Stage::before) probe.usual_tests = passed;
-    if (const std::string_view flaw = flaw_of_success(node, attempt); flaw.empty())
+    const std::string_view flaw = flaw_of_success(node, attempt);
+    if (flaw.empty())
       fact.checks = passed;
     else
       notes_.raise(doubts::probe, node, fmt::format("{} succeeded, but {}", fact.job, flaw));
+    if (fact.stage != Stage::before && flaw.empty()) count_success(fact.job, 1);
   }
   return fact;
 }

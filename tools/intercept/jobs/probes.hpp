@@ -50,6 +50,8 @@ class Probes {
   [[nodiscard]] std::optional<Phases::Overdue> blame(std::string_view property, std::string_view what);
 
  private:
+  void count_success(const std::string& probe, std::uint64_t times);
+
   struct Probe {
     bool is_suite = false;
     std::optional<LinePattern> tolerated{};

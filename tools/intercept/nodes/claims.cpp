@@ -199,13 +199,10 @@ class ProgramsJudge final : public Judge, public CitingChecker {
   }
 
   void follow_operations(const Step& step) {
-    if (notes_ != nullptr && step.inputs.operation != nullptr)
-      notes_->begin_operation(step.node, words_of(step.inputs.operation->command, step.node).verb);
     const bool first = demand_.follow(
         step, [](const Message&) { return true; },
         [&](Outcome outcome) {
           ends_.add(outcome == Outcome::ok);
-          if (notes_ != nullptr) notes_->end_operation(step.node, outcome == Outcome::ok);
           any_answered_ = any_answered_ || outcome == Outcome::ok;
           built_in_answered_ = any_answered_ && ends_.well();
         });

@@ -18,6 +18,7 @@ class LinePattern {
   LinePattern(const std::string& option, std::string what, const std::string& text, std::optional<Role> role);
 
   [[nodiscard]] std::optional<Role> role() const { return role_; }
+  [[nodiscard]] bool captures_index() const { return expression_.has_group("index"); }
   struct Match {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
     Logged fact;
     trace::Json fields = trace::Json::object();  ///< the named groups that matched

@@ -11,6 +11,8 @@ constexpr const char* built_without_pcre2 = "this program was built without PCRE
 Regex::Regex(const std::string&) { throw RegexError(built_without_pcre2); }
 
 // NOLINTNEXTLINE(readability-convert-member-functions-to-static): it is a member in regex.cpp
+bool Regex::has_group(std::string_view) const { throw RegexError(built_without_pcre2); }
+
 std::optional<std::vector<Regex::Group>> Regex::search(std::string_view) const {
   throw RegexError(built_without_pcre2);
 }

@@ -150,8 +150,8 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
   // A probe is expected to fail, with whatever output.
   if (!plan.is_probe() && (records.empty() || !line.starts_with('{'))) ends_.add_line(written, context.now());
   if (const std::string program = program_not_found(line); !program.empty() && !config_.talks)
-    notes_.warn(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
-                            excerpt_of(program, 100)));
+    notes_.add_clue(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
+                                excerpt_of(program, 100)));
   if (rejects_new_certificate(line)) {
     constexpr const char* advice = R"(a certificate is newer than the simulated date; set "system.start_date")";
     notes_.warn(advice);
@@ -160,6 +160,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
   for (const LinePattern& pattern : patterns_) {
     std::optional<LinePattern::Match> match = pattern.match(line);
     if (!match) continue;
+    notes_.add_match(match->fact.what);
     if (match->has_bad_term)
       notes_.warn(fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
     match->fact.line = excerpt_of(line, 1000);

@@ -2,6 +2,7 @@
 // therefore the same on every machine.
 #include "tools/intercept/nodes/regex.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <new>
@@ -65,6 +66,8 @@ struct Regex::Compiled {
 };
 
 Regex::Regex(const std::string& pattern) : compiled_(std::make_shared<const Compiled>(pattern)) {}
+
+bool Regex::has_group(std::string_view name) const { return std::ranges::count(compiled_->names, name) > 0; }
 
 std::optional<std::vector<Regex::Group>> Regex::search(std::string_view text) const {
   const pcre2_code* const code = compiled_->code.get();

@@ -25,6 +25,7 @@ class Regex {
   /// Throws RegexError.
   explicit Regex(const std::string& pattern);
 
+  [[nodiscard]] bool has_group(std::string_view name) const;
   /// The groups of the first match, in their order in the pattern. Throws RegexError if the search backtracks too much.
   [[nodiscard]] std::optional<std::vector<Group>> search(std::string_view text) const;
 

@@ -202,11 +202,10 @@ Parts bind(const SystemSetup& setup) {
       park->notes().hint(hang.node, fmt::format("{} {}", world.name(hang.node), hang.description));
     const auto& simulated = dynamic_cast<const sim::World&>(world);
     review_fields(sim::director_of(simulated).plan(), park->notes());
-    park->notes().remark(world, remarks);
+    waive_inapplicable_faults(simulated, park->notes());
+    park->notes().remark(world, !sim::faults_of(simulated).actions().empty(), remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
-    if (sim::faults_of(simulated).actions().empty())  // no fault needed the traffic, so a warning is enough
-      std::erase_if(remarks.doubts, [](const Doubt& each) { return each.name == doubts::network.name; });
     const sim::Violation* const violation = simulated.violation();
     if (hangs.empty() && violation != nullptr && violation->claim == answers_property)
       remarks.signature = signature_of_line(park->answers().cause_of_trouble(world, violation->node, violation->at));

@@ -16,13 +16,13 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/engine/executor/executor.hpp"
 #include "tools/real/host/failure.hpp"
 #include "tools/real/host/scratch_folder.hpp"
 #include "tools/real/live/beside.hpp"
 #include "tools/real/live/live_files.hpp"
 #include "tools/real/live/live_run.hpp"
-#include "tools/search/executor/executor.hpp"
-#include "tools/search/reports/report_text.hpp"
+#include "tools/report/results/report_text.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -11,7 +11,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/check/writer.hpp"
-#include "tools/search/reports/run_story.hpp"
+#include "tools/report/results/run_story.hpp"
 
 namespace orrery::live {
 

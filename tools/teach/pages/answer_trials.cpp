@@ -9,7 +9,7 @@
 #include "sim/plan/backend.hpp"
 #include "sim/search/reseeded_faults.hpp"
 #include "sim/world/choice_sources.hpp"
-#include "tools/search/executor/executor.hpp"
+#include "tools/engine/executor/executor.hpp"
 
 namespace orrery::tools {
 namespace {

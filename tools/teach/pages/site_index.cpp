@@ -12,7 +12,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/render/html/html.hpp"
-#include "tools/search/reports/glossary.hpp"
+#include "tools/report/results/glossary.hpp"
 #include "tools/teach/pages/site_pages.hpp"
 #include "tools/teach/pages/site_parts.hpp"
 

@@ -164,7 +164,13 @@ void SessionJudge::judge(const Step& step, Verdicts& verdicts) {
     note_word(step, *request);
     judge_asking(step, *request, verdicts);
   }
-  verdicts.hold(SessionClaim::session_ends, overdue_session(step.now) == nullptr);
+  const bool has_ended = overdue_session(step.now) == nullptr;
+  verdicts.hold(SessionClaim::session_ends, has_ended);
+  // Only a majority can end a session.
+  const std::vector<NodeId>& servers = configs_->front()->servers;
+  const auto is_up = [&](NodeId node) { return step.world.up(node); };
+  if (!has_ended && 2 * std::ranges::count_if(servers, is_up) <= std::ssize(servers))
+    verdicts.excuse(SessionClaim::session_ends);
 }
 
 std::string SessionJudge::why_not(std::size_t claim, const WorldView& world, Duration now) const {

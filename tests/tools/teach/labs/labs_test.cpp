@@ -21,7 +21,7 @@
 #include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/search/executor/instrumentation.hpp"
+#include "tools/engine/executor/instrumentation.hpp"
 #include "tools/teach/labs/grader/grading.hpp"
 #include "tools/teach/labs/grader/handout.hpp"
 #include "tools/teach/labs/grader/manifest.hpp"

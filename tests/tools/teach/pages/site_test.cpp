@@ -13,8 +13,8 @@
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/search/runs/load_sieve.hpp"
-#include "tools/search/runs/tracing.hpp"
+#include "tools/report/runs/load_sieve.hpp"
+#include "tools/report/runs/tracing.hpp"
 #include "tools/teach/pages/light_svg.hpp"
 #include "tools/teach/pages/told_text.hpp"
 

@@ -11,8 +11,8 @@
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/verdict/junit_xml.hpp"
-#include "tools/search/campaign/junit.hpp"
+#include "tools/report/results/junit.hpp"
+#include "tools/report/verdict/junit_xml.hpp"
 
 namespace orrery::labs {
 namespace {

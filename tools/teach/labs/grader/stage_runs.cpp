@@ -14,10 +14,10 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/formatting.hpp"
-#include "tools/search/campaign/run_seed.hpp"
-#include "tools/search/executor/run_here.hpp"
-#include "tools/search/executor/worker_pool.hpp"
-#include "tools/search/shrink/story.hpp"
+#include "tools/engine/campaign/run_seed.hpp"
+#include "tools/engine/executor/run_here.hpp"
+#include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/shrink/story.hpp"
 
 namespace orrery::labs {
 namespace {

@@ -10,8 +10,8 @@
 #include "sim/explore/search.hpp"
 #include "sim/scenario/load.hpp"
 #include "tools/base/input/formatting.hpp"
-#include "tools/search/explore/frozen.hpp"
-#include "tools/search/shrink/act_steps.hpp"
+#include "tools/engine/explore/frozen.hpp"
+#include "tools/engine/shrink/act_steps.hpp"
 
 namespace orrery::web {
 

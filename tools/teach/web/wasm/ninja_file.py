@@ -24,16 +24,16 @@ UNITS = {
     "sim": ("-O2", ["algorithms/process", *below("sim", "faults plan run world")]),
     "sim_checks": ("-O2", ["algorithms/spec", *below("sim", "history language measure search")]),
     "raft": ("-O2", below("algorithms", "kv raft")),
-    "explore": ("-O2", ["sim/explore", "tools/search/explore/frozen"]),
+    "explore": ("-O2", ["sim/explore", "tools/engine/explore/frozen"]),
     "hashing": ("-Os", below("algorithms", "hashing placement store")),
     "isolation": ("-Os", below("algorithms", "isolation transactions")),
     **{name: ("-Os", [f"algorithms/{name}"])
        for name in ["cluster", "echo", "failover", "guest", "keyspace", "locking", "membership"]},
     "trace": ("-Os", ["sim/trace"]),
-    "base": ("-Oz", ["sim/scenario", *below("tools/base", "console input verdict")]),
+    "base": ("-Oz", ["sim/scenario", *below("tools/base", "console input")]),
     "render": ("-Oz", ["tools/render"]),
-    "search": ("-Oz", below("tools/search", "executor campaign replay shrink/act_steps")),
-    "cli": ("-Oz", ["algorithms/catalog", *below("tools/search", "reports runs"),
+    "engine": ("-Oz", below("tools/engine", "executor verdict campaign run replay shrink/act_steps")),
+    "cli": ("-Oz", ["algorithms/catalog", *below("tools/report", "verdict results runs"),
                     *below("tools/cli/commands", "cli cmd_describe cmd_draw cmd_list cmd_run cmd_validate"),
                     "tools/cli/commands/debug_options"]),
     "check": ("-Oz", ["tools/check"]),
@@ -46,8 +46,8 @@ UNITS = {
 LEFT_OUT = [*below("algorithms/guest", "canonical_* memcached_* opendht_* shared_library turn"),
             *below("tools/check", "commands/cmd_check commands/history_report *picture *_report second_opinion"),
             "algorithms/keyspace/protocol/no_lua", "tools/base/console/interrupt",
-            *below("tools/search/executor", "captured_output child* crash_stack outlive process_pair supervision"),
-            *below("tools/search/executor", "supervised_search worker_pool")]
+            *below("tools/engine/executor", "captured_output child* crash_stack outlive process_pair supervision"),
+            *below("tools/engine/executor", "supervised_search worker_pool")]
 # Library -> its sources in LIBRARIES, without `.c`, and its flags. Lua is C++, so that its errors are exceptions.
 C_LIBRARIES = {
     "lua5.1/src": ("lapi lauxlib lbaselib lcode ldebug ldo ldump lfunc lgc llex lmathlib lmem lobject lopcodes lparser "

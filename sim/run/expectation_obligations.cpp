@@ -1,0 +1,116 @@
+// Whether a limit was kept is decided elsewhere. Here it only has to have been checked.
+#include "sim/run/expectation_obligations.hpp"
+
+#include <span>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/faults/plan_director.hpp"
+#include "sim/language/words.hpp"
+#include "sim/measure/statistic_names.hpp"
+#include "sim/run/expected_statistics.hpp"
+
+namespace orrery::sim {
+namespace {
+
+class ExpectationObligations {
+ public:
+  explicit ExpectationObligations(RunReview& run) : run_(run) {}
+
+  void list() {
+    list_limits();
+    list_statistics_in_conditions();
+    if (plan_.is_fuzzed) list_campaign_expectations();
+  }
+
+ private:
+  void list_limits() {
+    const RunResult* const run = &result_;
+    for (const Expectation::Statistic& statistic : plan_.expect.statistics) {
+      const StatisticName name = parse_statistic(statistic.name);
+      std::string id = obligation_id(topics::limit, statistic.name);
+      if (needs_all_runs(statistic) && (plan_.is_fuzzed || plan_.one_of_many))
+        list_.count(std::move(id), 0, doubts::limit,
+                    fmt::format("the limit on {} is about all runs of the scenario together, and was not checked",
+                                statistic.name),
+                    "check it with `run`, without --seed");
+      else
+        list_
+            .count(std::move(id), pool_of(std::span(&run, 1), name).samples.size(), doubts::limit,
+                   fmt::format("{} has a limit, but no sample", statistic.name),
+                   "add the load or the faults that it measures")
+            .cause = run_.stalled;
+    }
+  }
+
+  /// Every comparison with a statistic that has no sample is false.
+  void list_statistics_in_conditions() {
+    const Evaluator at_end(world_, plan_, faults_.state());
+    const auto list = [&](const WrittenClaim& claim, const Expression& side) {
+      const auto* const path = std::get_if<Path>(&side);
+      if (path == nullptr || !is_statistic(plan_, *path)) return;
+      const std::string name = path->dotted().value_or("");
+      list_.count(obligation_id("statistic", name), at_end.values(side).size(), doubts::limit,
+                  fmt::format("{} reads {}, which has no sample", claim.id, name),
+                  "add the load or the faults that it measures");
+    };
+    for (const WrittenClaim& claim : plan_.written_claims)
+      for (const Conjunction& all_of : claim.condition.any_of)
+        for (const ConditionLiteral& literal : all_of)
+          if (const auto* const comparison = std::get_if<ComparisonAtom>(&literal.atom)) {
+            list(claim, comparison->left);
+            list(claim, comparison->right);
+          }
+  }
+
+  /// What `run` expects of every run, a campaign expects of some seed.
+  void list_campaign_expectations() {
+    const auto expect = [this](std::string id, bool is_met, std::string reason, std::string_view remedy) {
+      std::erase_if(result_.remarks.obligations, [&](const Obligation& each) { return each.id == id; });
+      result_.remarks.obligations.push_back(
+          {std::move(id),
+           is_met ? 1U : 0U,
+           ObligationLevel::expected,
+           {std::string(doubts::property.name), DoubtKind::unexercised, std::move(reason), std::string(remedy)}});
+    };
+    std::string_view first_invariant;
+    std::uint64_t checks = 0;
+    for (const ClaimReport& claim : result_.claims) {
+      if (claim.ignored) continue;
+      if (contains(plan_.expect.sometimes, claim.info.name))
+        expect(obligation_id(topics::property, claim.info.name), claim.holds,
+               fmt::format("{} was reached in no seed", claim.info.name), claim.info.reached_by);
+      if (claim.info.kind != ClaimKind::sometimes) checks += claim.checks;
+      if (claim.info.kind <= ClaimKind::step && (first_invariant.empty() || claim.info.name < first_invariant))
+        first_invariant = claim.info.name;
+    }
+    if (const std::vector<std::string>& violates = plan_.expect.violates; !violates.empty()) {
+      const std::string names = fmt::format("{}", fmt::join(violates, " or "));
+      expect(obligation_id(topics::violation, names), result_.as_expected,
+             fmt::format("{} was violated, as the scenario requires, in no seed", names), "");
+    } else if (!first_invariant.empty() && !plan_.is_strict) {  // in strict mode, the lack of evidence says this
+      run_.require(list_.count(
+          obligation_id(topics::invariants, first_invariant), checks,
+          {doubts::no_checks.name, DoubtKind::unexercised, {}},
+          fmt::format("nothing was checked: no seed evaluated {} or any other invariant", first_invariant)));
+    }
+  }
+
+  RunReview& run_;
+  const Plan& plan_ = run_.plan;
+  const World& world_ = run_.world;
+  const Faults& faults_ = faults_of(run_.world);
+  RunResult& result_ = run_.result;
+  ObligationWriter& list_ = run_.list;
+};
+
+}  // namespace
+
+void list_expectation_obligations(RunReview& run) { ExpectationObligations(run).list(); }
+
+}  // namespace orrery::sim

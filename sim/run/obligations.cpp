@@ -1,0 +1,96 @@
+// Obligations are listed with causes before their effects, so that each can name the open one that explains it.
+#include "sim/run/obligations.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/faults/plan_director.hpp"
+#include "sim/run/expectation_obligations.hpp"
+#include "sim/run/fault_obligations.hpp"
+#include "sim/run/load_obligations.hpp"
+#include "sim/run/property_obligations.hpp"
+
+namespace orrery::sim {
+namespace {
+
+PassEvidence evidence_of_run(const Plan& plan, const World& world, const RunResult& result) {
+  PassEvidence evidence{.operations_succeeded = load_so_far(world).succeeded};
+  for (std::size_t i = 0; i < plan.faults.size(); ++i)
+    if (breaks_something(plan.faults[i]))  // a rule for messages counts once, and only if it met one
+      evidence.faults_fired += std::min(result.faults[i].fired, faults_of(world).actions()[i].fired);
+  if (evidence.faults_fired > 0) evidence.checks_after_fault = director_of(world).checks_after_fault(world);
+  return evidence;
+}
+
+void list_left_out(RunReview& run) {
+  for (const Obligation& each : run.plan.left_out) {
+    const DoubtSpec& doubt = topic_of(each.id) == topics::property ? doubts::property : doubts::fault;
+    if (each.met > 0) continue;
+    if (each.level == ObligationLevel::waived)
+      run.list.waive(each.id, 0, each.doubt.reason);
+    else
+      run.list.count(each.id, 0, doubt, each.doubt.reason, each.doubt.remedy).cause = each.cause;
+  }
+}
+
+/// What "generate" may leave out of another seed, unless this run has a count of its own for it.
+void list_kept_by_generate(RunReview& run) {
+  for (const Obligation& each : run.plan.left_out)
+    if (each.met > 0 && std::ranges::count(run.result.remarks.obligations, each.id, &Obligation::id) == 0)
+      run.list.waive(each.id, each.met, "");
+}
+
+void list_obligations(RunReview run) {
+  list_left_out(run);
+  list_script_obligations(run);
+  list_property_obligations(run);
+  list_kept_by_generate(run);
+  list_load_obligations(run);
+  list_fault_obligations(run);
+  list_expectation_obligations(run);
+}
+
+/// A run that ended early, or that was meant to, still counts what it did, but owes nothing more.
+void waive_the_rest(Remarks& remarks, std::string_view why) {
+  std::erase_if(remarks.obligations, [](const Obligation& each) { return each.doubt.kind != DoubtKind::unexercised; });
+  for (Obligation& each : remarks.obligations) {
+    if (each.level == ObligationLevel::waived || each.level == ObligationLevel::expected) continue;
+    each.level = ObligationLevel::waived;
+    each.doubt.reason = why;
+  }
+}
+
+}  // namespace
+
+void review_run(const Plan& plan, const World& world, RunResult& result) {
+  Remarks& remarks = result.remarks;
+  if (world.setup().parts.remark) world.setup().parts.remark(world, remarks);
+  for (Doubt& each : std::exchange(remarks.doubts, {})) {  // of a system that does not count its obligations
+    if (each.kind == DoubtKind::unexercised) each.kind = DoubtKind::unfinished;  // so no run could make up for it
+    remarks.obligations.push_back({.id = each.name, .doubt = each});
+  }
+  remarks.evidence = evidence_of_run(plan, world, result);
+  list_obligations({plan, world, result});
+
+  if (result.outcome != RunOutcome::pass) {
+    waive_the_rest(remarks, "the run ended at its failure");
+    remarks.warnings = remarks.clues;
+  } else if (result.cut_short) {
+    waive_the_rest(remarks, "the run was stopped early");
+    remarks.warnings.clear();
+    remarks.obligations.push_back(
+        {.id = "unchecked.end",
+         .doubt = {"unchecked.end", DoubtKind::unfinished,
+                   "the run was stopped early, so the checks at its end were skipped", "leave out --until"}});
+  } else if (plan.is_fuzzed && !plan.expect.violates.empty()) {
+    waive_the_rest(remarks, "the scenario only asks for its violation");
+  }
+  for (Obligation& each : remarks.obligations) {
+    if (each.met > 0) each = {std::move(each.id), each.met, ObligationLevel::waived};
+    if (each.level == ObligationLevel::waived || each.level == ObligationLevel::expected) continue;
+    remarks.doubts.push_back(each.doubt);
+    remarks.doubts.back().remedy = full_remedy(each.doubt, each.can_dismiss);
+  }
+}
+
+}  // namespace orrery::sim

@@ -1,0 +1,116 @@
+// The tally: only a count closes an obligation, and the order and grouping of runs change nothing.
+#include "tools/engine/verdict/tally.hpp"
+
+#include <random>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <doctest/doctest.h>
+
+#include "tools/engine/verdict/tally_json.hpp"
+#include "tools/report/verdict/tally_text.hpp"
+
+namespace orrery::tools::tally_test {
+namespace {
+
+Obligation unmet(const std::string& id, DoubtKind kind = DoubtKind::unexercised,
+                 ObligationLevel level = ObligationLevel::wanted, std::string cause = {}) {
+  return {id, 0, level, {"unchecked.x", kind, "no " + id}, true, std::move(cause)};
+}
+
+Obligation met(const std::string& id) { return {id, 1, ObligationLevel::waived}; }
+
+Tally tally_of(const std::vector<std::vector<Obligation>>& runs, bool is_strict = true) {
+  Tally tally{.is_strict = is_strict};
+  for (const std::vector<Obligation>& each : runs)
+    tally.add({.seed = tally.runs + 1, .obligations = each, .evidence = PassEvidence{}});
+  return tally;
+}
+
+trace::Json json_of(const Tally& tally) {
+  trace::Json json;
+  add_tally_json(tally, json);
+  return json;
+}
+
+TEST_CASE("only a run that meets an obligation closes it") {
+  Obligation reworded = unmet("a");
+  reworded.doubt.reason = "other words";
+  CHECK(exit_status_of(tally_of({{unmet("a")}, {}})) == undecided);
+  CHECK(exit_status_of(tally_of({{unmet("a")}, {reworded}})) == undecided);
+  CHECK(exit_status_of(tally_of({{unmet("a")}, {met("b")}})) == undecided);
+  CHECK(exit_status_of(tally_of({{unmet("a")}, {unmet("a", DoubtKind::unexercised, ObligationLevel::waived)}})) ==
+        undecided);
+  CHECK(exit_status_of(tally_of({{unmet("a")}, {met("a")}})) == as_expected);
+}
+
+TEST_CASE("no run makes up for a suspicion or an unfinished check") {
+  for (const DoubtKind kind : {DoubtKind::suspicion, DoubtKind::unfinished})
+    CHECK(exit_status_of(tally_of({{unmet("a", kind)}, {met("a")}})) == undecided);
+}
+
+TEST_CASE("the evidence has to come from one run") {
+  const Obligation faults = unmet("faults", DoubtKind::no_evidence);
+  const Obligation load = unmet("load", DoubtKind::no_evidence);
+  CHECK(exit_status_of(tally_of({{faults}, {load}})) == undecided);
+  CHECK(exit_status_of(tally_of({{faults}, {load}, {}})) == as_expected);
+}
+
+TEST_CASE("the level of an open obligation gives the exit status") {
+  const auto status = [](ObligationLevel level, bool is_strict) {
+    return exit_status_of(tally_of({{unmet("a", DoubtKind::unexercised, level)}}, is_strict));
+  };
+  using enum ObligationLevel;
+  CHECK(std::pair(status(waived, false), status(waived, true)) == std::pair(as_expected, as_expected));
+  CHECK(std::pair(status(wanted, false), status(wanted, true)) == std::pair(as_expected, undecided));
+  CHECK(std::pair(status(blocking, false), status(blocking, true)) == std::pair(undecided, undecided));
+  CHECK(std::pair(status(required, false), status(required, true)) == std::pair(finding, undecided));
+  CHECK(std::pair(status(expected, false), status(expected, true)) == std::pair(finding, finding));
+}
+
+TEST_CASE("doubts with one cause are shown as that cause") {
+  const auto caused = [](const std::string& id, const std::string& cause) {
+    return unmet(id, DoubtKind::unexercised, ObligationLevel::wanted, cause);
+  };
+  const std::vector<DoubtText> chain = doubt_texts(tally_of({{caused("a", "b"), caused("b", "c"), unmet("c")}}));
+  REQUIRE(chain.size() == 1);
+  CHECK(chain.front().obligation.id == "c");
+  CHECK(chain.front().effects.size() == 2);
+  CHECK(doubt_texts(tally_of({{caused("a", "b"), met("b")}})).size() == 1);
+  const std::vector<DoubtText> cycle = doubt_texts(tally_of({{caused("a", "c"), caused("b", "c"), caused("c", "b")}}));
+  REQUIRE(cycle.size() == 1);
+  CHECK(cycle.front().obligation.id == "b");
+}
+
+TEST_CASE("shards that went through JSON add up to the whole") {
+  std::mt19937 random(7);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the test has to repeat
+  for (int round = 0; round < 200; ++round) {
+    Tally whole;
+    std::vector<Tally> shards(1 + random() % 3, Tally{.is_partial = true});
+    for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+      RunCounts run{.seed = seed, .evidence = PassEvidence{}};
+      for (const std::string_view kind : enum_names<DoubtKind>) {
+        const std::string id(kind);
+        if (random() % 2 == 0) continue;
+        run.obligations.push_back(
+            unmet(id, value_named<DoubtKind>(kind).value(), static_cast<ObligationLevel>(random() % 5)));
+        run.obligations.back().doubt.reason += std::to_string(random() % 3);
+        if (random() % 4 == 0) run.obligations.back() = met(id);
+      }
+      whole.add(run);
+      shards[random() % shards.size()].add(run);
+    }
+    Tally merged;
+    for (const Tally& shard : shards) {
+      Tally read;
+      read_tally_json(json_of(shard), read);
+      read.is_strict = false;
+      merged.join(read);
+    }
+    CHECK(json_of(merged) == json_of(whole));
+  }
+}
+
+}  // namespace
+}  // namespace orrery::tools::tally_test

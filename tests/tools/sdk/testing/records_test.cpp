@@ -1,0 +1,62 @@
+// A C++ test reports state records, and is checked by the specifications.
+#include <string>
+
+#include <doctest/doctest.h>
+
+#include "tests/tools/sdk/testing/support.hpp"
+
+namespace orrery::testing {
+namespace {
+
+struct SavedVote {
+  std::string vote;
+  ORRERY_DESCRIBE(SavedVote, vote);
+};
+
+/// Votes for n2 in term 1, and tells it. If `waits_for_disk` is false, the message leaves before the vote is durable.
+auto raft_voter(bool waits_for_disk) {
+  return [waits_for_disk](Node& node) -> Task<> {
+    const bool has_voted = !node.recovered<SavedVote>().empty();
+    node.observe(spec::RaftRecord{.term = has_voted ? 1U : 0U, .vote = has_voted ? "n2" : ""});
+    co_await node.sleep(10ms);
+    node.append(SavedVote{"n2"});
+    node.observe(spec::RaftRecord{.term = 1, .vote = "n2"});
+    if (waits_for_disk) node.sync_before_sending();
+    node.send(node.id("n2"), Ask{});
+  };
+}
+
+Task<> raft_candidate(Node& node) {
+  node.observe(spec::RaftRecord{.role = spec::RaftRole::candidate, .term = 1});
+  for (;;) co_await node.receive<Ask>();
+}
+
+}  // namespace
+
+TEST_CASE_FIXTURE(Fixture, "a vote in a record binds a node once a message has left, which may wait for the disk") {
+  for (const bool waits_for_disk : {true, false}) {
+    Test voting = test;
+    voting.node("n1", raft_voter(waits_for_disk)).node("n2", raft_candidate).conforms_to("raft");
+    const Report report = voting.explore({.crashes = 1});
+    CHECK_MESSAGE(report.violated == (waits_for_disk ? "" : "raft.monotonic_term"), text_of(report));
+    CHECK(report.passed == waits_for_disk);
+  }
+}
+
+TEST_CASE_FIXTURE(Fixture, "a test's report lists the rules that its records lack fields for") {
+  test.node("n1", raft_voter(true)).node("n2", raft_candidate).conforms_to("raft");
+  for (const Report& report : {test.run(), test.fuzz({.seeds = 2})}) {
+    CHECK_MESSAGE(report.passed, text_of(report));
+    CHECK(report.text.find(R"(no raft record has "commit": raft.monotonic_commit_index)") != std::string::npos);
+  }
+}
+
+TEST_CASE_FIXTURE(Fixture, "a specification that is unknown, or that gets no record, is no pass") {
+  test.node("n1", raft_voter(true)).node("n2", raft_candidate);
+  const Report idle = Test(test).conforms_to("lock").fuzz({.seeds = 2});
+  CHECK(!idle.passed);
+  CHECK(idle.text.find(R"(no rule of "lock" was evaluated on a LockRecord)") != std::string::npos);
+  CHECK(test.conforms_to("paxos").run().text.find("expected one of raft, lock, ring") != std::string::npos);
+}
+
+}  // namespace orrery::testing

@@ -1,0 +1,154 @@
+// Files are moved one by one, the journal last. If the process is killed midway, the next one finds and moves the rest.
+#include "tools/engine/campaign/earlier.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <system_error>
+
+#include <fmt/format.h>
+
+#include "tools/base/console/failure.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/base/input/run_inputs.hpp"
+#include "tools/base/input/shipped.hpp"
+#include "tools/engine/campaign/report_json.hpp"
+
+namespace orrery::campaign {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* earlier_folder = ".earlier";  // hidden, so `run DIR` and `--known DIR` skip it
+
+/// Whether this is a temporary name of tools::PendingFile, such as `x.json.4711.tmp`.
+bool is_pending_file_name(const std::string& name) {
+  static constexpr std::string_view ending = ".tmp";
+  if (!name.ends_with(ending)) return false;
+  const std::size_t end = name.size() - ending.size();
+  const std::size_t dot = name.rfind('.', end - 1);
+  return dot != std::string::npos && dot > 0 && dot + 1 < end &&
+         std::all_of(name.begin() + static_cast<std::ptrdiff_t>(dot) + 1,
+                     name.begin() + static_cast<std::ptrdiff_t>(end), [](char c) { return c >= '0' && c <= '9'; });
+}
+
+/// A diagram `x.svg` of several pages also has the files `x-1.svg`, `x-2.svg` and so on, which no report names.
+std::set<std::string> diagram_pages(const fs::path& directory, const fs::path& diagram) {
+  std::set<std::string> pages;
+  std::error_code failed;
+  while (true) {
+    const std::string next = fmt::format("{}-{}.svg", diagram.stem().string(), pages.size() + 1);
+    if (!fs::exists(directory / next, failed)) return pages;
+    pages.insert(next);
+  }
+}
+
+/// The report comes last because it names the other files. Without a report, no file is known to be the campaign's.
+std::vector<std::string> reported_files(const fs::path& directory, const EarlierCampaign& earlier) {
+  if (!earlier.report) return {};
+  const std::set<std::string> named = files_of(directory, *earlier.report);
+  std::vector<std::string> names(named.begin(), named.end());
+  if (!names.empty()) names.emplace_back(tools::web_page_name);
+  names.insert(names.end(), {"junit.xml", report_name});
+  return names;
+}
+
+}  // namespace
+
+bool EarlierCampaign::is_finished() const {
+  if (!report || report->interrupted || is_damaged) return false;
+  return !journal || journal->records.size() == report->seeds_run();
+}
+
+std::set<std::string> EarlierCampaign::found() const {
+  std::set<std::string> ids;
+  if (is_finished()) {
+    for (const auto& [id, group] : report->groups)
+      for (const auto& [trail, of] : group.trails) ids.insert(trail);
+  } else if (journal) {
+    for (const SeedRecord& each : journal->records)
+      if (each.failure) ids.insert(group_of(*each.failure));
+  }
+  return ids;
+}
+
+std::optional<Report> report_in(const fs::path& folder) {
+  const auto text = tools::read_file(folder / report_name);
+  if (!text) return std::nullopt;
+  try {
+    return read_report(report_name, *text);
+  } catch (const tools::BadInput&) {
+    return std::nullopt;
+  }
+}
+
+EarlierCampaign earlier_campaign(const fs::path& folder) {
+  EarlierCampaign earlier;
+  try {
+    earlier.journal = read_journal(folder / journal_name);
+  } catch (const tools::BadInput&) {
+    earlier.is_damaged = true;
+  }
+  earlier.report = report_in(folder);
+  return earlier;
+}
+
+std::optional<std::uint64_t> seeds_asked(const JournalHead& head) {
+  const std::optional<std::uint64_t> all = Seeds::parse(head.seeds, 1).size();
+  if (!all) return std::nullopt;
+  return seeds_of_shard(parse_shard(head.shard, [](const char*) -> const char* { return nullptr; }), *all);
+}
+
+std::set<std::string> files_of(const fs::path& directory, const Report& report) {
+  std::set<std::string> names;
+  for (const auto& [id, group] : report.groups) {
+    for (const std::string& name :
+         {group.reproduction.file, group.reproduction.diagram, group.reproduction.picks, group.reproduction.page,
+          group.reproduction.log,
+          group.reproduction.file.empty() ? "" : tools::manifest_path(group.reproduction.file).string()})
+      if (!name.empty() && fs::path(name).filename() == name) names.insert(name);
+    if (names.contains(group.reproduction.diagram)) names.merge(diagram_pages(directory, group.reproduction.diagram));
+  }
+  return names;
+}
+
+void remove_reports(const fs::path& folder, const EarlierCampaign& earlier) {
+  std::error_code ignored;
+  if (earlier.report)
+    for (const ScenarioTally& scenario : earlier.report->scenarios)
+      for (const auto& [key, tally] : scenario.obligations)
+        if (!tally.file.empty()) fs::remove(folder / undecided_directory / fs::path(tally.file).filename(), ignored);
+  for (const std::string& name : reported_files(folder, earlier)) fs::remove(folder / name, ignored);
+}
+
+fs::path set_aside(const fs::path& folder, const EarlierCampaign& earlier) {
+  std::error_code failed;
+  fs::path place;
+  fs::create_directories(folder / earlier_folder, failed);
+  for (unsigned number = 1; !failed; ++number) {
+    place = folder / earlier_folder / fmt::format("{}", number);
+    if (fs::create_directory(place, failed)) break;
+  }
+  const auto move = [&](std::string_view name) {
+    std::error_code missing;
+    if (!failed && fs::exists(fs::symlink_status(folder / name, missing)))
+      fs::rename(folder / name, place / name, failed);
+  };
+  for (const std::string& name : reported_files(folder, earlier)) move(name);
+  for (const std::string& id : earlier.found())  // saved when they were found, before there was a report
+    for (const std::string& name : {id + ".json", id + ".picks.json"})
+      if (fs::path(name).filename() == name) move(name);
+  move(undecided_directory);
+  move(journal_name);
+  if (failed) throw tools::BadInput(fmt::format("{}: {}", place.string(), failed.message()));
+  return place;
+}
+
+void remove_unfinished_files(const fs::path& folder) {
+  std::error_code failed;
+  std::vector<fs::path> left;
+  for (fs::directory_iterator it(folder, failed), end; !failed && it != end; it.increment(failed))
+    if (is_pending_file_name(it->path().filename().string())) left.push_back(it->path());
+  for (const fs::path& each : left) fs::remove(each, failed);
+}
+
+}  // namespace orrery::campaign

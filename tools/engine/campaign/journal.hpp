@@ -1,0 +1,70 @@
+// A campaign's journal: a header that identifies the campaign, then one line per completed seed, in order. An
+// interrupted campaign can resume from it, wherever the file ends: a truncated last line is ignored.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/engine/campaign/packed_record.hpp"
+#include "tools/engine/campaign/record.hpp"
+
+namespace orrery::campaign {
+
+/// What identifies a campaign. A different build or different scenario files make it a different campaign.
+struct JournalHead {
+  std::string build;
+  std::vector<std::string> targets;
+  std::vector<std::string> overrides;  ///< --set and the like, one word each
+  std::string strategy;
+  std::string seeds;
+  std::string shard;                    ///< I/N
+  std::string scenarios;                ///< a digest of the files' contents
+  std::vector<std::string> limits;      ///< per-seed limits: --seed-time and the like, one word each
+  bool by_likeness = true;              ///< see Report
+  std::string program{};                ///< program_digest() of the program that started it; empty: an older version
+  std::vector<std::string> settings{};  ///< its other command-line arguments
+  bool operator==(const JournalHead&) const = default;
+};
+
+struct JournalContent {
+  JournalHead head;
+  std::vector<SeedRecord> records;
+  std::chrono::milliseconds spent{0};  ///< approximate time spent on its seeds
+  RecordPacker packer{};               ///< knows all the names that are in it
+  std::uint64_t whole = 0;             ///< bytes up to the end of the last complete line
+  bool is_own_text = true;             ///< can be appended to: written by this version and not rewritten since
+};
+
+/// Returns nullopt if there is no journal or its first line is incomplete. Throws tools::BadInput if the file is not a
+/// journal.
+[[nodiscard]] std::optional<JournalContent> read_journal(const std::filesystem::path& path);
+
+/// Writes a journal line by line. Once append() returns, the line survives the death of this process.
+class Journal {
+ public:
+  /// Starts a new journal, replacing any existing file. Throws tools::BadInput.
+  Journal(const std::filesystem::path& path, const JournalHead& head);
+  /// Resumes a journal and discards an incomplete last line. `head` is the journal's own header, possibly with new
+  /// settings. A journal from an older version, or one that another program saved, is rewritten in the current format.
+  Journal(const std::filesystem::path& path, const JournalContent& content, const JournalHead& head);
+
+  /// `spent`: the total time so far. Throws tools::BadInput with advice on how to resume.
+  void append(const SeedRecord& record, std::chrono::milliseconds spent);
+  /// Records the total time after the last seed.
+  void end(std::chrono::milliseconds spent);
+
+ private:
+  void write(const std::string& lines);
+
+  std::string name_;
+  std::ofstream out_;
+  RecordPacker packer_;
+  std::chrono::milliseconds noted_{0};
+};
+
+}  // namespace orrery::campaign

@@ -1,0 +1,21 @@
+# Campaigns: many seeds of a scenario, in processes of their own.
+campaign_sources = files(
+  'campaign.cpp',
+  'conclusion.cpp',
+  'confidence.cpp',
+  'deeds.cpp',
+  'earlier.cpp',
+  'folder_lock.cpp',
+  'journal.cpp',
+  'likeness.cpp',
+  'old_reports.cpp',
+  'packed_record.cpp',
+  'program_digest.cpp',
+  'record.cpp',
+  'report.cpp',
+  'report_json.cpp',
+  'run_seed.cpp',
+  'same_cause.cpp',
+  'seeds.cpp',
+  'trail.cpp',
+)

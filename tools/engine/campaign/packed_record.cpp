@@ -1,0 +1,176 @@
+// A line of names is {"claims": [[NAME, KIND], ...]}, {"faults": [[ID, OWED], ...]} or {"obligation": ...}; earlier
+// versions wrote {"doubt": [...]} instead. A record's line is [SEED, NUMBERS, {further fields}]. NUMBERS are varints
+// with six bits per letter, least significant part first; the first bit of each letter is the continuation flag.
+#include "tools/engine/campaign/packed_record.hpp"
+
+#include <algorithm>
+#include <array>
+#include <stdexcept>
+
+namespace orrery::campaign {
+namespace {
+
+constexpr std::string_view packed_letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+-";
+constexpr unsigned letter_bits = 5;
+constexpr unsigned goes_on = 1U << letter_bits;
+constexpr std::uint8_t no_letter = 0xff;
+
+constexpr std::array<std::uint8_t, 256> values_of_letters = [] {
+  std::array<std::uint8_t, 256> values{};
+  values.fill(no_letter);
+  for (std::size_t i = 0; i < packed_letters.size(); ++i)
+    values[static_cast<unsigned char>(packed_letters[i])] = static_cast<std::uint8_t>(i);
+  return values;
+}();
+
+void pack(std::string& text, std::uint64_t number) {
+  while (number >= goes_on) {
+    text += packed_letters[goes_on | (number & (goes_on - 1))];
+    number >>= letter_bits;
+  }
+  text += packed_letters[number];
+}
+
+class Unpacker {
+ public:
+  explicit Unpacker(std::string_view text) : rest_(text) {}
+
+  std::uint64_t next() {
+    std::uint64_t number = 0;
+    for (unsigned shift = 0; shift < 64; shift += letter_bits) {
+      if (rest_.empty()) break;
+      const std::uint8_t value = values_of_letters[static_cast<unsigned char>(rest_.front())];
+      if (value == no_letter) break;
+      rest_.remove_prefix(1);
+      number |= std::uint64_t{value & (goes_on - 1)} << shift;
+      if (value < goes_on) return number;
+    }
+    throw std::out_of_range("a seed's record in the campaign journal contains an invalid number");
+  }
+  [[nodiscard]] bool at_end() const { return rest_.empty(); }
+
+ private:
+  std::string_view rest_;
+};
+
+/// The index by which records refer to this list of names. A new list is added to `known` and written to `lines`.
+template <class Names>
+std::uint64_t number_of_names(std::vector<Names>& known, Names names, const char* what, std::string& lines) {
+  const auto found = std::ranges::find(known, names);
+  const auto number = static_cast<std::uint64_t>(found - known.begin());
+  if (found != known.end()) return number;
+  Json list = Json::array();
+  for (const auto& [name, about] : names) list.push_back(Json::array({name, about}));
+  lines += trace::line_of(Json{{what, std::move(list)}}) + '\n';
+  known.push_back(std::move(names));
+  return number;
+}
+
+/// The two flags that are packed with a property's check count.
+constexpr std::uint64_t reached_bit = 1;
+constexpr std::uint64_t ignored_bit = 2;
+
+}  // namespace
+
+std::string RecordPacker::lines_of(const SeedRecord& record) {
+  std::string lines;
+  ClaimNames claims;
+  for (const SeedRecord::Claim& each : record.claims) claims.emplace_back(each.name, each.kind);
+  FaultNames faults;
+  for (const SeedRecord::Fault& each : record.faults) faults.emplace_back(each.id, each.owed);
+  std::string numbers;
+  pack(numbers, record.scenario);
+  pack(numbers, static_cast<std::uint64_t>(record.outcome));
+  pack(numbers, record.events);
+  pack(numbers, static_cast<std::uint64_t>(record.simulated_ns));
+  pack(numbers, record.digest.low);
+  pack(numbers, record.digest.high);
+  pack(numbers, number_of_names(claims_, std::move(claims), "claims", lines));
+  pack(numbers, number_of_names(faults_, std::move(faults), "faults", lines));
+  for (const SeedRecord::Claim& each : record.claims)
+    pack(numbers, each.checks << 2U | (each.ignored ? ignored_bit : 0U) | (each.reached ? reached_bit : 0U));
+  for (const SeedRecord::Fault& each : record.faults) {
+    pack(numbers, each.fired);
+    pack(numbers, each.skipped);
+  }
+  Json line = Json::array({record.seed, std::move(numbers)});
+  std::string obligations;
+  for (const Obligation& each : record.obligations) {
+    const Json definition{{"obligation", json_of(each)}};
+    const auto [known, is_new] = obligation_numbers_.try_emplace(trace::line_of(definition), obligations_.size());
+    if (is_new) {
+      obligations_.push_back(definition.front());
+      lines += known->first + '\n';
+    }
+    pack(obligations, known->second);
+    pack(obligations, each.met);
+  }
+  Json rare{{"obligations", std::move(obligations)}};
+  add_rare(record, rare);
+  line.push_back(std::move(rare));
+  return lines + trace::line_of(line);
+}
+
+bool RecordPacker::learn(const Json& line) {
+  if (!line.is_object()) return false;
+  if (const auto claims = line.find("claims"); claims != line.end()) {
+    ClaimNames names;
+    for (const Json& each : *claims)
+      names.emplace_back(each.at(0).get<std::string>(), enum_numbered<ClaimKind>(each.at(1).get<std::uint64_t>()));
+    claims_.push_back(std::move(names));
+    return true;
+  }
+  if (const auto obligation = line.find("obligation"); obligation != line.end()) {
+    obligation_numbers_.try_emplace(trace::line_of(line), obligations_.size());
+    obligations_.push_back(*obligation);
+    return true;
+  }
+  if (const auto doubt = line.find("doubt"); doubt != line.end()) {
+    doubts_.push_back(*doubt);
+    return true;
+  }
+  const auto faults = line.find("faults");
+  if (faults == line.end()) return false;
+  FaultNames names;
+  for (const Json& each : *faults) names.emplace_back(each.at(0).get<std::string>(), each.at(1).get<bool>());
+  faults_.push_back(std::move(names));
+  return true;
+}
+
+SeedRecord RecordPacker::read(const Json& line) const {
+  SeedRecord record;
+  record.seed = line.at(0).get<std::uint64_t>();
+  const auto text = line.at(1).get<std::string>();
+  Unpacker numbers(text);
+  record.scenario = numbers.next();
+  record.outcome = enum_numbered<sim::RunOutcome>(numbers.next());
+  record.events = numbers.next();
+  record.simulated_ns = static_cast<std::int64_t>(numbers.next());
+  record.digest.low = numbers.next();
+  record.digest.high = numbers.next();
+  const ClaimNames& claims = claims_.at(numbers.next());
+  const FaultNames& faults = faults_.at(numbers.next());
+  for (const auto& [name, kind] : claims) {
+    const std::uint64_t number = numbers.next();
+    record.claims.push_back({name, kind, number >> 2U, (number & reached_bit) != 0, (number & ignored_bit) != 0});
+  }
+  for (const auto& [id, owed] : faults) {
+    const std::uint64_t fired = numbers.next();
+    record.faults.push_back({id, fired, numbers.next(), owed});
+  }
+  if (!numbers.at_end())
+    throw std::out_of_range(
+        "a seed's record in the campaign journal has more counters than there are properties and faults");
+  Json rare = line.size() > 2 ? line.at(2) : Json::object();
+  if (const auto doubts = rare.find("doubts"); doubts != rare.end())
+    for (Json& number : *doubts) number = doubts_.at(number.get<std::size_t>());
+  const std::string obligations = rare.value("obligations", "");
+  for (Unpacker counts(obligations); !counts.at_end();) {
+    const Json& definition = obligations_.at(counts.next());
+    record.obligations.push_back(read_obligation(definition, counts.next()));
+  }
+  read_rare(rare, record);
+  return record;
+}
+
+}  // namespace orrery::campaign

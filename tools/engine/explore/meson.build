@@ -1,0 +1,15 @@
+explore_sources = files(
+  'boots.cpp',
+  'exploration.cpp',
+  'walk_search.cpp',
+  'found_run.cpp',
+  'frozen.cpp',
+  'kept_search.cpp',
+  'model_check.cpp',
+  'rare_moments.cpp',
+  'rare_search.cpp',
+  'search_verdict.cpp',
+  'shared_moves.cpp',
+  'spilling_memory.cpp',
+  'start.cpp',
+)

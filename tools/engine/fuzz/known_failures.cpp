@@ -1,0 +1,101 @@
+// A saved failure is rechecked at most once, when a new failure first matches its signature.
+#include "tools/engine/fuzz/known_failures.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/trace/json_value.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/version.hpp"
+#include "tools/base/input/loading.hpp"
+#include "tools/base/input/plain_text.hpp"
+#include "tools/engine/campaign/trail.hpp"
+#include "tools/engine/fuzz/in_worker.hpp"
+#include "tools/engine/replay/recheck.hpp"
+
+namespace orrery::tools {
+namespace {
+
+/// A file that cannot be loaded, such as one of another system, stays known by its name.
+bool is_fixed(const std::string& file, const WorkerLimits& workers, const TargetLoader& load) try {
+  return std::ranges::all_of(load({file, {}}, {}), [&](const scenario::Scenario& saved) {
+    return recheck(saved, {.workers = workers, .time = std::chrono::minutes(1), .load = load}).verdict ==
+           Recheck::Verdict::gone;
+  });
+} catch (const scenario::BadScenario&) {
+  return false;
+} catch (const BadInput&) {
+  return false;
+}
+
+}  // namespace
+
+/// The scenarios under the directory, sorted by name, skipping hidden directories. A file that is not valid JSON is
+/// matched only by its name.
+std::vector<KnownFailures::Kept> KnownFailures::kept_below(const std::string& folder) {
+  namespace fs = std::filesystem;
+  std::error_code failed;
+  if (!fs::is_directory(folder, failed))
+    throw BadInput(fmt::format("--known {}: expected a directory of saved failures", folder));
+  std::vector<Kept> kept;
+  for (fs::recursive_directory_iterator it(folder), end; it != end; ++it) {
+    const fs::directory_entry& entry = *it;
+    if (entry.is_directory() && entry.path().filename().string().starts_with('.')) it.disable_recursion_pending();
+    if (!entry.is_regular_file() || entry.path().extension() != ".json") continue;
+    std::set<std::string>& groups = kept.emplace_back(Kept{entry.path().string(), {}}).groups;
+    groups.insert(entry.path().stem().string());
+    const trace::Json json = trace::Json::parse(read_plain(entry.path()).text, nullptr, false);
+    if (!json.is_object() || !json.contains("origin") || !json["origin"].is_object()) continue;
+    if (const auto group = json["origin"].find("group"); group != json["origin"].end() && group->is_string())
+      groups.insert(group->get<std::string>());
+  }
+  std::ranges::sort(kept, [](const Kept& a, const Kept& b) { return a.file < b.file; });
+  return kept;
+}
+
+KnownFailures::KnownFailures(const std::string& folder, WorkerLimits limits, TargetLoader load, FuzzListener& listener)
+    : limits_(std::move(limits)), load_(std::move(load)), listener_(listener) {
+  if (!folder.empty()) kept_ = kept_below(folder);
+}
+
+bool KnownFailures::has(const campaign::Failure& failure) {
+  campaign::Failure older = failure;
+  older.trail = campaign::without_mark(failure.trail);
+  const std::string id = campaign::group_of(failure);
+  const std::string older_id = campaign::group_of(older);
+  // Try all matches, so that every fixed one is reported.
+  return std::ranges::count_if(kept_, [&](const Kept& kept) {
+           return (kept.groups.contains(id) || kept.groups.contains(older_id)) && saved_failure_reproduces(kept.file);
+         }) > 0;
+}
+
+bool KnownFailures::saved_failure_reproduces(const std::string& file) {
+  if (const auto known = tried_.find(file); known != tried_.end()) return known->second;
+  WorkerLimits supervisor = limits_;
+  supervisor.set_total_time(std::chrono::nanoseconds(0));
+  const auto answer = run_in_worker(supervisor, std::chrono::milliseconds(0),
+                                    [&] { return is_fixed(file, limits_, load_) ? "fixed" : ""; });
+  const bool is_gone = answer && answer->text == "fixed";
+  if (is_gone)
+    listener_.on_warning(
+        fmt::format("{}: {} no longer fails and can be removed; failures with the same signature count as new",
+                    program_name(), file));
+  return tried_[file] = !is_gone;
+}
+
+void KnownFailures::mark(campaign::Report& report) {
+  for (auto& [id, group] : report.groups)
+    for (const auto& [trail_id, trail] : group.trails) {
+      campaign::Failure failure = group.failure;
+      failure.claim = trail_id.substr(0, trail_id.rfind('-'));
+      failure.trail = trail.parts;
+      group.known = has(failure) || group.known;
+    }
+}
+
+}  // namespace orrery::tools

@@ -1,0 +1,43 @@
+// The known failures of `fuzz --known`. They are reported, but do not fail the campaign until they have been fixed.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/base/input/loading.hpp"
+#include "tools/engine/campaign/campaign.hpp"
+#include "tools/engine/campaign/report.hpp"
+#include "tools/engine/fuzz/fuzz_listener.hpp"
+
+namespace orrery::tools {
+
+class KnownFailures {
+ public:
+  /// An empty `folder` means no known failures. `limits` apply to the processes that rerun saved files. Throws
+  /// BadInput.
+  KnownFailures(const std::string& folder, WorkerLimits limits, TargetLoader load, FuzzListener& listener);
+
+  /// Whether the failure matches a saved one that still fails. If the saved one was fixed, a different bug violates the
+  /// property, so this warns and returns false.
+  [[nodiscard]] bool has(const campaign::Failure& failure);
+  /// Marks the groups that have at least one known signature.
+  void mark(campaign::Report& report);
+
+ private:
+  struct Kept {
+    std::string file;
+    std::set<std::string> groups;  ///< its `origin.group` and its file name, which is the group id unless renamed
+  };
+  [[nodiscard]] static std::vector<Kept> kept_below(const std::string& folder);
+  [[nodiscard]] bool saved_failure_reproduces(const std::string& file);
+
+  std::vector<Kept> kept_;
+  WorkerLimits limits_;
+  TargetLoader load_;
+  FuzzListener& listener_;
+  std::map<std::string, bool> tried_;  // by file: whether it still fails
+};
+
+}  // namespace orrery::tools

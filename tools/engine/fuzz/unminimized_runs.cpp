@@ -1,0 +1,54 @@
+// An undecided run is no saved failure, so it has no "origin", and lies where `recheck DIR` and `--known DIR` skip it.
+#include "tools/engine/fuzz/unminimized_runs.hpp"
+
+#include <fmt/format.h>
+
+#include "tools/base/input/files.hpp"
+#include "tools/base/input/formatting.hpp"
+#include "tools/engine/campaign/earlier.hpp"
+#include "tools/engine/campaign/run_seed.hpp"
+#include "tools/engine/fuzz/reproduction.hpp"
+#include "tools/engine/replay/origin.hpp"
+
+namespace orrery::tools {
+
+std::string save_found_failure(const std::filesystem::path& directory, const scenario::Scenario& scenario,
+                               const campaign::SeedRecord& record) {
+  const campaign::Group group = campaign::group_with(record);
+  write_whole(directory / (group.id + ".json"), group.found.empty() ? pinned_scenario(scenario, group) : group.found);
+  if (group.failure.trail != std::vector<std::string>{campaign::unrepeatable_trail})
+    if (const std::optional<std::string> picks = picks_of_group(scenario, group))
+      write_whole(directory / (group.id + ".picks.json"), *picks);
+  return group.id;
+}
+
+void remove_superseded_failures(const std::filesystem::path& directory, std::set<std::string> ids,
+                                const campaign::Report& report) {
+  for (const auto& [name, group] : report.groups)
+    for (const auto& [id, trail] : group.trails) ids.insert(id);
+  const std::set<std::string> kept = campaign::files_of(directory, report);
+  std::error_code ignored;
+  for (const std::string& id : ids)
+    for (const std::string& name : {id + ".json", id + ".picks.json"})
+      if (!kept.contains(name)) std::filesystem::remove(directory / name, ignored);
+}
+
+void save_undecided_runs(const std::filesystem::path& directory, const std::vector<scenario::Scenario>& scenarios,
+                         campaign::Report& report) {
+  for (std::size_t i = 0; i < scenarios.size(); ++i)
+    for (auto& [key, tally] : report.scenarios[i].obligations) {
+      const Doubt& doubt = tally.doubt;
+      if (tally.runs_unmet == 0 || !tally.seed ||
+          (doubt.kind != DoubtKind::suspicion && doubt.kind != DoubtKind::unfinished))
+        continue;
+      trace::Json file = tools::scenario_json(scenarios[i]);
+      for (const char* const member : {"runs", "teach", "$schema"}) file.erase(member);
+      file["seed"] = *tally.seed;
+      file["about"] = fmt::format("Undecided, because of {}: {}", doubt.name, doubt.reason);
+      tally.file = fmt::format("{}/{}-{}-{}.json", campaign::undecided_directory, doubt.name, i + 1, *tally.seed);
+      create_directories(directory / campaign::undecided_directory);
+      write_whole(directory / tally.file, formatted(tally.file, trace::line_of(file)));
+    }
+}
+
+}  // namespace orrery::tools

@@ -1,0 +1,9 @@
+# Saved failures: what they record about their run, and whether their bug is gone.
+replay_sources = files(
+  'input_states.cpp',
+  'origin.cpp',
+  'recheck.cpp',
+  'replay_note.cpp',
+  'run_record.cpp',
+  'variations.cpp',
+)

@@ -1,0 +1,65 @@
+// Inputs are hashed only when the digests differ.
+#include "tools/engine/replay/replay_note.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "algorithms/process/enum_names.hpp"
+#include "algorithms/process/visit.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/base/console/version.hpp"
+
+namespace orrery::tools {
+
+std::vector<std::string> changes_since(const SavedOrigin& origin) {
+  std::vector<std::string> changes = changed_inputs(origin.files, origin.machine);
+  if (!origin.build.empty() && origin.build != build_name()) changes.push_back("it was saved by " + origin.build);
+  return changes;
+}
+
+std::string changes_text(const std::vector<std::string>& changes) {
+  constexpr std::size_t shown_max = 8;
+  const auto shown = std::span(changes).first(std::min(changes.size(), shown_max));
+  return visible(fmt::format(
+      "{}{}", fmt::join(shown, "; "),
+      changes.size() > shown_max ? fmt::format("; and {} more, which --json lists", changes.size() - shown_max) : ""));
+}
+
+ReplayNote compare_replay(const SavedOrigin& origin, const PlanResult& result,
+                          const std::vector<RunCheckpoint>& checkpoints) {
+  const bool fails = result.outcome != sim::RunOutcome::pass && result.outcome != sim::RunOutcome::stuck;
+  if (fails && to_string(result.digest) == origin.digest) return {ReplayNote::Kind::same_run};
+  ReplayNote note{.kind = ReplayNote::Kind::passes, .changed = changes_since(origin)};
+  const std::string claim =
+      result.violations.empty() ? word_of(result.outcome) : result.violations.front().violation.claim;
+  if (fails)
+    note.kind = claim == (origin.claim.empty() ? "crash" : origin.claim) ? ReplayNote::Kind::same_failure
+                                                                         : ReplayNote::Kind::other_failure;
+  const auto differing = std::ranges::mismatch(checkpoints, origin.checkpoints).in1;
+  if (differing != checkpoints.begin()) note.same_until = Duration(std::prev(differing)->at_ns);
+  return note;
+}
+
+trace::Json ReplayNote::json() const {
+  return {{"result", name_of(kind)},
+          {"same_until_ns", same_until ? trace::Json(same_until->count()) : trace::Json()},
+          {"changed", changed}};
+}
+
+std::string ReplayNote::text(const std::string& file, const std::vector<std::string>& settings) const {
+  if (kind == Kind::same_run) return "  replay: the same run as when it was saved\n";
+  const char* const failure = kind == Kind::same_failure ? "with the same failure" : "with another failure";
+  std::string text = fmt::format("  replay: another run than the saved one, {}{}\n",
+                                 kind == Kind::passes ? "without its failure" : failure,
+                                 same_until ? "; they differ after " + print_duration(*same_until) : "");
+  if (!changed.empty()) text += fmt::format("  since it was saved: {}\n", changes_text(changed));
+  if (kind != Kind::passes) return text;
+  text += fmt::format("  one passing run does not show that the bug is gone: {} recheck {}", program_name(),
+                      shell_word(file));
+  for (const std::string& setting : settings) text += " --set " + shell_word(setting);
+  return text + "\n";
+}
+
+}  // namespace orrery::tools

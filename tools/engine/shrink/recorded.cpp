@@ -1,0 +1,150 @@
+// One run with a recorder beside it; what nobody could say in a scenario is left out of its steps.
+#include "tools/engine/shrink/recorded.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "algorithms/process/assertion_names.hpp"
+#include "sim/plan/simulator_limit.hpp"
+#include "sim/shrink/act_recorder.hpp"
+#include "sim/shrink/shrinker.hpp"
+#include "sim/world/event_text.hpp"
+#include "tools/base/input/formatting.hpp"
+#include "tools/engine/executor/observer_list.hpp"
+#include "tools/engine/executor/run_here.hpp"
+#include "tools/engine/shrink/fault_model.hpp"
+#include "tools/engine/shrink/schedule.hpp"
+
+namespace orrery::tools {
+namespace {
+
+using sim::Failure;
+using sim::ReplayStep;
+
+constexpr std::uint64_t most_recorded = 2'000'000;  // events; nobody shortens a longer list in time
+
+/// The document as it is run with this seed.
+Json document_of(const scenario::Scenario& scenario, std::uint64_t seed) {
+  scenario::Scenario own = scenario;
+  scenario::JsonValue number = scenario::read_json("seed", fmt::format("{}", seed));
+  own.document.root.members.erase("seed");
+  own.document.root.members.push_back({"seed", {}, std::move(number)});
+  return Json::parse(formatted(scenario::resolved(own)));
+}
+
+/// Whether a scenario can name this timer. REQUIRES: the step has one node.
+bool has_name(const sim::Plan& plan, const ReplayStep& step) {
+  return step.timer < sim::timers_of(plan, {static_cast<std::uint32_t>(std::countr_zero(step.nodes))}).size();
+}
+
+}  // namespace
+
+std::uint32_t servers_of(const sim::Plan& plan) { return static_cast<std::uint32_t>(plan.system_setup.servers.size()); }
+
+std::uint64_t events_per_start(const sim::Plan& plan) {
+  constexpr std::uint64_t per_program = 500;
+  if (!sim::backend_of(*plan.system).runs_binaries) return sim::events_per_load;
+  const auto is_program = [](const sim::NodeSetup& node) { return node.server || !node.group.empty(); };
+  return per_program * static_cast<std::uint64_t>(std::ranges::count_if(plan.nodes, is_program));
+}
+
+Failure failure_of(const sim::RunResult& result) {
+  Failure failure;
+  if (sim::is_simulator_limit(result.failure)) return failure;  // there may be no bug to minimize
+  if (result.outcome == sim::RunOutcome::hang) failure.death = hang;
+  if (result.outcome == sim::RunOutcome::crash) failure.crash = sim::cause_in(result.failure);
+  if (result.violation) failure.claim = result.violation->claim;
+  return failure;
+}
+
+Recorded record(const ShrinkRequest& request, sim::Trials& trials,
+                const std::function<void(const Recorded&)>& on_failure) {
+  Recorded recorded;
+  recorded.plan = scenario::plan_of(*request.scenario, request.seed);
+  recorded.document = document_of(*request.scenario, request.seed);
+  sim::TrialProgress& progress = trials.progress();
+  const std::string* const death = trials.run([&] {
+    sim::TrialMark mark(progress);
+    recorded.result = run_here(recorded.plan, request, &mark).result;
+  });
+  if (death != nullptr) {
+    recorded.failure.death = *death;
+    recorded.result.seed = request.seed;
+    recorded.result.outcome = sim::RunOutcome::crash;
+    recorded.result.events = progress.events;
+    recorded.result.simulated = Duration(progress.now);
+  } else {
+    recorded.failure = failure_of(recorded.result);
+  }
+  const sim::RunResult& result = recorded.result;
+  if (recorded.failure == Failure{}) return recorded;
+  if (on_failure) on_failure(recorded);
+  const sim::StepReplayer replayer(*recorded.plan.system);
+  sim::StepRecorder recorder(replayer);
+  sim::ActRecorder events;
+  NatureObserver nature(recorded.plan);
+  PhaseObserver phases(recorded.plan);
+  Schedule schedule(recorded.document, recorded.plan, progress, death != nullptr ? result.events : 0);
+  ObserverList observers;
+  if (result.events <= most_recorded && recorded.backend().can_fork) observers.add(recorder);
+  if (result.events <= most_recorded && has_own_fault_model(recorded.plan)) observers.add(events);
+  observers.add(nature);
+  if (recorded.backend().runs_binaries) observers.add(phases);
+  observers.add(schedule);  // last, because it stops the run before an event that kills the process
+  try {
+    if (result.events > 0) rerun_here(recorded.plan, request, fingerprint_of(result), observers.observer());
+  } catch (const sim::TrialCut&) {
+    // Everything up to the fatal event is recorded.
+  }
+  trials.charge(2 * (events_per_start(recorded.plan) + result.events));
+  recorded.nature = nature.nature(result.remarks.signature);
+  if (recorded.backend().runs_binaries) schedule.end_active_faults(result.simulated);
+  recorded.events = events.acts();
+  recorded.fired = schedule.faults();
+  recorded.fired_by = schedule.sources();
+  recorded.phases = phases.times();
+  recorded.fell = {{schedule.actions() + recorded.plan.steps.size(), result.events},
+                   result.violation ? result.violation->at : result.simulated,
+                   result.simulated};
+  for (const sim::ClaimReport& claim : result.claims) {
+    if (claim.info.name != recorded.failure.claim || claim.info.kind != ClaimKind::eventually) continue;
+    recorded.eventual = true;
+    recorded.within = claim.info.within;
+    for (const sim::ClaimSetup& setup : recorded.plan.claims)
+      if (setup.name == recorded.failure.claim && setup.within) recorded.within = *setup.within;
+  }
+  for (std::size_t i = 0; i < recorder.steps().size(); ++i) {
+    const ReplayStep& step = recorder.steps()[i];
+    if (i == recorder.steps_until_quiet()) recorded.until_quiet = recorded.steps.size();
+    if (step.kind == ReplayStep::Kind::fire && !has_name(recorded.plan, step)) continue;
+    if (step.kind == ReplayStep::Kind::operation) {
+      const auto words = operation_words(*recorded.plan.system, step.command);
+      if (!words) continue;  // nobody can ask for it in a scenario
+      recorded.operation = fmt::format("{}", fmt::join(*words, " "));
+    }
+    recorded.steps.push_back(step);
+  }
+  recorded.acts.assign(recorder.acts().begin(), recorder.acts().end());
+  return recorded;
+}
+
+Json with_one_check(Json document, const std::string& claim) {
+  // As a regression test, the file must also fail if the program never gets as far as the assertion.
+  if (claim.empty() || is_assertion(claim)) return document;
+  Json only = claim;
+  if (const auto check = document.find("check"); check != document.end())
+    for (const Json& item : *check)
+      if (item.is_object() && (item.value("id", "") == claim || item.value("claim", "") == claim)) only = item;
+  Json kept = Json::array({only});
+  for (const Json& item : document.value("check", Json::array()))  // a promoted suspicion may be the violation
+    if (item.is_string() && item.get<std::string>().find("suspicion.") <= 1) kept.push_back(item);
+  document["check"] = std::move(kept);
+  return document;
+}
+
+}  // namespace orrery::tools

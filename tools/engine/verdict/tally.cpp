@@ -1,0 +1,221 @@
+// Everything here is a sum, a minimum or a maximum, so that the order of the runs cannot be seen in the result.
+#include "tools/engine/verdict/tally.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <tuple>
+
+#include "sim/plan/needs.hpp"
+
+namespace orrery::tools {
+namespace {
+
+void add_claim(ClaimTally& into, const ClaimTally& more) {
+  into.kind = std::max(into.kind, more.kind);  // an assertion counts as `always` in seeds that never print it
+  into.checks += more.checks;
+  into.judged += more.judged;
+  into.reached += more.reached;
+  into.violated += more.violated;
+  into.ignored += more.ignored;
+  if (more.first_reached && (!into.first_reached || more.first_reached < into.first_reached))
+    into.first_reached = more.first_reached;
+}
+
+void add_fault(FaultTally& into, const FaultTally& more) {
+  into.fired += more.fired;
+  into.skipped += more.skipped;
+  into.seeds += more.seeds;
+  into.owed = into.owed || more.owed;
+}
+
+constexpr std::uint64_t one_if(bool condition) { return condition ? 1 : 0; }
+
+ClaimTally tally_of(const RunCounts::Claim& claim, std::uint64_t seed) {
+  const bool is_reached = claim.reached && !claim.ignored;
+  return {claim.kind,
+          claim.checks,
+          one_if(claim.checks > 0 && !claim.ignored),
+          one_if(is_reached),
+          one_if(claim.violated),
+          one_if(claim.ignored),
+          is_reached ? std::optional(seed) : std::nullopt};
+}
+
+ObligationTally tally_of(const Obligation& obligation, std::optional<std::uint64_t> seed) {
+  if (obligation.met > 0) return {.met = obligation.met, .runs_met = 1};
+  return {.runs_unmet = one_if(obligation.level != ObligationLevel::waived),
+          .level = obligation.level,
+          .doubt = obligation.doubt,
+          .can_dismiss = obligation.can_dismiss,
+          .cause = obligation.cause,
+          .seed = seed};
+}
+
+/// The lowest is the best example.
+auto rank_as_example(const ObligationTally& of) {
+  return std::make_tuple(of.level == ObligationLevel::waived, of.doubt.reason.empty(), !of.seed, of.seed,
+                         std::cref(of.doubt.reason));
+}
+
+bool lacks_evidence(const Obligation& obligation) {
+  return obligation.doubt.kind == DoubtKind::no_evidence && obligation.met == 0 &&
+         obligation.level != ObligationLevel::waived;
+}
+
+/// Follows the causes for as long as they are open. Of obligations that explain each other, the lowest ID is the root.
+std::string root_cause_of(const Tally& tally, std::string_view id) {
+  std::vector<std::string> chain{std::string(id)};
+  for (;;) {
+    const auto cause = tally.obligations.find(tally.obligations.at(chain.back()).cause);
+    if (cause == tally.obligations.end() || tally.state_of(cause->second) != ObligationState::open) break;
+    if (const auto cycle = std::ranges::find(chain, cause->first); cycle != chain.end()) {
+      chain = {*std::min_element(cycle, chain.end())};
+      break;
+    }
+    chain.push_back(cause->first);
+  }
+  return chain.back() == id ? "" : chain.back();
+}
+
+}  // namespace
+
+RunCounts counts_of(const sim::Plan& plan, const sim::RunResult& run) {
+  RunCounts counts{.seed = run.seed,
+                   .outcome = run.outcome,
+                   .obligations = run.remarks.obligations,
+                   .warnings = run.remarks.warnings,
+                   .evidence = run.remarks.evidence};
+  for (const sim::ClaimReport& claim : run.claims) {
+    const ClaimInfo& info = claim.info;
+    // A campaign does not wait for what a feature does that is off.
+    const bool is_off =
+        plan.is_fuzzed && info.kind == ClaimKind::sometimes && !sim::has_what_it_needs(plan, info.needs);
+    const bool is_violated = claim.broken || (run.violation && run.violation->claim == info.name);
+    counts.claims.push_back({std::string(info.name), info.kind, claim.checks,
+                             info.kind > ClaimKind::step && claim.holds, claim.ignored || is_off,
+                             is_violated && !claim.ignored});
+  }
+  for (const sim::FaultReport& fault : run.faults)
+    counts.faults.push_back({fault.id, fault.fired, fault.skipped, fault.must_fire && fault.over_all_runs});
+  return counts;
+}
+
+void ObligationTally::join(const ObligationTally& other) {
+  const ObligationLevel weakest = level == ObligationLevel::waived || other.level == ObligationLevel::waived
+                                      ? std::max(level, other.level)
+                                      : std::min(level, other.level);
+  if (rank_as_example(other) < rank_as_example(*this))
+    std::tie(doubt, can_dismiss, cause, seed, file) =
+        std::tie(other.doubt, other.can_dismiss, other.cause, other.seed, other.file);
+  level = weakest;
+  met += other.met;
+  runs_met += other.runs_met;
+  runs_unmet += other.runs_unmet;
+}
+
+void Tally::add(const RunCounts& run, bool has_own_seed) {
+  ++runs;
+  ++outcomes.at(static_cast<std::size_t>(run.outcome));
+  for (const RunCounts::Claim& each : run.claims) add_claim(claims[each.name], tally_of(each, run.seed));
+  for (const RunCounts::Fault& each : run.faults)
+    add_fault(faults[each.id], {each.fired, each.skipped, one_if(each.fired > 0), each.owed});
+  for (const Obligation& each : run.obligations)
+    obligations[each.id].join(tally_of(each, has_own_seed ? std::optional(run.seed) : std::nullopt));
+  for (const std::string& each : run.warnings) ++warnings[each];
+  if (!run.evidence) return;
+  add_evidence(*run.evidence);
+  if (run.outcome != sim::RunOutcome::pass) return;
+  ++passing_runs;
+  runs_with_evidence += one_if(std::ranges::none_of(run.obligations, lacks_evidence));
+}
+
+void Tally::join(const Tally& other) {
+  is_strict = is_strict || other.is_strict;
+  has_failure = has_failure || other.has_failure;
+  runs += other.runs;
+  for (std::size_t i = 0; i < outcomes.size(); ++i) outcomes[i] += other.outcomes[i];
+  add_evidence(other.evidence);
+  passing_runs += other.passing_runs;
+  runs_with_evidence += other.runs_with_evidence;
+  for (const auto& [name, each] : other.claims) add_claim(claims[name], each);
+  for (const auto& [id, each] : other.faults) add_fault(faults[id], each);
+  for (const auto& [id, each] : other.obligations) obligations[id].join(each);
+  for (const auto& [text, count] : other.warnings) warnings[text] += count;
+}
+
+void Tally::add_evidence(const PassEvidence& more) {
+  evidence.faults_fired += more.faults_fired;
+  evidence.operations_succeeded += more.operations_succeeded;
+  evidence.checks_after_fault += more.checks_after_fault;
+}
+
+void Tally::add_overall(const Obligation& obligation) {
+  ObligationTally own = tally_of(obligation, std::nullopt);
+  own.runs_unmet = 0;
+  obligations[obligation.id].join(own);
+}
+
+ClaimStatus Tally::status_of(const ClaimTally& claim) const {
+  if (claim.violated > 0) return ClaimStatus::violated;
+  if (claim.judged == 0) return claim.ignored >= runs ? ClaimStatus::ignored : ClaimStatus::not_judged;
+  if (claim.kind == ClaimKind::sometimes) return claim.reached > 0 ? ClaimStatus::reached : ClaimStatus::not_reached;
+  return claim.kind == ClaimKind::eventually && claim.reached == 0 ? ClaimStatus::not_judged : ClaimStatus::held;
+}
+
+ObligationState Tally::state_of(const ObligationTally& obligation) const {
+  using enum ObligationState;
+  if (obligation.level == ObligationLevel::waived) return obligation.runs_met > 0 ? met : waived;
+  const DoubtKind kind = obligation.doubt.kind;
+  if (kind == DoubtKind::unexercised && obligation.runs_met > 0) return met;
+  if (obligation.runs_unmet == 0) return open;
+  // Runs that end at a failure may be just those that would have met it.
+  if (kind == DoubtKind::no_evidence) return runs_with_evidence > 0 ? met : has_failure ? deferred : open;
+  if (kind != DoubtKind::unexercised) return open;  // every run has to meet it
+  if (is_partial) return deferred;
+  if (obligation.level == ObligationLevel::expected || (obligation.level == ObligationLevel::required && !is_strict))
+    return failed;
+  return has_failure ? deferred : open;
+}
+
+std::vector<ListedObligation> Tally::listed() const {
+  std::vector<ListedObligation> all;
+  all.reserve(obligations.size());
+  for (const auto& [id, each] : obligations) {
+    const ObligationState state = state_of(each);
+    all.push_back({each, id, state, state == ObligationState::open ? root_cause_of(*this, id) : ""});
+  }
+  return all;
+}
+
+std::vector<ListedObligation> Tally::listed(ObligationState state) const {
+  std::vector<ListedObligation> all = listed();
+  std::erase_if(all, [state](const ListedObligation& each) { return each.state != state; });
+  return all;
+}
+
+TestVerdict Tally::verdict() const {
+  ObligationState worst = ObligationState::met;
+  for (const auto& [id, each] : obligations) worst = std::max(worst, state_of(each));
+  if (has_failure || worst == ObligationState::failed) return TestVerdict::violated;
+  return worst == ObligationState::open ? TestVerdict::undecided : TestVerdict::passed;
+}
+
+bool Tally::blocks() const {
+  return is_strict || std::ranges::any_of(obligations, [this](const auto& each) {
+           return each.second.level == ObligationLevel::blocking && state_of(each.second) == ObligationState::open;
+         });
+}
+
+TestVerdict worst_verdict(std::span<const Tally> all) {
+  TestVerdict worst = TestVerdict::passed;
+  for (const Tally& each : all) worst = std::max(worst, each.verdict());
+  return worst;
+}
+
+ExitStatus exit_status_of(std::span<const Tally> all) {
+  if (worst_verdict(all) == TestVerdict::violated) return finding;
+  const auto is_blocked = [](const Tally& each) { return each.blocks() && each.verdict() == TestVerdict::undecided; };
+  return std::ranges::any_of(all, is_blocked) ? undecided : as_expected;
+}
+
+}  // namespace orrery::tools

@@ -1,0 +1,23 @@
+// A report as JUnit XML, the form that CI systems read: a suite for each scenario, in it a case for each claim, for
+// crashes, hangs, steps that could not be taken, expectations, faults and the other obligations. Of one failure there
+// is one message, however many seeds it has. Valid by the schemas of Jenkins' xUnit plugin and of Apache Ant.
+#pragma once
+
+#include <ctime>
+#include <string>
+
+#include "tools/engine/campaign/report.hpp"
+#include "tools/engine/run/run_scenario.hpp"
+
+namespace orrery::campaign {
+
+/// A time as 2026-01-31T12:00:00, in UTC.
+[[nodiscard]] std::string time_text(std::time_t time);
+
+/// Adds the runs of `orrery run`, as if they were a campaign.
+void add_to_junit(Report& report, const tools::ScenarioRuns& made);
+
+/// `when`: time_text() of when the campaign began.
+[[nodiscard]] std::string junit_of(const Report& report, const std::string& when);
+
+}  // namespace orrery::campaign

@@ -1,0 +1,21 @@
+# Reports on runs, as text and as JSON.
+reports_sources = files(
+  'fuzz_progress.cpp',
+  'fuzz_summary.cpp',
+  'glossary.cpp',
+  'junit.cpp',
+  'markdown.cpp',
+  'mutant_report.cpp',
+  'mutant_score.cpp',
+  'program_log.cpp',
+  'recheck_report.cpp',
+  'report_json.cpp',
+  'report_text.cpp',
+  'run_story.cpp',
+  'saved_steps.cpp',
+  'shrink_progress.cpp',
+  'shrink_report.cpp',
+  'standard_terms.cpp',
+  'story_output.cpp',
+  'world_view.cpp',
+)

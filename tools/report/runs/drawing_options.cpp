@@ -1,0 +1,362 @@
+// Each option is one row: its name, its words and what they set. The command line and the key `draw` of scenarios share
+// the rows.
+#include <cstdint>
+#include <functional>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/language/text_values.hpp"
+#include "sim/language/value_error.hpp"
+#include "sim/language/words.hpp"
+#include "sim/scenario/reader.hpp"
+#include "sim/trace/json_value.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/text.hpp"
+#include "tools/render/diagrams/views/all_views.hpp"
+#include "tools/report/runs/drawing.hpp"
+#include "tools/report/runs/drawing_names.hpp"
+
+namespace orrery::tools {
+namespace {
+
+using diagrams::PageSize;
+using diagrams::ThemeName;
+using diagrams::TimeMode;
+using diagrams::ViewOptions;
+using scenario::JsonValue;
+
+constexpr std::uint64_t kMost = 1'000'000'000;
+
+/// Where an option was given, for errors: `--from` or `crash.json: draw.from`.
+using OptionName = std::string;
+
+template <class Value>
+using OptionValues = std::vector<std::pair<std::string, Value>>;
+
+template <class Value>
+Value one_of(const OptionName& place, const std::string& word, const OptionValues<Value>& words) {
+  std::vector<std::string> names;
+  for (const auto& [name, value] : words) {
+    if (name == word) return value;
+    names.push_back(name);
+  }
+  throw BadInput(fmt::format("{}: expected one of {}, found \"{}\"{}", place, fmt::join(names, ", "), word,
+                             did_you_mean(word, names)));
+}
+
+diagrams::TraceTime time_of(const OptionName& place, const std::string& text) {
+  try {
+    return sim::parse_duration(text).count();
+  } catch (const sim::ValueError& error) {
+    throw BadInput(fmt::format("{} {}: {}", place, text, error.what()));
+  }
+}
+
+std::uint64_t number_of(const OptionName& place, const std::string& text, std::uint64_t least, std::uint64_t most) {
+  const auto number = sim::number_in<std::uint64_t>(text);
+  if (number && *number >= least && *number <= most) return *number;
+  throw BadInput(fmt::format("{}: expected a number from {} to {}, found \"{}\"", place, least, most, text));
+}
+
+}  // namespace
+
+const diagrams::View* view_called(const OptionName& place, const std::string& name) {
+  OptionValues<const diagrams::View*> words;
+  for (const diagrams::View& view : diagrams::views()) words.emplace_back(view.name, &view);
+  return one_of(place, name, words);
+}
+
+namespace {
+
+/// An option with one value. Views and words are data; everything else about options is here.
+struct Option {
+  const char* key;
+  std::string DrawingWords::*word;
+  std::string value;  ///< how the help names its value
+  std::string about;
+  void (*set)(Drawing& drawing, const OptionName& place, const std::string& word);
+};
+
+const OptionValues<ThemeName>& themes() {
+  static const OptionValues<ThemeName> words{
+      {"light", ThemeName::light}, {"dark", ThemeName::dark}, {"print", ThemeName::print}};
+  return words;
+}
+
+const OptionValues<PageSize>& sizes() {
+  static const OptionValues<PageSize> words{
+      {"a4", PageSize::a4}, {"slide", PageSize::slide}, {"column", PageSize::column}};
+  return words;
+}
+
+const OptionValues<TimeMode>& time_modes() {
+  static const OptionValues<TimeMode> words{
+      {"compressed", TimeMode::compressed}, {"linear", TimeMode::linear}, {"events", TimeMode::events}};
+  return words;
+}
+
+const OptionValues<diagrams::Direction>& time_directions() {
+  static const OptionValues<diagrams::Direction> words{{"down", diagrams::Direction::down},
+                                                       {"right", diagrams::Direction::right}};
+  return words;
+}
+
+/// Whether an option of a picture means something to the view.
+bool takes(const diagrams::View& view, const std::string& key) {
+  for (const char* common : {"view", "theme", "size", "footer"})
+    if (key == common) return true;
+  if (key == "variants") return view.scenes != nullptr;
+  if (key == "rename") return view.plot == nullptr;
+  if (key == "hide" || key == "order") return takes(view, "nodes");
+  return view.takes.find(" " + key + " ") != std::string_view::npos;
+}
+
+std::string views_help() {
+  std::string text = "the kind of diagram (default: chosen from what happens in the run):";
+  for (const diagrams::View& view : diagrams::views()) text += fmt::format("\n{}: {}", view.name, view.help);
+  return text;
+}
+
+const std::vector<Option>& options() {
+  static const std::vector<Option> all{
+      {"view", &DrawingWords::view, "NAME", views_help(),
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.view = view_called(place, word);
+         into.is_view_named = true;
+       }},
+      {"from", &DrawingWords::from, "TIME", "start the diagram at this simulated time, such as 950ms",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.from = time_of(place, word);
+       }},
+      {"to", &DrawingWords::to, "TIME", "end the diagram at this simulated time",
+       [](Drawing& into, const OptionName& place, const std::string& word) { into.options.to = time_of(place, word); }},
+      {"time", &DrawingWords::time, "compressed|linear|events",
+       "the scale of the time axis: with idle time removed, proportional to time, or with evenly spaced events "
+       "(default: compressed)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.time = one_of(place, word, time_modes());
+       }},
+      {"direction", &DrawingWords::direction, "down|right",
+       "the direction in which time runs in the view sequence (default: down)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.direction = one_of(place, word, time_directions());
+       }},
+      {"event", &DrawingWords::event, "N", "the event that the diagram focuses on",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.event = number_of(place, word, 0, kMost);
+       }},
+      {"messages", &DrawingWords::messages, "N", "the maximum number of messages per page (default: 60)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.max_messages = number_of(place, word, 1, kMost);
+       }},
+      {"pages", &DrawingWords::pages, "N|all",
+       "draw the whole selected range on at most this many pages (default: what the view needs)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.pages = word == "all" ? kMost : number_of(place, word, 1, kMost);
+       }},
+      {"build", &DrawingWords::build, "N",
+       "for slides: draw N figures with the same layout, each revealing more of the run (default: 1)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.build = number_of(place, word.starts_with("1..") ? word.substr(3) : word, 1, 1000);
+       }},
+      {"x", &DrawingWords::x, "PATH",
+       "for a sweep's curves: the swept setting to put on the x axis (default: the first); for the view cdf: the "
+       "statistic to plot",
+       [](Drawing& into, const OptionName&, const std::string& word) { into.options.x = word; }},
+      {"theme", &DrawingWords::theme, "light|dark|print", "the color theme (default: light)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.theme = one_of(place, word, themes());
+       }},
+      {"size", &DrawingWords::size, "a4|slide|column", "the page size (default: a4)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.size = one_of(place, word, sizes());
+       }},
+      {"footer", &DrawingWords::footer, "on|off", "show the file, seed and properties in the footer (default: on)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.footer = one_of(place, word, OptionValues<bool>{{"on", true}, {"off", false}});
+       }},
+      {"packets", &DrawingWords::packets, "on|off",
+       "for unmodified binaries: draw every packet, including ACKs, handshakes and retransmissions, instead of the "
+       "decoded requests (default: off)",
+       [](Drawing& into, const OptionName& place, const std::string& word) {
+         into.options.packets = one_of(place, word, OptionValues<bool>{{"on", true}, {"off", false}});
+       }}};
+  return all;
+}
+
+struct ListOption {
+  const char* key;
+  std::vector<std::string> DrawingWords::*words;
+  std::string value;
+  std::string about;
+  std::vector<std::string> ViewOptions::*set;  ///< null: it is not an option of the view
+};
+
+const std::vector<ListOption>& list_options() {
+  static const std::vector<ListOption> all{
+      {"nodes", &DrawingWords::nodes, "N1,N2", "draw only these nodes", &ViewOptions::nodes},
+      {"only", &DrawingWords::only, "KIND,KIND",
+       "draw only these elements: message types such as AppendEntries or Request*, messages, losses, roles, facts, "
+       "operations, faults",
+       &ViewOptions::only},
+      {"rename", &DrawingWords::rename, "OLD=NEW,...",
+       "display names for nodes, roles, message types or words of labels, such as 'c1=Client 1'", nullptr},
+      {"hide", &DrawingWords::hide, "NAME,NAME",
+       "omit the lanes of these nodes, or these messages and facts: a type such as PreVote*, or the first word of a "
+       "label, such as heartbeat",
+       nullptr},
+      {"order", &DrawingWords::order, "N1,N2", "put these nodes first, in this order", nullptr},
+      {"highlight", &DrawingWords::highlight, "WORD,WORD", "emphasize these nodes, message types or words of labels",
+       &ViewOptions::highlight},
+      {"y", &DrawingWords::y, "NAME,NAME",
+       "for a sweep's curves: the statistics to plot, such as messages.sent, one panel each", &ViewOptions::y},
+      {"by", &DrawingWords::by, "PATH,PATH",
+       "for a sweep's curves: the swept settings that distinguish the curves, in this order", &ViewOptions::by},
+      {"variants", &DrawingWords::variants, "A,B", "draw these two variants side by side, at the same scale", nullptr}};
+  return all;
+}
+
+void apply(const DrawingWords& words, const std::string& prefix, Drawing& into) {
+  for (const Option& option : options())
+    if (const std::string& word = words.*option.word; !word.empty()) option.set(into, prefix + option.key, word);
+  for (const ListOption& option : list_options())
+    if (const auto& list = words.*option.words; !list.empty() && option.set != nullptr) into.options.*option.set = list;
+  read_presentation(words, prefix, into.presentation);
+  if (!words.variants.empty()) into.variants = words.variants;
+  if (into.variants.size() > 2)
+    throw BadInput(fmt::format("{}variants: expected one or two, found {}", prefix, into.variants.size()));
+}
+
+/// Refuses what was given on the command line and means nothing to `what`.
+void refuse_unless(const DrawingWords& words, const std::string& what,
+                   const std::function<bool(const std::string& key)>& is_taken) {
+  const auto check = [&](const std::string& key, bool given) {
+    if (given && !is_taken(key)) throw BadInput(fmt::format("--{} does not apply to {}", key, what));
+  };
+  for (const Option& option : options()) check(option.key, !(words.*option.word).empty());
+  for (const ListOption& option : list_options()) check(option.key, !(words.*option.words).empty());
+}
+
+std::string single_word(const OptionName& place, const JsonValue& value) {
+  if (value.is(JsonValue::Kind::string) || value.is(JsonValue::Kind::number)) return value.text;
+  throw BadInput(fmt::format("{}: expected a string or a number, found {}", place, scenario::name_of(value.kind)));
+}
+
+/// A single value, the items of a list, or the members of an object as KEY=VALUE.
+std::vector<std::string> listed_words(const OptionName& place, const JsonValue& value) {
+  if (!value.is(JsonValue::Kind::array) && !value.is(JsonValue::Kind::object)) return {single_word(place, value)};
+  std::vector<std::string> words;
+  words.reserve(value.items.size() + value.members.size());
+  for (const JsonValue& item : value.items) words.push_back(single_word(place, item));
+  for (const scenario::JsonMember& member : value.members)
+    if (!member.value.is(JsonValue::Kind::null)) words.push_back(member.key + "=" + single_word(place, member.value));
+  return words;
+}
+
+/// The key `draw` of a scenario, in words.
+DrawingWords words_of(const JsonValue& draw, const std::string& prefix) {
+  DrawingWords words;
+  std::vector<std::string> known{"note"};
+  for (const Option& option : options()) known.emplace_back(option.key);
+  for (const ListOption& option : list_options()) known.emplace_back(option.key);
+  const auto take = [&](const scenario::JsonMember& member) {
+    const OptionName place = prefix + member.key;
+    if (member.key == "note" || member.value.is(JsonValue::Kind::null)) return;
+    for (const Option& option : options())
+      if (member.key == option.key) {
+        words.*option.word = single_word(place, member.value);
+        return;
+      }
+    for (const ListOption& option : list_options())
+      if (member.key == option.key) {
+        words.*option.words = listed_words(place, member.value);
+        return;
+      }
+    throw BadInput(fmt::format("{}: unknown diagram option{}", place, did_you_mean(member.key, known)));
+  };
+  for (const scenario::JsonMember& member : draw.members) take(member);
+  return words;
+}
+
+/// The part of it that also applies if the command line selects another view.
+DrawingWords words_for_any_view(const JsonValue& draw, const std::string& prefix) {
+  DrawingWords words;
+  if (const JsonValue* rename = scenario::given(draw, "rename"))
+    words.rename = listed_words(prefix + "rename", *rename);
+  if (const JsonValue* order = scenario::given(draw, "order")) words.order = listed_words(prefix + "order", *order);
+  return words;
+}
+
+/// Whether a scenario's options are of the view that the command line names, if it does. Those of another view would
+/// not fit it.
+bool is_about(const JsonValue& draw, const std::string& view) {
+  if (view.empty()) return true;
+  const JsonValue* own = draw.find("view");
+  return own == nullptr ? view == diagrams::views().front().name : own->text == view;
+}
+
+}  // namespace
+
+void add_drawing(Arguments& command, DrawingWords& into) {
+  for (const Option& option : options())
+    command.option(fmt::format("--{} {}", option.key, option.value).c_str(), into.*option.word, option.about);
+  for (const ListOption& option : list_options())
+    command.comma_list(fmt::format("--{} {}", option.key, option.value).c_str(), into.*option.words,
+                       option.about.c_str());
+}
+
+Drawing drawing_of(const scenario::Scenario* scenario, const DrawingWords& words) {
+  Drawing drawing{&diagrams::views().front(), {}};
+  const JsonValue* draw = scenario == nullptr ? nullptr : scenario->document.root.find("draw");
+  if (draw != nullptr && is_about(*draw, words.view)) {
+    const std::string prefix = scenario->file + ": draw.";
+    apply(words_of(*draw, prefix), prefix, drawing);
+    drop_absent_nodes(*scenario, drawing.options.nodes);
+  } else if (draw != nullptr) {
+    const std::string prefix = scenario->file + ": draw.";
+    read_presentation(words_for_any_view(*draw, prefix), prefix, drawing.presentation);
+  }
+  apply(words, "--", drawing);
+  if (!drawing.is_view_named && (drawing.options.direction || !drawing.options.highlight.empty()))
+    drawing.view = diagrams::find_view("sequence");
+  return drawing;
+}
+
+std::vector<std::string> unused_keys(const scenario::Scenario& scenario, const DrawingWords& words) {
+  std::vector<std::string> unused;
+  const JsonValue* draw = scenario.document.root.find("draw");
+  if (draw == nullptr || !is_about(*draw, words.view)) return unused;
+  const Drawing drawing = drawing_of(&scenario, words);
+  for (const scenario::JsonMember& member : draw->members)
+    if (member.key != "note" && !member.value.is(JsonValue::Kind::null) && !takes(*drawing.view, member.key))
+      unused.push_back(member.key);
+  return unused;
+}
+
+void check_drawing(const DrawingWords& words) {
+  Drawing drawing{&diagrams::views().front(), {}};
+  apply(words, "--", drawing);
+}
+
+void check_taken(const DrawingWords& words, const diagrams::View& view) {
+  refuse_unless(words, fmt::format("the view {}", view.name), [&](const std::string& key) { return takes(view, key); });
+}
+
+void refuse_drawing(const DrawingWords& words, const std::string& what, std::string_view takes) {
+  refuse_unless(words, what,
+                [&](const std::string& key) { return takes.find(" " + key + " ") != std::string_view::npos; });
+}
+
+std::vector<std::string> curve_settings(const DrawingWords& words) {
+  const diagrams::View* view = words.view.empty() ? nullptr : diagrams::find_view(words.view);
+  if (view == nullptr || view->plot == nullptr) return {};
+  std::vector<std::string> settings{fmt::format("draw.view={}", words.view)};
+  if (!words.x.empty()) settings.push_back("draw.x=" + trace::Json(words.x).dump());
+  if (!words.y.empty()) settings.push_back("draw.y=" + trace::Json(words.y).dump());
+  if (!words.by.empty()) settings.push_back("draw.by=" + trace::Json(words.by).dump());
+  return settings;
+}
+
+}  // namespace orrery::tools

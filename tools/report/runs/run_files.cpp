@@ -1,0 +1,111 @@
+// All arguments are checked before any file is opened.
+#include "tools/report/runs/run_files.hpp"
+
+#include <algorithm>
+#include <ostream>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/plan/backend.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/engine/executor/outputs.hpp"
+#include "tools/render/diagrams/output/render.hpp"
+#include "tools/report/results/program_log.hpp"
+#include "tools/report/runs/history_output.hpp"
+
+namespace orrery::tools {
+namespace {
+
+void check_run_files(const RunFiles::Paths& paths, const std::vector<scenario::Scenario>& scenarios) {
+  const auto is_of_other_file = [&](const scenario::Scenario& each) { return each.file != scenarios.front().file; };
+  if (!paths.diagram.empty() && std::ranges::any_of(scenarios, is_of_other_file))
+    static_cast<void>(the_one_run(scenarios, "--diagram needs"));
+  if (!paths.trace.empty()) {
+    static_cast<void>(the_one_run(scenarios, "--trace needs"));
+    check_place(paths.trace);
+  }
+  if (!paths.diagram.empty()) check_diagram_path(paths.diagram);
+  if (!paths.history.empty()) {
+    if (const System& system = *the_one_run(scenarios, "--history needs").system; system.history.model.empty())
+      throw BadInput(fmt::format("--history: the system {} declares no model for its operations", system.name));
+    check_place(paths.history);
+  }
+  if (!paths.log.empty()) {
+    if (const System& system = *the_one_run(scenarios, "--log needs").system; !sim::backend_of(system).runs_binaries)
+      throw BadInput(fmt::format(
+          "--log: the nodes of {} are not unmodified binaries and print nothing; use --trace to see their facts",
+          system.name));
+    check_place(paths.log);
+  }
+  if (!paths.pcap.empty()) {
+    const scenario::Scenario& scenario = the_one_run(scenarios, "--pcap needs");
+    if (!traffic::has_packets(header_of(scenario.plan, {})))
+      throw BadInput(
+          fmt::format("--pcap: the nodes of {} exchange no TCP or UDP packets; use --trace to see their messages",
+                      scenario.system->name));
+    check_place(paths.pcap);
+  }
+}
+
+LineSink sink_into(PendingFile& file) {
+  return [&file](std::string_view line) { file.write(line); };
+}
+
+}  // namespace
+
+void check_diagram_path(const std::string& path) {
+  diagrams::check_ending(path);
+  check_place(path);
+}
+
+RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides)
+    : paths_(std::move(paths)) {
+  check_run_files(paths_, scenarios);
+  if (!paths_.history.empty()) {
+    outputs_.push_back(history_output([this](std::string_view line) { history_->write(line); }));
+    history_.emplace(paths_.history);
+  }
+  if (!paths_.diagram.empty()) picture_.emplace(scenarios, DrawingWords{}, overrides);
+  if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap)));
+  if (!paths_.trace.empty())
+    outputs_.push_back(std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace))));
+  if (!paths_.log.empty())
+    outputs_.push_back(std::make_unique<LineOutput<ProgramLog>>(
+        [this](std::string_view line) { log_file().write(line); }, Delivery::line_by_line));
+}
+
+/// Opens the log on first use, so that a scenario that cannot start does not overwrite an earlier log.
+PendingFile& RunFiles::log_file() { return log_ ? *log_ : log_.emplace(paths_.log, PendingFile::Visible::at_once); }
+
+Outputs RunFiles::outputs_for(const scenario::Scenario& scenario) {
+  Outputs outputs;
+  for (const std::unique_ptr<Output>& each : outputs_) outputs.push_back(each.get());
+  if (capture_) outputs.push_back(&capture_->output());
+  if (Output* const records = picture_ ? picture_->output_for(scenario) : nullptr) outputs.push_back(records);
+  return outputs;
+}
+
+void RunFiles::add(const scenario::Scenario& scenario, const RunSpec& spec, const sim::RunResult& result) {
+  if (picture_) picture_->add(scenario, spec, result);
+}
+
+void RunFiles::finish(bool all_ran, Console& console) {
+  const auto commit = [&console](auto& file, const std::string& path) {
+    file.commit();
+    if (console.verbosity >= 0) console.err << "wrote " << path << '\n';
+  };
+  if (trace_) commit(*trace_, paths_.trace);
+  if (pcap_) commit(*pcap_, paths_.pcap);
+  if (history_) commit(*history_, paths_.history);
+  if (!paths_.log.empty()) commit(log_file(), paths_.log);
+  if (!picture_) return;
+  if (all_ran) {
+    const PictureRuns runs = picture_->finish(console);
+    draw_to(paths_.diagram, runs.drawing, runs.subjects, &console);
+  } else {
+    console.err << paths_.diagram << ": not drawn, because not every run completed\n";
+  }
+}
+
+}  // namespace orrery::tools

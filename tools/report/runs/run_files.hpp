@@ -1,0 +1,58 @@
+// The files that `orrery run` writes about a run: trace, history, log, packet capture and diagram. All are outputs of
+// the run that is checked.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/load.hpp"
+#include "tools/base/console/console.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/engine/executor/executor.hpp"
+#include "tools/report/runs/pcap_capture.hpp"
+#include "tools/report/runs/picture_runs.hpp"
+
+namespace orrery::tools {
+
+/// Throws BadInput if no diagram can be written there.
+void check_diagram_path(const std::string& path);
+
+class RunFiles {
+ public:
+  /// The output files. An empty path means that the file is not written.
+  struct Paths {
+    std::string trace;
+    std::string history;
+    std::string log;
+    std::string diagram;
+    std::string pcap{};
+  };
+
+  /// Throws BadInput for what would otherwise fail after the run. `scenarios` outlive this object.
+  RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides);
+  RunFiles(const RunFiles&) = delete;
+  RunFiles& operator=(const RunFiles&) = delete;
+
+  /// The outputs for the first run of a scenario.
+  [[nodiscard]] Outputs outputs_for(const scenario::Scenario& scenario);
+  /// Notes the spec and the result of that run.
+  void add(const scenario::Scenario& scenario, const RunSpec& spec, const sim::RunResult& result);
+  /// Writes the files. Until then only the log exists: it grows while the run goes on. The diagram needs `all_ran`.
+  void finish(bool all_ran, Console& console);
+
+ private:
+  [[nodiscard]] PendingFile& log_file();
+
+  Paths paths_;
+  std::optional<PendingFile> trace_;
+  std::optional<PendingFile> history_;
+  std::optional<PendingFile> log_;
+  std::optional<PendingFile> pcap_;
+  std::optional<PcapCapture> capture_;
+  std::optional<PictureRecorder> picture_;
+  std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the capture and the diagram
+};
+
+}  // namespace orrery::tools
