@@ -37,6 +37,7 @@ programs_sources = files(
   'jobs/load_counter.cpp',
   'jobs/node_plan.cpp',
   'jobs/preparation.cpp',
+  'jobs/printed_test_report.cpp',
   'jobs/probes.cpp',
   'jobs/readiness.cpp',
   'jobs/test_commands.cpp',

@@ -84,6 +84,14 @@ class Suites(ScenarioRuns):
         violation = self.violates("programs.jobs_pass", {**system, "tolerated_failures": "refused"}, **rest)
         self.assertIn("status 500", violation["evidence"])
 
+    def test_the_whole_message_of_a_test_counts_and_its_name_does_not(self) -> None:
+        def system(report: str) -> dict:
+            return service(suites={"s": f"{ASK} || {{ printf '{report}'; false; }}"}, suite_pause="200ms",
+                           tolerated_failures="^refused$")
+
+        self.passes(system("not ok 1 a\\n  " + "long " * 99 + "\\n  refused\\n"), **STRICT)
+        self.violates("programs.jobs_pass", system("not ok 1 refused\\n"), **STRICT)
+
     def test_only_a_failed_request_excuses_a_failed_test(self) -> None:
         rest = {**STRICT, "faults": [CRASH, LATER]}
         self.passes(service(1, suites={"s": ASK}, suite_pause="200ms"), **rest)

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/visit.hpp"
+#include "sim/language/words.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -27,7 +28,15 @@ std::uint32_t passed_tests(const Probes::Attempt& attempt) { return attempt.test
 std::vector<FailedTest> failures_of(const Probes::Attempt& attempt) {
   if (has_failed_tests(attempt)) return attempt.tests->failed;
   if (attempt.status == 0) return {};
-  return {{fmt::format("it exited with status {}", attempt.status), attempt.last_message}};
+  const std::string name = fmt::format("it exited with status {}", attempt.status);
+  return {{name, attempt.last_message, attempt.last_message.empty() ? name : attempt.last_message}};
+}
+
+/// The expression may be meant for one line, with `^` or `$`, or span several.
+bool is_tolerated(const FailedTest& test, const LinePattern& tolerated) {
+  const auto matches = [&](std::string_view text) { return tolerated.match(std::string(text)).has_value(); };
+  return matches(sim::replaced(test.details, "\n", " ")) ||
+         std::ranges::any_of(sim::parts_of(test.details, '\n'), matches);
 }
 
 }  // namespace
@@ -126,7 +135,7 @@ void Probes::review_failures(NodeId node, const Attempt& attempt, Probed& fact) 
     const std::string& message = test.message.empty() ? test.name : test.message;
     bool is_violation = false;
     if (tolerated)
-      is_violation = !tolerated->match(message);
+      is_violation = !is_tolerated(test, *tolerated);
     else if (load_.round_of(node).are_all_answered())
       is_violation =
           notes_.raise(doubts::test_failure, node,

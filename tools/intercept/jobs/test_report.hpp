@@ -1,9 +1,7 @@
-// Reads which tests a job has run, from the reports of test runners: JUnit XML, TAP, and the output of `go test`.
+// Which tests a job has run, as its test runner reports them.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,9 +9,19 @@
 
 namespace orrery::programs {
 
+/// For names and messages in reports.
+[[nodiscard]] std::string test_excerpt(std::string_view text);
+
 struct FailedTest {
   std::string name;
-  std::string message{};
+  std::string message{};  ///< shortened, for reports
+  /// The lines of the whole message, without what any failure of this test would have: its name, its source code, and
+  /// the places in a stack trace.
+  std::string details{};
+
+  void add_to_message(std::string_view part);
+  /// Ignores empty lines and the frames of a stack trace.
+  void add_to_details(std::string_view line);
 
   [[nodiscard]] std::string text() const { return message.empty() ? name : name + ": " + message; }
   /// Like text(), but the same for all numbered cases of one test.
@@ -32,25 +40,5 @@ struct TestReport {
 
 /// Nothing if the text is no JUnit report. Throws tools::BadInput if this build cannot read XML.
 [[nodiscard]] std::optional<TestReport> read_junit(std::string_view xml);
-
-/// Follows the output of one run of a job.
-class PrintedTestReport {
- public:
-  void add_line(std::string_view line);
-  /// Nothing if no line belonged to a report.
-  [[nodiscard]] std::optional<TestReport> result() const;
-
- private:
-  void add_tap(std::string_view line);
-  void add_tap_diagnostic(std::string_view line);
-  void add_go(std::string_view line);
-
-  TestReport report_;
-  bool has_report_ = false;
-  bool follows_tap_failure_ = false;
-  std::optional<std::size_t> block_indent_;         // of the YAML key whose value continues on the next lines
-  std::string go_test_;                             // to which messages belong
-  std::map<std::string, std::string> go_messages_;  // by test: its last one
-};
 
 }  // namespace orrery::programs

@@ -13,6 +13,7 @@
 #include "tools/intercept/checks/record_reader.hpp"
 #include "tools/intercept/checks/run_notes.hpp"
 #include "tools/intercept/clients/printed_operations.hpp"
+#include "tools/intercept/jobs/printed_test_report.hpp"
 #include "tools/intercept/linux/scheduler/program.hpp"
 #include "tools/intercept/nodes/line_patterns.hpp"
 #include "tools/intercept/nodes/printed_state.hpp"
