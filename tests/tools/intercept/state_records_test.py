@@ -70,6 +70,8 @@ class StateRecords(ScenarioRuns):
         report = self.call("run", "s.json", status=0)
         self.assertIn("n1 printed a state record that is not valid JSON", report)
         self.assertIn('"lock" is none of waiting, held', report)
+        self.write(printing(n1=[{"lock": "acquired"}]))
+        self.assertIn("unchecked.record", self.call("run", "s.json", "--strict", status=4))
 
     def test_the_report_lists_the_rules_that_lacked_fields(self) -> None:
         self.write(printing(n1=[LEADER]))

@@ -121,7 +121,10 @@ void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed
   }
   try {
     const StateRecord record = read_state_record(printed.fields);
-    if (!record.warning.empty()) return notes_.warn(fmt::format("{} printed {}", name, record.warning));
+    if (!record.warning.empty()) {
+      notes_.raise(doubts::record, context.self(), fmt::format("{} printed {}", name, record.warning));
+      return;
+    }
     for (const auto& field : record.fields.items()) notes_.add_field(field.key());
     if (const auto* const raft = record.fact.as<spec::RaftRecord>(); raft != nullptr && state_.leaves_gap(*raft))
       notes_.warn(
