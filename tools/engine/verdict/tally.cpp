@@ -62,7 +62,7 @@ bool lacks_evidence(const Obligation& obligation) {
          obligation.level != ObligationLevel::waived;
 }
 
-/// Follows the causes for as long as they are open. Of obligations that explain each other, the lowest ID is the root.
+/// The last unmet obligation in the chain of causes. If the chain ends in a cycle, the one with the lowest ID in it.
 std::string root_cause_of(const Tally& tally, std::string_view id) {
   std::vector<std::string> chain{std::string(id)};
   for (;;) {
