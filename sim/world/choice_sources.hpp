@@ -101,7 +101,7 @@ class Repetitions {
  public:
   void begin() {
     ++event_;
-    left_ = slots_.size() / 2;
+    left_ = (mask_ + 1) / 2;
   }
   /// How often (site, subject, type) was asked for before in this event.
   std::uint32_t next(std::uint64_t site, std::uint64_t subject, std::uint64_t type) {

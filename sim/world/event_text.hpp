@@ -8,7 +8,7 @@
 #include "algorithms/process/ensure.hpp"
 #include "sim/world/event.hpp"
 #include "sim/world/whereabouts.hpp"
-#include "sim/world/world.hpp"
+#include "sim/world/world_setup.hpp"
 
 namespace orrery::sim {
 

@@ -3,7 +3,6 @@
 // front; only what comes after the whole row is kept in a heap.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -23,11 +22,9 @@ class KeyQueue {
   [[nodiscard]] Key top() const { return in_row(first_); }
 
   void push(Key key) {
-    if (!later_.empty() && KeyHeap::before(in_row(room - 1), key)) return later_.push(key);
-    if (first_ == 0) [[unlikely]] {
+    if (first_ == 0) [[unlikely]]
       make_room();
-      return push(key);
-    }
+    if (!later_.empty() && KeyHeap::before(in_row(room - 1), key)) return later_.push(key);
     std::size_t place = --first_;
     // Equal times are rare, so most steps compare only those.
     for (; place < room - 1 && at_[place + 1] < key.at; ++place) put(place, in_row(place + 1));
@@ -72,21 +69,10 @@ class KeyQueue {
     at_[place] = key.at;
     order_[place] = key.order;
   }
-  /// Half of a full row goes to the heap.
-  void make_room() {
-    first_ = room / 2;
-    for (std::uint32_t i = room; i-- > first_;) {
-      later_.push(in_row(i));
-      put(i, in_row(i - first_));
-    }
-  }
-  void refill() {
-    first_ = room - static_cast<std::uint32_t>(std::min<std::size_t>(later_.size(), room / 2));
-    for (std::uint32_t i = first_; i < room; ++i) {
-      put(i, later_.top());
-      later_.pop();
-    }
-  }
+  /// Moves the later half of a full row to the heap.
+  void make_room();
+  /// Fills half of an empty row from the heap.
+  void refill();
 
   // The row: from first_ to the end; empty only if everything is. Times and orders lie apart, since a whole key that
   // was just written in halves would be slow to read.

@@ -7,8 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "sim/world/world_handle.hpp"
-
 namespace orrery::sim {
 
 /// Gives a twin the random choices of its real node, and everything else the world's own.
@@ -66,7 +64,8 @@ void Twins::take_next() {
   if (world.queue_.top().kind == EventKind::timer) {
     const EventId id = world.queue_.top_id();
     const Duration at = world.queue_.top_at();
-    if (!world.drop_stale() || world.queue_.top_id() != id || world.queue_.top_at() != at) return;
+    if (!world.nodes_.skip_stale_timers(world.queue_) || world.queue_.top_id() != id || world.queue_.top_at() != at)
+      return;
   }
   pass_time(world.queue_.top_at());
   Event event = world.queue_.pop();
@@ -75,7 +74,7 @@ void Twins::take_next() {
   else if (event.kind == EventKind::deliver)
     receive(std::move(event));
   else if (event.kind == EventKind::timer)
-    world.nodes_[event.node.value].write().timers[event.argument >> 32U].queued_at = Duration::max();
+    world.nodes_.write(event.node).timers.note_moved(event, Duration::max());
   compare(world);
 }
 
@@ -84,8 +83,7 @@ void Twins::receive(Event delivery) {
   World& world = *world_;
   const Link link{delivery.from, delivery.node};
   const bool paused = world.node(link.to).status == Status::paused;
-  if (!(paused ? world.arrives(delivery, world.network().link(link.from, link.to).cut) : world.may_take(delivery)))
-    return;
+  if (!(paused ? world.transport_.crosses_link(world.context(), delivery) : world.arrives(delivery))) return;
   reality_.pass_on({link.from, link.to, delivery.message});
   underway_[link].push_back(std::move(delivery));
 }
@@ -100,11 +98,11 @@ void Twins::lose_underway(NodeId node) {
   for (auto& [link, deliveries] : underway_)
     if (link.to == node)
       for (const Event& each : std::exchange(deliveries, {}))
-        world_->lose(link, each.message, {each.argument}, Loss::crashed, true);
+        Transport::lose_on_arrival(world_->context(), each, Loss::crashed);
 }
 
 void Twins::halt(NodeId node, std::string_view reason) {
-  world_->halt(node, world_->nodes_[node.value].write(), reason);
+  world_->halt(node, reason);
   lose_underway(node);
 }
 
@@ -116,7 +114,7 @@ void Twins::restart(NodeId node, Lose lose) {
 
 void Twins::follow(const RealEvent& real) {
   World& world = *world_;
-  Node& node = world.nodes_[real.node.value].write();
+  Node& node = world.nodes_.write(real.node);
   node.clock.set(real.now, real.wall, world.now());
   begin(real);
   if (real.kind == EventKind::deliver) {
@@ -126,10 +124,7 @@ void Twins::follow(const RealEvent& real) {
   } else {
     const std::optional<Lsn> checkpoint = node.disk.follow(real.upto, real.checkpointed);
     const Event event{EventKind::durable, real.node, no_node, node.boot, real.upto.value};
-    world.handle(event, {.durable = real.upto}, [&](Process& process, Context& context) {
-      process.on_durable(context, real.upto);
-      if (checkpoint) process.on_checkpoint(context, *checkpoint);
-    });
+    world.handle(node, event, {.checkpoint = checkpoint});
   }
   compare(world);
 }
@@ -140,24 +135,22 @@ void Twins::follow_delivery(const RealEvent& real) {
   const Link link{real.from, real.node};
   std::deque<Event>& way = underway_[link];
   for (; way.front().message != real.message; way.pop_front())
-    world.lose(link, way.front().message, {way.front().argument}, Loss::loss, true);
+    Transport::lose_on_arrival(world.context(), way.front(), Loss::loss);
   const Event event = std::move(way.front());
   way.pop_front();
-  ++world.counters_.delivered;
-  world.handle(event, {},
-               [&](Process& process, Context& context) { process.on_message(context, event.from, event.message); });
+  world.handle(world.nodes_.write(real.node), event, {});
 }
 
 void Twins::follow_timer(const RealEvent& real) {
   World& world = *world_;
-  Node& node = world.nodes_[real.node.value].write();
+  Node& node = world.nodes_.write(real.node);
   const TimerId timer{real.timer};
   const auto slot = std::ranges::find(node.timers, timer, &TimerSlot::timer);
   if (slot == node.timers.end() || !slot->armed || slot->local > node.clock.reading(world.now()))
     differs(world, real, "that timer is not due");
-  slot->armed = false;
+  node.timers.cancel(timer);
   const Event event{EventKind::timer, real.node, no_node, node.boot, timer.value};
-  world.handle(event, {.timer = timer}, [&](Process& process, Context& context) { process.on_timer(context, timer); });
+  world.handle(node, event, {});
 }
 
 void Twins::begin(const RealEvent& real) {
@@ -209,7 +202,7 @@ void Twins::on_status(const World& world, NodeId node, Status status, std::strin
   }
   const RealEvent start = reality_.boot(node);
   check_kept(start);
-  Node& twin = world_->nodes_[node.value].write();
+  Node& twin = world_->nodes_.write(node);
   twin.disk.hold(durable_of(start));
   twin.clock.set(start.now, start.wall, world.now());
   begin(start);

@@ -57,7 +57,7 @@ class Twins final : private Observer {
   /// Processes the world's next own event. REQUIRES: next_due() < max().
   void take_next();
   /// Advances the time, ignoring events that are due.
-  void pass_time(Duration until) { world_->now_ = std::max(world_->now_, until); }
+  void pass_time(Duration until) { world_->skip_to(until); }
 
   /// Whether the delivered message is also in flight to the node's simulated replay.
   [[nodiscard]] bool awaits(const RealEvent& delivery) const;

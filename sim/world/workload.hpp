@@ -27,6 +27,9 @@ struct StreamSetup {
   Duration timeout{};  ///< of each operation; 0: the client's default
   Retry retry{};
   std::vector<std::uint64_t> left_out;  ///< slots without their operation; the others keep their time and luck
+
+  /// Whether an operation may begin while others of its client are in progress.
+  [[nodiscard]] bool overlaps() const { return spec->overlaps && !closed; }
 };
 
 /// When the slots of a stream are, while nothing else is said: those of its setup, from its beginning.

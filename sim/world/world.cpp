@@ -1,113 +1,225 @@
-// The crank: take an event, run the handler, judge the claims, fold the digest, apply the effects.
+// The event loop. Start at step_until(), take() and handle(), which show a whole step.
 #include "sim/world/world.hpp"
 
-#include <algorithm>
+#include <variant>
 
-#include <fmt/format.h>
-
-#include "algorithms/process/exploring.hpp"
-#include "sim/world/world_handle.hpp"
+#include "sim/world/event_text.hpp"
+#include "sim/world/node_picker.hpp"
+#include "sim/world/whereabouts.hpp"
 
 namespace orrery::sim {
+namespace {
+
+void report_observations(Observer& observer, const World& world, const orrery::Step& step) {
+  if (step.face_changed) observer.on_face(world, step.node);
+  for (const Effect& effect : step.effects)
+    if (const auto* observed = std::get_if<Observe>(&effect)) observer.on_fact(world, step.node, observed->fact);
+}
+
+}  // namespace
 
 World::World(std::shared_ptr<const WorldSetup> setup, std::unique_ptr<Director> director, Observer* observer)
     : setup_(std::move(setup)),
-      choices_(setup_->choices),
-      scratch_(std::make_shared<Scratch>()),
-      network_(Network(static_cast<std::uint32_t>(setup_->nodes.size()), setup_->network)),
+      choices_(setup_->choices, setup_->parts.flow_of != nullptr),
+      transport_(*setup_),
+      checkers_(*setup_),
+      history_checker_(*setup_, checkers_),
+      nodes_(*setup_),
+      clients_(*setup_),
       director_(Cloned<Director>(std::move(director))) {
-  observer_.pointer = observer;
-  for (const auto& [links, change] : setup_->links) network_.write().configure(links, change);
-  for (auto& judge : setup_->parts.judges()) {
-    const auto infos = judge->claims();
-    std::vector<Verdicts::Mark> marks(infos.size());
-    for (std::size_t i = 0; i < infos.size(); ++i) {
-      Duration within = infos[i].within;
-      for (const ClaimSetup& claim : setup_->claims) {
-        if (claim.name != infos[i].name) continue;
-        marks[i].ignored = claim.ignored;
-        within = claim.within.value_or(within);
-      }
-      if (infos[i].kind == ClaimKind::eventually && !marks[i].ignored)
-        eventuals_.push_back({static_cast<std::uint32_t>(judges_.size()), static_cast<std::uint32_t>(i), within});
-    }
-    judges_.emplace_back(JudgeBox{Cloned<Judge>(std::move(judge)), Verdicts(std::move(marks))});
-  }
-  eventuals_open_ = !eventuals_.empty();
-  operation_counts_.write().resize(setup_->streams.size());
-  recent_ends_.write().resize(setup_->streams.size());
-  slots_.write().resize(setup_->streams.size());
-  for (const StreamSetup& stream : setup_->streams) paces_.write().push_back({stream.from, 0, stream.interval});
-  for (const NodeSetup& each : setup_->nodes) {
-    Node& node = nodes_.emplace_back().write();
-    node.sync = each.sync;
-    node.disk.size = each.disk_size;
-    node.disk.blocks = each.disk_blocks;
-    const NodeId id{static_cast<std::uint32_t>(nodes_.size() - 1)};
-    if (NodeMachine* const machine = machine_of(id)) machine->equip(each.sync, each.disk_size.value_or(0));
-    const bool founded = each.initial.empty() && setup_->parts.founding;
-    for (const Message& record : founded ? setup_->parts.founding(id) : each.initial) node.disk.append(record);
-    node.disk.complete(node.disk.appended(), true);
-    node.clock.set_drift(each.drift_ppm, Duration(0));
-    node.clock.jump_wall(each.wall_offset);
-  }
-  if (setup_->linearizable) {
-    const history::Model* model = history::model_named(setup_->system->history.model);
-    ENSURE(model != nullptr);
-    monitor_.write().emplace(*model);
-    // A commit names only a client, which does not identify one of several overlapping operations.
-    const auto overlaps = [](const StreamSetup& stream) { return stream.spec->overlaps && !stream.closed; };
-    if (std::ranges::none_of(setup_->streams, overlaps)) {
-      monitor_.write()->try_commit_order();
-      for (Cow<JudgeBox>& box : judges_) box.write().verdicts->commits().emplace();
-    }
-  }
+  watch(observer);
   if (*director_) director_.write()->begin(*this);
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) boot({i});
-  for (std::uint32_t i = 0; i < setup_->streams.size(); ++i) schedule_arrival(i);
+  clients_.start(context());
 }
 
-bool World::drop_stale_timers() {
-  while (!queue_.empty()) {
-    const Event& top = queue_.top();
-    if (top.kind != EventKind::timer) return true;
-    const Node& node = *nodes_[top.node.value];
-    const auto index = static_cast<std::uint32_t>(top.argument >> 32U);
-    if (top.boot != node.boot || node.timers[index].stamp != static_cast<std::uint32_t>(top.argument)) {
-      queue_.pop();
-      continue;
-    }
-    const TimerSlot& slot = node.timers[index];
-    if (slot.armed && slot.due <= queue_.top_at()) return true;
-    TimerSlot& own = nodes_[top.node.value].write().timers[index];
-    if (own.armed) {
-      own.queued_at = own.due;
-      queue_.postpone_top(own.due);
-    } else {
-      own.queued_at = Duration::max();
-      queue_.pop();
-    }
-  }
-  return false;
-}
-
-bool World::step() { return step_until(Duration::max()); }
+// --- A step
 
 bool World::step_until(Duration until) {
-  while (!stopped() && drop_stale() && queue_.top_at() <= until) {
-    now_ = std::max(now_, queue_.top_at());
-    if (take(queue_.pop())) [[likely]]
-      return true;
+  while (!stopped() && nodes_.skip_stale_timers(queue_) && queue_.top_at() <= until) {
+    skip_to(queue_.top_at());
+    if (take(queue_.pop())) return true;
   }
-  if (!stopped() && until != Duration::max()) now_ = std::max(now_, until);
+  if (!stopped() && until != Duration::max()) skip_to(until);
   return false;
 }
+
+/// Processes an event that has left the queue. Returns false if it does not count as a step, like a lost message.
+bool World::take(Event&& event) {
+  if (event.kind == EventKind::fault) {
+    run_fault(event);
+    return true;
+  }
+  if (!admit(event)) return false;
+  Node& node = nodes_.write(event.node);
+  if (event.kind == EventKind::arrival) return invoke_next(node, static_cast<std::uint32_t>(event.argument));
+  Attachments attached;
+  if (event.kind == EventKind::timer) event.argument = node.timers.fire(event).value;
+  if (event.kind == EventKind::durable) attached.checkpoint = node.complete_sync(event);
+  handle(node, event, attached);
+  return true;
+}
+
+/// Runs the handler, checks the invariants, and applies the effects. Boots and operations also come here.
+void World::handle(Node& node, const Event& event, const Attachments& attached) {
+  const RandomChoices::Scope scope(choices_);
+  begin_event(event);
+  const PartContext parts = context();
+  const FaceBox face_before = node.face;
+  orrery::Step step = step_of(node, event, attached, face_before);
+
+  run_handler(parts, node, event, step, attached.checkpoint);
+  digest_.add_event(now_, event, step.effects.size(), step.face_changed ? &node.face : nullptr);
+  checkers_.check(parts, step);
+  if (!step.effects.empty() || !node.held.empty()) apply_effects(parts, node, event);
+  end_event({&event, event.node, step.face_changed, step.effects});
+}
+
+// --- Its stages
+
+/// Whether the node can have the event now. If not, the event is stale, or is deferred or lost here.
+inline bool World::admit(Event& event) {
+  const Node& node = nodes_[event.node];
+  if (node.is_of_earlier_boot(event)) return false;
+  if (node.must_defer(event)) {
+    nodes_.write(event.node).defer(context(), std::move(event));
+    return false;
+  }
+  return event.kind != EventKind::deliver || transport_.is_undisturbed(event, node) || arrives(event);
+}
+
+inline void World::begin_event(const Event& event) {
+  ++events_;
+  if (event.kind == EventKind::deliver) ++counters_.delivered;
+  if (!scratch_->effects.empty()) scratch_->effects.clear();
+  if (observer() != nullptr) observer()->on_event(*this, event);
+}
+
+/// What the handler receives, in the form in which the checkers will see it.
+inline orrery::Step World::step_of(const Node& node, const Event& event, const Attachments& attached,
+                                   const FaceBox& face_before) const {
+  const Message* const message = event.kind == EventKind::deliver ? &event.message : nullptr;
+  const TimerId timer{event.kind == EventKind::timer ? static_cast<std::uint32_t>(event.argument) : 0};
+  const Lsn durable{event.kind == EventKind::durable ? event.argument : 0};
+  const Inputs inputs{node.clock.monotonic(now_), node.clock.wall(now_), node.disk.appended(), timer, durable,
+                      attached.operation,         attached.journal};
+  return {event.kind,  event.node, events_, now_, event.from, message, *node.process,
+          face_before, node.face,  false,   {},   *this,      inputs};
+}
+
+/// Completes `step` with the effects, and with whether the observable state has changed.
+inline void World::run_handler(const PartContext& parts, Node& node, const Event& event, orrery::Step& step,
+                               const std::optional<Lsn>& checkpoint) {
+  whereabouts->begin(events_, now_, event);
+  const Inputs& inputs = step.inputs;
+  Lsn appended = inputs.appended;
+  NodePicker picker(parts, *setup_, node, event.kind == EventKind::start && node.boot == 1);
+  Context context(event.node, {inputs.now, inputs.wall}, picker, scratch_->effects, appended);
+  Process& process = *node.process;
+  try {
+    if (event.kind == EventKind::deliver)
+      process.on_message(context, event.from, event.message);
+    else if (event.kind == EventKind::timer)
+      process.on_timer(context, inputs.timer);
+    else if (event.kind == EventKind::durable)
+      process.on_durable(context, inputs.durable);
+    else if (event.kind == EventKind::arrival)
+      process.on_operation(context, *inputs.operation);
+    else
+      process.on_start(context, *inputs.journal);
+    if (checkpoint) process.on_checkpoint(context, *checkpoint);
+  } catch (const EnsureFailure& failure) {
+    throw HandlerFailure(failure, *setup_, event);
+  }
+  whereabouts->has_read_clock |= picker.has_read_clock;
+  step.face_changed = process.show(node.face);
+  step.effects = scratch_->effects;
+  if (observer() != nullptr) report_observations(*observer(), *this, step);
+}
+
+/// Applies the handler's effects in order, after the sends that were waiting for the sync that has now completed. All
+/// effects that need a sync share one.
+inline void World::apply_effects(const PartContext& parts, Node& node, const Event& event) try {
+  constexpr std::string_view disk_is_full = "the disk is full";
+  whereabouts->doing = Whereabouts::Doing::handling;
+  if (!node.held.empty())
+    node.release_sends([&](const HeldSend& held) { transport_.send(parts, node, held.to, held.message); });
+  std::optional<Lsn> sync_upto;
+  const auto need_sync = [&](Lsn upto) { sync_upto = std::max(sync_upto.value_or(upto), upto); };
+  for (const Effect& effect : scratch_->effects) {
+    if (const auto* send = std::get_if<Send>(&effect)) {
+      digest_.add(*send);
+      if (node.hold_until_durable(*send))
+        need_sync(send->after);
+      else
+        transport_.send(parts, node, send->to, send->message);
+    } else if (const auto* set = std::get_if<SetTimer>(&effect)) {
+      digest_.add(*set);
+      node.timers.set(parts, node.clock, set->timer, set->work ? node.slowed(set->after) : set->after);
+    } else if (const auto* observe = std::get_if<Observe>(&effect)) {
+      digest_.add(*observe);  // facts are only for checkers and observers
+    } else if (const auto* append = std::get_if<Append>(&effect)) {
+      digest_.add(*append);
+      if (!node.disk.has_room(append->record)) return halt(node.id, disk_is_full);
+      node.disk.append(append->record);
+    } else if (const auto* sync = std::get_if<Sync>(&effect)) {
+      digest_.add(*sync);
+      need_sync(sync->upto);
+    } else if (const auto* cancel = std::get_if<CancelTimer>(&effect)) {
+      digest_.add(*cancel);
+      node.timers.cancel(cancel->timer);
+    } else if (const auto* finish = std::get_if<Finish>(&effect)) {
+      digest_.add(*finish);
+      finish_operation(node, *finish);
+    } else if (const auto* retry = std::get_if<AskAgain>(&effect)) {
+      clients_.count_retry(node, retry->operation);
+    } else if (const auto* checkpoint = std::get_if<Checkpoint>(&effect)) {
+      digest_.add(*checkpoint);
+      if (node.disk.full) return halt(node.id, disk_is_full);
+      ENSURE(checkpoint->upto <= node.disk.appended());
+      node.disk.begin_checkpoint(checkpoint->state, checkpoint->upto);
+      need_sync(checkpoint->upto);
+    } else {
+      digest_.add(std::get<Halt>(effect));
+      return halt(node.id, std::get<Halt>(effect).reason);
+    }
+  }
+  static_assert(std::variant_size_v<Effect> == 10, "each effect has a branch above");
+  if (sync_upto) node.request_sync(parts, *sync_upto);
+} catch (const EnsureFailure& failure) {
+  throw HandlerFailure(failure, *setup_, event);
+}
+
+inline void World::end_event(Director::Happening happening) {
+  whereabouts->doing = Whereabouts::Doing::nothing;
+  if (*director_) tell_director(happening);
+  if (checkers_.has_open_deadlines()) checkers_.check_deadlines(context(), *this);
+}
+
+/// Adds the messages that were sent and lost, if the director has asked for them.
+inline void World::tell_director(Director::Happening& happening) {
+  if (!reports_messages_) return director_.write()->after(*this, happening);
+  happening.sent = scratch_->sent;
+  happening.lost = scratch_->lost;
+  director_.write()->after(*this, happening);
+  scratch_->sent.clear();
+  scratch_->lost.clear();
+}
+
+void World::run_fault(const Event& event) {
+  const RandomChoices::Scope scope(choices_);
+  begin_event(event);
+  digest_.add_fault(now_, event.argument, event.node);
+  director_.write()->act(*this, event.argument);
+  end_event({&event});
+}
+
+// --- Other ways to drive the loop
 
 void World::step(EventId event) {
   EventQueue::Due due = queue_.take(event);
-  if (due.event.kind == EventKind::timer)  // its entry may stand before the time for which it was set anew
-    due.at = nodes_[due.event.node.value]->timers[due.event.argument >> 32U].due;
-  now_ = std::max(now_, due.at);
+  const bool is_timer = due.event.kind == EventKind::timer;  // it may be due later than its entry
+  skip_to(is_timer ? nodes_[due.event.node].timers.slot_of(due.event).due : due.at);
   take(std::move(due.event));
 }
 
@@ -117,333 +229,229 @@ bool World::run_until(Duration until) {
   return !stopped();
 }
 
-std::vector<PendingEvent> World::pending() const {
-  std::vector<PendingEvent> events;
-  events.reserve(queue_.size());
-  for_each_pending([&](const PendingEvent& event) { events.push_back(event); });
-  std::sort(events.begin(), events.end(), comes_before);
-  return events;
+EventId World::schedule_fault(Duration at, std::uint64_t code) {
+  ENSURE(at >= now_);
+  return queue_.push(at, {.kind = EventKind::fault, .argument = code});
 }
 
-std::optional<PendingEvent> World::first_pending() const {
-  std::optional<PendingEvent> first;
-  queue_.for_each([&](Duration at, EventId id, const Event& event) {
-    if (first && at > first->at) return;
-    const std::optional<PendingEvent> pending = as_pending(at, id, event);
-    if (pending && (!first || comes_before(*pending, *first))) first = pending;
-  });
-  return first;
+void World::dismiss_director() {
+  director_.write() = {};
+  reports_messages_ = false;
 }
 
-std::optional<PendingEvent> World::as_pending(Duration at, EventId id, const Event& event) const {
-  std::uint64_t argument = event.argument;
-  if (event.kind == EventKind::timer) {
-    const Node& node = *nodes_[event.node.value];
-    const auto index = static_cast<std::uint32_t>(event.argument >> 32U);
-    if (event.boot != node.boot) return std::nullopt;
-    const TimerSlot& slot = node.timers[index];
-    if (slot.stamp != static_cast<std::uint32_t>(event.argument) || !slot.armed) return std::nullopt;
-    at = std::max(at, slot.due);  // who was stopped meanwhile meets it when it goes on
-    argument = slot.timer.value;
-  } else if (event.kind == EventKind::durable && event.boot != nodes_[event.node.value]->boot) {
-    return std::nullopt;
+void World::freeze() {
+  for (std::uint32_t i = 0; i < nodes_.size(); ++i) nodes_.write({i}).make_ideal(context());
+  const std::vector<PendingEvent> events = pending();
+  for (const PendingEvent& event : events)
+    if (event.kind == EventKind::fault || event.kind == EventKind::arrival) queue_.take(event.id);
+  transport_.make_ideal(context(), events);
+  set_choices(std::make_shared<Quiet>());
+  set_quiet_since(Duration::max());
+}
+
+// --- Boots and crashes
+
+void World::boot(NodeId id) {
+  Node& node = nodes_.write(id);
+  node.start(now_, setup_->make_process(id));
+  if (observer() != nullptr) observer()->on_status(*this, id, Status::up, "boot");
+  const Durable journal = node.disk.read_back();
+  handle(node, {.kind = EventKind::start, .node = id, .argument = node.boot}, {.journal = &journal});
+  clients_.resume_streams(context(), nodes_.write(id));
+}
+
+void World::restart(NodeId id) {
+  if (nodes_[id].is_down()) boot(id);
+}
+
+void World::crash(NodeId id, Lose lose) {
+  if (nodes_[id].status == Status::crashed) return;
+  go_down(id, Status::crashed, nodes_.write(id).crash_disk(context(), lose));
+  crash_machine(id, lose);
+}
+
+void World::halt(NodeId id, std::string_view reason) {
+  disk(id).crash(Lose::unsynced, 0);
+  go_down(id, Status::halted, reason);
+}
+
+void World::replace(NodeId id) {
+  if (nodes_[id].status != Status::crashed) go_down(id, Status::crashed, "replaced");
+  disk(id).wipe();
+  crash_machine(id, Lose::all);
+  boot(id);
+}
+
+void World::go_down(NodeId id, Status status, std::string_view why) {
+  Node& node = nodes_.write(id);
+  const std::vector<Event> parked = node.go_down(status, why);
+  transport_.reset_connections_to(id);
+  while (!node.outstanding.empty()) finish_operation(node, {node.outstanding.front().id, Outcome::unknown, {}});
+  on_status(id, status, why);
+  for (const Event& event : parked)
+    if (event.kind == EventKind::arrival) node.waiting.push_back(static_cast<std::uint32_t>(event.argument));
+  for (const Event& event : parked)
+    if (event.kind == EventKind::deliver) Transport::lose_on_arrival(context(), event, Loss::crashed);
+}
+
+// --- The machines of unmodified binaries
+
+/// The kernel may still send something for the dead process, such as a FIN on each connection.
+void World::crash_machine(NodeId id, Lose lose) {
+  const Node& node = nodes_[id];
+  if (node.machine == nullptr) return;
+  const PartContext parts = context();
+  NodePicker picker(parts, *setup_, node);
+  for (const Send& last : node.machine->crash(lose, picker)) transport_.send(parts, node, last.to, last.message);
+}
+
+void World::begin_disk_fault(NodeId id, const DiskFault& fault) {
+  const PartContext parts = context();
+  Node& node = nodes_.write(id);
+  NodePicker picker(parts, *setup_, node);
+  node.begin_disk_fault(fault, picker);
+}
+
+// --- Messages and operations
+
+/// Whether a delivery reaches its node. If that is down, its machine may answer instead, as with a TCP reset.
+bool World::arrives(const Event& delivery) {
+  const Node& node = nodes_[delivery.node];
+  if (transport_.arrives(context(), delivery, node)) return true;
+  if (node.is_down() && node.machine != nullptr && !network().link(delivery.from, node.id).cut) {
+    const RandomChoices::Scope scope(choices_);
+    const Message answer = node.machine->answer(delivery.message);
+    if (!answer.empty()) transport_.send(context(), node, delivery.from, answer);
   }
-  return PendingEvent{id,
-                      at,
-                      event.kind,
-                      event.node,
-                      event.from,
-                      argument,
-                      event.kind == EventKind::deliver ? &event.message : nullptr};
-}
-
-/// The common case of may_take(): no fault concerns the event.
-inline bool World::is_undisturbed(const Event& event) const {
-  const Node& node = *nodes_[event.node.value];
-  if (node.status != Status::up) return false;
-  if (event.kind != EventKind::deliver) return event.boot == node.boot && node.disk.stalls == 0;
-  const LinkParameters& way = network_->link(event.from, event.node);
-  return !way.cut && !way.ordered && node.erring == 0;
-}
-
-/// Runs what the event means; false if it turned out to be none (a message lost on arrival, an answer to a dead node).
-bool World::take(Event&& event) {
-  if (event.kind == EventKind::fault) [[unlikely]] {
-    take_fault(event);
-    return true;
-  }
-  if (event.kind == EventKind::arrival) [[unlikely]]
-    event.node = setup_->streams[event.argument].client;
-  if (!is_undisturbed(event) && !may_take(event)) return false;
-  switch (event.kind) {
-    case EventKind::deliver:
-      ++counters_.delivered;
-      handle(event, {},
-             [&](Process& process, Context& context) { process.on_message(context, event.from, event.message); });
-      return true;
-    case EventKind::timer: {
-      TimerSlot& slot = nodes_[event.node.value].write().timers[event.argument >> 32U];
-      slot.armed = false;
-      slot.queued_at = Duration::max();
-      const TimerId timer = slot.timer;
-      event.argument = timer.value;
-      handle(event, {.timer = timer}, [&](Process& process, Context& context) { process.on_timer(context, timer); });
-      return true;
-    }
-    case EventKind::durable: {
-      const bool honest = event.from == no_node;
-      const std::optional<Lsn> checkpoint = nodes_[event.node.value].write().disk.complete({event.argument}, honest);
-      handle(event, {.durable = {event.argument}}, [&](Process& process, Context& context) {
-        process.on_durable(context, {event.argument});
-        if (checkpoint) [[unlikely]]
-          process.on_checkpoint(context, *checkpoint);
-      });
-      return true;
-    }
-    case EventKind::arrival:
-      return arrive(static_cast<std::uint32_t>(event.argument));
-    case EventKind::start:
-    case EventKind::fault:
-      break;
-  }
-  const bool known_kind = false;
-  ENSURE(known_kind);
   return false;
 }
 
-/// Whether the node of the event can take it now. Where it can't, what becomes of the event instead is done here: it is
-/// lost, or waits for the end of a pause or of a disk's stall.
-bool World::may_take(Event& event) {
-  const Node& seen = *nodes_[event.node.value];
-  if ((event.kind == EventKind::timer || event.kind == EventKind::durable) && event.boot != seen.boot) [[unlikely]]
-    return false;
-  if (seen.status != Status::up && !handles_events_while_paused(event.node)) [[unlikely]] {
-    if (event.kind == EventKind::durable && seen.blocked) {
-      Node& node = nodes_[event.node.value].write();
-      node.disk.park_answer();
-      stall_answer(event.node, node, {event.argument});
-    } else if (seen.status == Status::paused) {
-      nodes_[event.node.value].write().parked.push_back(std::move(event));
-    } else if (event.kind == EventKind::deliver) {
-      lose_at_crashed(event);
-    } else if (event.kind == EventKind::arrival) {
-      arrive(static_cast<std::uint32_t>(event.argument));
-    }
-    return false;
-  }
-  if (event.kind == EventKind::deliver) {
-    const LinkParameters& way = network_->link(event.from, event.node);
-    if ((way.cut || way.ordered) && !arrives(event, way.cut)) [[unlikely]]
-      return false;
-    if (seen.erring > 0) [[unlikely]] {
-      static constexpr Site site("node.erring");
-      const std::uint32_t repetition = counts_ordinals_ ? next_ordinal(site.id, event.node.value, 0) : 0;
-      if (pick_at(site, event.node.value, event.message.type().id, repetition, billion) >= billion - seen.erring) {
-        lose({event.from, event.node}, event.message, {event.argument}, Loss::erring, true);
-        return false;
-      }
-    }
-  } else if (event.kind == EventKind::durable && seen.disk.stalls > 0) [[unlikely]] {
-    Node& node = nodes_[event.node.value].write();
-    node.disk.park_answer();
-    stall_answer(event.node, node, {event.argument});
-    return false;
-  }
+void World::release(std::uint64_t rule) {
+  const RandomChoices::Scope scope(choices_);
+  for (const HeldMessage& held : change_network().release(rule))
+    transport_.send_held(context(), nodes_[held.from], held);
+}
+
+/// Returns false if the stream's next operation has to wait, or is left out.
+bool World::invoke_next(Node& client, std::uint32_t stream) {
+  const std::optional<Operation> operation = clients_.begin_next(context(), client, stream);
+  if (!operation) return false;
+  begin_operation(client, *operation);
+  clients_.schedule_next(context(), stream);
   return true;
 }
 
-void World::take_fault(const Event& event) {
-  const Moment moment(*scratch_);
-  ++events_;
-  scratch_->effects.clear();
-  if (observer_.pointer != nullptr) observer_.pointer->on_event(*this, event);
-  note_fault(event.argument, event.node);
-  director_.write()->act(*this, event.argument);
-  tell_director(&event, no_node, false, {});
-  judge_eventually();
+OperationId World::invoke(NodeId id, Message command, Duration timeout, NodeId to) {
+  Node& client = nodes_.write(id);
+  const std::optional<Operation> operation = clients_.begin(context(), client, std::move(command), timeout, to);
+  if (!operation) return {};
+  begin_operation(client, *operation);
+  return operation->id;
 }
 
-std::pair<std::uint32_t, std::uint32_t> World::rank_of(NodeId id) const {
-  const SystemSetup& system = setup_->system_setup;
-  const auto group = system.added.find(setup_->nodes[id.value].group);
-  if (group == system.added.end()) return {id.value, static_cast<std::uint32_t>(system.servers.size())};
-  return {id.value - group->second.front().value, static_cast<std::uint32_t>(group->second.size())};
+void World::begin_operation(Node& client, const Operation& operation) {
+  ++counters_.operations.attempted;
+  history_checker_.on_invoke(checkers_, client.id, client.outstanding.back(), operation.command);
+  if (observer() != nullptr) observer()->on_invoke(*this, client.id, operation);
+  handle(client, {.kind = EventKind::arrival, .node = client.id, .argument = operation.command.hash()},
+         {.operation = &operation});
 }
 
-void World::boot(NodeId id) {
-  Node& node = nodes_[id.value].write();
-  const auto& parts = setup_->parts;
-  const NodeSetup& who = setup_->nodes[id.value];
-  node.process = Cloned<Process>(!who.group.empty() ? parts.added(id)
-                                 : who.server       ? parts.server(id)
-                                                    : parts.client(id));
-  node.status = Status::up;
-  ++node.boot;
-  node.clock.boot(now_);
-  if (observer_.pointer != nullptr) observer_.pointer->on_status(*this, id, Status::up, "boot");
-  const Durable durable = node.disk.read_back();
-  Event event;
-  event.kind = EventKind::start;
-  event.node = id;
-  event.argument = node.boot;
-  handle(event, {.journal = &durable}, [&](Process& process, Context& context) { process.on_start(context, durable); });
-  if (!node.waiting.empty()) resume_streams(id);
+void World::finish_operation(Node& client, const Finish& finish) {
+  const Outstanding operation = clients_.finish(context(), client, finish);
+  if (finish.outcome == Outcome::ok) ++counters_.operations.succeeded;
+  if (observer() != nullptr) observer()->on_finish(*this, client.id, finish);
+  history_checker_.on_finish(context(), checkers_, client.id, operation, finish);
 }
 
-/// A node went down, paused or resumed, or the faults are over: what claims say of the whole cluster may have changed.
-void World::judge_status(NodeId id) {
-  const Node& node = *nodes_[id.value];
+// --- Properties
+
+/// Checks a step in which no handler has run: a node's status has changed, or the faults are over.
+void World::check_cluster(NodeId id) {
+  const Node& node = nodes_[id];
   if (!node.process) return;
-  Event event;
-  event.kind = EventKind::fault;
-  event.node = id;
-  whereabouts->begin(events_, now_, event);
-  judge({EventKind::fault, id, events_, now_, no_node, nullptr, *node.process, node.face, node.face, false, {}, *this});
+  whereabouts->begin(events_, now_, {.kind = EventKind::fault, .node = id});
+  checkers_.check(
+      context(),
+      {EventKind::fault, id, events_, now_, no_node, nullptr, *node.process, node.face, node.face, false, {}, *this});
   whereabouts->doing = Whereabouts::Doing::nothing;
 }
 
-const ClaimInfo& World::JudgeBox::violated() const { return judge->claims()[verdicts->broken()->claim]; }
+void World::set_quiet_since(Duration since, bool beside) {
+  if (since == quiet_since() && !beside) return;
+  const bool has_begun = since <= now_;
+  checkers_.set_quiet(since, beside, has_begun ? nodes_.last_late_event(queue_, network(), now_) : Duration(0));
+  if (has_begun && checkers_.has_open_deadlines() && nodes_.size() > 0) check_cluster({0});
+}
 
-void World::report_violation(const JudgeBox& box) {
-  const Verdicts::Broken& broken = *box.verdicts->broken();
-  fail({std::string(box.violated().name), broken.node, now_, events_, broken.evidence, std::nullopt, broken.cites});
+void World::settle_history() {
+  if (violation_ == nullptr) history_checker_.settle(context());
+}
+
+void World::settle_claims() {
+  checkers_.check_deadlines(context(), *this);
+  if (*director_) director_.write()->settle(*this);
 }
 
 void World::fail(Violation violation) {
   if (violation_ != nullptr) return;
   violation_ = std::make_shared<const Violation>(std::move(violation));
-  if (observer_.pointer != nullptr) observer_.pointer->on_violation(*this, *violation_);
+  if (observer() != nullptr) observer()->on_violation(*this, *violation_);
 }
 
-/// An event is late if it is due after one that began now would be.
-Duration World::last_late_event() const {
-  Duration last{};
-  for_each_pending([&](const PendingEvent& event) {
-    if (event.kind != EventKind::deliver && event.kind != EventKind::durable) return;
-    const bool is_sync = event.kind == EventKind::durable;
-    const Spread& usual = is_sync ? nodes_[event.node.value]->sync : network_->link(event.from, event.node).latency;
-    if (event.at > now_ + usual.upper()) last = std::max(last, event.at);
-  });
-  return last;
-}
-
-void World::set_quiet_since(Duration since, bool beside) {
-  if (since == quiet_.since && !beside) return;
-  quiet_ = {since, quiet_.number + 1, beside, since <= now_ ? last_late_event() : Duration(0)};
-  eventuals_open_ = !eventuals_.empty();
-  if (eventuals_open_ && since <= now_ && !nodes_.empty()) judge_status({0});
-}
-
-bool World::awaits_liveness() const {
-  return std::ranges::any_of(eventuals_, [&](const Eventual& each) {
-    return !each.coming.is_settled(quiet_) && !judges_[each.judge]->verdicts->marks()[each.claim].excused;
-  });
-}
-
-std::optional<Duration> World::unmet_deadline() const {
-  std::optional<Duration> longest;
-  for (const Eventual& each : eventuals_)
-    if (const Verdicts::Mark& mark = judges_[each.judge]->verdicts->marks()[each.claim];
-        !mark.has_held && !mark.excused)
-      longest = std::max(longest.value_or(each.within), each.within);
-  return longest;
-}
-
-void World::judge_eventually() {
-  if (quiet_.since > now_) return;
-  eventuals_open_ = false;
-  for (Eventual& eventual : eventuals_) {
-    if (eventual.coming.is_settled(quiet_)) continue;
-    eventuals_open_ = true;
-    const JudgeBox& box = *judges_[eventual.judge];
-    const Verdicts::Mark& mark = box.verdicts->marks()[eventual.claim];
-    if (mark.excused) {
-      eventual.coming.put_off(quiet_, now_);
-      continue;
-    }
-    if (eventual.coming.judge(mark.holds, quiet_, now_, eventual.within)) continue;
-    whereabouts->judge = eventual.judge;
-    whereabouts->doing = Whereabouts::Doing::judging;
-    const std::string why = box.judge->why_not(eventual.claim, *this, now_);
-    whereabouts->doing = Whereabouts::Doing::nothing;
-    const std::string_view name = box.judge->claims()[eventual.claim].name;
-    std::string evidence = fmt::format("not true within {} after {}{}{}", print_duration(eventual.within),
-                                       print_duration(eventual.coming.since()), why.empty() ? "" : ": ", why);
-    if (!setup_->parts.confirm_timeout || setup_->parts.confirm_timeout(name, evidence))
-      fail({std::string(name), no_node, now_, events_, std::move(evidence)});
-    else
-      eventual.coming.put_off(quiet_, now_);
-  }
+std::vector<ClaimReport> World::claims() const {
+  std::vector<ClaimReport> reports = checkers_.reports();
+  if (const std::optional<ClaimReport> linearizable = history_checker_.report()) reports.push_back(*linearizable);
+  return reports;
 }
 
 bool World::timer_is_late(NodeId node) const {
   // After a freeze, which brings choices of its own, no message takes time: a timer that is due now has been overtaken.
-  const Duration due = choices_ == setup_->choices ? now_ - Duration(1) : now_;
-  // The queue does not keep the timers of a twin until they fire.
-  const auto is_late = [due](const TimerSlot& slot) { return slot.armed && slot.due <= due; };
-  if (up(node)) return std::ranges::any_of(nodes_[node.value]->timers, is_late);
-  bool late = false;
-  for_each_pending([&](const PendingEvent& event) {
-    late |= event.kind == EventKind::timer && event.node == node && event.at <= due;
-  });
-  return late;
+  const bool is_frozen = &choices_.source() != setup_->choices.get();
+  return nodes_.has_timer_due(queue_, node, is_frozen ? now_ : now_ - Duration(1));
 }
 
 bool World::parted(NodeId a, NodeId b) const {
-  const auto is_held = [this](NodeId id) {
-    const Node& node = *nodes_[id.value];
-    if (node.status == Status::up) return node.disk.stalls > 0;
-    return node.status != Status::halted || node.disk.damaged() || node.disk.full;
-  };
-  return is_held(a) || is_held(b) || (a != b && (network_->is_blocked(a, b) || network_->is_blocked(b, a)));
+  if (nodes_[a].is_kept_from_work() || nodes_[b].is_kept_from_work()) return true;
+  return a != b && (network().is_blocked(a, b) || network().is_blocked(b, a));
 }
 
-void World::settle_claims() {
-  judge_eventually();
-  if (*director_) director_.write()->settle(*this);
+// --- What the parts report
+
+void World::on_send(const Packet& packet) {
+  ++counters_.sent;
+  if (observer() != nullptr) observer()->on_send(*this, packet.id, packet.link, packet.message, packet.id);
+  if (reports_messages_) scratch_->sent.push_back({packet.link, packet.message});
 }
 
-std::vector<ClaimReport> World::claims() const {
-  std::vector<ClaimReport> reports;
-  std::size_t count = 1;
-  for (const Cow<JudgeBox>& box : judges_) count += box->verdicts->marks().size();
-  reports.reserve(count);
-  for (std::size_t j = 0; j < judges_.size(); ++j) {
-    const JudgeBox& box = *judges_[j];
-    const auto infos = box.judge->claims();
-    const auto marks = box.verdicts->marks();
-    for (std::size_t i = 0; i < infos.size(); ++i) {
-      ClaimReport report{infos[i],       marks[i].checks, marks[i].ignored,
-                         marks[i].holds, marks[i].broken, marks[i].excused};
-      for (const Eventual& eventual : eventuals_) {
-        if (eventual.judge != j || eventual.claim != i) continue;
-        report.came_true = eventual.coming.holds(quiet_);
-        report.holds = report.came_true || (marks[i].excused && marks[i].holds);
-      }
-      reports.push_back(report);
-    }
-  }
-  // Judged only while every part of it could be: what was given up on is not said to hold.
-  if (const history::Monitor* judge = monitor()) {
-    const bool gave_up = judge->verdict() == history::Verdict::unknown;
-    reports.push_back({linearizable_claim, gave_up ? 0 : judge->judged(), false, false, false});
-  }
-  return reports;
+void World::on_inject(const Packet& packet) {
+  digest_.add_message(packet.message);
+  if (observer() != nullptr) observer()->on_send(*this, packet.id, packet.link, packet.message, packet.id);
 }
 
-bool World::recall(Remembered& memory) const {
-  return std::ranges::all_of(judges_, [&](const Cow<JudgeBox>& box) { return memory.read(*box->judge); });
+void World::on_duplicate(const Packet& copy, SendId original) {
+  digest_.add_duplicate(copy.id, original);
+  if (observer() != nullptr) observer()->on_send(*this, copy.id, copy.link, copy.message, original);
 }
 
-Digest World::state_digest() const {
-  DigestSink sink;
-  for (const Cow<Node>& node : nodes_) {
-    encode(sink, node->status);
-    if (node->process) node->process->digest(sink);
-    encode(sink, node->disk.appended());
-    encode(sink, node->disk.truly_durable());
-  }
-  return sink.digest();
+void World::on_loss(const Packet& packet, Loss why, bool at_receiver) {
+  ++counters_.lost[static_cast<std::size_t>(why)];
+  if (observer() != nullptr) observer()->on_lost(*this, packet.id, packet.link, packet.message, why, at_receiver);
+  if (!reports_messages_) return;
+  scratch_->lost.push_back({packet.link, packet.message});
+  Director::Happening loss{.node = packet.link.to};
+  if (at_receiver) tell_director(loss);
+}
+
+void World::on_status(NodeId node, Status status, std::string_view why) {
+  const std::string_view change = status == Status::up ? "resume" : status == Status::paused ? "pause" : "down";
+  digest_.add_fault(now_, name_hash(change), node);
+  if (observer() != nullptr) observer()->on_status(*this, node, status, why);
+  check_cluster(node);
+}
+
+void World::on_choice(NodeId node, const Site& site, std::uint32_t count, std::uint32_t value) {
+  if (observer() != nullptr) observer()->on_choice(*this, node, site, count, value);
 }
 
 }  // namespace orrery::sim

@@ -1,4 +1,4 @@
-// Applies the effects of one process outside the simulator, as World::apply() does for a simulated node. It keeps the
+// Applies the effects of one process outside the simulator, as World does for a simulated node. It keeps the
 // timers and the sends that wait for the disk, and delegates all other effects to its Surroundings.
 #pragma once
 
