@@ -5,10 +5,18 @@
 #include <set>
 #include <utility>
 
+#include "sim/faults/fault_targets.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
 namespace {
+
+/// How far a clock of this drift gets ahead of true time.
+Duration ahead_after(Duration time, std::int64_t ppm) {
+  constexpr std::int64_t million = 1'000'000;
+  return Duration(time.count() / million * ppm + time.count() % million * ppm / million);
+}
 
 /// Whether the wall clocks of servers stay together as closely as the plan says, whatever luck brings.
 bool clocks_agree(const World& world, const Plan& plan, const Harm& harm) {
@@ -34,9 +42,39 @@ bool clocks_agree(const World& world, const Plan& plan, const Harm& harm) {
 
 }  // namespace
 
-Duration ahead_after(Duration time, std::int64_t ppm) {
-  constexpr std::int64_t million = 1'000'000;
-  return Duration(time.count() / million * ppm + time.count() % million * ppm / million);
+bool is_limited_by_budget(const Plan& plan, const Action& action) {
+  const BudgetUse use = fault_kind(action.verb).budget;
+  const bool uses_budget =
+      harms_nodes(plan, action.verb) || use == BudgetUse::links || (use == BudgetUse::clocks && plan.budget.clock);
+  if (action.is_step || !uses_budget) return false;
+  return action.every || action.chance || any_selector(action, leaves_to_luck) ||
+         (action.verb == Verb::partition && action.shape != PartitionShape::groups);
+}
+
+bool harms_nodes(const Plan& plan, Verb verb) {
+  const BudgetUse use = fault_kind(verb).budget;
+  return use == BudgetUse::nodes ||
+         (use == BudgetUse::blocking_nodes && std::ranges::any_of(plan.nodes, &NodeSetup::disk_blocks));
+}
+
+Harm clock_harm(const Action& action, std::span<const NodeId> nodes, Duration lasting) {
+  Harm harm;
+  const auto shift = [&](Duration least, Duration most) {
+    for (const NodeId node : nodes) harm.shifts.push_back({node, least, most});
+  };
+  if (action.verb != Verb::clock_jump) {
+    harm.lasting = lasting;
+    shift(ahead_after(lasting, action.ppm.lo), ahead_after(lasting, action.ppm.hi));
+  } else if (action.clock != ClockKind::monotonic) {
+    constexpr std::uint32_t lowest = 0x8000'0000U;
+    shift(action.by.at(lowest), action.by.upper());
+  }
+  return harm;
+}
+
+bool has_room_to_crash(const World& world, std::span<const NodeId> nodes) {
+  const auto is_running = [&](NodeId node) { return world.node(node).status != Status::crashed; };
+  return static_cast<std::uint32_t>(std::ranges::count_if(nodes, is_running)) <= world.room_for_crashes();
 }
 
 bool within_budget(const World& world, const Plan& plan, const Harm& harm) {

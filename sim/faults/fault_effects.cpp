@@ -1,12 +1,15 @@
-// effect_of() pairs the start of each kind of fault with its end. What the machine or the file system of an unmodified
-// binary receives in addition follows from the kind's row in sim/plan/fault_kinds.cpp.
+// effect_of() has all that is special to a kind of fault: its start, its end, and when it has an effect. What the
+// machine or the file system of an unmodified binary receives in addition follows from its row in
+// sim/plan/fault_kinds.cpp.
 #include "sim/faults/fault_effects.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "sim/faults/message_faults.hpp"
+#include "sim/faults/syscall_traps.hpp"
 #include "sim/plan/fault_kinds.hpp"
 #include "sim/plan/syscall_trigger.hpp"
 
@@ -17,10 +20,9 @@ constexpr Site site_ppm("fault.ppm");
 constexpr Site site_by("fault.by");
 constexpr Site site_record("fault.record");
 constexpr Site site_machine("fault.machine");
-constexpr std::uint32_t normal_speed = 1000;  // as Action::factor
 
 std::uint64_t& handle_of(const Injection& fault) {
-  fault.instance.handles.resize(fault.instance.units);
+  fault.instance.handles.resize(fault.instance.units());
   return fault.instance.handles[fault.unit];
 }
 
@@ -28,6 +30,8 @@ bool is_reapplied(const Injection& fault) { return fault.instance.states[fault.u
 
 /// If the node has restarted since the fault began, its state is no longer this fault's to undo.
 bool is_same_boot(const Injection& fault) { return fault.world.node(fault.node).boot == handle_of(fault); }
+
+// --- Starts and ends
 
 void crash_node(const Injection& fault) {
   std::uint32_t& crashes = fault.crashes[fault.node.value];
@@ -38,6 +42,10 @@ void crash_node(const Injection& fault) {
 
 void end_crash(const Injection& fault) {
   if (is_same_boot(fault) && --fault.crashes[fault.node.value] == 0) fault.world.restart(fault.node);
+}
+
+void note_if_down(const Injection& fault) {
+  if (fault.world.node(fault.node).is_down()) fault.instance.missed.push_back(fault.node);
 }
 
 void pause_node(const Injection& fault) {
@@ -58,7 +66,7 @@ void block_links(const Injection& fault, std::vector<Link> links) {
   handle_of(fault) = fault.world.change_network().lay(std::move(links), change);
 }
 
-void cut_links(const Injection& fault) { block_links(fault, fault.instance.links); }
+void cut_links(const Injection& fault) { block_links(fault, fault.instance.targets.links); }
 
 void isolate_node(const Injection& fault) {
   std::vector<Link> links;
@@ -71,7 +79,7 @@ void isolate_node(const Injection& fault) {
 }
 
 void degrade_links(const Injection& fault) {
-  handle_of(fault) = fault.world.change_network().lay(fault.instance.links, fault.action.change);
+  handle_of(fault) = fault.world.change_network().lay(fault.instance.targets.links, fault.action.change);
 }
 
 void restore_links(const Injection& fault) { fault.world.change_network().lift(handle_of(fault)); }
@@ -116,16 +124,29 @@ void misdirect_record(const Injection& fault) {
   if (records.size() == 2) fault.world.disk(fault.node).misdirect(records[0], records[1]);
 }
 
+void fill_disk(const Injection& fault) { fault.world.disk(fault.node).full = true; }
+
+void free_disk(const Injection& fault) { fault.world.disk(fault.node).full = false; }
+
 void wipe_disk(const Injection& fault) {
   fault.world.disk(fault.node).wipe();
   fault.world.disk(fault.node).mark_damaged();
 }
 
+Duration draw_jump(const Injection& fault) {
+  const Spread& by = fault.action.by;
+  return by.at(by.is_fixed() ? 0 : fault.world.pick(site_by, mix(fault.action.key, fault.node.value), full_range));
+}
+
+void choose_jump(const Injection& fault) {
+  fault.instance.handles.push_back(static_cast<std::uint64_t>(draw_jump(fault).count()));
+}
+
 /// The size has been chosen already if the fault's label reports it. A monotonic clock never goes back.
 void jump_clock(const Injection& fault) {
   const std::vector<std::uint64_t>& chosen = fault.instance.handles;
-  const Duration by = fault.unit < chosen.size() ? Duration(static_cast<std::int64_t>(chosen[fault.unit]))
-                                                 : draw_jump(fault.world, fault.action, fault.node);
+  const Duration by =
+      fault.unit < chosen.size() ? Duration(static_cast<std::int64_t>(chosen[fault.unit])) : draw_jump(fault);
   if (fault.action.clock != ClockKind::wall) fault.world.jump_monotonic(fault.node, std::max(by, Duration(0)));
   if (fault.action.clock != ClockKind::monotonic) fault.world.jump_wall(fault.node, by);
 }
@@ -137,6 +158,10 @@ void drift_clock(const Injection& fault) {
     handle_of(fault) =
         static_cast<std::uint64_t>(ppm.at(ppm.is_fixed() ? 0 : fault.world.pick(site_ppm, key, full_range)));
   fault.world.set_drift(fault.node, static_cast<std::int64_t>(handle_of(fault)));
+}
+
+void end_drift(const Injection& fault) {
+  fault.world.set_drift(fault.node, fault.plan->nodes[fault.node.value].drift_ppm);
 }
 
 void pin_choice(const Injection& fault) {
@@ -159,7 +184,7 @@ void begin_machine_fault(const Injection& fault, MachineFault planned) {
   if (machine == nullptr || planned.kind == trap_kind) return;  // a trap is set before its fault starts
   planned.key = fault.instance.number;
   planned.seed = fault.world.pick(site_machine, mix(fault.action.key, fault.node.value), full_range);
-  planned.names = fault.instance.names;
+  planned.names = fault.instance.targets.peers;
   machine->begin_fault(planned);
 }
 
@@ -168,10 +193,72 @@ void end_machine_fault(const Injection& fault) {
   fault.world.wake_machine(fault.node);
 }
 
+// --- Whether a fault has an effect
+
+/// A paused node counts, and so does one that is about to boot for the first time.
+bool is_booted(const World& world, NodeId id) {
+  const Node& node = world.node(id);
+  return node.boot == 0 || node.status == Status::up || node.status == Status::paused;
+}
+
+/// A node stays booted while `terminate` keeps its program stopped.
+bool is_alive(const World& world, NodeId id) {
+  const NodeMachine* const machine = world.machine_of(id);
+  return is_booted(world, id) && (machine == nullptr || !machine->is_terminated());
+}
+
+/// The files of an unmodified binary are not visible here, and are assumed to exist.
+template <std::uint64_t wanted, bool checkpoint = false>
+bool has_durable_records(const Injection& fault) {
+  return fault.world.machine_of(fault.node) != nullptr ||
+         durable_records(fault.world.node(fault.node).disk, checkpoint).count >= wanted;
+}
+
+bool changes_next_start(const Action& action) {
+  return action.machine &&
+         (!action.machine->command.empty() || !action.machine->image.empty() || action.machine->new_address);
+}
+
+bool hits_live_target(const Injection& fault) { return fault.node == no_node || is_alive(fault.world, fault.node); }
+
+bool hits_live_link(const Injection& fault) {
+  return std::ranges::any_of(fault.instance.targets.links, [&](Link link) {
+    return is_alive(fault.world, link.from) && is_alive(fault.world, link.to);
+  });
+}
+
+/// A second crash or pause of a node matters once it outlasts the first.
+bool is_only_crash(const Injection& fault) { return is_same_boot(fault) && fault.crashes[fault.node.value] == 1; }
+
+bool is_only_pause(const Injection& fault) {
+  const Node& node = fault.world.node(fault.node);
+  return is_same_boot(fault) && is_alive(fault.world, fault.node) && node.pauses == (node.blocked ? 2U : 1U);
+}
+
+/// A full disk may halt the node as that boots.
+bool hits_live_or_halted_node(const Injection& fault) {
+  return is_alive(fault.world, fault.node) || fault.world.node(fault.node).status == Status::halted;
+}
+
+bool has_any_records(const Injection& fault) {
+  return has_durable_records<1, true>(fault) || fault.world.node(fault.node).disk.unsynced() > 0;
+}
+
+/// Only the wall clock survives a crash.
+bool hits_running_clock(const Injection& fault) {
+  return fault.action.clock != ClockKind::monotonic || is_alive(fault.world, fault.node);
+}
+
+bool hits_any_node(const Injection&) { return true; }
+
+// --- The kinds of fault
+
 /// Null stands for nothing to do.
 struct FaultEffect {
   void (*start)(const Injection&) = nullptr;
   void (*end)(const Injection&) = nullptr;
+  bool (*has_effect)(const Injection&) = hits_live_target;
+  void (*prepare)(const Injection&) = nullptr;
 };
 
 template <RuleVerb verb>
@@ -181,26 +268,27 @@ constexpr FaultEffect message_effect{[](const Injection& fault) { start_message_
 FaultEffect effect_of(Verb verb) {
   switch (verb) {
     case Verb::crash:
-      return {crash_node, end_crash};
+      return {crash_node, end_crash, is_only_crash};
     case Verb::restart:
-      return {[](const Injection& fault) { fault.world.restart(fault.node); }};
+      return {.start = [](const Injection& fault) { fault.world.restart(fault.node); },
+              .has_effect = [](const Injection& fault) { return !is_booted(fault.world, fault.node); }};
     case Verb::pause:
-      return {pause_node, end_pause};
+      return {pause_node, end_pause, is_only_pause, note_if_down};
     case Verb::slow:
       return {[](const Injection& fault) { fault.world.set_slowness(fault.node, fault.action.factor); },
-              [](const Injection& fault) { fault.world.set_slowness(fault.node, normal_speed); }};
+              [](const Injection& fault) { fault.world.set_slowness(fault.node, Node::normal_speed); }};
     case Verb::erring:
       return {[](const Injection& fault) { fault.world.set_erring(fault.node, fault.action.share); },
               [](const Injection& fault) { fault.world.set_erring(fault.node, 0); }};
     case Verb::replace:
-      return {[](const Injection& fault) { fault.world.replace(fault.node); }};
+      return {.start = [](const Injection& fault) { fault.world.replace(fault.node); }, .has_effect = hits_any_node};
     case Verb::partition:
     case Verb::cut:
-      return {cut_links, restore_links};
+      return {cut_links, restore_links, hits_live_link};
     case Verb::isolate:
       return {isolate_node, restore_links};
     case Verb::degrade:
-      return {degrade_links, restore_links};
+      return {degrade_links, restore_links, hits_live_link};
     case Verb::drop:
       return message_effect<RuleVerb::drop>;
     case Verb::delay:
@@ -220,23 +308,21 @@ FaultEffect effect_of(Verb verb) {
           [](const Injection& fault) { fault.world.set_sync(fault.node, fault.action.sync); },
           [](const Injection& fault) { fault.world.set_sync(fault.node, fault.plan->nodes[fault.node.value].sync); }};
     case Verb::disk_rot:
-      return {rot_records};
+      return {.start = rot_records, .has_effect = has_durable_records<1, true>};
     case Verb::disk_lose:
-      return {lose_records};
+      return {.start = lose_records, .has_effect = has_durable_records<1>};
     case Verb::disk_misdirect:
-      return {misdirect_record};
+      return {.start = misdirect_record, .has_effect = has_durable_records<2>};
     case Verb::disk_full:
+      return {fill_disk, free_disk, hits_live_or_halted_node};
     case Verb::disk_error:
-      return {[](const Injection& fault) { fault.world.disk(fault.node).full = true; },
-              [](const Injection& fault) { fault.world.disk(fault.node).full = false; }};
+      return {fill_disk, free_disk};
     case Verb::disk_wipe:
-      return {wipe_disk};
+      return {.start = wipe_disk, .has_effect = has_any_records};
     case Verb::clock_jump:
-      return {jump_clock};
+      return {.start = jump_clock, .has_effect = hits_running_clock, .prepare = choose_jump};
     case Verb::clock_drift:
-      return {drift_clock, [](const Injection& fault) {
-                fault.world.set_drift(fault.node, fault.plan->nodes[fault.node.value].drift_ppm);
-              }};
+      return {drift_clock, end_drift, hits_any_node};  // the wall clock runs while its node is down
     case Verb::pin:
       return {pin_choice};
     case Verb::load:
@@ -245,7 +331,8 @@ FaultEffect effect_of(Verb verb) {
       return {[](const Injection& fault) { fault.scripts.open(fault.world, fault.action.script); }};
     case Verb::terminate:
       return {[](const Injection& fault) { fault.world.set_terminated(fault.node, true); },
-              [](const Injection& fault) { fault.world.set_terminated(fault.node, false); }};
+              [](const Injection& fault) { fault.world.set_terminated(fault.node, false); },
+              [](const Injection& fault) { return is_booted(fault.world, fault.node); }};
     case Verb::exec:
     case Verb::dns_slow:
     case Verb::dns_fail:
@@ -260,79 +347,15 @@ FaultEffect effect_of(Verb verb) {
   return {};
 }
 
-/// A paused node counts, and so does one that is about to boot for the first time.
-bool is_booted(const World& world, NodeId id) {
-  const Node& node = world.node(id);
-  return node.boot == 0 || node.status == Status::up || node.status == Status::paused;
-}
-
-/// A node stays booted while `terminate` keeps its program stopped.
-bool is_alive(const World& world, NodeId id) {
-  const NodeMachine* const machine = world.machine_of(id);
-  return is_booted(world, id) && (machine == nullptr || !machine->is_terminated());
-}
-
-/// The files of an unmodified binary are not visible here, and are assumed to exist.
-bool has_durable_records(const Injection& fault, std::uint64_t wanted, bool checkpoint = false) {
-  return fault.world.machine_of(fault.node) != nullptr ||
-         durable_records(fault.world.node(fault.node).disk, checkpoint).count >= wanted;
-}
-
-bool changes_next_start(const Action& action) {
-  return action.machine &&
-         (!action.machine->command.empty() || !action.machine->image.empty() || action.machine->new_address);
-}
-
 }  // namespace
 
-bool would_take_effect(const Injection& fault) {
-  const World& world = fault.world;
-  switch (fault.action.verb) {
-    case Verb::restart:
-      return !is_booted(world, fault.node);
-    case Verb::disk_rot:
-      return has_durable_records(fault, 1, true);
-    case Verb::disk_lose:
-      return has_durable_records(fault, 1);
-    case Verb::disk_misdirect:
-      return has_durable_records(fault, 2);
-    case Verb::disk_wipe:
-      return has_durable_records(fault, 1, true) || world.node(fault.node).disk.unsynced() > 0;
-    case Verb::clock_jump:  // only the wall clock survives a crash
-      return fault.action.clock != ClockKind::monotonic || is_alive(world, fault.node);
-    case Verb::replace:
-      return true;
-    default:
-      return fault.node == no_node || is_alive(world, fault.node);
-  }
+void prepare_effect(const Injection& fault) {
+  if (const auto prepare = effect_of(fault.action.verb).prepare) prepare(fault);
 }
 
-bool is_taking_effect(const Injection& fault) {
-  const World& world = fault.world;
-  const FaultTarget target = fault_kind(fault.action.verb).target;
-  if (target == FaultTarget::link || target == FaultTarget::partition)
-    return std::ranges::any_of(fault.instance.links,
-                               [&](Link link) { return is_alive(world, link.from) && is_alive(world, link.to); });
-  if (target != FaultTarget::nodes || changes_next_start(fault.action)) return true;
-  const Node& node = world.node(fault.node);
-  switch (fault.action.verb) {
-    case Verb::crash:  // a second crash or pause matters once it outlasts the first
-      return is_same_boot(fault) && fault.crashes[fault.node.value] == 1;
-    case Verb::pause:
-      return is_same_boot(fault) && is_alive(world, fault.node) && node.pauses == (node.blocked ? 2U : 1U);
-    case Verb::terminate:
-      return is_booted(world, fault.node);
-    case Verb::disk_full:  // it may halt the node as that boots
-      return is_alive(world, fault.node) || node.status == Status::halted;
-    case Verb::clock_drift:  // the wall clock runs while its node is down
-      return true;
-    default:
-      return is_alive(world, fault.node);
-  }
-}
-
-Duration draw_jump(World& world, const Action& action, NodeId node) {
-  return action.by.at(action.by.is_fixed() ? 0 : world.pick(site_by, mix(action.key, node.value), full_range));
+bool has_effect(const Injection& fault) {
+  if (fault.action.lasts() && changes_next_start(fault.action)) return true;
+  return effect_of(fault.action.verb).has_effect(fault);
 }
 
 void start_effect(const Injection& fault) {

@@ -55,21 +55,21 @@ std::string details_of(const MachineFault& fault) {
 
 /// The groups of nodes that a partition, an isolation or a cut separates.
 std::vector<std::vector<NodeId>> sides_of(const World& world, const Action& action, const FaultInstance& instance) {
-  std::vector<std::vector<NodeId>> groups = instance.groups;
+  std::vector<std::vector<NodeId>> groups = instance.targets.groups;
   if (action.verb == Verb::isolate) {
-    for (const NodeId node : instance.nodes) groups.push_back({node});
+    for (const NodeId node : instance.targets.nodes) groups.push_back({node});
     std::vector<NodeId> rest;
     for (std::uint32_t i = 0; i < world.node_count(); ++i)
-      if (!contains(instance.nodes, NodeId{i})) rest.push_back({i});
+      if (!contains(instance.targets.nodes, NodeId{i})) rest.push_back({i});
     if (!rest.empty()) groups.push_back(std::move(rest));
     // What it sends arrives nowhere, or nothing arrives there: read from the sender on.
     if (action.direction == Direction::in) std::ranges::reverse(groups);
   }
-  if (action.verb == Verb::cut && !instance.links.empty()) {
+  if (action.verb == Verb::cut && !instance.targets.links.empty()) {
     groups.assign(2, {});
-    for (auto link = instance.links.begin(); link != instance.links.end(); ++link) {
+    for (auto link = instance.targets.links.begin(); link != instance.targets.links.end(); ++link) {
       const bool is_way_back =
-          action.link.both_ways && std::find(instance.links.begin(), link, Link{link->to, link->from}) != link;
+          action.link.both_ways && std::find(instance.targets.links.begin(), link, Link{link->to, link->from}) != link;
       if (is_way_back) continue;
       const auto is_in = [&](std::size_t side, NodeId node) { return contains(groups[side], node); };
       // Of a cut both ways a pair may come with its second side first.
@@ -111,10 +111,10 @@ std::string parameters_text(const Plan& plan, const FaultInstance& instance) {
       label += " " + text_of(action.sync);
       break;
     case Verb::clock_jump:
-      if (instance.handles.size() < instance.units) {
+      if (instance.handles.size() < instance.units()) {
         label += " by " + text_of(action.by);
       } else {
-        for (std::uint32_t unit = 0; unit < instance.units; ++unit)
+        for (std::uint32_t unit = 0; unit < instance.units(); ++unit)
           label += (unit == 0 ? " " : ", ") + jump_text(Duration(static_cast<std::int64_t>(instance.handles[unit])));
       }
       break;
@@ -161,8 +161,8 @@ std::string fault_label(const World& world, const Plan& plan, const FaultInstanc
     list(groups[i]);
   }
   label += parameters_text(plan, instance);
-  if (!instance.names.empty()) label += " of";
-  list(instance.names);
+  if (!instance.targets.peers.empty()) label += " of";
+  list(instance.targets.peers);
   if (action.machine && !action.machine->syscall.empty()) label += " after " + action.machine->syscall;
   if (action.machine) label += details_of(*action.machine);
   return action.path.empty() ? label : label + " " + action.path;
@@ -172,7 +172,7 @@ std::string fault_label(const World& world, const Plan& plan, const FaultInstanc
 
 void report_fault(World& world, const Plan& plan, const FaultInstance& instance, bool start) {
   if (world.observer() == nullptr) return;
-  std::vector<NodeId> targets = instance.nodes;
+  std::vector<NodeId> targets = instance.targets.nodes;
   std::erase_if(targets, [&](NodeId node) { return contains(instance.missed, node); });
   if (targets.empty() && !instance.missed.empty()) return;
   const Action& action = plan.faults[instance.action];

@@ -1,7 +1,7 @@
 // Describes faults for traces, reports and diagrams.
 #pragma once
 
-#include "sim/faults/fault_effects.hpp"
+#include "sim/faults/fault_instance.hpp"
 
 namespace orrery::sim {
 

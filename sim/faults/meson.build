@@ -1,5 +1,6 @@
 # The fault injector: a plan's faults, scripts, steps and questions, and the conditions that they wait for.
 sim_faults_sources = files(
+  'active_faults.cpp',
   'budget.cpp',
   'early_end.cpp',
   'evaluate.cpp',
@@ -8,13 +9,13 @@ sim_faults_sources = files(
   'fault_effects.cpp',
   'fault_notes.cpp',
   'fault_targets.cpp',
-  'fault_traps.cpp',
-  'fault_watch.cpp',
+  'fault_triggers.cpp',
   'faults.cpp',
   'message_faults.cpp',
   'phase_follower.cpp',
   'plan_director.cpp',
   'scripts.cpp',
+  'syscall_traps.cpp',
   'watched_questions.cpp',
   'watchlist.cpp',
   'written_claims.cpp',

@@ -36,7 +36,7 @@ void add_message_rule(const Injection& fault, RuleVerb verb) {
   }
   if (action.messages.link) {
     rule.links.resize(std::size_t{world.node_count()} * world.node_count());
-    for (const Link link : fault.instance.links)
+    for (const Link link : fault.instance.targets.links)
       rule.links[std::size_t{link.from.value} * world.node_count() + link.to.value] = true;
   }
   rule.share = action.share;

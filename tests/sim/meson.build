@@ -1,6 +1,10 @@
 runners += {'sim': [files(
   'front_doors_test.cpp',
+  'faults/active_faults_test.cpp',
+  'faults/fault_targets_test.cpp',
+  'faults/fault_triggers_test.cpp',
   'faults/faults_test.cpp',
+  'faults/syscall_traps_test.cpp',
   'language/condition_test.cpp',
   'language/decimal_test.cpp',
   'language/nearest_test.cpp',
