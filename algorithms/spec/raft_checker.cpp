@@ -1,14 +1,20 @@
 // Applies each record to its server, hands the change to the safety rules, and checks the one liveness rule itself.
 #include "algorithms/spec/raft_checker.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "algorithms/spec/raft_ballots.hpp"
+#include "algorithms/spec/raft_catch_up.hpp"
 #include "algorithms/spec/raft_leaders.hpp"
 #include "algorithms/spec/raft_logs.hpp"
 
 namespace orrery::spec {
 namespace {
+
+/// Records do not say what the election timeout is. This is the default of etcd and of hashicorp/raft.
+constexpr std::chrono::seconds usual_election_timeout{1};
 
 class RaftChecker final : public RecordChecker {
  public:
@@ -27,8 +33,12 @@ class RaftChecker final : public RecordChecker {
       if (const auto* const send = std::get_if<Send>(&effect)) add_send(step.node, *send);
     }
     if (servers_.contains(step.node)) ballots_.set_durable(step.node, step.world.truly_durable(step.node));
-    if (changes_faults(step)) due_index_ = logs_.committed_index();
-    if (changes_faults(step) || reports<RaftRecord>(step)) check_catching_up(step.world, verdicts);
+    if (changes_faults(step)) {
+      target_.raise(step.now, logs_.committed_index());
+      target_.on_faults_changed();
+    }
+    if (changes_faults(step) || reports<RaftRecord>(step) || target_.needs_check(step.now))
+      check_catching_up(step, verdicts);
   }
 
   [[nodiscard]] CitedEvidence obstacle(std::size_t, const WorldView& world) const override {
@@ -38,9 +48,9 @@ class RaftChecker final : public RecordChecker {
     const RaftServer& server = servers_.at(behind);
     if (!server.status().role)
       return cited(world, {.reason = "silent"}, "{} has reported no record since it started", behind);
-    return cited(world, {.index = due_index_},
+    return cited(world, {.index = target_.index()},
                  "{} lacks the committed entry {}, although it can reach the leader {}; its commit index is {}", behind,
-                 due_index_, leader, server.status().commit);
+                 target_.index(), leader, server.status().commit);
   }
 
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<RaftChecker>(*this); }
@@ -86,7 +96,9 @@ class RaftChecker final : public RecordChecker {
     RaftServer& server = servers_.try_emplace(step.node, std::string(step.world.name(step.node))).first->second;
     const RaftStatus before = server.status();
     const std::uint64_t base_before = server.base();
+    const std::uint64_t last_before = server.last_index();
     const RaftServer::Entries removed = server.apply(record);
+    if (server.base() > last_before) target_.on_snapshot_installed(step.now, logs_.committed_index());
     if (!server.is_leader() && before.role && server.status().commit > before.commit && record.entries.empty())
       reports_commits_alone_ = true;
     const RaftStep change{step, verdicts, record, servers_, server, before, base_before, removed};
@@ -116,17 +128,21 @@ class RaftChecker final : public RecordChecker {
     });
   }
 
-  void check_catching_up(const WorldView& world, Verdicts& verdicts) const {
-    const NodeId leader = current_leader(world);
+  void check_catching_up(const Step& step, Verdicts& verdicts) {
+    const std::uint64_t committed = logs_.committed_index();
+    target_.advance(step.now, committed);
+    const NodeId leader = current_leader(step.world);
     if (leader == no_node || !is_reported("entries") || !is_reported("commit") || may_be_unreported(leader))
-      verdicts.excuse(RaftRule::catches_up);
-    else
-      verdicts.hold(RaftRule::catches_up, lagging_member(world, leader) == no_node);
+      return verdicts.excuse(RaftRule::catches_up);
+    CatchUpTarget::Followers followers;
+    if (const NodeId behind = lagging_member(step.world, leader); behind != no_node)
+      followers = {false, committed - std::min(committed, servers_.at(behind).status().commit)};
+    target_.report(followers, RaftRule::catches_up, verdicts);
   }
 
   /// Some programs print a record only when they append. If no entry follows, those don't show that they caught up.
   [[nodiscard]] bool may_be_unreported(NodeId leader) const {
-    return !reports_commits_alone_ && servers_.at(leader).last_index() <= due_index_;
+    return !reports_commits_alone_ && servers_.at(leader).last_index() <= target_.index();
   }
 
   /// The running leader with the highest term; no_node if there is none.
@@ -145,7 +161,8 @@ class RaftChecker final : public RecordChecker {
     for (const auto& [node, server] : servers_) {
       const RaftStatus& status = server.status();
       const bool is_member = status.role != RaftRole::shutdown && (!voters || voters->contains(server.id()));
-      const bool has_caught_up = status.role && (status.commit >= due_index_ || logs_.is_in_log(server, due_index_));
+      const std::uint64_t due = target_.index();
+      const bool has_caught_up = status.role && (status.commit >= due || logs_.is_in_log(server, due));
       if (is_member && !has_caught_up && world.up(node) && !world.parted(node, leader)) return node;
     }
     return no_node;
@@ -156,7 +173,7 @@ class RaftChecker final : public RecordChecker {
   RaftBallots ballots_;
   RaftLeaders leaders_;
   RaftLogs logs_;
-  std::uint64_t due_index_ = 0;         // what was committed when the faults last changed
+  CatchUpTarget target_{usual_election_timeout};
   bool reports_commits_alone_ = false;  // a follower has reported a new commit index without entries
 };
 

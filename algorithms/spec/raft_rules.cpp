@@ -46,7 +46,7 @@ const Specification& raft_specification() {
        rule("raft.config_safety", step, "term voters", "Successive configurations overlap",
             "the quorums of a leader's successive configurations overlap (Ongaro's thesis, chapter 4)"),
        rule("raft.catches_up", eventually, "commit entries", "Every connected follower catches up",
-            "every member that can reach the leader gets the entries that were committed before the faults ended",
+            "every member that can reach the leader gets the committed entries, and does not fall behind again",
             std::chrono::seconds(5))});
   return specification;
 }

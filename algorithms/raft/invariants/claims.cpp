@@ -302,8 +302,8 @@ std::span<const ClaimInfo> claim_infos() {
               seconds(5)}),
       titled("All logs converge to the leader's",
              {"raft.logs_converge", eventually,
-              "Every live server's log is a prefix of the latest leader's log: no divergent entries remain "
-              "(LogMatchingProp in the TLA+ specification of Microsoft's CCF).",
+              "Every connected member catches up with the latest leader and stays caught up: it keeps no divergent "
+              "entries, and gets each committed entry within an election timeout, or gains on the leader.",
               seconds(5)}),
       titled("Every membership change completes", {"raft.configuration_settles", eventually,
                                                    "Every membership change completes: the leader does not stay in a "

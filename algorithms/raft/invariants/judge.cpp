@@ -57,7 +57,8 @@ const Snapshot& snapshot_in(const Checkpoint& checkpoint) {
 /// All checkers as one value, which forks of a world share until their next event.
 class Checkers {
  public:
-  void set_founders(const Config& config) {
+  void configure(const Config& config) {
+    liveness_.configure(config);
     ghost_.configurations.write().push_back({{}, founding_configuration(config.founders())});
     ghost_.in_logs.write().push_back({ghost_.configurations->front(), 0});
   }
@@ -105,8 +106,10 @@ class Checkers {
 
     const bool progressed = node.commit_term != commit_term || node.last_term != last_term ||
                             liveness_.catching_up(step.node) != catching_up;
-    if (moved || differs(&Face::config) || progressed || rewritten || step.kind == EventKind::fault)
-      liveness_.check(event);
+    const bool affects_liveness =
+        moved || differs(&Face::config) || progressed || rewritten || step.kind == EventKind::fault;
+    if (affects_liveness) liveness_.check(event);
+    if (affects_liveness || liveness_.needs_convergence_check(step.now)) liveness_.check_convergence(event);
   }
 
   void on_client_step(const Step& step, Verdicts& verdicts, const Config& config, const kv::Client& client) {
@@ -300,7 +303,7 @@ class RaftJudge final : public LivenessCitingJudge {
       : config_(std::move(config)),
         claims_(referee.follows() ? claims_and_rules() : claim_infos()),
         referee_(std::move(referee)) {
-    checkers_.write().set_founders(*config_);
+    checkers_.write().configure(*config_);
   }
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claims_; }

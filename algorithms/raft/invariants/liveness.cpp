@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/cited_evidence.hpp"
+#include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/invariants/membership.hpp"
 
 namespace orrery::raft {
@@ -81,6 +83,46 @@ bool election_is_possible(const ServerEvent& event) {
   });
 }
 
+/// The running members that can reach the leader.
+std::vector<NodeId> connected_members(const Ghost& ghost, const Config& config, const WorldView& world, NodeId leader) {
+  const ServerSet members = world.process(leader).as<Server>()->state.membership->members;
+  std::vector<NodeId> connected;
+  for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank)
+    if (const NodeId server = config.servers[rank];
+        members.has(rank) && ghost.nodes[server.value].started && world.up(server) && !world.parted(leader, server))
+      connected.push_back(server);
+  return connected;
+}
+
+/// A cluster that an operator has forced may lack entries that were committed before.
+LogIndex due_index(const spec::CatchUpTarget& target, const Server& leader) {
+  return std::min(LogIndex{target.index()}, leader.state.log.last_index());
+}
+
+bool installs_snapshot(const Step& step) {
+  return std::ranges::any_of(step.effects, [](const Effect& effect) {
+    const auto* observe = std::get_if<Observe>(&effect);
+    return observe != nullptr && observe->fact.as<SnapshotInstalled>() != nullptr;
+  });
+}
+
+CitedEvidence convergence_obstacle(const spec::CatchUpTarget& target, const Ghost& ghost, const Config& config,
+                                   const WorldView& world, NodeId leader) {
+  const auto& leads = *world.process(leader).as<Server>();
+  for (const NodeId server : connected_members(ghost, config, world, leader)) {
+    const NodeGhost& node = ghost.nodes[server.value];
+    if (!is_prefix_of_leader(ghost, world, server, leads))
+      return cited(world, {.reason = "has_leader"},
+                   "{} is the leader of term {}, but the log of {} differs from the leader's", leader,
+                   leads.state.term.value, server);
+    if (node.last_index < due_index(target, leads))
+      return cited(world, {.index = node.last_index.value + 1, .reason = "follower_behind"},
+                   "{} does not catch up: its log ends at index {}, but the leader {} has committed index {}", server,
+                   node.last_index.value, leader, leads.state.commit_index.value);
+  }
+  return {};
+}
+
 }  // namespace
 
 /// How far a server lags depends on the run, so these terms assume the sizes that a simulated workload reaches.
@@ -124,8 +166,7 @@ void LivenessChecker::check(const ServerEvent& event) const {
   const Config& config = event.config;
   const WorldView& world = event.step.world;
   if (!election_is_possible(event)) {
-    for (const Claim claim :
-         {Claim::leader_elected, Claim::progress, Claim::configuration_settles, Claim::logs_converge})
+    for (const Claim claim : {Claim::leader_elected, Claim::progress, Claim::configuration_settles})
       event.verdicts.excuse(claim);
     return;
   }
@@ -135,7 +176,6 @@ void LivenessChecker::check(const ServerEvent& event) const {
   ServerSet following;
   const bool has_quorum = leads != nullptr && quorum_has_term(ghost, config, world, *leads, term);
   bool caught_up = leads != nullptr;
-  bool converged = true;
   for (std::uint32_t rank = 0; rank < config.servers.size(); ++rank) {
     const NodeId server = config.servers[rank];
     const NodeGhost& node = ghost.nodes[server.value];
@@ -144,19 +184,40 @@ void LivenessChecker::check(const ServerEvent& event) const {
     if (world.parted(leader, server)) continue;
     const bool member = leads->state.membership->members.has(rank);
     caught_up = caught_up && (!member || makes_progress(node, catching_up(server), term, has_quorum));
-    converged = converged && (!member || is_prefix_of_leader(ghost, world, server, *leads));
   }
   event.verdicts.hold(Claim::leader_elected, leads != nullptr && is_quorum(leads->state.membership->voters, following));
   event.verdicts.hold(Claim::progress, caught_up);
   event.verdicts.hold(Claim::configuration_settles,
                       leads != nullptr && leads->state.membership->voters.outgoing.empty());
-  if (leads != nullptr) event.verdicts.hold(Claim::logs_converge, converged);
+}
+
+void LivenessChecker::check_convergence(const ServerEvent& event) {
+  const Ghost& ghost = event.ghost;
+  const WorldView& world = event.step.world;
+  const NodeId leader = latest_leader(ghost, event.config, world);
+  const auto* leads = leader == no_node ? nullptr : world.process(leader).as<Server>();
+  const LogIndex committed = leads == nullptr ? ghost.committed_index() : leads->state.commit_index;
+  if (event.step.kind == EventKind::fault) target_.on_faults_changed();
+  if (installs_snapshot(event.step)) target_.on_snapshot_installed(event.step.now, committed.value);
+  target_.advance(event.step.now, committed.value);
+  if (!election_is_possible(event)) return event.verdicts.excuse(Claim::logs_converge);
+  if (leads == nullptr) return;
+  spec::CatchUpTarget::Followers followers;
+  for (const NodeId server : connected_members(ghost, event.config, world, leader)) {
+    const LogIndex last = ghost.nodes[server.value].last_index;
+    if (last >= due_index(target_, *leads) && is_prefix_of_leader(ghost, world, server, *leads)) continue;
+    const std::uint64_t arrived = world.process(server).as<Server>()->state.snapshots->arrived.size();
+    followers = {false, std::max(followers.entries_missing, committed - std::min(committed, last)),
+                 followers.snapshot_bytes + arrived};
+  }
+  target_.report(followers, Claim::logs_converge, event.verdicts);
 }
 
 CitedEvidence LivenessChecker::obstacle(Claim claim, const Ghost& ghost, const Config& config,
                                         const WorldView& world) const {
   const NodeId leader = latest_leader(ghost, config, world);
   if (leader == no_node) return {"there is no leader", {.reason = "no_leader"}};
+  if (claim == Claim::logs_converge) return convergence_obstacle(target_, ghost, config, world, leader);
   const Term term = ghost.nodes[leader.value].term;
   const auto& leads = *world.process(leader).as<Server>();
   const bool has_quorum = quorum_has_term(ghost, config, world, leads, term);
@@ -170,8 +231,7 @@ CitedEvidence LivenessChecker::obstacle(Claim claim, const Ghost& ghost, const C
     const bool runs = node.started && world.up(server) && !world.parted(leader, server);
     const bool fine = claim == Claim::leader_elected ? follows
                       : claim == Claim::progress ? !runs || makes_progress(node, catching_up(server), term, has_quorum)
-                      : claim == Claim::logs_converge ? !runs || is_prefix_of_leader(ghost, world, server, leads)
-                                                      : true;
+                                                 : true;
     if (fine) continue;
     missing.push_back(world.name(server));
     cites.nodes.push_back(server);
@@ -183,8 +243,6 @@ CitedEvidence LivenessChecker::obstacle(Claim claim, const Ghost& ghost, const C
       return {fmt::format("{}, but is not followed by {}", leading, whom), cites};
     case Claim::progress:
       return {fmt::format("{}, but the commit index of {} has not reached that term", leading, whom), cites};
-    case Claim::logs_converge:
-      return {fmt::format("{}, but the log of {} differs from the leader's", leading, whom), cites};
     case Claim::configuration_settles:
       return {fmt::format("{}, but is still in a joint configuration", leading), cites};
     default:

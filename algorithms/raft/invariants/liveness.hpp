@@ -4,6 +4,7 @@
 #include <string>
 
 #include "algorithms/raft/invariants/server_event.hpp"
+#include "algorithms/spec/raft_catch_up.hpp"
 
 namespace orrery::raft {
 
@@ -12,11 +13,16 @@ namespace orrery::raft {
 
 class LivenessChecker {
  public:
+  /// A follower may lag by an election timeout, in which Raft expects many round trips (§5.6).
+  void configure(const Config& config) { target_ = spec::CatchUpTarget(config.options.election_timeout.max); }
   void on_boot(const ServerEvent& event);
   /// REQUIRES: `event.node` does not reflect the change yet. The same goes for on_log_change().
   void on_role_change(const ServerEvent& event);
   void on_log_change(const ServerEvent& event);
   [[gnu::noinline]] void check(const ServerEvent& event) const;
+  /// Checks `raft.logs_converge`. Call it after check(), and whenever needs_convergence_check().
+  [[gnu::noinline]] void check_convergence(const ServerEvent& event);
+  [[nodiscard]] bool needs_convergence_check(Duration now) const { return target_.needs_check(now); }
   [[nodiscard]] CitedEvidence obstacle(Claim claim, const Ghost& ghost, const Config& config,
                                        const WorldView& world) const;
   /// Whether its log has grown under its current leader.
@@ -28,6 +34,7 @@ class LivenessChecker {
   };
 
   PerReplica<Node> nodes_;
+  spec::CatchUpTarget target_;
 };
 
 }  // namespace orrery::raft

@@ -3,13 +3,16 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include "algorithms/raft/system.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "tests/algorithms/raft/cluster.hpp"
+#include "tests/support/swarm.hpp"
 
 using namespace orrery;
 using namespace orrery::raft;
@@ -31,6 +34,39 @@ TEST_CASE("reordered messages do not cause repeated retransmissions") {
     CHECK(result.as_expected);
     CHECK(result.events < 60'000);
   }
+}
+
+TEST_CASE("a follower must catch up and stay caught up, however large its backlog") {
+  const auto run = [](std::string_view options, std::string_view faults, std::string_view load_until = "25s") {
+    const System* const system = &raft::system();
+    const std::string text = fmt::format(R"({{"name": "behind", "duration": "25s",
+      "system": {{"kind": "raft", "nodes": 3, "pre_vote": true, {}}}, "faults": [{}],
+      "workload": [{{"id": "kv", "kind": "kv", "clients": 8, "rate": "100/s", "mix": {{"put": 1}}, "keys": 100,
+                     "until": "{}"}}]}})",
+                                         options, faults, load_until);
+    const sim::RunResult result = sim::run(scenario::load("behind.json", text, std::span(&system, 1)).front(), 1);
+    CHECK((result.violation || result.remarks.doubts.empty()));
+    return result.violation ? result.violation->claim : "";
+  };
+  const std::string restart = R"({"at": "2s", "crash": "1 of follower", "for": "2s"})";
+  const std::string slow_snapshots = restart + R"(, {"delay": "InstallSnapshot", "by": "400ms", "permanent": true})";
+  SUBCASE("snapshot after snapshot, each within the deadline") {
+    CHECK(run(R"("snapshot_every": 20, "keep_entries": 10, "snapshot_chunk": 1024, "max_entries_in_flight": 10)",
+              slow_snapshots) == "raft.logs_converge");
+  }
+  SUBCASE("one snapshot that takes longer than the deadline") {
+    CHECK(run(R"("snapshot_every": 100, "keep_entries": 10, "snapshot_chunk": 128)", slow_snapshots, "4s") == "");
+  }
+  SUBCASE("a steady lag") {
+    CHECK(run(R"("snapshot_every": 0)", R"({"at": "2s", "delay": "all->n3", "by": "100ms", "permanent": true})") == "");
+  }
+}
+
+TEST_CASE("a follower that needs ever larger snapshots does not pass") {
+  const sim::Plan plan = swarm::load("tests/data/scenarios/raft/snapshot-loop.json").plan;
+  const sim::RunResult result = sim::run(plan, plan.seed);
+  REQUIRE(result.violation);
+  CHECK(result.violation->claim == "raft.logs_converge");
 }
 
 TEST_CASE("no commit is required in a new term before a quorum has caught up") {

@@ -133,6 +133,17 @@ class StateRecords(ScenarioRuns):
         self.violates("raft.catches_up", system([{"raft": "follower", "commit": 2}]), faults=faults)
         self.passes(system([]), faults=faults)
 
+    def test_a_follower_that_stops_following_after_the_faults_is_a_violation(self) -> None:
+        def appends(role: str, count: int) -> list:
+            return [{"raft": role, "term": 1, "commit": i, "from": i + 1, "entries": [[1, i]]} for i in range(count)]
+
+        def system(count: int) -> dict:
+            return printing(n1=appends("leader", 95), n2=appends("follower", 95), n3=appends("follower", count))
+
+        faults = [{"at": "200ms", "pause": "n3", "for": "10ms"}]
+        self.violates("raft.catches_up", system(15), faults=faults)
+        self.passes(system(95), faults=faults)
+
     def test_an_endless_fault_is_accepted_if_only_rules_of_records_have_deadlines(self) -> None:
         self.passes(printing(n1=[]), faults=[{"every": "1s", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
                     check=["programs", "!programs.answers", "!programs.comes_back"])
