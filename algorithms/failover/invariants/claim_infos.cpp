@@ -137,6 +137,13 @@ std::span<const ClaimInfo> claim_infos() {
       titled("Every transfer ends",
              {"failover.transfer_ends", eventually, "An operator's `transfer` eventually succeeds, fails or times out.",
               std::chrono::seconds(10), "workload=operators"}),
+      titled("A healthy replica stays in the in-sync set",
+             {"failover.stays_in_sync",
+              step,
+              "A primary proposes to remove a replica from the in-sync set only if the replica has left an entry "
+              "unacknowledged for `drop_after`.",
+              {},
+              "replication=sync"}),
   };
   static_assert(infos.size() == claim_count);
   return infos;

@@ -82,6 +82,7 @@ bool FailoverJudge::concerns(const Step& step) const {
       return true;
   return std::any_of(step.effects.begin(), step.effects.end(), [&](const Effect& effect) {
     const auto* send = std::get_if<Send>(&effect);
+    if (send != nullptr && send->message.as<Configure>() != nullptr) return true;
     if (send != nullptr) return config_->log != nullptr && Heard::is_decision(send->message);
     return std::holds_alternative<Observe>(effect) || std::holds_alternative<Finish>(effect) ||
            std::holds_alternative<Append>(effect);
@@ -113,6 +114,7 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
   if (config_->is_node(step.node)) {
     judge_promises(step, ghost.nodes[step.node.value], verdicts);
     judge_log(step, ghost, verdicts);
+    ghost.nodes[step.node.value].replicas.check(step, *config_, ghost, verdicts);
   }
   const bool all = std::all_of(ghost.shards.begin(), ghost.shards.end(), [&](const ShardGhost& shard) {
     return shard.serving != no_node && step.world.up(shard.serving);

@@ -43,8 +43,9 @@ enum class Claim : std::uint8_t {
   transferred,
   recovery_blocked,
   transfer_ends,
+  stays_in_sync,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::transfer_ends) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::stays_in_sync) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 /// Judges all of them; what a setting leaves nothing of (fencing `none`) is not judged.

@@ -18,6 +18,7 @@ bool Ghost::recall(Remembered& memory) const {
     const NodeGhost& node = nodes[i];
     memory.note_values("node", i, node.fenced, node.gave_way, node.confirmed, node.confirmed_hash, node.asked,
                        node.overdue);
+    node.replicas.recall(memory, i);
   }
   for (const CastVote& vote : saved) memory.note_values("unsynced vote", vote.by, vote.lsn);
   heard.recall(memory);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "algorithms/failover/invariants/heard.hpp"
+#include "algorithms/failover/invariants/in_sync.hpp"
 #include "algorithms/failover/invariants/liveness.hpp"
 #include "algorithms/failover/invariants/stored_log.hpp"
 #include "algorithms/failover/protocol/facts.hpp"
@@ -44,6 +45,7 @@ struct ShardGhost {
 
 struct NodeGhost {
   StoredLog log;
+  ReplicaLags replicas;
   Epoch fenced{};    ///< it was said to be unable to answer in an older one
   Epoch gave_way{};  ///< it has handed over in favour of this one
   Epoch led{};

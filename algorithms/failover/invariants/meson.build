@@ -4,6 +4,7 @@ failover_sources += files(
   'claims.cpp',
   'ghost.cpp',
   'heard.cpp',
+  'in_sync.cpp',
   'liveness.cpp',
   'stored_log.cpp',
 )

@@ -146,6 +146,9 @@ std::vector<MutantSpec> mutant_specs() {
       {"failover.transfer_retried_forever",
        "an operator's `transfer` has no timeout, so it never ends if the node cannot become primary",
        "failover.transfer_ends", "invented for Orrery, not taken from a bug report"},
+      {"failover.idle_replica_dropped",
+       "a new primary considers its replicas lagging until the first write, although they have its whole log",
+       "failover.stays_in_sync", "a bug that Orrery's own implementation had"},
   };
 }
 

@@ -68,6 +68,7 @@ enum class Mutant : std::uint8_t {
   voter_impatient,
   boot_time_trusted,
   transfer_retried_forever,
+  idle_replica_dropped,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

@@ -49,6 +49,9 @@ class MutatedRules final : public Rules {
   std::uint64_t acknowledged_from(const NodeState& state, Index from) const override {
     return on(Mutant::loss_untold) ? 0 : Rules::acknowledged_from(state, from);
   }
+  Index first_mark(Index last) const override {
+    return on(Mutant::idle_replica_dropped) ? last + 1 : Rules::first_mark(last);
+  }
   bool may_shrink(const std::vector<NodeId>& in_sync, const Options& options) const override {
     return on(Mutant::in_sync_emptied) || Rules::may_shrink(in_sync, options);
   }

@@ -50,7 +50,7 @@ Follower Node::follower_of(const Context& context, NodeId node, DiskId disk) con
   follower.disk = disk;
   follower.next = last_index() + 1;
   follower.lag = context.now();
-  follower.mark = last_index() + 1;
+  follower.mark = rules().first_mark(last_index());
   return follower;
 }
 

@@ -56,6 +56,8 @@ class NodeRules {
   [[nodiscard]] virtual std::uint64_t acknowledged_from(const NodeState& state, Index from) const {
     return state.acknowledged >= from ? state.acknowledged - from + 1 : 0;
   }
+  /// A new follower lags until it has this entry. It must be one that exists, because no further write may come.
+  [[nodiscard]] virtual Index first_mark(Index last) const { return last; }
   /// A smaller set could acknowledge nothing, and would only leave fewer nodes to promote.
   [[nodiscard]] virtual bool may_shrink(const std::vector<NodeId>& in_sync, const Options& options) const {
     return in_sync.size() > 1 + options.min_in_sync;

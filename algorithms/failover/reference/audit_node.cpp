@@ -182,7 +182,7 @@ void NodeAudit::lead(const Audit& audit, const ShardConfig& config, Duties& duti
   node_.replicas.clear();
   for (const NodeId member : audit.config.members[shard_])
     if (member != node_.self) node_.replicas.push_back({member, {}, node_.last() + 1});
-  lags_.assign(node_.replicas.size(), {audit.step.now, node_.last() + 1});
+  lags_.assign(node_.replicas.size(), {audit.step.now, node_.last()});
   confirmed_.assign(audit.config.cast.monitors.size(), Duration::min());
   lease_begin_ = Duration::min();
   caught_up_ =

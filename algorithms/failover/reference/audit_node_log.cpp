@@ -82,7 +82,7 @@ void NodeAudit::hear_reply(const Audit& audit, const ShipReply& reply, Duties& d
   const auto after = reference::after_reply(node_, *replica, reply);
   if (!after) return;
   Lag& lag = lags_[static_cast<std::size_t>(replica - node_.replicas.begin())];
-  if (after->disk != replica->disk) lag = {audit.step.now, node_.last() + 1};
+  if (after->disk != replica->disk) lag = {audit.step.now, node_.last()};
   *replica = *after;
   if (reply.ok && replica->match >= lag.mark) lag.since.reset();
   duties.settles = reply.ok;

@@ -36,3 +36,14 @@ TEST_CASE("a shard gets a primary with unusual clocks and long timers") {
     CHECK(failover::test::reached(result, "failover.primary_again"));
   }
 }
+
+TEST_CASE("healthy replicas stay in the in-sync set while nothing is written") {
+  const std::string file = "tests/data/failover/idle-replicas.json";
+  const sim::RunResult result = sim::run(swarm::load(file).plan, 1);
+  CHECK(result.as_expected);
+  CHECK_FALSE(failover::test::reached(result, "failover.in_sync_changed"));
+
+  const sim::RunResult mutated = sim::run(swarm::load(file, {"failover.idle_replica_dropped"}).plan, 1);
+  REQUIRE(mutated.violation);
+  CHECK(mutated.violation->claim == "failover.stays_in_sync");
+}
