@@ -84,6 +84,22 @@ class GitHubTest(unittest.TestCase):
         (self.checkout / "regressions/.gitkeep").touch()
         self.assertIn("faults fired", self.summary_of_job(0, ["junit", "tests"]))
 
+    def install_orrery(self, workflow):
+        [name] = workflow["jobs"]
+        job = JobRun(workflow, name, self.checkout, {"vars.ORRERY_PACKAGE": ""})
+        job.env.update(PATH=self.path, PKG_CONFIG_LIBDIR=str(self.directory))
+        return job.run_step("Install Orrery")
+
+    def test_a_project_without_orrery_says_what_it_needs(self):
+        subprocess.run([ORRERY, "new", "-q", "--project", self.checkout], check=True)
+        workflow = yaml.safe_load((self.checkout / self.PROJECT_FILE).read_text())
+        done = self.install_orrery(workflow)
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stdout, "lacks Orrery.*ORRERY_PACKAGE.*Debian 12")
+        (self.checkout / "subprojects").mkdir()
+        (self.checkout / "subprojects/orrery.wrap").touch()
+        self.assertEqual(self.install_orrery(workflow).returncode, 0)
+
     @slow
     def test_a_campaign_without_faults_fails_the_job(self):
         self.new_project(ORRERY, ["--version"])
@@ -121,6 +137,12 @@ class GitHubTest(unittest.TestCase):
 class GitLabTest(GitHubTest):
     PROJECT_FILE = ".gitlab-ci.yml"
     PROGRAMS_FILE = "gitlab-ci.yml"
+
+    def install_orrery(self, workflow):
+        [job] = workflow.values()
+        return subprocess.run(["bash", "-eo", "pipefail", "-c", job["before_script"][-1]], cwd=self.checkout,
+                              env={"PATH": self.path, "PKG_CONFIG_LIBDIR": self.directory}, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
     def run_job(self, workflow, variables):
         [job] = workflow.values()

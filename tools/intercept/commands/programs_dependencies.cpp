@@ -3,13 +3,17 @@
 
 #include <algorithm>
 #include <array>
+#include <compare>
+#include <optional>
 #include <string_view>
 #include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/input/files.hpp"
 #include "tools/base/input/needed_programs.hpp"
 
 namespace orrery::tools {
@@ -25,28 +29,100 @@ struct ProgramPackage {
 };
 constexpr std::array further_packages = std::to_array<ProgramPackage>({{"celery", "celery", true},
                                                                        {"flask", "python3-flask", true},
-                                                                       {"go", "golang-go"},
+                                                                       {"gotestsum", "gotestsum"},
                                                                        {"gunicorn", "gunicorn", true},
+                                                                       {"npx", "npm"},
                                                                        {"postgres", "postgresql"},
                                                                        {"psql", "postgresql-client"},
                                                                        {"sqlite3", "sqlite3"},
                                                                        {"uvicorn", "uvicorn", true}});
 
+constexpr std::string_view pip_install = "pip install --break-system-packages";
+
+/// A release of Go, as go.mod names it.
+struct GoVersion {
+  std::array<unsigned, 3> numbers{};  ///< a release candidate has the patch number 0
+  std::string name{};                 ///< in the names of downloads
+  auto operator<=>(const GoVersion&) const = default;
+};
+constexpr std::array<unsigned, 3> first_go_after_debian_12{1, 20, 0};
+
+std::optional<GoVersion> go_version(std::string_view text) {
+  constexpr unsigned first_minor_with_patch_0 = 21;
+  const std::size_t candidate = std::min(text.find("rc"), text.size());
+  const std::vector<std::string_view> parts = sim::parts_of(text.substr(0, candidate), '.');
+  if (parts.size() < 2 || parts.size() > 3) return std::nullopt;
+  if (candidate < text.size() && !sim::number_in<unsigned>(text.substr(candidate + 2))) return std::nullopt;
+  GoVersion version{.name = std::string(text)};
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const std::optional<unsigned> number = sim::number_in<unsigned>(parts[i]);
+    if (!number) return std::nullopt;
+    version.numbers.at(i) = *number;
+  }
+  if (parts.size() == 2 && candidate == text.size() && version.numbers[1] >= first_minor_with_patch_0)
+    version.name += ".0";
+  return version;
+}
+
+/// The later of the lines `go` and `toolchain`. A node has no network, from which Go could fetch that toolchain itself.
+GoVersion go_version_of(const fs::path& go_mod) {
+  GoVersion latest;
+  const std::string text = read_file(go_mod).value_or("");
+  for (const std::string_view line : sim::parts_of(text, '\n')) {
+    const std::vector<std::string_view> words = sim::words_in(line, " \t\r");
+    if (words.size() < 2) continue;
+    if (words[0] == "go") latest = std::max(latest, go_version(words[1]).value_or(latest));
+    if (words[0] == "toolchain" && words[1].starts_with("go"))
+      latest = std::max(latest, go_version(words[1].substr(2)).value_or(latest));
+  }
+  return latest;
+}
+
+void add_go(const GoVersion& version, Dependencies& dependencies) {
+  if (version.numbers < first_go_after_debian_12) {
+    dependencies.packages.emplace("golang-go");
+    return;
+  }
+  dependencies.commands.insert(
+      dependencies.commands.begin(),
+      {fmt::format(
+           R"sh(curl -fsSL -o /tmp/go.tar.gz "https://go.dev/dl/go{}.linux-$(dpkg --print-architecture).tar.gz")sh",
+           version.name),
+       "tar -xzf /tmp/go.tar.gz -C /usr/local", "ln -s /usr/local/go/bin/go /usr/local/bin/go"});
+}
+
+/// The programs that the nodes without an image run, and the modules that they run with `python -m`.
+std::set<std::string> called_programs(const std::vector<ProgramNode>& nodes) {
+  std::set<std::string> programs;
+  for (const ProgramNode& node : nodes) {
+    if (!node.image.empty()) continue;
+    for (const std::vector<std::string>& call : calls_in(node.command)) {
+      const std::string program = fs::path(call.front()).filename();
+      programs.insert(program);
+      const auto flag = std::ranges::find(call, "-m");
+      if (program.starts_with("python") && call.end() - flag > 1) programs.insert(*(flag + 1));
+    }
+  }
+  return programs;
+}
+
 /// `directory` is relative to `here`.
-void add_manifests(const fs::path& directory, const fs::path& here, Dependencies& dependencies) {
+void add_manifests(const fs::path& directory, const fs::path& here, bool runs_pytest, Dependencies& dependencies) {
   const auto has_file = [&](const char* name) {
     std::error_code ignored;
     return fs::is_regular_file(here / directory / name, ignored);
   };
-  const auto add = [&](const char* package, std::string_view command) {
-    dependencies.packages.emplace(package);
+  const auto add = [&](std::string_view package, std::string_view command) {
+    if (!package.empty()) dependencies.packages.emplace(package);
     dependencies.commands.push_back(
         directory == "." ? std::string(command)
                          : fmt::format("(cd {} && {})", shell_word(directory.generic_string()), command));
   };
-  if (has_file("requirements.txt")) add("python3-pip", "pip install --break-system-packages -r requirements.txt");
+  for (const char* const file : {"requirements.txt", "requirements-dev.txt", "requirements-test.txt"})
+    if (has_file(file) && (runs_pytest || file == std::string_view("requirements.txt")))
+      add("python3-pip", fmt::format("{} -r {}", pip_install, file));
   if (has_file("package.json")) add("npm", has_file("package-lock.json") ? "npm ci" : "npm install");
-  if (has_file("go.mod")) add("golang-go", "GOBIN=/usr/local/bin go install ./...");
+  if (has_file("go.mod")) add({}, "GOBIN=/usr/local/bin go install ./...");  // see add_go()
 }
 
 }  // namespace
@@ -60,8 +136,23 @@ Dependencies dependencies_of(const std::vector<ProgramNode>& nodes, const Progra
     const fs::path relative = (here / source / "").lexically_normal().parent_path().lexically_relative(here);
     directories.insert(relative);
   }
-  for (const fs::path& directory : directories) add_manifests(directory, here, dependencies);
+  const std::set<std::string> programs = called_programs(nodes);
+  const bool runs_pytest = programs.contains("pytest") || programs.contains("py.test");
+  std::optional<GoVersion> go;
+  if (programs.contains("go") || programs.contains("gotestsum")) go.emplace();
+  for (const fs::path& directory : directories) {
+    add_manifests(directory, here, runs_pytest, dependencies);
+    if (std::error_code ignored; fs::is_regular_file(here / directory / "go.mod", ignored))
+      go = std::max(go.value_or(GoVersion()), go_version_of(here / directory / "go.mod"));
+  }
+  if (go) add_go(*go, dependencies);
   const bool uses_pip = dependencies.packages.contains("python3-pip");
+  // An application's requirements often leave out its test runner. If they have it, pip keeps that version.
+  if (runs_pytest && uses_pip) dependencies.commands.push_back(fmt::format("{} pytest", pip_install));
+  if (runs_pytest && !uses_pip) dependencies.packages.emplace("python3-pytest");
+  for (const ProgramPackage& each : further_packages)
+    if (programs.contains(std::string(each.program)) && !(each.is_on_pypi && uses_pip))
+      dependencies.packages.emplace(each.package);
   for (const ProgramNode& node : nodes) {
     if (!node.image.empty()) {
       dependencies.packages.emplace("skopeo");
@@ -69,10 +160,6 @@ Dependencies dependencies_of(const std::vector<ProgramNode>& nodes, const Progra
     }
     for (const NeededProgram& each : needed_programs(node.command + "\n" + node.ready))
       dependencies.packages.emplace(each.package);
-    for (const std::vector<std::string>& call : calls_in(node.command))
-      for (const ProgramPackage& each : further_packages)
-        if (fs::path(call.front()).filename() == each.program && !(each.is_on_pypi && uses_pip))
-          dependencies.packages.emplace(each.package);
   }
   return dependencies;
 }

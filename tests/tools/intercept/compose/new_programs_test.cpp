@@ -240,6 +240,32 @@ TEST_CASE("the CI job installs the application's dependencies and fuzzes") {
   CHECK(has(read_file(folder.at("x/gitlab-ci.yml")).value(), "/web && npm ci)\n"));
 }
 
+TEST_CASE("the CI job installs what a suite needs") {
+  const auto workflow_for = [](const std::string& suite, const std::string& file, const std::string& text) {
+    const Folder folder;
+    static_cast<void>(folder.write("api/" + file, text));
+    const std::string compose = folder.write("c.json", R"({"services": {"api": {"build": "api", "command": "api"}}})");
+    REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--no-images", "--programs", compose, "--suite", "t=" + suite})
+                .status == 0);
+    return read_file(folder.at("x/ci.yml")).value();
+  };
+  CHECK(has(workflow_for("API=http://api python3 -m pytest", "api.py", ""), " python3-pytest"));
+  CHECK(has(workflow_for("pytest", "requirements.txt", "flask"), "pip install --break-system-packages pytest\n"));
+  CHECK(has(workflow_for("pytest", "requirements-dev.txt", "httpx"), " -r requirements-dev.txt"));
+  CHECK(has(workflow_for("npx mocha", "api.js", ""), " npm"));
+  for (const auto& [lines, download] : {std::pair{"go 1.22.0", "/go1.22.0.linux-"},
+                                        {"go 1.23 // latest", "/go1.23.0.linux-"},
+                                        {"go 1.20\r\n", "/go1.20.linux-"},
+                                        {"go 1.24rc1", "/go1.24rc1.linux-"},
+                                        {"go 1.21.9\ntoolchain go1.21.10", "/go1.21.10.linux-"}}) {
+    const std::string workflow = workflow_for("go test ./...", "go.mod", std::string("module x\n\n") + lines);
+    CHECK(workflow.find(download) < workflow.find("go install"));
+    CHECK_FALSE(has(workflow, "golang-go"));
+  }
+  for (const char* const line : {"go 1.19", "go 1.$(id)"})
+    CHECK(has(workflow_for("go test ./...", "go.mod", line), " golang-go"));
+}
+
 TEST_CASE("a service that only its image can start is given a command beside the file") {
   const Folder folder;
   const std::string file =

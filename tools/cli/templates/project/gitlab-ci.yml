@@ -1,5 +1,5 @@
 # Builds the project and runs ci.sh. Orrery comes from subprojects/orrery.wrap, or from the package at the URL in the
-# CI/CD variable ORRERY_PACKAGE.
+# CI/CD variable ORRERY_PACKAGE. That package must be built on the release of this job's image.
 test:
   image: debian:12
   timeout: 90 minutes
@@ -17,9 +17,14 @@ test:
     - apt-get install -y --no-install-recommends ca-certificates curl git g++ meson ninja-build pkg-config python3
       ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev
     - |
+      needed="Set the CI/CD variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
+      needed="$needed on Debian 12, or put Orrery's Git URL in subprojects/orrery.wrap."
       if [ -n "$ORRERY_PACKAGE" ]; then
-        curl -fsSL -o /tmp/orrery.deb "$ORRERY_PACKAGE"
-        apt-get install -y /tmp/orrery.deb
+        curl -fsSL -o /tmp/orrery.deb "$ORRERY_PACKAGE" && apt-get install -y /tmp/orrery.deb ||
+          { echo "Orrery could not be installed. $needed" >&2; exit 1; }
+      elif [ ! -f subprojects/orrery.wrap ] && [ ! -d subprojects/orrery ] && ! pkg-config --exists orrery; then
+        echo "This job lacks Orrery. $needed" >&2
+        exit 1
       fi
   script:
     - meson setup build

@@ -1,5 +1,5 @@
 # Builds the project and runs ci.sh. Orrery comes from subprojects/orrery.wrap, or from the package at the URL in the
-# repository variable ORRERY_PACKAGE.
+# repository variable ORRERY_PACKAGE. That package must be built on the release of this job's container.
 name: test
 
 on:
@@ -20,14 +20,20 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git g++ meson ninja-build pkg-config python3 \
             ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev
+      - uses: actions/checkout@v7
       - name: Install Orrery
-        if: ${{ vars.ORRERY_PACKAGE != '' }}
         run: |
-          curl -fsSL -o orrery.deb "$PACKAGE"
-          apt-get install -y ./orrery.deb
+          needed="Set the repository variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
+          needed="$needed on Debian 12, or put Orrery's Git URL in subprojects/orrery.wrap."
+          if [ -n "$PACKAGE" ]; then
+            curl -fsSL -o /tmp/orrery.deb "$PACKAGE" && apt-get install -y /tmp/orrery.deb ||
+              { echo "Orrery could not be installed. $needed" >&2; exit 1; }
+          elif [ ! -f subprojects/orrery.wrap ] && [ ! -d subprojects/orrery ] && ! pkg-config --exists orrery; then
+            echo "This job lacks Orrery. $needed" >&2
+            exit 1
+          fi
         env:
           PACKAGE: ${{ vars.ORRERY_PACKAGE }}
-      - uses: actions/checkout@v7
       - uses: actions/cache/restore@v5
         with:
           path: ~/.cache/ccache
