@@ -79,7 +79,20 @@ ViolationCitations citing_tenure(const Tenure<LockUser>& tenure, std::string rea
 
 std::int64_t milliseconds_in(Duration span) { return std::chrono::ceil<std::chrono::milliseconds>(span).count(); }
 
-void check_exclusion(const LockReport& report, LockRule rule, const LockHolds& holds, const LockHold& hold) {
+/// Which of two holders is wrong, as far as their grants and tokens show.
+std::string kind_of_overlap(const LockHold& hold, const LockHold& rival, const LockHolds* grants, Duration now) {
+  const auto lacks_grant = [&](const LockHold& each) {
+    return grants != nullptr && grants->find_in_force(now - lease_slack, each.holder.name) == nullptr;
+  };
+  if (lacks_grant(hold)) return "overlap-without-grant";
+  if (lacks_grant(rival)) return "overlap-after-grant-ended";
+  return hold.permits == 1 && hold.token && rival.token && *hold.token <= *rival.token ? "overlap-without-new-token"
+                                                                                       : "overlap";
+}
+
+/// `grants`: null if `hold` is itself a grant, or if the service reports none.
+void check_exclusion(const LockReport& report, LockRule rule, const LockHolds& holds, const LockHold& hold,
+                     const LockHolds* grants = nullptr) {
   const std::vector<LockHold> rivals = holds.rivals_of(hold, report.step.now);
   report.check(rule, rivals.empty(), [&] {
     const LockHold& rival = rivals.front();
@@ -90,7 +103,7 @@ void check_exclusion(const LockReport& report, LockRule rule, const LockHolds& h
       text += fmt::format(", as one of {} holders", rivals.size());
     else if (rival.until != Duration::max())
       text += fmt::format(", with {} ms of its lease left", milliseconds_in(rival.until - report.step.now));
-    return CitedEvidence{text, citing_tenure(rival, "overlap")};
+    return CitedEvidence{text, citing_tenure(rival, kind_of_overlap(hold, rival, grants, report.step.now))};
   });
 }
 
@@ -139,7 +152,8 @@ void on_held(const LockReport& report, CheckedLock& lock) {
   const LockHold belief = report.hold_of(report.believer());
   if (belief.is_running(report.step.now)) {
     if (const LockHold* const renewed = lock.beliefs.find(belief.holder)) check_renewal(report, *renewed);
-    check_exclusion(report, LockRule::belief_exclusion, lock.beliefs, belief);
+    check_exclusion(report, LockRule::belief_exclusion, lock.beliefs, belief,
+                    lock.has_service ? &lock.grants : nullptr);
     if (lock.has_service) check_against_grant(report, lock.grants, belief);
     // Clients that share a lock may learn of their grants in any order.
     if (belief.permits == 1) check_token(report, lock.beliefs, belief);

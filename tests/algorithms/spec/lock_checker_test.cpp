@@ -140,6 +140,30 @@ TEST_CASE("lock records: a belief stays within its grant") {
   }
 }
 
+TEST_CASE("lock records: an overlap cites which holder lacks a grant or a new token") {
+  Script run(make_lock_checker());
+  SUBCASE("grants") {
+    run.report(n3, granted("n1", 1s));
+    run.report(n1, held());
+    SUBCASE("the second has none") {
+      run.report(n2, held());
+      CHECK(run.violated() == "lock.belief_exclusion overlap-without-grant");
+    }
+    SUBCASE("that of the first has ended") {
+      run.wait(2s);
+      run.report(n3, granted("n2"));
+      run.report(n2, held());
+      CHECK(run.violated() == "lock.belief_exclusion overlap-after-grant-ended");
+    }
+  }
+  for (const std::uint64_t token : {7U, 8U}) {
+    Script tokens(make_lock_checker());
+    tokens.report(n1, lock_record(LockState::held, 7));
+    tokens.report(n2, lock_record(LockState::held, token));
+    CHECK(tokens.cites().reason == (token == 7 ? "overlap-without-new-token" : "overlap"));
+  }
+}
+
 TEST_CASE("lock records: a service does not grant a lock twice, even across its restart") {
   Script run(make_lock_checker());
   run.report(n3, granted("a", 1s));

@@ -12,7 +12,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 LEADER = {"raft": "leader", "term": 4}
 # n1 saves nothing. It votes, perhaps tells n2, and is crashed at 2 s.
@@ -133,6 +133,7 @@ class StateRecords(ScenarioRuns):
         self.violates("raft.catches_up", system([{"raft": "follower", "commit": 2}]), faults=faults)
         self.passes(system([]), faults=faults)
 
+    @slow
     def test_a_follower_that_stops_following_after_the_faults_is_a_violation(self) -> None:
         def appends(role: str, count: int) -> list:
             return [{"raft": role, "term": 1, "commit": i, "from": i + 1, "entries": [[1, i]]} for i in range(count)]

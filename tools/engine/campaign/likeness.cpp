@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/language/words.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/trail.hpp"
 
 namespace orrery::campaign {
@@ -36,6 +37,8 @@ bool look_alike(std::string_view claim, const std::vector<std::string>& given, c
   if (given == with) return true;
   if (sim::contains(other_failures, claim)) return false;
   if (quotes_output(given) && quotes_output(with)) return given.back() == with.back();
+  const std::optional<FailureCause> cause = cause_in_trail(given);
+  if (const std::optional<FailureCause> other = cause_in_trail(with); cause && other && cause != other) return false;
   const std::vector<std::string> a = without_mark(given);
   const std::vector<std::string> b = without_mark(with);
   const SignatureParts one = way_of(a);
@@ -44,6 +47,12 @@ bool look_alike(std::string_view claim, const std::vector<std::string>& given, c
   if (one.event == other.event) return true;
   if (one.role != other.role) return false;
   return (!one.came.empty() && one.came == other.came) || (is_message(one) && is_message(other));
+}
+
+bool explains(std::string_view claim, const std::vector<std::string>& bug, const std::vector<std::string>& failure) {
+  const std::optional<FailureCause> cause = cause_in_trail(bug);
+  const std::optional<FailureCause> other = cause_in_trail(failure);
+  return cause && other && cause->explains(*other) && look_alike(claim, without_cause(bug), without_cause(failure));
 }
 
 }  // namespace orrery::campaign

@@ -18,12 +18,16 @@ inline constexpr std::array<std::string_view, 5> other_failures{"crash", "hang",
                                                                 nondeterminism};
 
 /// Whether two failures of one property look like the same bug. They do if their signatures are equal, or if the
-/// property belongs to the system and
+/// property belongs to the system, their causes (cause.hpp) do not differ, and
 /// - both were noticed at clients, at any event, since clients only see what servers did; or
 /// - both were noticed at the same kind of event; or
 /// - both nodes had the same role, and either acquired it in the same way or were both handling a message (many message
 ///   types can carry the same information).
 [[nodiscard]] bool look_alike(std::string_view claim, const std::vector<std::string>& a,
                               const std::vector<std::string>& b);
+
+/// Whether both signatures have a cause, and differ at most in kinds of fault that only `failure` needs.
+[[nodiscard]] bool explains(std::string_view claim, const std::vector<std::string>& bug,
+                            const std::vector<std::string>& failure);
 
 }  // namespace orrery::campaign

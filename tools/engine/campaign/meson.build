@@ -1,6 +1,7 @@
 # Campaigns: many seeds of a scenario, in processes of their own.
 campaign_sources = files(
   'campaign.cpp',
+  'cause.cpp',
   'conclusion.cpp',
   'confidence.cpp',
   'deeds.cpp',

@@ -11,13 +11,21 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/deeds.hpp"
+#include "tools/engine/campaign/likeness.hpp"
 
 namespace orrery::campaign {
 namespace {
 
+/// How many its representative needs.
+std::size_t kinds_of_fault(const Group& group) {
+  return cause_in_trail(group.failure.trail).value_or(FailureCause()).faults.size();
+}
+
 /// Whether `a` is the more telling of two failures of one group.
 bool more_telling(const Group& a, const Group& b) {
+  if (kinds_of_fault(a) != kinds_of_fault(b)) return kinds_of_fault(a) < kinds_of_fault(b);
   return std::tie(a.failure.events, a.seed, a.scenario) < std::tie(b.failure.events, b.seed, b.scenario);
 }
 
@@ -53,6 +61,25 @@ std::string telling_id(const Group& group) {
   return std::ranges::max_element(group.trails,
                                   [](const auto& a, const auto& b) { return a.second.seeds < b.second.seeds; })
       ->first;
+}
+
+/// A failure may need a further kind of fault by chance, so it joins a simpler group that explains it. Unlike
+/// are_alike(), this does not link two groups that both explain a third.
+void join_explained(std::vector<Group>& groups) {
+  const auto order = [](const Group& each) { return std::tuple(kinds_of_fault(each), ~each.seeds, telling_id(each)); };
+  std::ranges::sort(groups, {}, order);
+  std::vector<Group> kept;
+  for (Group& group : groups) {
+    const auto bug = std::ranges::find_if(kept, [&](const Group& each) {
+      return each.failure.claim == group.failure.claim &&
+             explains(each.failure.claim, each.failure.trail, group.failure.trail);
+    });
+    if (bug == kept.end())
+      kept.push_back(std::move(group));
+    else
+      join(*bug, group);
+  }
+  groups = std::move(kept);
 }
 
 bool comes_before(const FailedSeed& a, const FailedSeed& b) {
@@ -221,6 +248,7 @@ void Report::join_groups() {
     });
     apart.push_back(std::move(whole));
   }
+  join_explained(apart);
   groups.clear();
   std::map<std::string, std::string> now;  // ids, by those of single trails
   for (Group& group : apart) {

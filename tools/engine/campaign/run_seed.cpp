@@ -1,13 +1,15 @@
-// The trail costs a second run, which only failures pay for.
+// The signature costs further runs, which only failures pay for.
 #include "tools/engine/campaign/run_seed.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/plan/simulator_limit.hpp"
 #include "sim/world/event_text.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/deeds.hpp"
 #include "tools/engine/campaign/trail.hpp"
 #include "tools/engine/executor/lost_run.hpp"
@@ -134,6 +136,10 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
         record.failure->trail.clear();
       record.failure->trail.push_back(std::string(output_mark) + again.remarks.signature);
     }
+    // The cause comes last, so that the rest is the signature that older versions saved.
+    const auto run = [&](const sim::Plan& changed) { return tools::run_here(changed, spec).result; };
+    if (const std::optional<FailureCause> cause = is_same ? find_cause(plan, again, run) : std::nullopt)
+      std::ranges::copy(cause->parts(), std::back_inserter(record.failure->trail));
   }
   return record;
 }

@@ -5,6 +5,7 @@
 
 #include "sim/trace/reading.hpp"
 #include "sim/world/world.hpp"
+#include "tools/engine/campaign/cause.hpp"
 
 namespace orrery::campaign {
 namespace {
@@ -21,6 +22,7 @@ constexpr std::string_view late_mark = " (late)";
 }  // namespace
 
 std::vector<std::string> without_mark(std::vector<std::string> trail) {
+  trail = without_cause(std::move(trail));
   if (quotes_output(trail)) trail.pop_back();
   for (const std::string_view mark : {copy_mark, late_mark})
     if (const std::size_t found = trail.empty() ? std::string::npos : trail.back().find(mark);

@@ -2,6 +2,7 @@
 #include "tools/engine/fuzz/known_failures.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <filesystem>
 #include <system_error>
@@ -47,12 +48,16 @@ std::vector<KnownFailures::Kept> KnownFailures::kept_below(const std::string& fo
     const fs::directory_entry& entry = *it;
     if (entry.is_directory() && entry.path().filename().string().starts_with('.')) it.disable_recursion_pending();
     if (!entry.is_regular_file() || entry.path().extension() != ".json") continue;
-    std::set<std::string>& groups = kept.emplace_back(Kept{entry.path().string(), {}}).groups;
-    groups.insert(entry.path().stem().string());
+    Kept& saved = kept.emplace_back(Kept{entry.path().string(), {entry.path().stem().string()}});
     const trace::Json json = trace::Json::parse(read_plain(entry.path()).text, nullptr, false);
     if (!json.is_object() || !json.contains("origin") || !json["origin"].is_object()) continue;
-    if (const auto group = json["origin"].find("group"); group != json["origin"].end() && group->is_string())
-      groups.insert(group->get<std::string>());
+    const auto text_of = [&origin = json["origin"]](const char* key) {
+      const auto found = origin.find(key);
+      return found != origin.end() && found->is_string() ? found->get<std::string>() : std::string();
+    };
+    saved.groups.insert(text_of("group"));
+    saved.claim = text_of("claim");
+    saved.cause = campaign::cause_in_text(text_of("signature"));
   }
   std::ranges::sort(kept, [](const Kept& a, const Kept& b) { return a.file < b.file; });
   return kept;
@@ -63,15 +68,22 @@ KnownFailures::KnownFailures(const std::string& folder, WorkerLimits limits, Tar
   if (!folder.empty()) kept_ = kept_below(folder);
 }
 
+bool KnownFailures::Kept::matches(const campaign::Failure& failure) const {
+  if (const std::optional<campaign::FailureCause> own = campaign::cause_in_trail(failure.trail); cause && own)
+    return campaign::file_stem_of(claim) == campaign::file_stem_of(failure.claim) && cause->explains(*own);
+  // Older versions wrote shorter signatures.
+  const std::array trails{failure.trail, campaign::without_cause(failure.trail), campaign::without_mark(failure.trail)};
+  return std::ranges::any_of(trails, [&](const std::vector<std::string>& trail) {
+    campaign::Failure older = failure;
+    older.trail = trail;
+    return groups.contains(campaign::group_of(older));
+  });
+}
+
 bool KnownFailures::has(const campaign::Failure& failure) {
-  campaign::Failure older = failure;
-  older.trail = campaign::without_mark(failure.trail);
-  const std::string id = campaign::group_of(failure);
-  const std::string older_id = campaign::group_of(older);
   // Try all matches, so that every fixed one is reported.
-  return std::ranges::count_if(kept_, [&](const Kept& kept) {
-           return (kept.groups.contains(id) || kept.groups.contains(older_id)) && saved_failure_reproduces(kept.file);
-         }) > 0;
+  return std::ranges::count_if(
+             kept_, [&](const Kept& kept) { return kept.matches(failure) && saved_failure_reproduces(kept.file); }) > 0;
 }
 
 bool KnownFailures::saved_failure_reproduces(const std::string& file) {
@@ -94,6 +106,10 @@ void KnownFailures::mark(campaign::Report& report) {
       campaign::Failure failure = group.failure;
       failure.claim = trail_id.substr(0, trail_id.rfind('-'));
       failure.trail = trail.parts;
+      // It may need a known bug's kind of fault by chance, and must not make the simpler failure known.
+      const std::optional<campaign::FailureCause> cause = campaign::cause_in_trail(trail.parts);
+      const std::optional<campaign::FailureCause> simplest = campaign::cause_in_trail(group.failure.trail);
+      if (cause && simplest && cause != simplest && simplest->explains(*cause)) continue;
       group.known = has(failure) || group.known;
     }
 }

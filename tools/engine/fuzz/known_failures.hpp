@@ -2,12 +2,14 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "tools/base/input/loading.hpp"
 #include "tools/engine/campaign/campaign.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/report.hpp"
 #include "tools/engine/fuzz/fuzz_listener.hpp"
 
@@ -22,13 +24,17 @@ class KnownFailures {
   /// Whether the failure matches a saved one that still fails. If the saved one was fixed, a different bug violates the
   /// property, so this warns and returns false.
   [[nodiscard]] bool has(const campaign::Failure& failure);
-  /// Marks the groups that have at least one known signature.
+  /// Marks the groups that have at least one known signature, besides those that a simpler one of the group explains.
   void mark(campaign::Report& report);
 
  private:
   struct Kept {
     std::string file;
     std::set<std::string> groups;  ///< its `origin.group` and its file name, which is the group id unless renamed
+    std::string claim{};
+    std::optional<campaign::FailureCause> cause{};  ///< if it has one, the ids do not count
+
+    [[nodiscard]] bool matches(const campaign::Failure& failure) const;
   };
   [[nodiscard]] static std::vector<Kept> kept_below(const std::string& folder);
   [[nodiscard]] bool saved_failure_reproduces(const std::string& file);

@@ -19,6 +19,7 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/picks_file.hpp"
 #include "tools/base/input/program_versions.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/shrink/shrink.hpp"
@@ -94,6 +95,7 @@ std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, c
   ShrinkRequest request = request_for(scenario, group.seed, strategy);
   request.mutations = group.mutations;
   request.found_at = group.seed;
+  if (const auto cause = campaign::cause_in_trail(group.failure.trail)) request.needed_faults = cause->faults;
   request.jobs = workers.workers;
   request.interrupted = InterruptWatch::interrupted;
   request.time_limit = time_limit;

@@ -35,7 +35,7 @@ struct RunCheckpoint {
 struct SavedOrigin {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
   OriginalScenario original{};
   std::string claim{};      ///< as in a campaign's report; empty: unknown
-  std::string signature{};  ///< of the output of unmodified binaries
+  std::string signature{};  ///< its FailureCause::text(), or else that of the output of unmodified binaries
   std::string build{};
   std::string digest{};  ///< empty: the run was not recorded
   std::vector<RunCheckpoint> checkpoints{};

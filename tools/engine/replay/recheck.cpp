@@ -11,6 +11,8 @@
 #include "sim/plan/backend.hpp"
 #include "sim/plan/doubts.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/engine/campaign/cause.hpp"
+#include "tools/engine/campaign/trail.hpp"
 #include "tools/engine/replay/replay_note.hpp"
 #include "tools/engine/replay/variations.hpp"
 #include "tools/engine/verdict/tally_json.hpp"
@@ -124,9 +126,30 @@ class Rechecker {
                        rate.failed == 0 ? " that under 1% of all seeds fail" : "");
   }
 
+  [[nodiscard]] bool has_other_cause(const campaign::Failure& failure) const {
+    const std::optional<campaign::FailureCause> cause = campaign::cause_in_trail(failure.trail);
+    return failure.claim == result_.origin.claim && saved_cause_ && cause && saved_cause_->contradicts(*cause);
+  }
+
+  /// `failure` violates the same property as the saved one.
+  void warn_if_signature_differs(const campaign::Failure& failure) {
+    const std::string& saved = result_.origin.signature;
+    const std::optional<campaign::FailureCause> cause = campaign::cause_in_trail(failure.trail);
+    const bool quotes = campaign::quotes_output(failure.trail);
+    if (quotes && failure.trail.back() == std::string(campaign::output_mark) + saved) return;
+    if (saved_cause_ && cause && saved_cause_->explains(*cause)) return;
+    if (saved_cause_)
+      result_.warnings.insert(
+          fmt::format(R"(this may be another bug: the saved failure has the signature "{}")", saved));
+    else if (!saved.empty())
+      result_.warnings.insert("this may be another bug: the saved failure printed " + saved);
+    else if ((quotes || cause) && result_.stages.back().kind == RecheckStage::Kind::original)
+      result_.warnings.insert("this may be another bug: the saved failure has no signature to compare");
+  }
+
   [[nodiscard]] bool is_the_failure(const campaign::Failure& failure) const {
     const std::vector<std::string>& expected = saved_.plan.expect.violates;
-    if (!result_.origin.claim.empty()) return failure.claim == result_.origin.claim;
+    if (!result_.origin.claim.empty()) return failure.claim == result_.origin.claim && !has_other_cause(failure);
     return expected.empty() || std::ranges::any_of(expected, [&](const std::string& each) {
              return failure.claim == each ||
                     (failure.claim == "crash" && failure.evidence.find(each) != std::string::npos);
@@ -150,6 +173,10 @@ class Rechecker {
       ++stage.passed;
     else if (!is_the_failure(*record.failure))
       ++stage.other_failures[record.failure->claim];
+    if (record.failure && has_other_cause(*record.failure))
+      result_.warnings.insert(fmt::format(R"({} is also violated by another cause: "{}", not "{}")",
+                                          result_.origin.claim, campaign::cause_in_trail(record.failure->trail)->text(),
+                                          result_.origin.signature));
   }
 
   /// A pass says nothing if the run did not get as far as the property.
@@ -203,8 +230,7 @@ class Rechecker {
       if (!ends_search(group.failure)) continue;
       result_.verdict = is_the_failure(group.failure) ? Recheck::Verdict::present : Recheck::Verdict::other_failure;
       result_.reason = fmt::format("{}: {}", group.failure.claim, group.failure.evidence);
-      if (!group.failure.trail.empty() && !group.failure.trail.back().ends_with(result_.origin.signature))
-        result_.warnings.insert("this may be another bug: the saved failure printed " + result_.origin.signature);
+      if (is_the_failure(group.failure)) warn_if_signature_differs(group.failure);
       result_.failing = {scenarios[group.scenario], strategy, group};
       return false;
     }
@@ -216,6 +242,7 @@ class Rechecker {
   const scenario::Scenario& saved_;
   const RecheckSettings& settings_;
   Recheck result_;
+  std::optional<campaign::FailureCause> saved_cause_ = campaign::cause_in_text(result_.origin.signature);
   bool has_checked_property_ = false;
   bool is_check_expected_ = false;
   Clock::time_point deadline_ = Clock::now() + settings_.time;

@@ -9,6 +9,7 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/engine/campaign/cause.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -17,6 +18,18 @@ constexpr std::size_t checkpoint_digits = 8;
 constexpr std::chrono::minutes recording_time_max{10};
 /// The first byte of a message from the child is an index here, or the size of this array for a checkpoint.
 constexpr std::array input_lists{&InputLog::looked_up, &InputLog::listed, &InputLog::commands};
+
+Executor recording_executor() {
+  return Executor({.time = recording_time_max, .interrupted = InterruptWatch::interrupted, .captures_stdout = true});
+}
+
+/// Replaces the signature by the failure's cause, if it has one.
+void record_cause(const sim::Plan& plan, const sim::RunResult& failed, SavedOrigin& origin) {
+  const std::optional<campaign::FailureCause> cause = campaign::find_cause(plan, failed, [](const sim::Plan& changed) {
+    return recording_executor().run(changed, spec_of(changed)).result;
+  });
+  if (cause && !InterruptWatch::interrupted()) origin.signature = cause->text();
+}
 
 }  // namespace
 
@@ -49,9 +62,7 @@ void RunRecord::receive(std::string_view bytes) {
 }
 
 sim::RunResult record_run(const sim::Plan& plan, RunRecord& record, SavedOrigin& origin) {
-  const Executor executor(
-      {.time = recording_time_max, .interrupted = InterruptWatch::interrupted, .captures_stdout = true});
-  sim::RunResult result = executor.run(plan, spec_of(plan), {&record}).result;
+  sim::RunResult result = recording_executor().run(plan, spec_of(plan), {&record}).result;
   origin.build = build_name();
   if (result.violation) origin.claim = result.violation->claim;
   origin.signature = result.remarks.signature;
@@ -73,8 +84,10 @@ void save_failure(const std::filesystem::path& path, const std::string& text, co
     RunRecord record(RunRecord::Inputs::logged);
     SavedOrigin recorded = origin;
     const sim::RunResult result = record_run(plan, record, recorded);
-    if (!result.expectations.empty() && result.expectations.front().ok && !result.interrupted)
+    if (!result.expectations.empty() && result.expectations.front().ok && !result.interrupted) {
       origin = std::move(recorded);
+      record_cause(plan, result, origin);
+    }
   }
   const SavedTexts texts = with_origin(text, origin);
   write_whole(path, texts.scenario);

@@ -8,6 +8,7 @@
 #include "sim/faults/budget.hpp"
 #include "sim/plan/fault_kinds.hpp"
 #include "sim/world/citations.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/likeness.hpp"
 
 namespace orrery::tools {
@@ -22,6 +23,10 @@ bool is_alike(std::string_view claim, const Nature& found, const Nature& other) 
   if ((other.under_fault && !found.under_fault) || (other.over_budget && !found.over_budget) ||
       (other.left_down && !found.left_down))
     return false;
+  // A kind of fault that was not needed must not take the place of one that was.
+  if (found.needed_faults && !std::ranges::includes(other.faults, *found.needed_faults) &&
+      !std::ranges::includes(*found.needed_faults, other.faults))
+    return false;
   return found.reason == other.reason;
 }
 
@@ -34,6 +39,7 @@ void NatureObserver::on_fault(const sim::World&, const FaultNote& note) {
   if (!note.once) in_force_ += note.start ? 1 : -1;
   // Among steps, a crashed node is no worse off than one that gets no messages. Only lasting damage counts there.
   const sim::FaultKind* const kind = sim::find_fault_kind(note.verb);
+  if (kind != nullptr && !kind->is(sim::FaultKind::benign)) nature_.faults.insert(campaign::kind_of_fault(kind->verb));
   if (note.start && kind != nullptr && kind->budget != sim::BudgetUse::none && kind->budget != sim::BudgetUse::clocks)
     has_new_fault_ = has_new_fault_ || !plan_.steps_only || kind->is(sim::FaultKind::kept_as_step);
 }

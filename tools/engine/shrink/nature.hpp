@@ -2,6 +2,8 @@
 // property in many ways, and some are unrelated to the original failure: they are a different bug, or no bug at all.
 #pragma once
 
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +21,8 @@ struct Nature {
   std::string signature{};         ///< how an unmodified binary failed, as in Remarks
   bool over_budget = false;        ///< more servers were faulty at once than the fault budget allows
   bool left_down = false;          ///< a crashed binary had not been restarted
+  std::set<std::string> faults{};  ///< the kinds that have fired, as in FailureCause
+  std::optional<std::set<std::string>> needed_faults{};  ///< those of them that a campaign has found it to need
 };
 
 /// Whether both are probably caused by the same bug. `found` is the original failure.

@@ -103,6 +103,7 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials,
   }
   trials.charge(2 * (events_per_start(recorded.plan) + result.events));
   recorded.nature = nature.nature(result.remarks.signature);
+  recorded.nature.needed_faults = request.needed_faults;
   if (recorded.backend().runs_binaries) schedule.end_active_faults(result.simulated);
   recorded.events = events.acts();
   recorded.fired = schedule.faults();

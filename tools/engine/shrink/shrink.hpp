@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,8 @@ struct ShrinkRequest : RunSpec {
   std::function<void(std::string_view what)> progress{};
   /// Called with a description of the failure as soon as the original run has shown it. May be empty.
   std::function<void(std::string_view failure)> found{};
+  /// The kinds of fault that the failure is known to need, as in campaign::FailureCause. No other may replace them.
+  std::optional<std::set<std::string>> needed_faults{};
 };
 
 /// The request that commands use: other seeds may replace this one, and the file records its origin.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -11,6 +12,7 @@
 
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/engine/campaign/cause.hpp"
 #include "tools/engine/campaign/journal.hpp"
 #include "tools/engine/campaign/report_json.hpp"
 #include "tools/engine/campaign/trail.hpp"
@@ -68,6 +70,24 @@ std::set<std::string> shortfalls(const Report& report) {
   const Json json = json_of(report);
   for (const Json& each : json.at("shortfalls")) names.insert(each.at("name").get<std::string>());
   return names;
+}
+
+TEST_CASE("a failure that needs two kinds of fault does not link the bugs that need one each") {
+  Report report = empty_report();
+  report.by_likeness = true;
+  std::uint64_t seed = 0;
+  for (const FailureCause& cause : std::vector<FailureCause>{
+           {"a", {"clock", "network"}}, {"a", {"clock"}}, {"a", {"clock"}}, {"a", {"network"}}, {"b", {"clock"}}}) {
+    SeedRecord record = record_of(++seed, true);
+    record.failure->trail = cause.parts();
+    record.failure->trail.insert(record.failure->trail.begin(), "timer");
+    report.add(record);
+  }
+  report.join_groups();
+  std::map<std::string, std::uint64_t> seeds;
+  for (const auto& [id, group] : report.groups) seeds[cause_in_trail(group.failure.trail).value().text()] = group.seeds;
+  CHECK(seeds == decltype(seeds){
+                     {"reason: a; fault: clock", 3}, {"reason: a; fault: network", 1}, {"reason: b; fault: clock", 1}});
 }
 
 TEST_CASE("the order in which seeds are added can't be seen") {
