@@ -50,6 +50,13 @@ struct Remarks {
   std::vector<Obligation> obligations{};
   /// What may explain a failure. These replace the warnings of a run that fails.
   std::vector<std::string> clues{};
+  struct FailedTest {
+    std::string job;
+    std::string name;
+    std::string message;
+  };
+  /// The tests of a suite or job whose failure violates the property.
+  std::vector<FailedTest> failed_tests{};
 };
 
 }  // namespace orrery

@@ -8,6 +8,7 @@ import pathlib
 import shutil
 import subprocess
 import sys
+from xml.etree import ElementTree
 
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
@@ -91,6 +92,25 @@ class Suites(ScenarioRuns):
 
         self.passes(system("not ok 1 a\\n  " + "long " * 99 + "\\n  refused\\n"), **STRICT)
         self.violates("programs.jobs_pass", system("not ok 1 refused\\n"), **STRICT)
+
+    @slow
+    def test_each_test_that_fails_the_run_is_a_junit_case(self) -> None:
+        tap = "not ok 1 - sign up\\n# conflict\\nnot ok 2 - pay\\n# refused\\nok 3 - browse\\n"
+        suite = f"{ASK} || {{ printf '{tap}'; false; }}"
+        both = {"test s: sign up": "seed 1: conflict", "test s: pay": "seed 1: refused"}
+        for system, expected in [
+            (service(999, suites={"s": suite}, recovery_timeout="1s"), both),
+            (service(999, suites={"s": suite}, suite_pause="200ms", tolerated_failures="refused"),
+             {"test s: sign up": "seed 1: conflict"}),
+            (service(999, final={"s": suite}), both),
+        ]:
+            self.write(system, **STRICT)
+            self.fuzz("1", "--no-shrink", status=1)
+            self.call("run", "s.json", "--junit", "run.xml", status=1)
+            for file in ("out/junit.xml", "run.xml"):
+                cases = ElementTree.parse(self.directory / file).iterfind(".//testcase[failure]")
+                self.assertEqual({each.get("name"): each.find("failure").get("message") for each in cases
+                                  if each.get("name").startswith("test ")}, expected, file)
 
     def test_only_a_failed_request_excuses_a_failed_test(self) -> None:
         rest = {**STRICT, "faults": [CRASH, LATER]}

@@ -85,6 +85,8 @@ Json json_of(const Failure& failure) {
   Json json{{"claim", failure.claim}, {"trail", failure.trail}, {"events", failure.events},
             {"at_ns", failure.at_ns}, {"node", failure.node},   {"evidence", failure.evidence}};
   if (!failure.last_lines.empty()) json["last_lines"] = json_of(failure.last_lines);
+  for (const Remarks::FailedTest& test : failure.failed_tests)
+    json["failed_tests"].push_back({{"job", test.job}, {"name", test.name}, {"message", test.message}});
   return json;
 }
 
@@ -95,6 +97,9 @@ Failure read_failure(const Json& json) {
   if (json.contains("last_lines"))
     for (const auto& [node, lines] : json.at("last_lines").items())
       failure.last_lines.push_back({node, lines.get<std::vector<std::string>>()});
+  for (const Json& test : json.value("failed_tests", Json::array()))
+    failure.failed_tests.push_back(
+        {test.at("job").get<std::string>(), test.at("name").get<std::string>(), test.at("message").get<std::string>()});
   return failure;
 }
 

@@ -44,6 +44,7 @@ struct Failure {
   std::string node;  ///< by name; empty: none
   std::string evidence;
   std::vector<Remarks::Output> last_lines{};  ///< of unmodified binaries
+  std::vector<Remarks::FailedTest> failed_tests{};
 };
 
 /// How much pct had to choose from.

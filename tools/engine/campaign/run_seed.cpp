@@ -39,6 +39,7 @@ Failure failure_of(const sim::Plan& plan, const sim::RunResult& result, const si
   failure.at_ns = result.simulated.count();
   failure.evidence = result.failure;
   failure.last_lines = result.remarks.last_lines;
+  failure.failed_tests = result.remarks.failed_tests;
   switch (result.outcome) {
     case sim::RunOutcome::violation:
       failure.claim = result.violation->claim;

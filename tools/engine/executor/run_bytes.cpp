@@ -45,6 +45,10 @@ struct ResultParts {
     auto& [node, lines] = x;
     return std::tie(node, lines);
   }
+  static auto of(Remarks::FailedTest& x) {
+    auto& [job, name, message] = x;
+    return std::tie(job, name, message);
+  }
   static auto of(Doubt& x) {
     auto& [name, kind, reason, remedy] = x;
     return std::tie(name, kind, reason, remedy);
@@ -54,8 +58,8 @@ struct ResultParts {
     return std::tie(id, met, level, doubt, can_dismiss, cause);
   }
   static auto of(Remarks& x) {
-    auto& [warnings, last_lines, signature, doubts, evidence, obligations, clues] = x;
-    return std::tie(warnings, last_lines, signature, doubts, evidence, obligations, clues);
+    auto& [warnings, last_lines, signature, doubts, evidence, obligations, clues, failed_tests] = x;
+    return std::tie(warnings, last_lines, signature, doubts, evidence, obligations, clues, failed_tests);
   }
   static auto of(sim::RunResult& x) {
     auto& [seed, outcome, as_expected, violation, failure, claims, faults, expectations, statistics, measurements,

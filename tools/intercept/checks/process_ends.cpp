@@ -279,6 +279,7 @@ bool ProcessEnds::add_exit(Context& context, const Exit& exit, const OutputTail&
       (is_server && (policy == RestartPolicy::always || (policy == RestartPolicy::on_failure && exit.status != 0)));
   if (!restarts && !is_server) {
     const bool names_tests = exit.status != 0 && exit.tests && !exit.tests->failed.empty();
+    if (names_tests) notes_.set_failed_tests(node_, exit.tests->failed);
     context.observe(names_tests
                         ? JobEnded{name_, exit.status, exit.tests->failures_text(), exit.tests->failed.front().cause()}
                         : JobEnded{name_, exit.status, output.joined(), reason});

@@ -26,6 +26,12 @@ void RunNotes::blame(NodeId node, std::string signature) {
   signature_ = std::move(signature);
 }
 
+void RunNotes::set_failed_tests(NodeId node, const std::vector<FailedTest>& tests) {
+  std::vector<Remarks::FailedTest>& own = failed_tests_[node];
+  own.clear();
+  for (const FailedTest& test : tests) own.push_back({config_.names[node.value], test.name, test.message});
+}
+
 bool RunNotes::raise(const DoubtSpec& doubt, NodeId node, std::string reason) {
   const auto is_same = [&](const Raised& each) {
     return each.doubt == &doubt && (doubt.fails_unless_strict || each.reason == reason);
@@ -124,6 +130,8 @@ void RunNotes::remark(const WorldView& world, bool needs_traffic, Remarks& remar
     if (!lines.empty()) remarks.last_lines.push_back({std::string(world.name(node)), std::move(lines)});
   }
   remarks.signature = signature_;
+  if (const auto tests = failed_tests_.find(blamed_); tests != failed_tests_.end())
+    remarks.failed_tests = tests->second;
 }
 
 }  // namespace orrery::programs

@@ -16,6 +16,7 @@
 #include "sim/plan/doubts.hpp"
 #include "tools/intercept/checks/output_tail.hpp"
 #include "tools/intercept/checks/suspicions.hpp"
+#include "tools/intercept/jobs/test_report.hpp"
 #include "tools/intercept/nodes/config.hpp"
 
 namespace orrery::programs {
@@ -56,6 +57,8 @@ class RunNotes {
   void hint(NodeId node, const std::string& text) { hints_[node] = "orrery: " + text; }
   /// Names the node that violates a property, and the failure's signature. Only the first call counts.
   void blame(NodeId node, std::string signature);
+  /// The tests that the run's report names if this node is blamed.
+  void set_failed_tests(NodeId node, const std::vector<FailedTest>& tests);
   /// The fact for a crash that the node has yet to report; empty: it has none.
   void set_unreported_crash(NodeId node, Message crash) { unreported_crashes_[node] = std::move(crash); }
   [[nodiscard]] const std::map<NodeId, Message>& unreported_crashes() const { return unreported_crashes_; }
@@ -81,6 +84,7 @@ class RunNotes {
   std::vector<Raised> raised_;
   std::map<NodeId, Message> unreported_crashes_;
   std::map<NodeId, std::string> hints_;
+  std::map<NodeId, std::vector<Remarks::FailedTest>> failed_tests_;
   std::map<std::string, std::uint64_t> matches_;
   std::set<std::string> clues_;
   std::vector<Obligation> obligations_;

@@ -131,6 +131,7 @@ Duration Probes::next_time() const {
 /// Unless the scenario says which failures to expect, only a request that went wrong excuses one.
 void Probes::review_failures(NodeId node, const Attempt& attempt, Probed& fact) {
   const std::optional<LinePattern>& tolerated = probes_.at(node).tolerated;
+  std::vector<FailedTest> violations;
   for (const FailedTest& test : failures_of(attempt)) {
     const std::string& message = test.message.empty() ? test.name : test.message;
     bool is_violation = false;
@@ -144,11 +145,12 @@ void Probes::review_failures(NodeId node, const Attempt& attempt, Probed& fact) 
     else
       notes_.warn(fmt::format(R"(without "tolerated_failures", {} was allowed to fail during the faults with: {})",
                               fact.job, signature_of_line(message)));
-    if (!is_violation) continue;
-    fact.intolerable = test.text();
-    fact.reason = test.cause();
-    return;
+    if (is_violation) violations.push_back(test);
   }
+  if (violations.empty()) return;
+  fact.intolerable = violations.front().text();
+  fact.reason = violations.front().cause();
+  if (has_failed_tests(attempt)) notes_.set_failed_tests(node, violations);
 }
 
 std::string_view Probes::flaw_of_success(NodeId node, const Attempt& attempt) {
@@ -169,11 +171,13 @@ Probed Probes::ended(NodeId node, const Attempt& attempt) {
   probe.running.reset();
   probe.next_start.reset();
   probe.failures_in_row = fact.succeeded ? 0 : probe.failures_in_row + 1;
+  notes_.set_failed_tests(node, {});
   if (fact.stage == Stage::during) {
     review_failures(node, attempt, fact);
   } else if (!fact.succeeded) {
     probe.failure = has_failed_tests(attempt) ? attempt.tests->failures_text() : failures.front().text();
     probe.cause = failures.front().cause();
+    if (has_failed_tests(attempt)) notes_.set_failed_tests(node, failures);
   } else if (has_junit(attempt) && passed < probe.usual_tests) {  // tests may skip themselves if a server fails
     fact.succeeded = false;
     probe.failure = probe.cause = fmt::format("only {} of its {} tests ran and passed", passed, probe.usual_tests);

@@ -1,8 +1,9 @@
-// Each suite has the same cases at every run, so that CI systems can compare them over time. What was not checked is
-// never a passed case.
+// Each suite has the same cases at every run, so that CI systems can compare them over time, and one more for each
+// failed test of the application. What was not checked is never a passed case.
 #include "tools/report/results/junit.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -106,6 +107,26 @@ Case limit_case(const Report& report, std::uint64_t scenario, const std::string&
   return one;
 }
 
+/// A test that fails in several groups is one case, which is skipped only if all of them are known.
+std::vector<Case> failed_test_cases(const Report& report, std::uint64_t scenario) {
+  std::vector<Case> cases;
+  for (const auto& [id, group] : report.groups) {
+    if (group.failure.failed_tests.empty() || !failed_here(report, group, scenario)) continue;
+    for (const Remarks::FailedTest& test : group.failure.failed_tests) {
+      const std::string name = fmt::format("test {}: {}", test.job, test.name);
+      auto one = std::ranges::find(cases, name, &Case::name);
+      if (one == cases.end()) one = cases.insert(one, {name, Verdict::skipped});
+      const std::string message =
+          fmt::format("seed {}: {}", group.seed, test.message.empty() ? "failed" : test.message);
+      if (one->outcome == Verdict::skipped) one->message = message;
+      if (!group.known) one->outcome = Verdict::failed;
+      one->text += fmt::format("{}{}\n  {}\n", group.known ? "known: " : "", id, message);
+      if (!group.reproduction.file.empty()) one->text += fmt::format("  orrery run {}\n", group.reproduction.file);
+    }
+  }
+  return cases;
+}
+
 std::vector<Case> cases_of(const Report& report, std::uint64_t scenario, const tools::Tally& tally) {
   std::vector<Case> cases;
   cases.reserve(tally.claims.size() + tally.obligations.size());
@@ -135,6 +156,7 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario, const t
     if (one.outcome == Verdict::passed && (tally.runs == 0 || (other == "expectation" && has_unchecked_limit)))
       one = {one.name, Verdict::skipped, tally.runs == 0 ? "no seed was run" : "a limit was not checked"};
   }
+  std::ranges::move(failed_test_cases(report, scenario), std::back_inserter(cases));
   return cases;
 }
 
