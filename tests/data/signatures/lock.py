@@ -1,6 +1,10 @@
 """`lock.py server` is a lock service whose locks expire after 2 s by the wall clock.
 `lock.py worker [fails-open]` tries the lock twice a second, and prints state records."""
-import json, os, socket, sys, time
+import json
+import os
+import socket
+import sys
+import time
 
 if sys.argv[1] == "server":
     listener, owner, until = socket.create_server(("", 7000)), None, 0
