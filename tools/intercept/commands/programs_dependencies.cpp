@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <compare>
 #include <optional>
 #include <string_view>
 #include <system_error>
@@ -43,7 +42,7 @@ constexpr std::string_view pip_install = "pip install --break-system-packages";
 struct GoVersion {
   std::array<unsigned, 3> numbers{};  ///< a release candidate has the patch number 0
   std::string name{};                 ///< in the names of downloads
-  auto operator<=>(const GoVersion&) const = default;
+  bool operator<(const GoVersion& other) const { return numbers < other.numbers; }
 };
 constexpr std::array<unsigned, 3> first_go_after_debian_12{1, 20, 0};
 
@@ -73,7 +72,7 @@ GoVersion go_version_of(const fs::path& go_mod) {
     if (words.size() < 2) continue;
     if (words[0] == "go") latest = std::max(latest, go_version(words[1]).value_or(latest));
     if (words[0] == "toolchain" && words[1].starts_with("go"))
-      latest = std::max(latest, go_version(words[1].substr(2)).value_or(latest));
+      latest = std::max(go_version(words[1].substr(2)).value_or(latest), latest);
   }
   return latest;
 }
