@@ -27,9 +27,9 @@ jobs:
           needed="$needed on Debian 12, or put Orrery's Git URL in subprojects/orrery.wrap."
           if [ -n "$PACKAGE" ]; then
             curl -fsSL -o /tmp/orrery.deb "$PACKAGE" && apt-get install -y /tmp/orrery.deb ||
-              { echo "Orrery could not be installed. $needed" >&2; exit 1; }
+              { printf '%s\n' "Orrery could not be installed. $needed" >&2; exit 1; }
           elif [ ! -f subprojects/orrery.wrap ] && [ ! -d subprojects/orrery ] && ! pkg-config --exists orrery; then
-            echo "This job lacks Orrery. $needed" >&2
+            printf '%s\n' "This job lacks Orrery. $needed" >&2
             exit 1
           fi
         env:
