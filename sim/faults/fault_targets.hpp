@@ -1,4 +1,4 @@
-// Whom a fault hits. An action names its targets with selectors, such as "leader" or "2 of followers", which are
+// Whom a fault hits. An action names its targets with selectors, such as "n1" or "2 of servers", which are
 // resolved against the world each time the action fires.
 #pragma once
 

@@ -245,9 +245,8 @@ class World final : public WorldView, private PartListener {
     Observer* pointer = nullptr;
     ObserverPointer() = default;
     ObserverPointer(const ObserverPointer&) {}
-    ObserverPointer& operator=(const ObserverPointer&) {
-      return *this;
-    }  // NOLINT(*-self-assignment): it copies nothing
+    // NOLINTNEXTLINE(*-self-assignment): it copies nothing
+    ObserverPointer& operator=(const ObserverPointer&) { return *this; }
   };
   /// What a handler receives that does not fit into its Event.
   struct Attachments {
