@@ -128,7 +128,7 @@ std::vector<ClaimReport> Checkers::reports() const {
       if (each.checker != index) continue;
       ClaimReport& report = reports[first + each.property];
       report.came_true = each.progress.holds(quiet_);
-      report.holds = report.came_true || (report.excused && report.holds);
+      report.holds = report.came_true || (report.excused && report.holds && quiet_.since != Duration::max());
     }
   }
   return reports;
