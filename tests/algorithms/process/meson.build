@@ -7,6 +7,7 @@ runners += {'process': [files(
   'math_test.cpp',
   'options_test.cpp',
   'quantiles_test.cpp',
+  'recovery_test.cpp',
   'recycled_test.cpp',
   'retry_window_test.cpp',
   'shape_test.cpp',
