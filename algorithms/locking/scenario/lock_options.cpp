@@ -93,7 +93,8 @@ std::vector<OptionSpec> make_option_specs(LockService service) {
              "how long a client tries before it gives up, unless the operation sets a timeout")
           .local_to("clients")
           .sensible(percent_of(10, "ttl"), multiple_of(5, "ttl"))
-          .at_least(multiple_of(20, "round_trip")),
+          .at_least(multiple_of(20, "round_trip"))
+          .at_least(multiple_of(2, "client_retry")),  // otherwise it never tries another server
   };
   all.insert(all.end(), common.begin(), common.end());
   if (service == LockService::table) {
