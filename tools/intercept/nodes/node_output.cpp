@@ -55,24 +55,25 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
   const std::vector<WrittenLine> lines = streams.log().take();
   std::size_t next = 0;
   for (const FailedProcess& process : program.take_failed_processes()) {
-    while (next < std::min(process.lines_before, lines.size())) add_line(context, lines[next++], face);
+    while (next < std::min(process.lines_before, lines.size())) add_line(context, lines[next++], program, face);
     ends_.add_process(process, context.now());
   }
-  while (next < lines.size()) add_line(context, lines[next++], face);
+  while (next < lines.size()) add_line(context, lines[next++], program, face);
   if (streams.log().has_event()) return;  // each is read in a step of its own
   streams.log().end_if_whole([this](std::string_view text) { return reader_.is_whole(text); });
-  for (const WrittenLine& line : streams.log().take()) add_line(context, line, face);
+  for (const WrittenLine& line : streams.log().take()) add_line(context, line, program, face);
 
   streams.sdk().end_if_whole([](std::string_view text) { return text.ends_with('}') && open_braces(text) <= 0; });
   for (const WrittenLine& line : streams.sdk().take()) {
     if (config_.talks) break;
     const RecordReader::Records records = reader_.read(line);
     if (std::ranges::all_of(records, completes_setup)) context.observe(Printed{line.text});  // the SDKs' events too
-    add_records(context, records, face);
+    add_records(context, records, {program, line.writer.process}, face);
   }
   if (!program.exit_code()) return;
-  add_records(context, reader_.finish(), face);
+  add_records(context, reader_.finish(), {program}, face);
   state_.end_process(context, face);
+  lock_clients_ = {};
 }
 
 bool NodeOutput::is_event(std::string_view line) const {
@@ -101,26 +102,27 @@ std::optional<TestReport> NodeOutput::take_test_report(NodeId node, const std::s
   return report;
 }
 
-void NodeOutput::add_records(Context& context, const RecordReader::Records& records, Face& face) {
+void NodeOutput::add_records(Context& context, const RecordReader::Records& records, const Printer& printer,
+                             Face& face) {
   for (const PrintedRecord& record : records) {
     if (record.kind == PrintedRecord::Kind::history_entry)
       if (const auto change = operations_.take(context, record))
         state_.set_holding(context, change->lock, change->process, change->holds, face);
     if (config_.talks) continue;
-    if (record.kind == PrintedRecord::Kind::state) add_state_record(context, record, face);
+    if (record.kind == PrintedRecord::Kind::state) add_state_record(context, record, printer, face);
     if (std::optional<Asserted> assertion = assertion_in(record)) context.observe(*std::move(assertion));
     has_completed_setup_ = has_completed_setup_ || completes_setup(record);
   }
 }
 
-void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed, Face& face) {
+void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed, const Printer& printer, Face& face) {
   const std::string& name = config_.names[context.self().value];
   if (!printed.fields.is_object()) {
     notes_.raise(doubts::record, context.self(), fmt::format("{} printed a state record that is not valid JSON", name));
     return;
   }
   try {
-    const StateRecord record = read_state_record(printed.fields);
+    StateRecord record = read_state_record(printed.fields);
     if (!record.warning.empty()) {
       notes_.raise(doubts::record, context.self(), fmt::format("{} printed {}", name, record.warning));
       return;
@@ -129,6 +131,7 @@ void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed
     if (const auto* const raft = record.fact.as<spec::RaftRecord>(); raft != nullptr && state_.leaves_gap(*raft))
       notes_.warn(
           fmt::format(R"({} printed a "from" beyond its log and its "base"; the gap counts as a snapshot)", name));
+    identify_lock_client(context, record, printer, face);
     state_.add_record(context, record, face);
   } catch (const InvalidRecord& error) {
     throw tools::BadInput(fmt::format("{} printed an invalid state record: {}. The record: {}", name, error.what(),
@@ -136,14 +139,29 @@ void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed
   }
 }
 
-void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& face) {
+void NodeOutput::identify_lock_client(Context& context, StateRecord& record, const Printer& printer, Face& face) {
+  using enum spec::LockState;
+  const auto* const printed = record.fact.as<spec::LockRecord>();
+  if (printed == nullptr || !printed->client.empty()) return;
+  if (printed->state != waiting && printed->state != held && printed->state != released) return;
+  spec::LockRecord lock = *printed;
+  const auto is_alive = [&](int process) { return printer.program.has_process(process); };
+  for (const spec::LockRecord& release :
+       lock_clients_.identify(lock, config_.names[context.self().value], printer.process, is_alive)) {
+    context.observe(release);
+    state_.set_holding(context, release.name, release.client, false, face);
+  }
+  record.fact = Message::of(std::move(lock));
+}
+
+void NodeOutput::add_line(Context& context, const WrittenLine& written, const Program& program, Face& face) {
   const std::string& line = written.text;
   context.observe(Printed{line});
   // A server such as gunicorn opens its port, and so ends the setup, before it loads the application.
   if (line.starts_with("ModuleNotFoundError: ") || line.starts_with("Error: Cannot find module "))
     blame_missing_image(config_, context.self(), line);
   const RecordReader::Records records = reader_.read(written);
-  add_records(context, records, face);
+  add_records(context, records, {program, written.writer.process}, face);
   if (config_.talks || records.empty() || records.back().kind == PrintedRecord::Kind::history_entry) {
     tail_.add(line);
     notes_.add_line(context.self(), line);
@@ -152,9 +170,9 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, Face& fa
   if (plan.kind != NodeKind::server) tests_.add_line(without_colors(line));
   // A probe is expected to fail, with whatever output.
   if (!plan.is_probe() && (records.empty() || !line.starts_with('{'))) ends_.add_line(written, context.now());
-  if (const std::string program = program_not_found(line); !program.empty() && !config_.talks)
+  if (const std::string missing = program_not_found(line); !missing.empty() && !config_.talks)
     notes_.add_clue(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
-                                excerpt_of(program, 100)));
+                                excerpt_of(missing, 100)));
   if (rejects_new_certificate(line)) {
     constexpr const char* advice = R"(a certificate is newer than the simulated date; set "system.start_date")";
     notes_.warn(advice);

@@ -16,6 +16,7 @@
 #include "tools/intercept/jobs/printed_test_report.hpp"
 #include "tools/intercept/linux/scheduler/program.hpp"
 #include "tools/intercept/nodes/line_patterns.hpp"
+#include "tools/intercept/nodes/lock_clients.hpp"
 #include "tools/intercept/nodes/printed_state.hpp"
 
 namespace orrery::programs {
@@ -52,9 +53,15 @@ class NodeOutput {
   [[nodiscard]] const OutputTail& tail() const { return tail_; }
 
  private:
-  void add_line(Context& context, const WrittenLine& written, Face& face);
-  void add_records(Context& context, const RecordReader::Records& records, Face& face);
-  void add_state_record(Context& context, const PrintedRecord& printed, Face& face);
+  struct Printer {
+    const Program& program;
+    int process = 0;
+  };
+
+  void add_line(Context& context, const WrittenLine& written, const Program& program, Face& face);
+  void add_records(Context& context, const RecordReader::Records& records, const Printer& printer, Face& face);
+  void add_state_record(Context& context, const PrintedRecord& printed, const Printer& printer, Face& face);
+  void identify_lock_client(Context& context, StateRecord& record, const Printer& printer, Face& face);
 
   const Config& config_;
   const std::vector<LinePattern>& patterns_;
@@ -62,6 +69,7 @@ class NodeOutput {
   OutputTail tail_;
   PrintedOperations operations_;
   PrintedState state_;
+  LockClients lock_clients_;
   RecordReader reader_;
   ProcessEnds ends_;
   PrintedTestReport tests_;

@@ -73,6 +73,8 @@ class Program {
     return std::exchange(kernel_.failed_processes, {});
   }
 
+  /// `id` is a PID in the node's namespace.
+  [[nodiscard]] bool has_process(int id) const { return kernel_.processes.find(id) != nullptr; }
   /// Whether a thread waits for a descriptor, and not just for time or for another thread.
   [[nodiscard]] bool is_waiting_for_input() const;
   /// If threads wait for each other and nothing can wake any thread, says what each waits for. Otherwise empty.
