@@ -251,7 +251,7 @@ foreach name : ['driver_kit', 'printed_history', 'printed_records', 'process_end
     'failure_causes', 'lock_and_ring_examples', 'raft_examples', 'state_records']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
-foreach name : ['probes', 'verdicts', 'verdict_properties']
+foreach name : ['probes', 'recovery', 'verdicts', 'verdict_properties']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The built-in clients, the faults and the shortcuts of unmodified binaries.

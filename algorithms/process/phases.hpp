@@ -27,12 +27,6 @@ class Phases {
     NodeId node = no_node;
     std::string evidence;
   };
-  /// A period in which a liveness property was false, and after which it was not seen to be true again.
-  struct Outage {
-    Overdue failure;
-    Duration from{};
-    Duration until{};
-  };
   struct Requests {
     std::vector<NodeId> wake{};  ///< these get the timer NodeMachine::disk_answers at once
     std::optional<Overdue> overdue{};
@@ -51,11 +45,8 @@ class Phases {
   [[nodiscard]] virtual bool is_over() const = 0;
   /// Called once, when the run has reached its end without a violation.
   [[nodiscard]] virtual std::optional<Overdue> finish(const WorldView& world, Duration now) = 0;
-  /// Called next. An outage is overdue if its part after the faults exceeds the property's time limit.
-  [[nodiscard]] virtual std::vector<Outage> outages(const WorldView&) const { return {}; }
-  /// Called last, also if the scenario's "stop" ends the run, unless there is a violation. `outages`: the overdue ones.
-  [[nodiscard]] virtual std::optional<Overdue> check_whole_run(const WorldView& world,
-                                                               const std::vector<Overdue>& outages) = 0;
+  /// Called last, also if the scenario's "stop" ends the run, unless there is a violation.
+  [[nodiscard]] virtual std::optional<Overdue> check_whole_run(const WorldView& world) = 0;
 };
 
 }  // namespace orrery

@@ -262,6 +262,7 @@ struct SystemSetup {
 
 class Phases;
 struct Remarks;
+struct Service;
 
 /// Makes the parts of one world. Copyable; holds no state that changes.
 struct Parts {
@@ -296,6 +297,8 @@ struct Parts {
   std::optional<std::uint32_t> max_down{};
   /// Set if the system says which faults it is meant to survive, as a C++ test does.
   std::optional<FaultRules> fault_rules{};
+  /// Set if its clients must be served again after the faults (service.hpp).
+  std::function<Service(const WorldView& world, Duration now)> service{};
 };
 
 /// What a user can do about a run that lacks evidence.

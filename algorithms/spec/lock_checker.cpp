@@ -15,6 +15,7 @@
 
 #include "algorithms/process/exploring.hpp"
 #include "algorithms/process/shared.hpp"
+#include "algorithms/spec/lock_attempts.hpp"
 #include "algorithms/spec/lock_holds.hpp"
 
 namespace orrery::spec {
@@ -132,7 +133,11 @@ void check_renewal(const LockReport& report, const LockHold& renewed) {
 
 void check_against_grant(const LockReport& report, const LockHolds& grants, const LockHold& belief) {
   const std::string& client = belief.holder.name;
-  const LockHold* const grant = grants.find({client});
+  const LockHold* grant = grants.find({client});
+  // The service may know only the node of a process such as `w1/2`.
+  if (const std::string node(report.step.world.name(report.step.node));
+      grant == nullptr && client.starts_with(node + "/"))
+    grant = grants.find({node});
   const bool is_granted = grant != nullptr && grant->is_running(report.step.now - lease_slack);
   report.check(LockRule::belief_within_grant, is_granted, [&] {
     return CitedEvidence{fmt::format("{} believes that it holds {}, but it has no grant, or the grant has ended",
@@ -195,7 +200,7 @@ void on_written(const LockReport& report, Fence<std::string>& fence) {
   fence.raise(*token, report.client(), report.step.event);
 }
 
-class LockRecordChecker final : public RecordChecker {
+class LockRecordChecker final : public RecordChecker, public ServiceChecker {
  public:
   LockRecordChecker() : RecordChecker(lock_specification()) {}
 
@@ -207,12 +212,14 @@ class LockRecordChecker final : public RecordChecker {
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<LockRecordChecker>(*this); }
   bool recall(Remembered& memory) const override;
   [[nodiscard]] CitedEvidence obstacle(std::size_t claim, const WorldView& world) const override;
+  [[nodiscard]] Service service(const WorldView& world, Duration now) const override;
 
  private:
-  void forget(NodeId node);
+  void forget(const Step& step);
   void on_status(const Step& step, Verdicts& verdicts);
   void on_record(const LockReport& report);
   void track_wait(const LockReport& report);
+  void track_attempt(const LockReport& report, const CheckedLock& lock);
   void check_progress(const Step& step, Verdicts& verdicts);
   /// Records don't say how many servers a lock needs, so any node that is not a client may be essential.
   [[nodiscard]] bool is_server_down(const WorldView& world) const;
@@ -220,6 +227,7 @@ class LockRecordChecker final : public RecordChecker {
   [[nodiscard]] const LockWait* longest_wait(const WorldView& world) const;
 
   std::map<std::string, Cow<CheckedLock>> locks_;
+  Cow<LockAttempts> attempts_;
   std::set<NodeId> clients_;     ///< the nodes that have waited for a lock
   std::vector<LockWait> waits_;  ///< in the order in which they began
   bool is_served_ = false;       ///< in this step, a client acquired the lock that had been awaited longest
@@ -228,21 +236,24 @@ class LockRecordChecker final : public RecordChecker {
 };
 
 void LockRecordChecker::judge(const Step& step, Verdicts& verdicts) {
-  if (step.kind == EventKind::start) forget(step.node);
+  if (step.kind == EventKind::start) forget(step);
   if (step.kind == EventKind::fault || longest_wait(step.world) == nullptr) disturbed_ = step.now;
   is_served_ = false;
   for (const Effect& effect : step.effects) {
     if (const auto* const record = record_in<LockRecord>(effect)) on_record({step, *record, verdicts});
-    if (record_in<ProcessEnded>(effect) != nullptr) forget(step.node);
+    if (record_in<ProcessEnded>(effect) != nullptr) forget(step);
   }
   if (step.kind == EventKind::fault || !step.world.up(step.node)) on_status(step, verdicts);
   check_progress(step, verdicts);
 }
 
-void LockRecordChecker::forget(NodeId node) {
-  for (auto& [name, lock] : locks_)
-    lock.write().beliefs.erase_if([&](const LockHold& each) { return each.holder.node == node; });
-  std::erase_if(waits_, [&](const LockWait& each) { return each.user.node == node; });
+void LockRecordChecker::forget(const Step& step) {
+  for (auto& [name, lock] : locks_) {
+    if (lock->beliefs.find_in_force(step.now) != nullptr) attempts_.write().note_use(name, step.now);
+    lock.write().beliefs.erase_if([&](const LockHold& each) { return each.holder.node == step.node; });
+  }
+  std::erase_if(waits_, [&](const LockWait& each) { return each.user.node == step.node; });
+  attempts_.write().forget(step.node);
 }
 
 void LockRecordChecker::on_status(const Step& step, Verdicts& verdicts) {
@@ -268,6 +279,7 @@ void LockRecordChecker::on_record(const LockReport& report) {
   CheckedLock& lock = locks_[record.name].write();
   lock.lease_max = std::max(lock.lease_max, record.lease.value_or(Duration(0)));
   track_wait(report);
+  track_attempt(report, lock);
   switch (record.state) {
     case LockState::waiting:
     case LockState::released:
@@ -293,6 +305,30 @@ void LockRecordChecker::track_wait(const LockReport& report) {
   if (record.state != LockState::waiting) return;
   clients_.insert(user.node);
   if (std::ranges::none_of(waits_, is_own)) waits_.push_back({record.name, user, report.step.event});
+}
+
+void LockRecordChecker::track_attempt(const LockReport& report, const CheckedLock& lock) {
+  const LockRecord& record = report.record;
+  const Duration now = report.step.now;
+  const RequestSource client{report.step.node, report.client(), record.name};
+  LockAttempts& attempts = attempts_.write();
+  if (record.state == LockState::waiting) attempts.begin(client, now);
+  if (record.state == LockState::held) attempts.acquire(client, now);
+  if (record.state == LockState::released) attempts.give_up(client, now);
+  if (lock.beliefs.find_in_force(now) != nullptr) attempts.note_use(record.name, now);
+}
+
+Service LockRecordChecker::service(const WorldView& world, Duration now) const {
+  Service service = attempts_->service(world, now, [&](const std::string& lock) -> std::optional<RequestSource> {
+    const LockHold* const belief = locks_.at(lock)->beliefs.find_in_force(now);
+    if (belief == nullptr) return std::nullopt;
+    return RequestSource{belief->holder.node, belief->holder.name, lock};
+  });
+  service.property = "lock.progress";
+  service.has_own_condition = true;
+  if (is_server_down(world)) service.promise = Service::Promise::none;
+  for (const auto& [name, lock] : locks_) service.excused = std::max(service.excused, lock->lease_max);
+  return service;
 }
 
 void LockRecordChecker::check_progress(const Step& step, Verdicts& verdicts) {
@@ -356,7 +392,7 @@ const Specification& lock_specification() {
             "The resource rejects late writes from earlier holders",
             "A resource never accepts a fencing token after it has accepted a higher one (Kleppmann, 2016)."),
        rule("lock.progress", eventually, "waiting held", "A waiting client eventually acquires the lock",
-            "A lock that clients are waiting for is eventually held by some client, if all servers are up.",
+            "A lock that clients wait for, or keep trying, is eventually held by some client, if all servers are up.",
             std::chrono::seconds(15))});
   return specification;
 }

@@ -2,6 +2,7 @@
 #include "sim/faults/early_end.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <optional>
 
@@ -40,14 +41,14 @@ EarlyEnd::EarlyEnd(const Plan& plan) : plan_(&plan) {
   if (plan.after_recovery || plan.grace > Duration(0)) next_check_ = plan.duration - plan.calm;
 }
 
-void EarlyEnd::check(World& world, const WrittenClaims& written) {
+bool EarlyEnd::check(const World& world, const WrittenClaims& written) {
   const bool checks_liveness = plan_->budget.kind != Budget::Kind::none;
-  if (checks_liveness && world.quiet_since() > world.now()) return;
+  if (checks_liveness && world.quiet_since() > world.now()) return false;
   if (checks_liveness && (world.awaits_liveness() || written.awaits_liveness(world))) {
     has_recovered_ = false;
     needed_grace_ = needed_grace_ || (plan_->grace > Duration(0) && is_overdue(world, written));
   } else if (has_recovered_) {
-    world.stop();
+    return true;
   } else {
     has_recovered_ = true;
     next_check_ = end_without_grace(*plan_);
@@ -55,6 +56,23 @@ void EarlyEnd::check(World& world, const WrittenClaims& written) {
       next_check_ =
           std::min(next_check_, std::max(world.now(), start_of_last_workload(*plan_)) + *plan_->after_recovery);
   }
+  return false;
+}
+
+bool EarlyEnd::awaits_service(const World& world, const RecoveryWatch& recovery, const Faults& faults) {
+  if (world.quiet_since() > world.now()) return false;
+  const auto goes_on = [&](const StreamSetup& each) { return each.until > world.now(); };
+  const bool may_get_samples = recovery.have_faults_begun() && world.now() < end_without_grace(*plan_) &&
+                               (plan_->streams.empty() || std::ranges::any_of(plan_->streams, goes_on));
+  const auto is_open = [&](const ServiceReport& each) {
+    const bool lacks_samples = each.requests > 0 && each.recovery.state == Recovery::State::too_few_samples;
+    const bool is_hopeless = each.recovery.is_outage() || each.recovery.state == Recovery::State::dropped;
+    return (each.recovery.may_change && (each.is_promised || !is_hopeless)) || (lacks_samples && may_get_samples);
+  };
+  if (std::ranges::none_of(recovery.reports(world, faults), is_open)) return false;
+  next_check_ =
+      world.now() + std::max<Duration>((world.now() - world.quiet_since()) / 4, std::chrono::milliseconds(100));
+  return true;
 }
 
 bool EarlyEnd::is_overdue(const World& world, const WrittenClaims& written) const {

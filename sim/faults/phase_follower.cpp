@@ -23,15 +23,6 @@ void report_overdue(World& world, const Plan& plan, std::optional<Phases::Overdu
       {std::string(overdue->property), overdue->node, world.now(), world.events(), std::move(overdue->evidence)});
 }
 
-Duration time_limit_of(const World& world, const Plan& plan, std::string_view property) {
-  Duration limit{};
-  for (const ClaimReport& each : world.claims())
-    if (each.info.name == property) limit = each.info.within;
-  for (const ClaimSetup& each : plan.claims)
-    if (each.name == property) limit = each.within.value_or(limit);
-  return limit;
-}
-
 }  // namespace
 
 void PhaseFollower::begin(World& world, const Plan& plan, Faults& faults) {
@@ -71,12 +62,7 @@ void PhaseFollower::settle(World& world, const Plan& plan) {
   Phases* const phases = world.setup().parts.phases.get();
   if (phases == nullptr) return;
   if (!world.stopped()) report_overdue(world, plan, phases->finish(world, world.now()));
-  if (world.violation() != nullptr) return;
-  std::vector<Phases::Overdue> outages;
-  for (const Phases::Outage& outage : phases->outages(world))
-    if (outage.until - std::max(outage.from, world.quiet_since()) > time_limit_of(world, plan, outage.failure.property))
-      outages.push_back(outage.failure);
-  report_overdue(world, plan, phases->check_whole_run(world, outages));
+  if (world.violation() == nullptr) report_overdue(world, plan, phases->check_whole_run(world));
 }
 
 }  // namespace orrery::sim

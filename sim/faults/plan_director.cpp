@@ -48,6 +48,7 @@ void PlanDirector::begin(World& world) {
   phases_.begin(world, *plan_, faults_);
   faults_.begin(world);
   exposure_.begin(faults_);
+  recovery_.follow(world, faults_);
   only_faults_ = !plan_->stop && plan_->scripts.empty() && plan_->questions.empty() && plan_->written_claims.empty() &&
                  !phases_.is_active();
 }
@@ -71,6 +72,7 @@ void PlanDirector::act(World& world, std::uint64_t code) {
   }
   faults_.tidy(world);
   exposure_.follow(world, faults_, written_);
+  recovery_.follow(world, faults_);
   refresh_roles(world);  // it may have restarted a node
 }
 
@@ -105,9 +107,11 @@ void PlanDirector::after(World& world, const Happening& happening) {
     held_is_stale_ = true;
   else
     watch_conditions(world, happening);
-  const bool was_stopped = world.stopped();
-  early_end_.after(world, written_);
-  if (world.stopped() && !was_stopped) PhaseFollower::settle(world, *plan_);
+  recovery_.after(world, faults_);
+  if (early_end_.is_due(world, written_, recovery_, faults_)) {
+    world.stop();
+    check_whole_run(world);
+  }
 }
 
 void PlanDirector::watch_conditions(World& world, const Happening& happening) {
@@ -128,13 +132,18 @@ void PlanDirector::watch_conditions(World& world, const Happening& happening) {
     settle(world);
     world.stop();
   } else if (plan_->stop && world.stopped()) {
-    PhaseFollower::settle(world, *plan_);
+    check_whole_run(world);
   }
 }
 
 void PlanDirector::settle(World& world) {
   written_.judge(world, faults_.state(), {}, true);
+  check_whole_run(world);
+}
+
+void PlanDirector::check_whole_run(World& world) {
   PhaseFollower::settle(world, *plan_);
+  recovery_.settle(world, faults_);
 }
 
 // Called after every event, where a dynamic_cast took a thirtieth of a run. UBSan's vptr check (tools/test --all)

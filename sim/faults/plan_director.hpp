@@ -11,6 +11,7 @@
 #include "sim/faults/exposure.hpp"
 #include "sim/faults/faults.hpp"
 #include "sim/faults/phase_follower.hpp"
+#include "sim/faults/recovery_watch.hpp"
 #include "sim/faults/watched_questions.hpp"
 #include "sim/faults/written_claims.hpp"
 #include "sim/plan/plan.hpp"
@@ -34,6 +35,7 @@ class PlanDirector final : public Director {
   [[nodiscard]] const std::vector<WrittenClaims::State>& written() const { return written_.states(); }
   [[nodiscard]] const std::vector<QuestionState>& questions() const { return questions_.states(); }
   [[nodiscard]] const EarlyEnd& early_end() const { return early_end_; }
+  [[nodiscard]] const RecoveryWatch& recovery() const { return recovery_; }
   [[nodiscard]] const Exposure& exposure() const { return exposure_; }
   [[nodiscard]] std::uint64_t checks(const World& world) const { return checks_so_far(world, written_); }
   [[nodiscard]] std::uint64_t checks_after_fault(const World& world) const {
@@ -50,6 +52,8 @@ class PlanDirector final : public Director {
  private:
   void begin_step(World& world, const Step& step);
   void watch(const Condition& condition);
+  /// The checks that need the whole run, however it has ended.
+  void check_whole_run(World& world);
   void refresh_roles(const World& world);
   void watch_conditions(World& world, const Happening& happening);
   /// Called once after every event while a condition is watched.
@@ -60,6 +64,7 @@ class PlanDirector final : public Director {
   PhaseFollower phases_;
   WatchedQuestions questions_;
   WrittenClaims written_;
+  RecoveryWatch recovery_;
   EarlyEnd early_end_;
   Exposure exposure_;
   std::vector<std::uint64_t> held_;     // by node: a bit for each role that it holds

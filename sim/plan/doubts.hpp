@@ -42,8 +42,11 @@ inline constexpr DoubtSpec operation{"unchecked.operation", DoubtKind::unexercis
 inline constexpr DoubtSpec limit{"unchecked.limit", DoubtKind::unexercised,
                                  "a limit on a statistic was not checked, or the statistic had no sample"};
 
+inline constexpr DoubtSpec starvation{"suspicion.starvation", DoubtKind::suspicion,
+                                      "some requests keep being refused, while others are served"};
+
 inline constexpr std::array all{no_faults,       no_load, no_checks, fault,     property, liveness,
-                                linearizability, choices, timing,    operation, limit};
+                                linearizability, choices, timing,    operation, limit,    starvation};
 
 }  // namespace doubts
 

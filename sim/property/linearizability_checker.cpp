@@ -9,10 +9,12 @@
 #include "algorithms/node/operations.hpp"
 #include "algorithms/process/citing_checker.hpp"
 #include "algorithms/process/exploring.hpp"
+#include "algorithms/process/service.hpp"
 #include "sim/history/explain.hpp"
 #include "sim/history/monitor.hpp"
 #include "sim/property/checkers.hpp"
 #include "sim/property/observation_log.hpp"
+#include "sim/property/reported_requests.hpp"
 #include "sim/world/local_checker.hpp"
 #include "sim/world/world.hpp"
 
@@ -71,7 +73,7 @@ std::set<std::uint32_t> with_their_writes(const history::History& all, const std
   return indices;
 }
 
-class LinearizabilityChecker final : public sim::LocalChecker, public CitingChecker {
+class LinearizabilityChecker final : public sim::LocalChecker, public CitingChecker, public ServiceChecker {
  public:
   explicit LinearizabilityChecker(const Property& property)
       : info_(property.info()),
@@ -90,6 +92,7 @@ class LinearizabilityChecker final : public sim::LocalChecker, public CitingChec
   }
 
   void judge(const Step& step, Verdicts& verdicts) override {
+    requests_.follow(step);
     if (has_given_up_) return;
     if (step.kind == EventKind::start)
       for (std::uint32_t task = 0; task < tasks_max_; ++task)
@@ -109,6 +112,9 @@ class LinearizabilityChecker final : public sim::LocalChecker, public CitingChec
     return true;
   }
   [[nodiscard]] bool is_local() const override { return true; }
+  [[nodiscard]] Service service(const WorldView& world, Duration now) const override {
+    return requests_.service(world, now);
+  }
   [[nodiscard]] bool has_given_up() const { return has_given_up_; }
 
   /// Cites the few operations that contradict each other, and the writes that they saw.
@@ -181,6 +187,7 @@ class LinearizabilityChecker final : public sim::LocalChecker, public CitingChec
   const history::Model& model_;
   history::Monitor monitor_;
   ObservationLog observations_;
+  ReportedRequests requests_;
   std::set<std::uint32_t> reading_;  // processes for whose last operation even an empty result is an observation
   std::uint32_t tasks_max_ = 0;      // on any one node
   std::uint64_t history_hash_ = 0;

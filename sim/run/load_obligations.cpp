@@ -10,20 +10,10 @@
 #include <fmt/format.h>
 
 #include "sim/faults/plan_director.hpp"
+#include "sim/faults/services.hpp"
 
 namespace orrery::sim {
 namespace {
-
-/// `append_to` for the type AppendTo.
-std::string kind_of_operation(std::string_view type) {
-  std::string kind;
-  for (const char letter : type) {
-    const bool is_upper = letter >= 'A' && letter <= 'Z';
-    if (is_upper && !kind.empty()) kind += '_';
-    kind += is_upper ? static_cast<char>(letter - 'A' + 'a') : letter;
-  }
-  return kind;
-}
 
 /// Only a workload knows which command a name in its "mix" stands for.
 std::string kind_in_mix(const StreamSetup& stream, const std::string& name) {

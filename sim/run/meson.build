@@ -12,5 +12,6 @@ sim_run_sources = files(
   'run_driver.cpp',
   'run_review.cpp',
   'scheduler.cpp',
+  'service_obligations.cpp',
   'step_follower.cpp',
 )

@@ -9,6 +9,7 @@
 #include "sim/run/fault_obligations.hpp"
 #include "sim/run/load_obligations.hpp"
 #include "sim/run/property_obligations.hpp"
+#include "sim/run/service_obligations.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -43,6 +44,7 @@ void list_kept_by_generate(RunReview& run) {
 void list_obligations(RunReview run) {
   list_left_out(run);
   list_script_obligations(run);
+  list_service_obligations(run);
   list_property_obligations(run);
   list_kept_by_generate(run);
   list_load_obligations(run);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "algorithms/process/recovery.hpp"
 #include "sim/scenario/binding.hpp"
 
 namespace orrery::scenario {
@@ -77,7 +78,8 @@ void add_time_for_final_checks(Binding& binding) {
                              R"("duration", "recovery_timeout" and "final_timeout" must each be less than 50 years)");
   plan.overtime = for_probes + for_checks + plan.duration;  // the setup may take as long as the test
   constexpr Duration longest_round = std::chrono::years(1);
-  if (has_probes) plan.overtime += 2 * std::min(plan.duration, longest_round);  // so may two last rounds of a suite
+  // So may the round of a suite that the faults interrupt, a failed one, and each of those that show its recovery.
+  if (has_probes) plan.overtime += (2 + RecoveryTerms().samples_needed) * std::min(plan.duration, longest_round);
   plan.duration += plan.overtime;
   plan.calm += plan.overtime;
 }

@@ -7,6 +7,7 @@ if not has_programs
 endif
 subdir('linux')
 programs_sources = files(
+  'checks/answer_service.cpp',
   'checks/assertion_checker.cpp',
   'checks/assertion_lines.cpp',
   'checks/client_answers.cpp',

@@ -199,9 +199,9 @@ Parts bind(const SystemSetup& setup) {
     return std::make_unique<Client>(shared, shared->balancers[rank % shared->balancers.size()]);
   };
   parts.promised = promised_by(*shared);
-  parts.judges = [shared, delays = setup.delays] {
+  parts.judges = [shared] {
     std::vector<std::unique_ptr<Judge>> judges;
-    judges.push_back(balancing::make_judge(shared, delays));
+    judges.push_back(balancing::make_judge(shared));
     judges.push_back(monitoring::make_judge(shared->monitoring));
     judges.push_back(balancing::make_metrics_judge(shared));
     judges.push_back(balancing::make_outage_checker(shared));
@@ -305,10 +305,6 @@ ConfigurationSpace configuration_space() {
   space.expendable = {{"servers", "nodes>1"},
                       {"monitors", "monitors"},
                       {"backends", "backends>3 !nodes>1 health.checks/health.source=monitor|both"}};
-  space.limitations = {{"standby", "", "cluster.recovers", "no backend may be in service"},
-                       {"memory.leak", "", "cluster.recovers", "backends that leak keep restarting, or stay excluded"},
-                       {"storage.per_request health.source=monitor|both", "", "cluster.recovers",
-                        "the monitor may exclude every backend as the disks fill"}};
   add_store_space(space);
   return space;
 }

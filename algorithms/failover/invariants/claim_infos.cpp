@@ -95,7 +95,7 @@ std::span<const ClaimInfo> claim_infos() {
       titled("Every shard eventually has a primary",
              ClaimInfo{"failover.primary_again", eventually,
                        "Every shard eventually has a primary that may accept writes.", std::chrono::seconds(10)}),
-      ClaimInfo{"failover.writes_again", eventually, "Client operations, if there are any, eventually succeed again.",
+      ClaimInfo{"failover.writes_again", eventually, "Client operations succeed as they did before the faults.",
                 std::chrono::seconds(10)},
       titled("Monitors follow the serving primary",
              {"failover.primary_heeded",

@@ -59,7 +59,6 @@ class FailoverJudge final : public LivenessCitingJudge {
   void judge_choice(const Step& step, Ghost& ghost, const Chosen& fact, Verdicts& verdicts) const;
   void judge_election(const Step& step, Ghost& ghost, const Elected& fact, Verdicts& verdicts) const;
   void judge_asked(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
-  void judge_operations(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
   void judge_heeded(const Step& step, Ghost& ghost, Verdicts& verdicts) const;
   [[nodiscard]] bool is_unheeded(const ShardGhost& shard, const WorldView& world) const;
   static void hear_vote(const Step& step, Ghost& ghost, const Vote& vote, Verdicts& verdicts);
@@ -99,6 +98,7 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
     for (auto claim = static_cast<std::size_t>(Claim::failover);
          claim <= static_cast<std::size_t>(Claim::recovery_blocked); ++claim)
       verdicts.reach(claim, false);
+    verdicts.hold(Claim::writes_again, true);  // see Parts::service
   }
   if (step.kind == EventKind::deliver)
     if (const auto* vote = step.message->as<Vote>()) hear_vote(step, ghost, *vote, verdicts);
@@ -108,7 +108,6 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
   for (const Effect& effect : step.effects) {
     if (const auto* observe = std::get_if<Observe>(&effect)) judge_fact(step, ghost, observe->fact, verdicts);
   }
-  judge_operations(step, ghost, verdicts);
   ghost.transfers.check(step, *config_, verdicts);
   judge_asked(step, ghost, verdicts);
   if (config_->is_node(step.node)) {
@@ -124,18 +123,6 @@ void FailoverJudge::judge(const Step& step, Verdicts& verdicts) {
   else
     verdicts.hold(Claim::primary_again, all);
   judge_heeded(step, ghost, verdicts);
-}
-
-void FailoverJudge::judge_operations(const Step& step, Ghost& ghost, Verdicts& verdicts) const {
-  // An operator's request is not a write.
-  const auto asks = [](const Message& message) { return message.as<TransferOrder>() == nullptr; };
-  const bool first = ghost.demand.follow(step, asks, [&](Outcome outcome) {
-    ghost.ends.add(outcome == Outcome::ok);
-    verdicts.hold(Claim::writes_again, ghost.ends.well());
-  });
-  if (first) verdicts.hold(Claim::writes_again, false);
-  const bool asked = ghost.demand.is_there(step.now);
-  if (!asked || (!ghost.ends.well() && !may_serve(*config_, step.world))) verdicts.excuse(Claim::writes_again);
 }
 
 /// A primary may keep serving although its monitors have moved to an epoch that was never completed.
@@ -166,8 +153,7 @@ bool FailoverJudge::is_unheeded(const ShardGhost& shard, const WorldView& world)
 }
 
 CitedEvidence FailoverJudge::obstacle(std::size_t claim, const WorldView& world) const {
-  if (claim == static_cast<std::size_t>(Claim::writes_again))
-    return {"most of the last ten operations failed", {.reason = "operations_fail"}};
+  if (claim == static_cast<std::size_t>(Claim::writes_again)) return {"operations fail", {.reason = "operations_fail"}};
   if (claim == static_cast<std::size_t>(Claim::primary_heeded)) {
     for (const ShardGhost& shard : ghost_->shards)
       if (is_unheeded(shard, world))

@@ -14,7 +14,6 @@
 #include "algorithms/failover/invariants/liveness.hpp"
 #include "algorithms/failover/invariants/stored_log.hpp"
 #include "algorithms/failover/protocol/facts.hpp"
-#include "algorithms/process/demand.hpp"
 
 namespace orrery::failover {
 
@@ -74,8 +73,6 @@ struct Ghost {
   std::vector<NodeGhost> nodes;  ///< by id
   std::vector<CastVote> saved;   ///< votes that are not on disk yet
   Heard heard;
-  Demand demand;
-  LastOnes ends;
   PendingTransfers transfers;
 
   /// As Judge::recall().

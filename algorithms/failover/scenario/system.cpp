@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "algorithms/failover/invariants/claims.hpp"
+#include "algorithms/failover/invariants/liveness.hpp"
 #include "algorithms/failover/mutants/mutants.hpp"
 #include "algorithms/failover/protocol/client.hpp"
 #include "algorithms/failover/protocol/controller.hpp"
@@ -18,6 +19,7 @@
 #include "algorithms/failover/scenario/labels.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
+#include "algorithms/process/service.hpp"
 
 namespace orrery::failover {
 namespace {
@@ -42,6 +44,11 @@ Parts bind(const SystemSetup& setup) {
   if (config->is_linearizable()) parts.promised = {"failover", "linearizable"};
   parts.founding = [config](NodeId node) { return founding_records(*config, node); };
   parts.client = [config](NodeId) { return std::make_unique<Client>(config); };
+  parts.service = [config](const WorldView& world, Duration) {
+    return Service{.property = "failover.writes_again",
+                   .promise = may_serve(*config, world) ? Service::Promise::full : Service::Promise::none,
+                   .workloads = Service::Workloads{{"operators", Service::Role::disruptive}}};
+  };
   parts.judges = [config] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(config));

@@ -121,9 +121,10 @@ bool BeliefChecker::believes(NodeId client) const {
   return std::ranges::any_of(beliefs_, [&](const Belief& belief) { return belief.client == client; });
 }
 
-bool BeliefChecker::is_in_use(const std::string& lock, const WorldView& world) const {
-  return std::ranges::any_of(
+NodeId BeliefChecker::user_of(const std::string& lock, const WorldView& world) const {
+  const auto found = std::ranges::find_if(
       beliefs_, [&](const Belief& each) { return each.lock == lock && !each.asleep && world.up(each.client); });
+  return found == beliefs_.end() ? no_node : found->client;
 }
 
 }  // namespace orrery::locking

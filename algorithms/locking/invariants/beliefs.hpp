@@ -29,8 +29,8 @@ class BeliefChecker {
   void recall(Remembered& memory) const;
 
   [[nodiscard]] bool believes(NodeId client) const;
-  /// Whether a client that is neither paused nor down believes that it holds the lock.
-  [[nodiscard]] bool is_in_use(const std::string& lock, const WorldView& world) const;
+  /// A client that is neither paused nor down, and believes that it holds the lock; or no_node.
+  [[nodiscard]] NodeId user_of(const std::string& lock, const WorldView& world) const;
 
  private:
   struct Belief {

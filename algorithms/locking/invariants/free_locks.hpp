@@ -1,87 +1,81 @@
-// The liveness property that some client gets a free lock. Unlike lock.progress, it is not satisfied when clients give
-// up. A checker cannot know whether they will try again, so the property becomes false only after they have failed
-// often, and for longer than an earlier holder or a recovering server can block the lock.
+// The service behind lock.free_lock_acquired: clients that keep trying get a lock that nobody uses. Unlike
+// lock.progress, it is not satisfied when clients give up.
 #pragma once
 
 #include <algorithm>
-#include <cstdint>
+#include <optional>
 #include <string>
-#include <vector>
 
-#include <fmt/format.h>
-
+#include "algorithms/locking/invariants/beliefs.hpp"
 #include "algorithms/locking/invariants/claims.hpp"
-#include "algorithms/locking/invariants/find_where.hpp"
+#include "algorithms/locking/protocol/facts.hpp"
+#include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/spec/lock_attempts.hpp"
 
 namespace orrery::locking {
 
 class FreeLockChecker {
  public:
-  /// `config` must outlive the checker and its copies.
-  explicit FreeLockChecker(const JudgeConfig& config)
-      : config_(&config), blocked_max_(sum_of(config.recovery_terms({}))) {}
-
-  /// A client has failed to get a lock that no client uses.
-  void on_failed(const LockStep& step, const std::string& lock) {
-    if (!has_enough_servers(step)) return;
-    Failures* failures = find_where(failures_, [&](const Failures& each) { return each.lock == lock; });
-    if (failures == nullptr) failures = &failures_.emplace_back(Failures{lock, step.now});
-    failures->is_stuck = ++failures->count >= failures_min && step.now - failures->since > blocked_max_;
-  }
-  /// The lock was not free until now.
-  void on_occupied(const std::string& lock) {
-    std::erase_if(failures_, [&](const Failures& each) { return each.lock == lock; });
-  }
-  void on_acquired(const std::string& lock) {
-    on_occupied(lock);
-    has_succeeded_ = true;
-  }
-
-  /// Until lock.progress has held, a lock that nobody gets is left to that property.
-  void after_step(const LockStep& step, bool progress_holds) {
-    if (step.kind == EventKind::fault) {  // the end of the faults is also such a step
-      failures_.clear();
-      has_succeeded_ = progress_held_ = false;
+  void on_start(NodeId node) { attempts_.forget(node); }
+  /// Call after `beliefs` has seen the fact.
+  void on_fact(const Step& step, const Message& fact, const BeliefChecker& beliefs) {
+    const auto client = [&](const std::string& lock) {
+      return RequestSource{step.node, std::string(step.world.name(step.node)), lock};
+    };
+    const auto give_up = [&](const std::string& lock) {
+      attempts_.give_up(client(lock), step.now);
+      if (beliefs.user_of(lock, step.world) != no_node) attempts_.note_use(lock, step.now);
+    };
+    if (const auto* wanted = fact.as<Wanted>()) attempts_.begin(client(wanted->lock), step.now);
+    if (const auto* began = fact.as<HoldBegan>()) attempts_.acquire(client(began->lock), step.now);
+    if (const auto* failed = fact.as<AttemptFailed>();
+        failed != nullptr && attempts_.is_waiting(client(failed->lock))) {
+      give_up(failed->lock);
+      attempts_.begin(client(failed->lock), step.now);
     }
-    progress_held_ |= progress_holds;
-    if (const bool is_stuck = progress_held_ && stuck() != nullptr; is_stuck || has_succeeded_)
-      step.claims.hold(step.verdicts, Claim::free_lock_acquired, !is_stuck);
-    else
-      step.claims.excuse(step.verdicts, Claim::free_lock_acquired);
+    if (const auto* forgone = fact.as<Forgone>()) {
+      if (forgone->why == "timeout" || forgone->why == "held") give_up(forgone->lock);
+      attempts_.forget(step.node);
+    }
+    if (const std::string* const lock = lock_in_use(fact)) attempts_.note_use(*lock, step.now);
   }
-  [[nodiscard]] std::string why_not() const {
-    const Failures* failures = stuck();
-    if (failures == nullptr) return {};
-    return fmt::format("no client holds {}, but every attempt to acquire it has failed since {}", failures->lock,
-                       print_duration(failures->since));
+
+  [[nodiscard]] Service service(const WorldView& world, Duration now, const BeliefChecker& beliefs,
+                                const JudgeConfig& config) const {
+    Service service = attempts_.service(world, now, [&](const std::string& lock) -> std::optional<RequestSource> {
+      const NodeId user = beliefs.user_of(lock, world);
+      if (user == no_node) return std::nullopt;
+      return RequestSource{user, std::string(world.name(user)), lock};
+    });
+    service.property = "lock.free_lock_acquired";
+    service.excused = sum_of(config.recovery_terms({}));
+    const auto is_served = [&](const auto& source) { return has_enough_servers(world, source.first.node, config); };
+    if (!std::ranges::all_of(service.record.sources(), is_served)) service.promise = Service::Promise::none;
+    return service;
   }
 
  private:
-  static constexpr std::uint64_t failures_min = 20;
-  struct Failures {
-    std::string lock;
-    Duration since{};
-    std::uint64_t count = 0;
-    bool is_stuck = false;
-  };
+  /// The lock that, by this fact, was not free until now. May be null.
+  static const std::string* lock_in_use(const Message& fact) {
+    if (const auto* extended = fact.as<Extended>()) return &extended->lock;
+    if (const auto* expired = fact.as<Expired>()) return &expired->lock;
+    if (const auto* ended = fact.as<HoldEnded>()) return &ended->lock;
+    if (const auto* lost = fact.as<HoldLost>()) return &lost->lock;
+    const auto* freed = fact.as<LockFreed>();
+    return freed != nullptr && freed->expired ? &freed->lock : nullptr;
+  }
+
   /// A running server that the client cannot reach may be the primary.
-  [[nodiscard]] bool has_enough_servers(const LockStep& step) const {
-    const auto is_down = [&](NodeId server) { return !step.world.up(server); };
-    const auto is_partitioned = [&](NodeId server) { return !is_down(server) && step.world.parted(step.node, server); };
-    return std::ranges::count_if(config_->servers, is_down) <= config_->servers_down_max &&
-           std::ranges::none_of(config_->servers, is_partitioned) &&
-           std::ranges::none_of(config_->indispensable, is_down);
+  static bool has_enough_servers(const WorldView& world, NodeId client, const JudgeConfig& config) {
+    const auto is_down = [&](NodeId node) { return !world.up(node); };
+    const auto is_partitioned = [&](NodeId server) {
+      return !is_down(client) && !is_down(server) && world.parted(client, server);
+    };
+    return std::ranges::count_if(config.servers, is_down) <= config.servers_down_max &&
+           std::ranges::none_of(config.servers, is_partitioned) && std::ranges::none_of(config.indispensable, is_down);
   }
 
-  [[nodiscard]] const Failures* stuck() const {
-    return find_where(failures_, [](const Failures& each) { return each.is_stuck; });
-  }
-
-  const JudgeConfig* config_;
-  Duration blocked_max_;
-  std::vector<Failures> failures_;
-  bool has_succeeded_ = false;  ///< since the last fault
-  bool progress_held_ = false;  ///< likewise
+  spec::LockAttempts attempts_;
 };
 
 }  // namespace orrery::locking

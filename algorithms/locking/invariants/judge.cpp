@@ -24,11 +24,7 @@ namespace {
 
 struct LockCheckers {
   explicit LockCheckers(const JudgeConfig& config)
-      : grants(config.independent),
-        beliefs(config),
-        leases(config.drift),
-        free_locks(config),
-        renewals(config.clients.size()) {}
+      : grants(config.independent), beliefs(config), leases(config.drift), renewals(config.clients.size()) {}
 
   GrantChecker grants;
   BeliefChecker beliefs;
@@ -41,7 +37,7 @@ struct LockCheckers {
   bool marked = false;                   ///< every reachability property has been reported once
 };
 
-class LockJudge final : public Judge {
+class LockJudge final : public Judge, public ServiceChecker {
  public:
   explicit LockJudge(std::shared_ptr<const JudgeConfig> config)
       : config_(std::move(config)), claims_(claim_infos(), config_->claims), checkers_(LockCheckers(*config_)) {}
@@ -60,7 +56,10 @@ class LockJudge final : public Judge {
     return true;
   }
   [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration) const override {
-    return claims_.is(claim, Claim::progress) ? checkers_->progress.why_not(world) : checkers_->free_locks.why_not();
+    return claims_.is(claim, Claim::progress) ? checkers_->progress.why_not(world) : std::string();
+  }
+  [[nodiscard]] Service service(const WorldView& world, Duration now) const override {
+    return checkers_->free_locks.service(world, now, checkers_->beliefs, *config_);
   }
   [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
     return config_->recovery_terms(delays);
@@ -69,7 +68,6 @@ class LockJudge final : public Judge {
  private:
   void on_send(const LockStep& step, const Send& send);
   void on_fact(const LockStep& step, const Message& fact);
-  void track_free_locks(const LockStep& step, const Message& fact);
 
   std::shared_ptr<const JudgeConfig> config_;
   ClaimChoice<Claim> claims_;
@@ -79,13 +77,16 @@ class LockJudge final : public Judge {
 void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
   const LockStep step{seen, claims_, verdicts};
   LockCheckers& checkers = checkers_.write();
-  if (!std::exchange(checkers.marked, true))
+  if (!std::exchange(checkers.marked, true)) {
     for (const Claim claim : {Claim::waited, Claim::hold_lost, Claim::write_fenced, Claim::lease_expired})
       step.reach(claim, false);
+    claims_.hold(verdicts, Claim::free_lock_acquired, true);  // see service()
+  }
   if (step.kind == EventKind::start) {
     checkers.beliefs.on_start(step.node);
     checkers.progress.end_wait(step.node);
     checkers.attempts.forget(step.node);
+    checkers.free_locks.on_start(step.node);
     checkers.writes.on_start(step.node);
     checkers.leases.begin(step);
     checkers.renewals[step.node.value] = {};
@@ -102,14 +103,14 @@ void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
     const auto* observe = std::get_if<Observe>(&effect);
     if (observe == nullptr) continue;
     on_fact(step, observe->fact);
-    track_free_locks(step, observe->fact);
+    checkers.free_locks.on_fact(step, observe->fact, checkers.beliefs);
     const auto* began = observe->fact.as<HoldBegan>();
     taken |= began != nullptr && began->lock == awaited;
   }
   checkers.beliefs.after_step(step);
   checkers.renewals[step.node.value].on_step(step, config_->clients[step.node.value]);
-  const bool is_held = taken || checkers.beliefs.is_in_use(awaited, step.world);
-  checkers.free_locks.after_step(step, checkers.progress.after_step(step, is_held, *config_));
+  const bool is_held = taken || checkers.beliefs.user_of(awaited, step.world) != no_node;
+  checkers.progress.after_step(step, is_held, *config_);
 }
 
 void LockJudge::on_send(const LockStep& step, const Send& send) {
@@ -130,20 +131,6 @@ void LockJudge::on_send(const LockStep& step, const Send& send) {
   } else if (const auto* free = send.message.as<Free>()) {
     checkers.attempts.on_free(send.to, *free);
   }
-}
-
-void LockJudge::track_free_locks(const LockStep& step, const Message& fact) {
-  FreeLockChecker& free_locks = checkers_.write().free_locks;
-  const auto on_failed = [&](const std::string& lock) {
-    if (!checkers_->beliefs.is_in_use(lock, step.world)) free_locks.on_failed(step, lock);
-  };
-  if (const auto* began = fact.as<HoldBegan>()) free_locks.on_acquired(began->lock);
-  if (const auto* extended = fact.as<Extended>()) free_locks.on_occupied(extended->lock);
-  if (const auto* expired = fact.as<Expired>()) free_locks.on_occupied(expired->lock);
-  if (const auto* freed = fact.as<LockFreed>(); freed != nullptr && freed->expired) free_locks.on_occupied(freed->lock);
-  if (const auto* failed = fact.as<AttemptFailed>()) on_failed(failed->lock);
-  const auto* forgone = fact.as<Forgone>();
-  if (forgone != nullptr && (forgone->why == "timeout" || forgone->why == "held")) on_failed(forgone->lock);
 }
 
 void LockJudge::on_fact(const LockStep& step, const Message& fact) {

@@ -44,17 +44,15 @@ class ProgressChecker {
     return first == nullptr ? std::string() : first->lock;
   }
   /// `is_held`: whether some client has or just got the lock that was awaited before the step's effects.
-  /// No progress is promised without the servers that `config` needs. Returns whether the property holds.
-  [[nodiscard]] bool after_step(const LockStep& step, bool is_held, const JudgeConfig& config) const {
+  /// No progress is promised without the servers that `config` needs.
+  void after_step(const LockStep& step, bool is_held, const JudgeConfig& config) const {
     const auto is_up = [&](NodeId node) { return step.world.up(node); };
     if (!wanted_ || !std::ranges::all_of(config.indispensable, is_up) ||
         std::ranges::count_if(config.servers, is_up) < config.servers_needed) {
       step.claims.excuse(step.verdicts, Claim::progress);
-      return false;
+      return;
     }
-    const bool holds = is_held || longest_waiting(step.world) == nullptr;
-    step.claims.hold(step.verdicts, Claim::progress, holds);
-    return holds;
+    step.claims.hold(step.verdicts, Claim::progress, is_held || longest_waiting(step.world) == nullptr);
   }
   [[nodiscard]] std::string why_not(const WorldView& world) const {
     const Waiter* first = longest_waiting(world);

@@ -18,6 +18,7 @@
 #include "algorithms/raft/mutants/mutated_server.hpp"
 #include "algorithms/raft/options.hpp"
 #include "algorithms/raft/records.hpp"
+#include "algorithms/raft/scenario/client_service.hpp"
 #include "algorithms/raft/scenario/exploring.hpp"
 #include "algorithms/raft/scenario/initial.hpp"
 #include "algorithms/raft/scenario/labels.hpp"
@@ -74,6 +75,7 @@ Parts bind(const SystemSetup& setup) {
     return judges;
   };
   parts.server = [servers](NodeId node) { return make_server(servers.at(node), node); };
+  parts.service = client_service(setup, servers.begin()->second->options.sessions_max);
   parts.founding = founding(setup.servers);
   parts.client = [clients, mutants](NodeId node) { return make_client(clients.at(node), mutants); };
   return parts;

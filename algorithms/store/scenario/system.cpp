@@ -13,6 +13,7 @@
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/lost.hpp"
 #include "algorithms/kv/operations.hpp"
+#include "algorithms/process/service.hpp"
 #include "algorithms/store/invariants/claims.hpp"
 #include "algorithms/store/invariants/liveness.hpp"
 #include "algorithms/store/mutants/mutants.hpp"
@@ -100,6 +101,11 @@ Parts bind(const SystemSetup& setup) {
     judges.push_back(make_reference_judge(shared, clients));
     judges.push_back(make_command_checker(shared));
     return judges;
+  };
+  parts.service = [](const WorldView&, Duration) {
+    return Service{.property = "store.readable_again",
+                   .has_own_condition = true,
+                   .workloads = Service::Workloads{{"membership", Service::Role::administrative}}};
   };
   parts.promised = {"sharded-kv", "linearizable"};
   return parts;

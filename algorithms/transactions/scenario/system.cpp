@@ -11,6 +11,7 @@
 
 #include "algorithms/raft/claims.hpp"
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/scenario/client_service.hpp"
 #include "algorithms/raft/scenario/initial.hpp"
 #include "algorithms/raft/server.hpp"
 #include "algorithms/raft/system.hpp"
@@ -107,6 +108,7 @@ Parts bind(const SystemSetup& setup) {
     judges.push_back(raft::make_judge(config));
     return judges;
   };
+  parts.service = raft::client_service(setup, servers.begin()->second->options.sessions_max);
   // The two stronger levels validate different keys, so a mix of them has the guarantees of neither.
   parts.promised = promised_by(levels.size() == 1 ? *levels.begin() : Isolation::read_committed);
   parts.promised.emplace_back("raft");

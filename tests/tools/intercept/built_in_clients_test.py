@@ -145,7 +145,7 @@ class BuiltInClients(ScenarioRuns):
         silent = {**parrot(""), "timeout": "6s"}
         violation = self.violates("programs.answers", silent, workload=script(("put a 1", "n1", "unknown")),
                                   duration="12s")
-        self.assertIn("within 5s after 5s", violation["evidence"])
+        self.assertIn("within 5s: 1 of 1 requests failed from 5s", violation["evidence"])
 
     def test_a_template_in_lines_adds_no_newline(self) -> None:
         for template, end in [(["PUT /", "", "{value}"], r"1\r\n\r\n7'"), ("PUT /\n\n{value}\n", r"2\r\n\r\n7\n'"),

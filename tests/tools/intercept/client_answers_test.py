@@ -83,19 +83,19 @@ class ClientAnswers(ScenarioRuns):
     def test_one_endpoint_fails_while_another_works(self):
         request = r"c.send(b'GET /%s HTTP/1.1\r\n\r\n' % [b'up', b'v1/orders/%d?a' % n][n % 2])"
         partly = r"c.send(b'HTTP/1.1 %d\r\n\r\n' % (200 if b'/up' in c.recv(999) else 500))"
-        self.assertIn("for GET /v1/orders/* all failed", self.warnings(system(request, WHOLE, partly)))
+        self.assertIn("14 of 14 requests for GET /v1/orders/* failed", self.warnings(system(request, WHOLE, partly)))
         self.assertFalse(self.warnings(system(request, partly, WHOLE)))
 
     def test_a_chunked_body_may_be_a_stream(self):
         self.assertFalse(self.warnings(system(GET, CHUNKED + r"; c.send(b'0\r\n\r\n')")))
-        self.assertFalse(self.warnings(system(GET, WHOLE, f"{CHUNKED}; {HANG}")))
+        self.assertFalse(self.warnings(system(GET, WHOLE, f"{CHUNKED}; {HANG}", timeout=0.3)))
 
     @slow
     def test_a_driver_without_a_timeout(self):
         hung = system(GET, WHOLE, HANG, timeout=None)
         for programs in (hung, {**hung, "final": {"f": "true"}}):
-            self.assertIn("it waited for n1", self.evidence(programs))
-        self.assertIn("never answered the last", self.warnings(system(GET, WHOLE, HANG, timeout=9)))
+            self.assertRegex(self.evidence(programs), "waiting for n1|n1 did not answer")
+        self.assertIn("requests failed from 3.3", self.evidence(system(GET, WHOLE, HANG, timeout=9)))
         self.assertIn("never answered the last", self.warnings(system("c.send(b'?')", ECHO, HANG, timeout=None)))
 
     def test_a_request_may_take_as_long_as_earlier_ones(self):
@@ -107,7 +107,9 @@ class ClientAnswers(ScenarioRuns):
 
     def test_a_client_that_closes_its_side_first(self):
         request = "c.send(b'?'); c.shutdown(socket.SHUT_WR)"
-        self.assertFalse(self.warnings(system(request, ECHO, "c.recv(9)")))
+        self.assertFalse(self.warnings(system(request, ECHO)))
+        # Data that gets no reply may need none, so it counts neither as a success nor as a failure.
+        self.assertIn("2 of 2 requests succeeded", self.warnings(system(request, ECHO, "c.recv(9)")))
         self.assertIn("did not answer", self.evidence(system(request, ECHO, HANG)))
 
     def test_a_listener_on_port_0_comes_back_on_another_port(self):

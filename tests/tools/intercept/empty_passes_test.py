@@ -85,10 +85,10 @@ class Answers(PythonPrograms):
     def test_one_answer_does_not_excuse_the_failures_after_it(self) -> None:
         for faults in ((), self.PAUSE):
             violation = self.violates("programs.answers", self.system("5 500"), faults=faults, duration="12s")
-            self.assertIn("got no more answers", violation["evidence"])
+            self.assertIn("not served again within 5s", violation["evidence"])
         patient = ["programs", {"claim": "programs.answers", "within": "9s"}]
         for rest in ({"check": patient}, {"faults": [{"at": "7s", "pause": "web", "for": "1s"}]}):
-            self.assertIn("never saw the servers recover", str(self.passes(self.system("2 500"), **rest)["warnings"]))
+            self.assertIn("requests failed from", str(self.passes(self.system("2 500"), **rest)["warnings"]))
 
     def test_a_client_whose_login_is_refused_after_the_faults(self) -> None:
         system = self.system("3 403", group="nodes")

@@ -69,7 +69,7 @@ class OwedChecks(ImageRuns):
         needs.program("curl")
         system = {"nodes": {"n1": answering(200), "n2": answering(500)},
                   "drivers": {"d": "for i in 1 2 3; do curl -s n2:8000 n1:8000; sleep 1; done"}}
-        self.assertIn("requests of d to n2 all failed", str(self.passes(system)["warnings"]))
+        self.assertIn("3 of 3 requests to n2 failed", str(self.passes(system)["warnings"]))
 
     def test_an_interim_response_is_no_answer(self) -> None:
         needs.program("curl")

@@ -27,7 +27,7 @@ class Probes(ScenarioRuns):
     def test_faults_and_final_checks_wait_for_it(self) -> None:
         late = f"[ -e once ] && {ASK} || {{ touch once; sleep 2; false; }}"
         result = self.passes(service(6, probes={"p": late}, final={"f": ASK}, count_from_setup=True, **LOAD), **STRICT)
-        self.assertEqual(result["evidence"]["checks_after_fault"], 1)
+        self.assertEqual(result["evidence"]["checks_after_fault"], 10)
         before, after = self.times("p | status 200")
         self.assertAlmostEqual(self.times("* crash web")[0], before + 1, delta=0.1)
         self.assertGreater(after, before + 7.5)
@@ -159,7 +159,7 @@ class RealRunners(ScenarioRuns):
 
         good = "python3 notes.py"
         self.assertRegex(self.call("run", *generated("--suite", f"suite={command}", good), status=0),
-                         f" {tests} checks? after a fault")
+                         f" {max(10, 2 * tests)} checks after a fault")
         dead = f"[ -e started ] && exec sleep 999; touch started; exec {good}"
         self.assertIn(test, self.call("run", *generated("--suite", f"suite={command}", dead), status=1))
         self.assertIn("no fault fired while the load ran",

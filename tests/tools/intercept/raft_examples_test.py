@@ -38,7 +38,7 @@ class Examples(ScenarioRuns):
 
     def run_with_leader_faults(self, target: str, *options: str) -> dict:
         printed = self.call("run", f"scenarios/libraries/{target}", "--json", "--set=duration=38s",
-                            "--set=workload.load.until=9s", f"--set=faults={json.dumps(LEADER_FAULTS)}", *options,
+                            "--set=workload.load.until=14s", f"--set=faults={json.dumps(LEADER_FAULTS)}", *options,
                             status=0)
         return json.JSONDecoder().raw_decode(printed)[0]["results"][0]
 

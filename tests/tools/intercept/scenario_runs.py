@@ -31,8 +31,8 @@ class ScenarioRuns(unittest.TestCase):
         }
         (self.directory / "s.json").write_text(json.dumps(scenario))
 
-    def call(self, *arguments: str, status: int) -> str:
-        """Runs orrery, and returns everything that it prints."""
+    def call(self, *arguments: str, status: int | None) -> str:
+        """Runs orrery, and returns everything that it prints. A `status` of None accepts any verdict."""
         ran = subprocess.run(
             [self.orrery, *arguments],
             cwd=self.directory,
@@ -42,7 +42,7 @@ class ScenarioRuns(unittest.TestCase):
             check=False,
             timeout=300,
         )
-        self.assertEqual(ran.returncode, status, ran.stdout + ran.stderr)
+        self.assertIn(ran.returncode, (0, 1, 4) if status is None else (status,), ran.stdout + ran.stderr)
         return ran.stdout + ran.stderr
 
     def result(self, system: dict, status: int, **rest: object) -> dict:

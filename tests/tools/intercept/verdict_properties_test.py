@@ -121,7 +121,7 @@ class Evidence(ScenarioRuns):
 
     @slow
     def test_unmodified_binaries_need_all_of_it(self) -> None:
-        def jobs(check: str, ask: str = ASK, times: int = 8) -> dict:
+        def jobs(check: str, ask: str = ASK, times: int = 16) -> dict:
             after = {"assertion": ASSERT, "history": HISTORY}.get(check, "true")
             return {"kind": "programs", **service(
                 drivers={"d": repeated(f"{ask} && {{ {after}; }}", times)} if times else {},

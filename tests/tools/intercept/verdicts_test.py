@@ -19,7 +19,7 @@ from scenario_runs import ScenarioRuns  # noqa: E402
 from small_service import ASK, ASSERT, CRASH, STRICT, doubts, repeated, service  # noqa: E402
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
-LOAD = repeated(f"{ASK} && {ASSERT}")
+LOAD = repeated(f"{ASK} && {ASSERT}", 16)
 PANIC = "echo \"thread 'main' panicked at a.rs:1\""
 RAFT = {"orrery": 1, "name": "raft", "duration": "3s", "recovery": "2s", "system": {"kind": "raft"},
         "workload": [{"kind": "kv", "rate": "20/s"}], "faults": [{"at": "500ms", "crash": "leader", "for": "100ms"}]}
@@ -114,7 +114,8 @@ class Suspicions(ScenarioRuns):
         self.assertTrue(group["shrunk"])
         self.call("recheck", "out", status=1)
         fixed = ("recheck", "out", "--seeds", "2", "--set", "system.nodes.web=exec python3 -S server.py 0")
-        self.call(*fixed, status=0)
+        self.assertIn("it takes 10 to tell", self.call(*fixed, status=4))
+        self.call(*fixed, "--set", f"system.drivers.d={LOAD}", status=0)
         self.assertIn("evidence.checks", self.call(*fixed, "--set", f"system.drivers.d={repeated(ASK)}", status=4))
 
 

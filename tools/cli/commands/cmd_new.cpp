@@ -61,6 +61,8 @@ void adapt_to_system(const System& system, Json& json) {
     json.update(Json{{"duration", "40s"}, {"recovery", "35s"}});
     json["workload"][0]["rate"] = "2/s";
   }
+  if (system.name == "lease-lock")
+    json.update(Json{{"duration", "20s"}, {"recovery", "17s"}});  // leases have to run out
   if (system.name == "placement") json["workload"][0]["rate"] = "4/s";
 }
 

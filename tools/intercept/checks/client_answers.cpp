@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
+#include <tuple>
 #include <variant>
 
 #include <fmt/format.h>
@@ -30,6 +31,10 @@ constexpr Duration shortest_timeout = std::chrono::milliseconds(50);
 constexpr Duration longest_pause = std::chrono::seconds(3);
 constexpr Duration longest_wait = std::chrono::seconds(5);
 
+RequestSource source_of(const WorldView& world, NodeId client, NodeId server, const std::string& endpoint = {}) {
+  return {client, std::string(world.name(client)), endpoint, std::string(world.name(server))};
+}
+
 /// A TLS handshake, or the preface of HTTP/2.
 bool begins_opaque_protocol(const Segment& segment) {
   return segment.first == 0 && (segment.bytes.starts_with("\x16\x03") || segment.bytes.starts_with("PRI * HTTP/2"));
@@ -37,13 +42,16 @@ bool begins_opaque_protocol(const Segment& segment) {
 
 }  // namespace
 
-void ClientAnswers::Failures::add(Duration now) {
-  if (count++ == 0) first = now;
-  last = now;
+const std::pair<NodeId, std::uint32_t>* ClientAnswers::Asker::awaited_connection() const {
+  const auto found = std::ranges::find_if(connections, [this](const auto& each) { return is_waiting_on(each.second); });
+  return found == connections.end() ? nullptr : &found->first;
 }
 
-bool ClientAnswers::Failures::is_outage() const {
-  return count >= failures_to_count && last - first >= shortest_outage;
+bool ClientAnswers::Asker::keeps_reconnecting() const { return reconnects.value_or(0) >= failures_to_count; }
+
+void ClientAnswers::add_listener(NodeId node) {
+  if (!listeners_.insert(node).second || is_driver(node) || !askers_.contains(node)) return;
+  askers_.erase(node);  // what it has asked at its start was no client's request
 }
 
 bool ClientAnswers::is_driver(NodeId node) const {
@@ -62,17 +70,17 @@ bool ClientAnswers::is_disturbed(const WorldView& world, NodeId client) const {
 void ClientAnswers::follow(const Step& step) {
   last_event_ = step.now;
   if (step.kind == EventKind::fault) last_fault_ = step.now;
+  for (const Effect& effect : step.effects)
+    if (const auto* const observed = std::get_if<Observe>(&effect)) printed(step, observed->fact);
   if (!is_client(step.node)) return;
   if (const auto* const segment = step.message != nullptr ? step.message->as<Segment>() : nullptr)
     if (!segment->by_opener) received(step, *segment);
   const auto asker = askers_.find(step.node);
   if (asker != askers_.end() && step.kind == EventKind::start) asker->second.connections.clear();
-  for (const Effect& effect : step.effects) {
-    if (const auto* const observed = std::get_if<Observe>(&effect)) printed(step.node, observed->fact);
+  for (const Effect& effect : step.effects)
     if (const auto* const send = std::get_if<Send>(&effect))
       if (const auto* const segment = send->message.as<Segment>(); segment != nullptr && segment->by_opener)
         sent(step, send->to, *segment);
-  }
   if (const Face* const face = step.after.get<Face>(); face != nullptr && askers_.contains(step.node))
     askers_.at(step.node).runs = face->runs;
   if (is_driver(step.node) && askers_.contains(step.node)) begin_waits(step, askers_.at(step.node));
@@ -80,8 +88,7 @@ void ClientAnswers::follow(const Step& step) {
 
 void ClientAnswers::begin_waits(const Step& step, Asker& asker) const {
   if (!asker.was_answered && is_disturbed(step.world, step.node)) asker.was_disturbed = true;
-  if (std::ranges::none_of(asker.connections, [&](const auto& each) { return asker.is_waiting_on(each.second); }))
-    asker.last_served = asker.last_answer;
+  if (asker.awaited_connection() == nullptr) asker.last_served = asker.last_answer;
   const Node* const node = step.process.as<Node>();
   for (auto& [key, request] : asker.connections)
     if (request.is_open && !request.is_reply_due && node != nullptr)
@@ -119,8 +126,13 @@ void ClientAnswers::sent(const Step& step, NodeId to, const Segment& segment) {
   request.is_one_way = request.is_one_way || (segment.ends && request.is_open && !has_waited);
   if (request.is_one_way) return;  // an answer may still come
   if (request.is_open && has_waited) {
-    if (request.sent >= asker.last_answer) asker.given_up = {to, request.sent, step.now, request.replies.awaits_http()};
-    fail(step, to, request, request.replies.is_inside_reply() ? "did not finish its response" : "did not answer");
+    const Face* const face = step.after.get<Face>();
+    const bool has_timed_out = face == nullptr || face->runs;  // otherwise the program has ended
+    if (request.sent >= asker.last_answer)
+      asker.given_up = {to, request.sent, step.now, !has_timed_out && request.replies.awaits_http()};
+    note_failure(step, to, request,
+                 request.replies.is_inside_reply() ? "did not finish its response" : "did not answer");
+    if (has_timed_out) add_result(step, to, request, RequestResult::failed);
   }
   asker.connections.erase(found);
 }
@@ -145,23 +157,20 @@ void ClientAnswers::received(const Step& step, const Segment& segment) {
   if (segment.kind == Segment::Kind::opened && !std::exchange(request.is_connected, true) && request.stream_end == 0) {
     request.sent = step.now;
     if (ports_[{step.from, request.port}].greetings < greetings_to_count) request.is_open = false;
-    if (std::exchange(asker.was_refused, false)) {  // it may only have been waiting for the port
-      asker.last_failed = false;
-      asker.failures = asker.failures_by_server[step.from] = {};
-    }
+    if (asker.refused_connections.erase(step.from) > 0 && !asker.was_answered) asker.failures = 0;
   }
   if (!segment.bytes.empty()) request.last_data = step.now;
   ReplyReader& replies = request.replies;
   if (const std::optional<ReplyReader::Reply> reply = replies.add(segment))
     take_reply(step, step.from, request, *reply);
   if (segment.kind != Segment::Kind::reset && !replies.has_ended()) return;
-  if (request.is_open && !request.is_one_way) {
-    const bool is_refusal = !request.is_connected && request.stream_end == 0;
+  if (request.is_open && !request.is_one_way && !request.is_connected && request.stream_end == 0) {
+    note_failure(step, step.from, request, "refused the connection");
+    if (!is_disturbed(step.world, step.node)) asker.refused_connections[step.from].push_back(step.now);
+  } else if (request.is_open && !request.is_one_way) {
     fail(step, step.from, request,
-         is_refusal                  ? "refused the connection"
-         : replies.is_inside_reply() ? "closed the connection in the middle of its response"
-                                     : "closed the connection without an answer");
-    asker.was_refused = is_refusal;
+         replies.is_inside_reply() ? "closed the connection in the middle of its response"
+                                   : "closed the connection without an answer");
   }
   asker.connections.erase(found);
 }
@@ -180,92 +189,129 @@ void ClientAnswers::take_reply(const Step& step, NodeId server, Request& request
   if (was_open) asker.slowest_answer = std::max(asker.slowest_answer, waited);
   asker.was_answered = true;
   asker.answered_by.insert(server);
-  asker.last_failed = false;
-  asker.failures = asker.failures_by_server[server] = {};
-  asker.failures_by_endpoint.erase(request.replies.endpoint());
+  if (was_open) add_result(step, server, request, RequestResult::served);
   asker.given_up.reset();
   if (reply.is_http) asker.last_served = step.now;
   asker.last_activity = asker.last_answer = step.now;
 }
 
-void ClientAnswers::printed(NodeId node, const Message& fact) {
-  if (const auto* const ended = fact.as<JobEnded>()) askers_[node].has_succeeded = ended->status == 0;
-  if (const auto* const entry = fact.as<Operated>())
-    askers_[node].reconnects = entry->type == "info" ? std::optional(0U) : std::nullopt;
+void ClientAnswers::printed(const Step& step, const Message& fact) {
+  if (const auto* const ended = fact.as<JobEnded>()) askers_[step.node].has_succeeded = ended->status == 0;
+  const auto* const entry = fact.as<Operated>();
+  if (entry == nullptr) return;
+  Asker& asker = askers_[step.node];
+  asker.reconnects = entry->type == "info" ? std::optional(0U) : std::nullopt;
+  asker.last_info = step.now;
+  if (entry->type == "invoke") {
+    asker.invocations[entry->process] = {entry->op, step.now};
+  } else if (const auto begun = asker.invocations.extract(entry->process)) {
+    history_.add({step.node, std::string(step.world.name(step.node)), begun.mapped().operation}, begun.mapped().time,
+                 step.now,
+                 entry->type == "ok"     ? RequestResult::served
+                 : entry->type == "fail" ? RequestResult::refused
+                                         : RequestResult::failed);
+  }
+}
+
+/// The simulator records the operations of built-in clients itself. Which servers a program needs is unknown, so it is
+/// owed nothing while one is out of its reach.
+void ClientAnswers::add_result(const Step& step, NodeId server, const Request& request, RequestResult result) {
+  if (!is_program(step.node) || (result != RequestResult::served && is_disturbed(step.world, step.node))) return;
+  requests_.add(source_of(step.world, step.node, server, request.replies.endpoint()), request.sent, step.now, result);
 }
 
 void ClientAnswers::fail(const Step& step, NodeId server, const Request& request, std::string_view reason) {
+  note_failure(step, server, request, reason);
+  add_result(step, server, request, RequestResult::failed);
+}
+
+void ClientAnswers::note_failure(const Step& step, NodeId server, const Request& request, std::string_view reason) {
   Asker& asker = askers_.at(step.node);
-  asker.last_failed = true;
-  asker.was_refused = false;
   asker.has_awaited |= is_driver(step.node) && request.is_reply_due && step.now - request.sent >= shortest_timeout;
-  asker.last_activity = step.now;
+  asker.last_activity = asker.last_failure = step.now;
   asker.reason = fmt::format("{} {}", step.world.name(server), reason);
   asker.cause = fmt::format("a server {}", reason);
-  if (is_disturbed(step.world, step.node)) return;
-  asker.failures.add(step.now);
-  asker.failures_by_server[server].add(step.now);
-  if (!request.replies.endpoint().empty()) asker.failures_by_endpoint[request.replies.endpoint()].add(step.now);
+  if (!is_disturbed(step.world, step.node) && asker.failures++ == 0) asker.first_failure = step.now;
 }
 
-std::string ClientAnswers::trouble_of(const WorldView& world, NodeId node, const Asker& asker, Duration now) const {
-  if (!asker.runs) return {};
-  if (asker.last_failed && now - asker.last_activity <= longest_pause)
-    return fmt::format("the requests of {} fail; most recently, {}", world.name(node), asker.reason);
-  if (asker.reconnects.value_or(0) >= failures_to_count && now - asker.last_connect <= longest_pause)
-    return fmt::format("{} keeps reconnecting, and has invoked no operation since one ended as info", world.name(node));
-  // Busy drivers are never all idle at once, so an open request does not count against one that has recovered.
-  if (is_driver(node) && asker.last_served <= last_fault_)
-    for (const auto& [key, request] : asker.connections)
-      if (asker.is_waiting_on(request))
-        return fmt::format("{} has been waiting for {} since {}", world.name(node), world.name(key.first),
-                           print_duration(request.sent));
-  return {};
-}
-
-std::optional<bool> ClientAnswers::are_programs_answered(const WorldView& world, Duration now) const {
-  std::optional<bool> all;
-  for (const auto& [node, asker] : askers_) {
-    if (!is_program(node) || !is_client(node) || !asker.was_answered || !asker.runs || is_disturbed(world, node))
-      continue;
-    if (!trouble_of(world, node, asker, now).empty()) return false;
-    if (!asker.last_failed && !asker.reconnects && now - asker.last_activity <= longest_pause) all = true;
-  }
-  return all;
-}
-
-std::string ClientAnswers::why_not(const WorldView& world, Duration now) const {
+ServiceRecord ClientAnswers::record(const WorldView& world, Duration now) const {
+  const auto counts = [this](NodeId node) {
+    return is_program(node) && is_client(node) && askers_.contains(node) && askers_.at(node).was_answered;
+  };
+  ServiceRecord record = history_;
+  std::vector<std::optional<std::uint32_t>> numbers(requests_.sources().size());
+  for (const auto& [source, number] : requests_.sources())
+    if (counts(source.node)) numbers[number] = record.number_of(source);
+  for (std::size_t i = 0; i < requests_.requests().size(); ++i)
+    if (const ServiceRecord::Request& each = requests_.requests()[i]; numbers[each.source])
+      record.add({each.asked, each.ended, *numbers[each.source], each.result});
   for (const auto& [node, asker] : askers_)
-    if (is_program(node) && is_client(node) && asker.was_answered)
-      if (std::string trouble = trouble_of(world, node, asker, now); !trouble.empty()) return trouble;
-  return {};
+    if (counts(node) && !is_disturbed(world, node)) add_open_requests(world, node, now, record);
+  return record;
 }
 
-std::string ClientAnswers::cause_of_trouble(const WorldView& world, NodeId client, Duration now) const {
+void ClientAnswers::add_open_requests(const WorldView& world, NodeId node, Duration now, ServiceRecord& record) const {
+  const Asker& asker = askers_.at(node);
+  for (const auto& [server, times] : asker.refused_connections)
+    for (const Duration time : times) record.add(source_of(world, node, server), time, time, RequestResult::failed);
+  if (asker.runs && asker.keeps_reconnecting() && now - asker.last_connect <= longest_pause)
+    record.add({node, fmt::format("the history of {}", world.name(node))}, asker.last_info, now,
+               RequestResult::waiting);
+  // In other protocols than HTTP, the last thing sent may be an acknowledgment, to which no reply is due.
+  const auto* const awaited = asker.awaited_connection();
+  if (const std::optional<Stall> stall = stall_of(world, node, asker, now);
+      stall && stall->is_open_http && !asker.has_succeeded)
+    record.add(source_of(world, node, stall->server), stall->from, stall->until, RequestResult::waiting);
+  else if (is_driver(node) && asker.runs && awaited != nullptr && asker.last_served <= last_fault_)
+    record.add(source_of(world, node, awaited->first), asker.connections.at(*awaited).sent, now,
+               RequestResult::waiting);
+}
+
+const std::pair<const NodeId, ClientAnswers::Asker>* ClientAnswers::troubled(NodeId client) const {
+  const auto badness = [this](const auto& each) {
+    const Asker& asker = each.second;
+    return std::tuple(is_client(each.first), asker.keeps_reconnecting(),
+                      is_driver(each.first) && asker.awaited_connection() != nullptr, asker.last_failure);
+  };
+  const auto found = client == no_node ? std::ranges::max_element(askers_, {}, badness) : askers_.find(client);
+  return found == askers_.end() ? nullptr : &*found;
+}
+
+std::string ClientAnswers::last_trouble(const WorldView& world, NodeId client) const {
+  const auto* const found = troubled(client);
+  if (found == nullptr) return {};
+  const auto& [node, asker] = *found;
+  if (asker.keeps_reconnecting())
+    return fmt::format("{} keeps reconnecting, and has invoked no operation since one ended as info", world.name(node));
+  if (const auto* const awaited = asker.awaited_connection(); awaited != nullptr && is_driver(node))
+    if (const Duration since = asker.connections.at(*awaited).sent; asker.last_failure <= last_fault_)
+      return fmt::format(R"({} has been waiting for {} since {}. A client that may wait forever belongs in "nodes")",
+                         world.name(node), world.name(awaited->first), print_duration(since));
+  return asker.reason.empty() ? "" : "most recently, " + asker.reason;
+}
+
+std::string ClientAnswers::cause_of_trouble(NodeId client, Duration now) const {
   constexpr const char* no_answer = "a server did not answer";
-  for (const auto& [node, asker] : askers_) {
-    if (!is_program(node) || !is_client(node)) continue;
-    const bool is_meant =
-        client == no_node ? asker.was_answered && !trouble_of(world, node, asker, now).empty() : node == client;
-    if (!is_meant) continue;
-    for (const auto& [key, request] : asker.connections)
-      if (asker.is_waiting_on(request) && now - request.sent > longest_pause) return no_answer;
-    if (asker.last_failed) return asker.cause;
-    return asker.reconnects.value_or(0) >= failures_to_count ? "a client keeps reconnecting" : no_answer;
-  }
-  return {};
+  const auto* const found = troubled(client);
+  if (found == nullptr || !is_program(found->first)) return {};
+  const Asker& asker = found->second;
+  if (const auto* const awaited = asker.awaited_connection())
+    if (now - asker.connections.at(*awaited).sent > longest_pause) return no_answer;
+  if (asker.last_failure > asker.last_answer) return asker.cause;
+  if (asker.keeps_reconnecting()) return "a client keeps reconnecting";
+  return asker.cause.empty() ? no_answer : asker.cause;
 }
 
 std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& world, Duration now) const {
   for (const auto& [node, asker] : askers_) {
     if (asker.was_answered || !is_client(node)) continue;
-    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.failures.first >= shortest_outage &&
+    const bool kept_asking = is_driver(node) || (asker.last_activity - asker.first_failure >= shortest_outage &&
                                                  now - asker.last_activity <= longest_pause);
     const std::uint32_t enough = asker.has_awaited && !asker.was_disturbed ? timeouts_to_count : failures_to_count;
-    if (asker.failures.count >= enough && kept_asking)
+    if (asker.failures >= enough && kept_asking)
       return {{answers_property, node,
                fmt::format("{} never got an answer: {} requests failed while no fault was active; most recently, {}",
-                           world.name(node), asker.failures.count, asker.reason)}};
+                           world.name(node), asker.failures, asker.reason)}};
     if (!is_driver(node) || is_disturbed(world, node)) continue;
     for (const auto& [key, request] : asker.connections)
       if (request.is_open && !request.is_one_way && asker.runs && now - request.sent >= longest_wait)
@@ -276,37 +322,17 @@ std::optional<Phases::Overdue> ClientAnswers::never_answered(const WorldView& wo
   return std::nullopt;
 }
 
-std::optional<ClientAnswers::Stall> ClientAnswers::stall_of(const WorldView& world, NodeId node,
-                                                            const Asker& asker) const {
+std::optional<ClientAnswers::Stall> ClientAnswers::stall_of(const WorldView& world, NodeId node, const Asker& asker,
+                                                            Duration now) const {
   if (!is_driver(node) || !asker.was_answered || is_disturbed(world, node)) return std::nullopt;
   std::optional<Stall> longest = asker.given_up;
   for (const auto& [key, request] : asker.connections) {
     const bool is_awaited = asker.runs && request.is_open && !request.is_one_way && request.is_reply_due &&
                             request.sent >= asker.last_answer;
-    if (is_awaited && (!longest || last_event_ - request.sent > longest->until - longest->from))
-      longest = {key.first, request.sent, last_event_, request.replies.awaits_http()};
+    if (is_awaited && (!longest || now - request.sent > longest->until - longest->from))
+      longest = {key.first, request.sent, now, request.replies.awaits_http()};
   }
   return longest;
-}
-
-std::vector<Phases::Outage> ClientAnswers::outages(const WorldView& world) const {
-  std::vector<Phases::Outage> all;
-  for (const auto& [node, asker] : askers_) {
-    // In other protocols, the last thing sent may be an acknowledgment, to which no reply is due.
-    if (const std::optional<Stall> stall = stall_of(world, node, asker);
-        stall && stall->is_http && !asker.has_succeeded) {
-      std::string evidence = fmt::format(
-          R"({} got no more answers: it waited for {} from {} to {}. A client that may wait forever belongs in "nodes")",
-          world.name(node), world.name(stall->server), print_duration(stall->from), print_duration(stall->until));
-      all.push_back({{answers_property, node, std::move(evidence)}, stall->from + asker.slowest_answer, stall->until});
-    }
-    if (!asker.was_answered || !is_client(node) || !asker.failures.is_outage()) continue;
-    std::string evidence = fmt::format("{} got no more answers: {} requests failed from {} to {}; most recently, {}",
-                                       world.name(node), asker.failures.count, print_duration(asker.failures.first),
-                                       print_duration(asker.failures.last), asker.reason);
-    all.push_back({{answers_property, node, std::move(evidence)}, asker.failures.first, asker.failures.last});
-  }
-  return all;
 }
 
 std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) const {
@@ -315,7 +341,8 @@ std::vector<ClientAnswers::LongWait> ClientAnswers::long_waits(Duration now) con
     for (const auto& [key, request] : asker.connections)
       if (is_program(node) && asker.runs && request.is_open && !request.is_one_way &&
           now - request.sent >= longest_wait)
-        waits.push_back({node, key.first, key.second, request.sent, asker.last_answer > request.sent});
+        waits.push_back({node, key.first, key.second, request.sent, asker.last_answer > request.sent,
+                         request.is_reply_due, asker.answered_by.contains(key.first)});
   return waits;
 }
 
@@ -330,34 +357,15 @@ std::optional<ClientAnswers::LongWait> ClientAnswers::long_silence(NodeId client
   return LongWait{client, server, connection, since};
 }
 
-std::vector<std::string> ClientAnswers::failing_requests(const WorldView& world, Duration since) const {
+std::vector<std::string> ClientAnswers::unanswered_data(const WorldView& world) const {
   std::vector<std::string> all;
   for (const auto& [node, asker] : askers_) {
-    if (!is_client(node)) continue;
     if (is_driver(node) && asker.has_sent_data && !asker.was_answered)
       all.push_back(fmt::format("{} sent data, but never got an answer", world.name(node)));
-    if (!asker.was_answered || (asker.last_activity < since && !asker.runs)) continue;
-    if (!is_program(node) && asker.last_activity <= last_fault_) continue;  // its workload has ended
-    if (const std::optional<Stall> stall = stall_of(world, node, asker);
+    if (const std::optional<Stall> stall = stall_of(world, node, asker, last_event_);
         stall && stall->until - std::max(stall->from, last_fault_) >= asker.slowest_answer + longest_wait)
       all.push_back(
           fmt::format("{} never answered the last request of {}", world.name(stall->server), world.name(node)));
-    if (is_driver(node) ? asker.failures.count >= failures_to_count : asker.failures.is_outage()) {
-      all.push_back(fmt::format(
-          "the last requests of {} all failed, so it never saw the servers recover; let it go on until one succeeds",
-          world.name(node)));
-      continue;
-    }
-    // This proves no failure, because a standby may refuse requests by design.
-    for (const auto& [server, failures] : asker.failures_by_server)
-      if (is_program(node) && failures.is_outage())
-        all.push_back(fmt::format("the last requests of {} to {} all failed, although other servers answered",
-                                  world.name(node), world.name(server)));
-    // Nor does this: a client may provoke an error, or give up a long poll.
-    for (const auto& [endpoint, failures] : asker.failures_by_endpoint)
-      if (failures.is_outage() && asker.last_answer > failures.first && failures.last > last_fault_)
-        all.push_back(fmt::format("the last requests of {} for {} all failed, although others were answered",
-                                  world.name(node), endpoint));
   }
   return all;
 }

@@ -12,28 +12,31 @@
 namespace orrery::programs {
 namespace {
 
-const Node* running_node(const WorldView& world, NodeId node) {
-  return world.up(node) ? world.process(node).as<Node>() : nullptr;
-}
-
 /// A client that still retransmits will get a RST, so its connection does not count.
 bool is_half_open(const WorldView& world, const ClientAnswers::LongWait& wait) {
-  const Node* const client = running_node(world, wait.client);
-  const Node* const server = running_node(world, wait.server);
+  const Node* const client = program_at(world, wait.client);
+  const Node* const server = program_at(world, wait.server);
   return client != nullptr && server != nullptr && client->has_idle_connection({wait.server, wait.connection, true}) &&
          !server->has_connection({wait.client, wait.connection, false});
 }
 
+/// What a client has sent may need no reply, as a metric does. REQUIRES: the client runs.
+bool awaits_reply(const WorldView& world, const ClientAnswers::LongWait& wait) {
+  const Node& client = *program_at(world, wait.client);
+  return wait.is_reply_due || client.is_blocked_on({wait.server, wait.connection, true}) ||
+         (wait.is_reply_usual && client.waits_for_any_file());
+}
+
 bool was_dropped(const WorldView& world, const ClientAnswers::LongWait& wait) {
-  const Node* const client = running_node(world, wait.client);
-  const Node* const server = running_node(world, wait.server);
+  const Node* const client = program_at(world, wait.client);
+  const Node* const server = program_at(world, wait.server);
   return (client != nullptr && client->has_dropped({wait.server, wait.connection, true})) ||
          (server != nullptr && server->has_dropped({wait.client, wait.connection, false}));
 }
 
 /// Which of its connections an event loop or a server in the middle needs is unknown, so this only states the fact.
 Hang with_half_open_connection(Hang hang, const WorldView& world, NodeId node) {
-  const Node* const program = running_node(world, node);
+  const Node* const program = program_at(world, node);
   if (program == nullptr || !program->waits_for_any_file()) return hang;
   for (const ConnectionId& id : program->idle_client_connections()) {
     if (!is_half_open(world, {node, id.peer, id.number})) continue;
@@ -62,7 +65,7 @@ Hang hang_in(const WorldView& world, const ClientAnswers::LongWait& wait, const 
   if (was_dropped(world, wait))
     return {wait.client, fmt::format("{} waits on a dropped connection", kind.subject),
             waiting + ", on a connection that tcp_drop_idle has dropped; use a timeout, or keep the connection alive"};
-  if (const Node* const server = running_node(world, wait.server); server != nullptr && server->loops_at_eof())
+  if (const Node* const server = program_at(world, wait.server); server != nullptr && server->loops_at_eof())
     return {wait.client, "a server's loop ignores EOF", fmt::format("{}, which {}", waiting, loop_at_eof)};
   if (!is_half_open(world, wait))
     return with_half_open_connection({wait.client, std::string(kind.cause), waiting}, world, wait.server);
@@ -74,7 +77,7 @@ Hang hang_in(const WorldView& world, const ClientAnswers::LongWait& wait, const 
 
 Hang hang_of(const WorldView& world, NodeId node, const ClientAnswers& answers, Duration now) {
   constexpr const char* unknown_cause = "no request is overdue";
-  const Node* const program = running_node(world, node);
+  const Node* const program = program_at(world, node);
   if (program == nullptr || program->wait_of_last_process().empty()) return {node, unknown_cause, "is not running"};
   if (program->loops_at_eof()) return {node, "a loop ignores EOF", loop_at_eof};
 
@@ -100,7 +103,7 @@ Hang hang_of(const WorldView& world, NodeId node, const ClientAnswers& answers, 
 std::vector<Hang> half_open_waits(const WorldView& world, const ClientAnswers& answers, Duration now) {
   std::vector<Hang> hangs;
   for (const ClientAnswers::LongWait& wait : answers.long_waits(now))
-    if (is_half_open(world, wait)) hangs.push_back(hang_in(world, wait, open_request));
+    if (is_half_open(world, wait) && awaits_reply(world, wait)) hangs.push_back(hang_in(world, wait, open_request));
   return hangs;
 }
 

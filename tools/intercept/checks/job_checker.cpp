@@ -19,7 +19,7 @@ constexpr std::array<ClaimInfo, 3> job_infos{{
     {jobs_finish_property, ClaimKind::always,
      "the setup, the final checks and the drivers that must end finish in time"},
     {recovers_property, ClaimKind::always,
-     "every probe and suite succeeds again within `recovery_timeout` after the faults"},
+     "every probe and suite succeeds repeatedly after the faults, beginning within `recovery_timeout`"},
 }};
 
 class JobChecker final : public Judge {

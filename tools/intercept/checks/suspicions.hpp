@@ -29,10 +29,11 @@ inline constexpr DoubtSpec new_errors = suspicion("suspicion.new_errors", "progr
                                                   "a server keeps logging a new kind of error", fails_unless_strict);
 inline constexpr DoubtSpec no_answers =
     suspicion("suspicion.no_answers", "programs.answers",
-              "a client's traffic shows no answers for the whole time limit", fails_unless_strict);
+              "a client's requests clearly fail more often than before the faults, for the whole time limit",
+              fails_unless_strict);
 inline constexpr DoubtSpec failing_requests =
     suspicion("suspicion.failing_requests", "programs.answers",
-              "a client's last requests failed: all, those to one server, or those for one path");
+              "the last requests fail, but only for a short time, or only those to one server or of one kind");
 inline constexpr DoubtSpec stuck_request =
     suspicion("suspicion.stuck_request", "programs.answers", "a request still waits on a half-open connection");
 inline constexpr DoubtSpec test_failure{"suspicion.test_failure", DoubtKind::suspicion,
@@ -69,7 +70,7 @@ inline constexpr DoubtSpec record{"unchecked.record", DoubtKind::unfinished,
                                   "a line begins like a state record, but is not valid JSON",
                                   "print each record with a JSON encoder, in one write"};
 inline constexpr DoubtSpec probe{"unchecked.probe", DoubtKind::unfinished,
-                                 "a probe or suite succeeded without a good reply or a passed test",
+                                 "a probe or suite succeeded without a good reply or a passed test, or not repeatedly",
                                  "correct its command"};
 inline constexpr DoubtSpec image{"unchecked.image", DoubtKind::unexercised, "a node ran without its container image",
                                  "import the project again with the image"};

@@ -32,12 +32,10 @@ std::string visitor_command(const std::vector<Listener>& web_servers) {
   for (const Listener& each : web_servers) {
     const std::string call =
         fmt::format("curl -sS -o /dev/null -w '{0} %{{http_code}}\\n' http://{0}:{1}/", each.node, each.port);
-    calls += fmt::format(" {} -m 1; sleep 0.5;", call);
+    calls += fmt::format(" {} -m 5; sleep 0.5;", call);
     waits += fmt::format("; until {} -m 10 | grep ' [1-4]'; do sleep 1; done", call);
   }
-  constexpr std::size_t requests = 40;  // even if all time out, they leave time for the rest
-  const std::size_t rounds = (requests + web_servers.size() - 1) / web_servers.size();
-  return fmt::format("for i in $(seq {}); do{} done{}", rounds, calls, waits);
+  return fmt::format("end=$(($(date +%s) + 20)); while [ $(date +%s) -lt $end ]; do{} done{}", calls, waits);
 }
 
 /// Succeeds if no home page has a server error.

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "tools/base/input/host.hpp"
+#include "tools/intercept/checks/answer_service.hpp"
 #include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/linux/containers/image_paths.hpp"
 #include "tools/intercept/linux/fs/input_logging.hpp"
@@ -208,7 +209,7 @@ bool Coordinator::run_recovery(const WorldView& world, const Progress& progress)
   if (!probes_.empty()) {
     const bool have_succeeded = probes_.run(Probes::Stage::after, progress.now, orders_);
     deadline_ = probes_.deadline();
-    return have_succeeded;
+    return have_succeeded || (progress.now >= deadline_ && probes_.leave_undecided(progress.now, orders_));
   }
   if (config_.options.final_after == FinalAfter::ready || progress.now >= progress.recovery_end) return true;
   next_poll_ = progress.recovery_end;
@@ -251,7 +252,6 @@ bool Coordinator::run_final(const WorldView& world) {
 Phases::Requests Coordinator::advance(const WorldView& world, const Progress& progress) {
   next_poll_ = Duration::max();
   have_faults_started_ = progress.faults_started;
-  if (progress.faults_healed) healed_at_ = std::min(healed_at_, progress.now);
   if (phase_ == Phase::setup && run_setup(world, progress.now)) {
     phase_ = Phase::test;
     after_setup();
@@ -331,6 +331,7 @@ Phases::Overdue Coordinator::overdue(const WorldView& world, Duration now) {
 
 std::optional<Phases::Overdue> Coordinator::finish(const WorldView& world, Duration now) {
   answers_.end_at(now);
+  if (phase_ == Phase::recovery && !probes_.empty() && probes_.leave_undecided(now, orders_)) return std::nullopt;
   if (is_active_ && phase_ != Phase::over && (has_final_ || phase_ == Phase::setup)) return overdue(world, now);
   for (const NodeId driver : unfinished_drivers()) {
     if (!config_.own.at(driver).drivers_must_end) continue;
@@ -341,20 +342,25 @@ std::optional<Phases::Overdue> Coordinator::finish(const WorldView& world, Durat
                                unfinished_driver_text(world, driver), blame(world, driver, hang))};
   }
   if (!unanswered_) unanswered_ = answers_.never_answered(world, now);
+  if (unanswered_ && !config_.plans.contains(unanswered_->node))
+    if (const std::string why = why_no_connection(config_, world); !why.empty()) unanswered_->evidence += "; " + why;
   if (unanswered_ && notes_.raise(doubts::no_answers, unanswered_->node, unanswered_->evidence)) return unanswered_;
   return std::nullopt;
 }
 
-std::optional<Phases::Overdue> Coordinator::check_whole_run(const WorldView& world,
-                                                            const std::vector<Overdue>& outages) {
+std::optional<Phases::Overdue> Coordinator::check_whole_run(const WorldView& world) {
   if (std::optional<Overdue> violation = check_at_end()) return violation;
-  for (const Overdue& outage : outages) notes_.raise(doubts::no_answers, outage.node, outage.evidence);
-  // The probes say whether the servers have recovered, which a driver that ended among the faults could not see.
-  for (std::string& reason : answers_.failing_requests(world, probes_.empty() ? Duration(0) : healed_at_))
+  for (std::string& reason : answers_.unanswered_data(world))
     notes_.raise(doubts::failing_requests, no_node, std::move(reason));
   for (const Hang& hang : half_open_waits(world, answers_, answers_.last_event()))
     notes_.raise(doubts::stuck_request, hang.node, fmt::format("{} {}", world.name(hang.node), hang.description));
   return notes_.conclude();
+}
+
+bool Coordinator::checks_service_itself() {
+  return !probes_.empty() || std::ranges::any_of(members_, [this](const auto& each) {
+    return each.second.plan->kind == NodeKind::final && load_.round_of(each.first).answered > 0;
+  });
 }
 
 std::vector<NodeId> Coordinator::unfinished_drivers() const {

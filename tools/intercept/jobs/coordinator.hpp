@@ -2,7 +2,7 @@
 //
 //   setup        servers start and become ready; setup jobs run, and then the probes. Faults are postponed.
 //   test         faults, drivers and suites run, until the faults have healed and the drivers have ended or time is up.
-//   recovery     the probes succeed again. Without any, the recovery period passes.
+//   recovery     the probes succeed repeatedly. Without any, the recovery period passes.
 //   readiness    servers become ready again.
 //   final        final checks run. The run ends with them.
 //
@@ -43,12 +43,12 @@ class Coordinator final : public Phases {
   [[nodiscard]] bool is_setting_up() const override { return phase_ == Phase::setup; }
   [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
   [[nodiscard]] std::optional<Overdue> finish(const WorldView& world, Duration now) override;
-  [[nodiscard]] std::optional<Overdue> check_whole_run(const WorldView& world,
-                                                       const std::vector<Overdue>& outages) override;
-  [[nodiscard]] std::vector<Outage> outages(const WorldView& world) const override { return answers_.outages(world); }
+  [[nodiscard]] std::optional<Overdue> check_whole_run(const WorldView& world) override;
   /// Whether the faults have healed and the drivers have ended. Never true in a run without final checks.
   [[nodiscard]] bool is_test_over() const { return phase_ > Phase::test; }
 
+  /// Whether probes, or a final check that was answered, show that the servers work after the load has ended.
+  [[nodiscard]] bool checks_service_itself();
   [[nodiscard]] bool have_faults_started() const { return have_faults_started_; }
 
   /// The node's image has been loaded. Call before its command starts.
@@ -130,7 +130,6 @@ class Coordinator final : public Phases {
   bool have_faults_started_ = false;
   bool has_seed_ = false;
   bool awaits_setup_message_ = false;
-  Duration healed_at_ = Duration::max();
   Duration deadline_ = Duration::max();   // of the probes, and then of the final checks
   Duration next_poll_ = Duration::max();  // when a phase has something to do
 };

@@ -1,4 +1,4 @@
-// A probe is followed too, but it is no load: it never runs during the faults.
+// Probes and final checks are followed too, but they are no load: they never run during the faults.
 #include "tools/intercept/jobs/load_counter.hpp"
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace orrery::programs {
 void LoadCounter::follow(const Step& step) {
   const NodePlan& plan = config_.plans.at(step.node);
   const bool is_load = plan.kind == NodeKind::driver || plan.kind == NodeKind::suite || !plan.test_commands.empty();
-  if (is_load || plan.is_probe()) {
+  if (is_load || plan.is_probe() || plan.kind == NodeKind::final) {
     Client& client = clients_[step.node];
     if (step.message != nullptr && client.receive(step.from, *step.message) && is_load) ++sent_.succeeded;
     for (const Effect& effect : step.effects)

@@ -34,7 +34,7 @@ class LoadCounter {
   void follow(const Step& step);
   [[nodiscard]] LoadCounts counts() const;
 
-  /// For a probe or suite: its requests since its last round began.
+  /// For a probe, suite or final check: its requests since its last round began.
   void begin_round(NodeId node) { clients_.erase(node); }
   [[nodiscard]] Requests round_of(NodeId node) { return clients_[node].requests; }
 

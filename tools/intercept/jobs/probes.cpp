@@ -78,18 +78,25 @@ Duration Probes::kill_time(NodeId node, const Probe& probe) const {
 }
 
 /// The time that a probe takes by itself does not count: a suite has to finish one round, and then pass another.
-Duration Probes::deadline() const {
+Duration Probes::end_of_time_limit() const {
   Duration longest{};
   for (const auto& [node, probe] : probes_) longest = std::max(longest, probe.usual_time);
   return stage_start_ + config_.options.recovery_timeout + 2 * longest;
+}
+
+/// A series of successes may go on beyond the time limit.
+Duration Probes::deadline() const {
+  const bool are_succeeding = std::ranges::all_of(probes_, [](const auto& each) { return each.second.is_succeeding; });
+  return are_succeeding ? Duration::max() : end_of_time_limit();
 }
 
 /// Retries back off, but the last one comes just before the deadline.
 Duration Probes::retry_time(NodeId node, const Probe& probe, Duration now) const {
   const Duration pause = probe.is_suite ? config_.own.at(node).suite_pause : probe_pause_min;
   if (stage_ == Stage::during) return now + pause * std::clamp(probe.failures_in_row, 1, suite_pauses_max);
+  if (probe.is_succeeding) return now + pause;
   const Duration next = now + std::max(pause, std::min((now - stage_start_) / 2, probe_pause_max));
-  const Duration last = deadline() - 2 * probe.usual_time - probe_pause_min;
+  const Duration last = end_of_time_limit() - 2 * probe.usual_time - probe_pause_min;
   return stage_ == Stage::after && now < last ? std::min(next, last) : next;
 }
 
@@ -101,10 +108,12 @@ bool Probes::run(Stage stage, Duration now, Orders& orders) {
       probe.failure =
           fmt::format(R"(it was killed after {} (see "probe_timeout"))", print_duration(now - probe.started));
       probe.cause = "it does not end";
+      if (probe.running == Stage::after) probe.unrecorded = 0;
       probe.running.reset();
       probe.next_start.reset();
     }
     if (probe.running) continue;
+    if (probe.unrecorded) record_result(node, probe, now);
     if (!probe.next_start) {
       if (stage == Stage::before) probe.usual_time = now - probe.started;
       probe.next_start = retry_time(node, probe, now);
@@ -116,6 +125,50 @@ bool Probes::run(Stage stage, Duration now, Orders& orders) {
     orders.add(node, {Order::Kind::start});
   }
   return std::ranges::all_of(probes_, [](const auto& each) { return each.second.has_succeeded; });
+}
+
+/// Each passed test is a sample, but no single run is enough.
+void Probes::record_result(NodeId node, Probe& probe, Duration now) {
+  const std::uint32_t passed = *std::exchange(probe.unrecorded, std::nullopt);
+  const RequestSource source{node, config_.names[node.value]};
+  probe.is_succeeding = passed > 0;
+  ++(probe.is_succeeding ? probe.successes : probe.failures);
+  if (!probe.is_succeeding) return probe.record.add(source, probe.started, now, RequestResult::failed);
+  for (std::uint32_t i = 0; i < std::min(passed, RecoveryTerms().samples_needed / 2); ++i)
+    probe.record.add(source, probe.started, now, RequestResult::served);
+  const Recovery recovery = recovery_of(probe, now);
+  probe.has_succeeded = recovery.state == Recovery::State::recovered && !recovery.may_change;
+}
+
+/// Whatever it shows by the end of the time limit has lasted long enough.
+Recovery Probes::recovery_of(const Probe& probe, Duration now) const {
+  return orrery::recovery_of(probe.record, {.faults_began = Duration(0),
+                                            .faults_ended = stage_start_,
+                                            .now = now,
+                                            .limit = config_.options.recovery_timeout / 2,
+                                            .timeout = config_.options.recovery_timeout,
+                                            .loss = config_.loss});
+}
+
+bool Probes::leave_undecided(Duration now, Orders& orders) {
+  const auto has_failed = [&](const auto& each) {
+    return each.second.successes == 0 || recovery_of(each.second, now).state == Recovery::State::dropped;
+  };
+  if (std::ranges::any_of(probes_, has_failed)) return false;
+  for (auto& [node, probe] : probes_) {
+    if (std::exchange(probe.has_succeeded, true)) continue;
+    notes_.raise(doubts::probe, node,
+                 fmt::format("{} did not succeed repeatedly after the faults: {}", config_.names[node.value],
+                             failure_text(probe)));
+    if (std::exchange(probe.running, std::nullopt)) orders.add(node, {Order::Kind::stop});
+  }
+  return true;
+}
+
+std::string Probes::failure_text(const Probe& probe) {
+  if (probe.successes == 0) return probe.failure;
+  return fmt::format("{} of its {} runs failed; most recently, {}", probe.failures, probe.failures + probe.successes,
+                     probe.failure);
 }
 
 Duration Probes::next_time() const {
@@ -162,6 +215,15 @@ std::string_view Probes::flaw_of_success(NodeId node, const Attempt& attempt) {
   return requests.server_errors > 0 && requests.answered == 0 ? "got only server errors" : "";
 }
 
+void Probes::review_requests(NodeId node, Probe& probe, Stage stage) {
+  const bool were_answered = load_.round_of(node).are_all_answered();
+  if (stage == Stage::during && !were_answered) probe.was_interrupted = true;
+  probe.hint = stage == Stage::after && were_answered && probe.was_interrupted
+                   ? ". No request got a server error, and a fault interrupted an earlier run: that may have left test "
+                     "data behind, such as a name that is now taken"
+                   : "";
+}
+
 Probed Probes::ended(NodeId node, const Attempt& attempt) {
   Probe& probe = probes_.at(node);
   const std::vector<FailedTest> failures = failures_of(attempt);
@@ -182,7 +244,7 @@ Probed Probes::ended(NodeId node, const Attempt& attempt) {
     fact.succeeded = false;
     probe.failure = probe.cause = fmt::format("only {} of its {} tests ran and passed", passed, probe.usual_tests);
   } else {
-    probe.has_succeeded = true;
+    probe.has_succeeded = fact.stage == Stage::before;
     if (fact.stage == Stage::before) probe.usual_tests = passed;
     const std::string_view flaw = flaw_of_success(node, attempt);
     if (flaw.empty())
@@ -191,6 +253,8 @@ Probed Probes::ended(NodeId node, const Attempt& attempt) {
       notes_.raise(doubts::probe, node, fmt::format("{} succeeded, but {}", fact.job, flaw));
     if (fact.stage != Stage::before && flaw.empty()) count_success(fact.job, 1);
   }
+  if (fact.stage == Stage::after) probe.unrecorded = fact.succeeded ? std::max(passed, 1U) : 0;
+  if (!fact.succeeded) review_requests(node, probe, fact.stage);
   return fact;
 }
 
@@ -198,7 +262,8 @@ std::optional<Phases::Overdue> Probes::blame(std::string_view property, std::str
   for (const auto& [node, probe] : probes_) {
     if (!stage_ || probe.has_succeeded) continue;
     notes_.blame(node, signature_of_line(probe.cause));
-    return Phases::Overdue{property, node, fmt::format("{} {}: {}", config_.names[node.value], what, probe.failure)};
+    return Phases::Overdue{property, node,
+                           fmt::format("{} {}: {}", config_.names[node.value], what, failure_text(probe)) + probe.hint};
   }
   return std::nullopt;
 }

@@ -1,11 +1,13 @@
-// Runs the jobs by which a user says what "working" means. A probe is repeated until it succeeds, once before the
-// faults and once after them. A suite is a probe that also runs in a loop during the faults, where it may fail.
+// Runs the jobs by which a user says what "working" means. A probe is tried until it succeeds before the faults.
+// After them it is repeated until its record of service shows that it has recovered. A suite is a probe that also runs
+// in a loop during the faults, where it may fail.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <string>
 
+#include "algorithms/process/recovery.hpp"
 #include "tools/intercept/checks/run_notes.hpp"
 #include "tools/intercept/jobs/load_counter.hpp"
 #include "tools/intercept/jobs/orders.hpp"
@@ -44,6 +46,9 @@ class Probes {
 
   /// The node's command has exited. Returns the fact for the checkers.
   [[nodiscard]] Probed ended(NodeId node, const Attempt& attempt);
+  /// At the deadline. If no probe has clearly failed to recover, raises a doubt about those that have not clearly
+  /// recovered either, stops them, and returns true.
+  [[nodiscard]] bool leave_undecided(Duration now, Orders& orders);
 
   /// Names a probe that has not succeeded in this stage, and makes its failure the signature of the run's. Nothing if
   /// there is none, or if no stage has begun.
@@ -64,14 +69,27 @@ class Probes {
     bool has_succeeded = false;  // in this stage
     std::string failure{};       // the last one in this stage
     std::string cause{};         // the same, for a signature
+    std::string hint{};          // what may explain that failure
+    bool was_interrupted = false;               // a run during the faults has failed, and so has one of its requests
+    std::optional<std::uint32_t> unrecorded{};  // the tests that passed in its last run after the faults; 0: it failed
+    ServiceRecord record{};
+    std::uint32_t successes = 0;  // after the faults
+    std::uint32_t failures = 0;   // likewise
+    bool is_succeeding = false;   // its last run after the faults has
   };
 
   void begin_stage(Stage stage, Duration now);
+  void record_result(NodeId node, Probe& probe, Duration now);
+  [[nodiscard]] Recovery recovery_of(const Probe& probe, Duration now) const;
+  [[nodiscard]] static std::string failure_text(const Probe& probe);
+  [[nodiscard]] Duration end_of_time_limit() const;
   [[nodiscard]] bool is_wanted(const Probe& probe) const;
   [[nodiscard]] Duration kill_time(NodeId node, const Probe& probe) const;
   [[nodiscard]] Duration retry_time(NodeId node, const Probe& probe, Duration now) const;
   /// Fills in the first failure that the scenario does not tolerate during the faults.
   void review_failures(NodeId node, const Attempt& attempt, Probed& fact);
+  /// Call when a run has failed.
+  void review_requests(NodeId node, Probe& probe, Stage stage);
   /// Why a success before or after the faults proves nothing; empty if it does.
   [[nodiscard]] std::string_view flaw_of_success(NodeId node, const Attempt& attempt);
 

@@ -15,6 +15,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/host.hpp"
+#include "tools/intercept/checks/answer_service.hpp"
 #include "tools/intercept/linux/fs/fixed_paths.hpp"
 #include "tools/intercept/maelstrom/claims.hpp"
 #include "tools/intercept/maelstrom/client.hpp"
@@ -49,6 +50,9 @@ Parts bind(const SystemSetup& setup) {
   parts.client = [config, acknowledged = std::make_shared<Offsets>()](NodeId node) {
     const auto rank = static_cast<std::size_t>(std::ranges::find(config->clients, node) - config->clients.begin());
     return std::make_unique<Client>(config, config->servers[rank % config->servers.size()], acknowledged);
+  };
+  parts.service = [park](const WorldView& world, Duration now) {
+    return programs::answer_service(park->config(), nullptr, world, now);
   };
   parts.judges = [config, park] {
     std::vector<std::unique_ptr<Judge>> judges;

@@ -7,20 +7,14 @@
 #include <chrono>
 #include <cstddef>
 #include <map>
-#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "algorithms/process/citing_checker.hpp"
-#include "algorithms/process/demand.hpp"
 #include "algorithms/spec/leader_by_term.hpp"
-#include "tools/intercept/checks/hangs.hpp"
-#include "tools/intercept/clients/operations.hpp"
-#include "tools/intercept/clients/protocols.hpp"
 #include "tools/intercept/nodes/node.hpp"
 
 namespace orrery::programs {
@@ -41,16 +35,12 @@ constexpr std::array<ClaimInfo, 8> infos{{
     {"programs.agree", ClaimKind::always, "log lines with the same index report the same value", {}},
     {"programs.comes_back", ClaimKind::eventually, "a restarted server listens on its port again",
      std::chrono::seconds(10)},
-    {answers_property, ClaimKind::eventually, "clients that send requests receive responses again",
-     std::chrono::seconds(5)},
+    {answers_property, ClaimKind::eventually,
+     "clients that keep sending requests are answered as they were before the faults", std::chrono::seconds(5)},
     {"programs.no_deadlock", ClaimKind::always, "no node has only threads that nothing can wake", {}},
 }};
 
 std::string with_lines(const std::string& last) { return last.empty() ? last : ". Last output: " + last; }
-
-const Node* program_at(const WorldView& world, NodeId node) {
-  return world.up(node) ? world.process(node).as<Node>() : nullptr;
-}
 
 /// A listener on port 0 gets another port of net.ipv4.ip_local_port_range at each start.
 bool may_be_same_listener(std::uint16_t before, std::uint16_t now) {
@@ -65,16 +55,13 @@ class ProgramsJudge final : public Judge, public CitingChecker {
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return infos; }
   [[nodiscard]] bool concerns(const Step& step) const override {
-    return clients_ != nullptr || step.after.get<Face>() != nullptr || step.kind == EventKind::arrival ||
-           step.kind == EventKind::start || step.kind == EventKind::fault ||
-           std::any_of(step.effects.begin(), step.effects.end(),
-                       [](const Effect& each) { return std::holds_alternative<Finish>(each); });
+    return clients_ != nullptr || step.after.get<Face>() != nullptr;
   }
   void judge(const Step& step, Verdicts& verdicts) override {
     const Node* const node = step.process.as<Node>();
     if (notes_ != nullptr && step.message != nullptr) notes_->add_packet(step.from, step.node, *step.message);
-    if (node == nullptr || step.kind == EventKind::start || step.kind == EventKind::fault) follow_operations(step);
-    judge_answers(step, verdicts);
+    if (step.kind == EventKind::start) verdicts.hold(answers, true);  // see answer_service()
+    if (clients_ != nullptr) clients_->follow(step);
     if (node == nullptr) return;
     const Face& face = *step.after.get<Face>();
     for (const Effect& effect : step.effects)
@@ -84,14 +71,9 @@ class ProgramsJudge final : public Judge, public CitingChecker {
     if (face.role == Role::leader && face.rank) leaders_.check(step, *face.rank, verdicts, one_leader);
   }
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<ProgramsJudge>(*this); }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override {
+  [[nodiscard]] std::string why_not(std::size_t /*claim*/, const WorldView& world, Duration /*now*/) const override {
     if (const NodeId server = deadlocked_server(world); server != no_node)
       return fmt::format("{} is deadlocked: {}", world.name(server), program_at(world, server)->deadlock());
-    if (claim == answers && clients_ != nullptr)
-      if (const std::vector<Hang> hangs = half_open_waits(world, *clients_, now); !hangs.empty())
-        return fmt::format("{} {}", world.name(hangs.front().node), hangs.front().description);
-    if (claim == answers)
-      return built_in_answered_ == false || clients_ == nullptr ? why_no_answers(world) : clients_->why_not(world, now);
     for (const auto& [node, server] : servers_)
       if (const Node* const program = program_at(world, node); program != nullptr && server.is_awaited)
         return fmt::format("{} is not listening on port {} after its restart{}", world.name(node), server.port,
@@ -198,65 +180,9 @@ class ProgramsJudge final : public Judge, public CitingChecker {
                   }));
   }
 
-  void follow_operations(const Step& step) {
-    const bool first = demand_.follow(
-        step, [](const Message&) { return true; },
-        [&](Outcome outcome) {
-          ends_.add(outcome == Outcome::ok);
-          any_answered_ = any_answered_ || outcome == Outcome::ok;
-          built_in_answered_ = any_answered_ && ends_.well();
-        });
-    if (first) built_in_answered_ = false;
-    if (!ends_.well() && !is_in_reach(step)) built_in_answered_.reset();
-  }
-
-  void judge_answers(const Step& step, Verdicts& verdicts) {
-    if (!demand_.is_there(step.now)) built_in_answered_.reset();
-    std::optional<bool> answered = built_in_answered_;
-    if (clients_ != nullptr) {
-      clients_->follow(step);
-      if (const std::optional<bool> programs = clients_->are_programs_answered(step.world, step.now))
-        answered = *programs && answered.value_or(true);
-    }
-    // The time limit counts from the last event that was excused, which must not lie before the first request.
-    if (step.kind == EventKind::arrival && !last_answered_) answered.reset();
-    if (!answered)
-      verdicts.excuse(answers);
-    else if (answered != last_answered_)
-      verdicts.hold(answers, *answered);
-    last_answered_ = answered;
-  }
-
-  /// Whether the client can reach any server despite the faults.
-  [[nodiscard]] bool is_in_reach(const Step& step) const {
-    return std::any_of(config_->servers.begin(), config_->servers.end(),
-                       [&](NodeId server) { return !step.world.parted(step.node, server); });
-  }
-
-  [[nodiscard]] std::string why_no_answers(const WorldView& world) const {
-    const std::uint16_t asked = port_of(config_->options);
-    std::string elsewhere;
-    for (const NodeId server : config_->servers) {
-      const Node* const node = program_at(world, server);
-      const std::vector<std::uint16_t> ports = node == nullptr ? std::vector<std::uint16_t>() : node->ports();
-      if (std::find(ports.begin(), ports.end(), asked) != ports.end())
-        return node->is_reachable_at(asked)  // NOLINT(*.CallAndMessage)
-                   ? "most of the last ten operations failed"
-                   : fmt::format("{} listens on port {} on loopback only", world.name(server), asked);
-      if (!ports.empty()) elsewhere += fmt::format("; {} listens on {}", world.name(server), fmt::join(ports, ", "));
-    }
-    return fmt::format("no server listens on port {}, to which the clients connect (the option \"port\"){}", asked,
-                       elsewhere);
-  }
-
   const Config* config_;
   RunNotes* notes_;
   ClientAnswers* clients_;
-  std::optional<bool> built_in_answered_;  // nothing: no answer is owed now
-  std::optional<bool> last_answered_;      // likewise, of all clients
-  Demand demand_;
-  LastOnes ends_;
-  bool any_answered_ = false;
   spec::LeaderByTerm leaders_;
   std::map<NodeId, Server> servers_;
   bool any_restarted_ = false;

@@ -10,8 +10,7 @@
 
 namespace orrery::programs {
 
-/// Creates the checker for these properties. The arguments must outlive it. Without `clients`, only
-/// built-in clients count for `programs.answers`.
+/// Creates the checker for these properties. The arguments must outlive it. It shows `clients` every event.
 [[nodiscard]] std::unique_ptr<Judge> make_judge(const Config& config, RunNotes* notes = nullptr,
                                                 ClientAnswers* clients = nullptr);
 

@@ -115,6 +115,7 @@ struct Config {
   /// For each node with an image, from the time when its machine is created.
   std::map<NodeId, std::shared_ptr<const Container>> containers{};
   Stances stances{};
+  Ratio loss{};                        ///< of the network without faults
   std::vector<MachineFault> faults{};  ///< those that the scenario may inject
   std::shared_ptr<AddressBook> addresses = std::make_shared<AddressBook>();
 };

@@ -135,4 +135,9 @@ class Node final : public Process {
   Face face_;
 };
 
+/// Null if the node is not up, or is a built-in client.
+[[nodiscard]] inline const Node* program_at(const WorldView& world, NodeId node) {
+  return world.up(node) ? world.process(node).as<Node>() : nullptr;
+}
+
 }  // namespace orrery::programs

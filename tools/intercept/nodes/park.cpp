@@ -82,6 +82,7 @@ Config config_of(const SystemSetup& setup) {
   Config config{read_options<Options>(specs, setup.options), setup.servers, {}, {}, setup.pct_depth};
   config.faults = setup.machine_faults;
   config.stances = setup.stances;
+  config.loss = setup.delays.loss;
   check_requests(config.options);
   for (std::uint32_t i = 0; i < setup.node_count(); ++i) config.names.push_back(setup.name_of({i}));
   std::vector<NodeId> programs = setup.servers;

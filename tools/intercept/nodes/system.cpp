@@ -14,6 +14,7 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/world/world.hpp"
+#include "tools/intercept/checks/answer_service.hpp"
 #include "tools/intercept/checks/assertion_checker.hpp"
 #include "tools/intercept/checks/error_lines.hpp"
 #include "tools/intercept/checks/hangs.hpp"
@@ -191,8 +192,12 @@ Parts bind(const SystemSetup& setup) {
   parts.load = [park] { return park->coordinator().load().counts(); };
   parts.confirm_timeout = [park](std::string_view property, const std::string& evidence) {
     if (!property.starts_with("programs.")) return true;  // the rules of state records rest on no guess
-    return park->notes().raise(property == answers_property ? doubts::no_answers : doubts::port_closed, no_node,
-                               fmt::format("{} was {}", property, evidence));
+    return park->notes().raise(doubts::port_closed, no_node, fmt::format("{} was {}", property, evidence));
+  };
+  parts.service = [park](const WorldView& world, Duration now) {
+    Service service = answer_service(park->config(), &park->answers(), world, now);
+    if (park->coordinator().checks_service_itself()) service.samples_needed = 0;
+    return service;
   };
   parts.remark = [park](const WorldView& world, Remarks& remarks) {
     park->warn_of_unfinished_work(world);
@@ -208,7 +213,7 @@ Parts bind(const SystemSetup& setup) {
       remarks.warnings.push_back(unfinished_driver_text(world, driver));
     const sim::Violation* const violation = simulated.violation();
     if (hangs.empty() && violation != nullptr && violation->claim == answers_property)
-      remarks.signature = signature_of_line(park->answers().cause_of_trouble(world, violation->node, violation->at));
+      remarks.signature = signature_of_line(park->answers().cause_of_trouble(violation->node, violation->at));
     if (!hangs.empty() && remarks.signature.find(hangs.front().cause) == std::string::npos)
       remarks.signature += (remarks.signature.empty() ? "" : "; ") + hangs.front().cause;
   };
@@ -311,8 +316,7 @@ System make_system() {
       job_group("setup", "job", "jobs that run one after another once the nodes are ready, before any fault", program),
       job_group("drivers", "driver", "jobs that run during the faults, and may end", program),
       job_group("final", "check", "jobs that run once the faults have healed; the run ends with them", program),
-      job_group("probes", "probe", "jobs that are repeated until they succeed, before the faults and after them",
-                program),
+      job_group("probes", "probe", "jobs that must succeed before the faults, and repeatedly after them", program),
       job_group("suites", "suite",
                 "test suites: probes that start in the project's directory, and also run in a loop during the faults",
                 program)};

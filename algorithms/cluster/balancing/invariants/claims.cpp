@@ -106,7 +106,7 @@ std::span<const ClaimInfo> claim_infos() {
                                                           true}),
       titled("Service recovers after the faults stop",
              {"cluster.recovers", eventually,
-              "After faults and overload stop, nine out of ten requests succeed again: there is no metastable failure.",
+              "After faults and overload stop, requests succeed as they did before: there is no metastable failure.",
               std::chrono::seconds(10)}),
       sometimes_claim("cluster.ejection", "A backend is ejected as an outlier.",
                       "one backend fails requests while the others do not: use the fault `erring`, or set "
@@ -146,17 +146,10 @@ std::span<const ClaimInfo> claim_infos() {
   return infos;
 }
 
-BalancingJudge::BalancingJudge(std::shared_ptr<const Config> config, const ScenarioDelays& delays)
-    : config_(std::move(config)) {
-  ghost_.write().recovery = Recovery(delays);
-}
-
 bool BalancingJudge::concerns(const Step& step) const {
   if (step.kind == EventKind::durable) return false;
-  if (step.kind == EventKind::fault || step.kind == EventKind::start || step.kind == EventKind::arrival) return true;
-  if (config_->balancer_of[step.node.value] != Config::no_slot) return true;
-  return std::any_of(step.effects.begin(), step.effects.end(),
-                     [](const Effect& effect) { return std::holds_alternative<Finish>(effect); });
+  if (step.kind == EventKind::fault) return ghost_->has_run_out;
+  return config_->balancer_of[step.node.value] != Config::no_slot || runs_out(step, *config_);
 }
 
 void BalancingJudge::open_books(const Step& step, Books& books) const {
@@ -185,19 +178,16 @@ void BalancingJudge::judge(const Step& step, Verdicts& verdicts) {
     for (auto claim = static_cast<std::size_t>(Claim::ejection);
          claim <= static_cast<std::size_t>(Claim::leaver_drained); ++claim)
       verdicts.reach(claim, false);
+    verdicts.hold(Claim::recovers, true);  // see service()
   }
   const std::uint32_t balancer = config_->balancer_of[step.node.value];
-  if (balancer != Config::no_slot && step.kind != EventKind::fault) {
-    Books& books = ghost.books[balancer];
-    if (step.kind == EventKind::start) open_books(step, books);
-    judge_balancer(step, books, verdicts);
+  if (step.kind == EventKind::fault || balancer == Config::no_slot) {
+    ghost.has_run_out = step.kind != EventKind::fault;
+    return;
   }
-  ghost.recovery.follow(step, *config_, verdicts);
-}
-
-std::string BalancingJudge::why_not(std::size_t claim, const WorldView&, Duration) const {
-  if (claim != static_cast<std::size_t>(Claim::recovers)) return {};
-  return ghost_->recovery.summary();
+  Books& books = ghost.books[balancer];
+  if (step.kind == EventKind::start) open_books(step, books);
+  judge_balancer(step, books, verdicts);
 }
 
 void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& verdicts) const {
@@ -444,8 +434,8 @@ void BalancingJudge::judge_refusal(const Step& step, const Books& books, const R
   });
 }
 
-std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config, const ScenarioDelays& delays) {
-  return std::make_unique<BalancingJudge>(std::move(config), delays);
+std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config) {
+  return std::make_unique<BalancingJudge>(std::move(config));
 }
 
 }  // namespace orrery::balancing

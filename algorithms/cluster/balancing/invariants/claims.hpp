@@ -43,6 +43,6 @@ inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::comma
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 
 /// Judges all of them.
-[[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config, const ScenarioDelays& delays);
+[[nodiscard]] std::unique_ptr<Judge> make_judge(std::shared_ptr<const Config> config);
 
 }  // namespace orrery::balancing

@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "algorithms/cluster/balancing/invariants/recovery.hpp"
 #include "algorithms/cluster/balancing/protocol/messages.hpp"
 #include "algorithms/process/types.hpp"
 
@@ -76,8 +75,8 @@ struct Books {
 
 struct Ghost {
   std::vector<Books> books;  ///< by balancer
-  Recovery recovery;
   bool begun = false;
+  bool has_run_out = false;  ///< a backend has run out of memory or disk space since the last fault
 };
 
 /// Whether `active` of `all` attempts are no more than ceil(factor * all * weight / weights). REQUIRES: active > 0, and

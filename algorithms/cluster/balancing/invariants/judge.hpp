@@ -8,21 +8,24 @@
 
 #include "algorithms/cluster/balancing/invariants/claims.hpp"
 #include "algorithms/cluster/balancing/invariants/ghost.hpp"
+#include "algorithms/cluster/balancing/invariants/recovery.hpp"
 #include "algorithms/cluster/balancing/protocol/facts.hpp"
 #include "algorithms/process/shared.hpp"
 
 namespace orrery::balancing {
 
-class BalancingJudge final : public Judge {
+class BalancingJudge final : public Judge, public ServiceChecker {
  public:
   /// REQUIRES: config is not null.
-  BalancingJudge(std::shared_ptr<const Config> config, const ScenarioDelays& delays);
+  explicit BalancingJudge(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
 
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claim_infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override;
   void judge(const Step& step, Verdicts& verdicts) override;
   [[nodiscard]] std::unique_ptr<Judge> clone() const override { return std::make_unique<BalancingJudge>(*this); }
-  [[nodiscard]] std::string why_not(std::size_t claim, const WorldView& world, Duration now) const override;
+  [[nodiscard]] Service service(const WorldView& world, Duration /*now*/) const override {
+    return service_of(*config_, world, ghost_->has_run_out);
+  }
   [[nodiscard]] DeadlineTerms deadline_terms(std::size_t, const ScenarioDelays& delays) const override {
     return recovery_terms(*config_, delays);
   }

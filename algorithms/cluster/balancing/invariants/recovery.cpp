@@ -1,18 +1,13 @@
-// Counts the outcomes of requests, and lists the timers that recovery can wait for.
 #include "algorithms/cluster/balancing/invariants/recovery.hpp"
 
 #include <algorithm>
-#include <chrono>
+#include <variant>
 
-#include <fmt/format.h>
-
-#include "algorithms/cluster/balancing/invariants/claims.hpp"
+#include "algorithms/cluster/monitoring/protocol/facts.hpp"
 #include "algorithms/failover/invariants/liveness.hpp"
 
 namespace orrery::balancing {
 namespace {
-
-constexpr std::uint32_t smallest_sample = 20;
 
 DeadlineTerms balancer_terms(const Options& own, const monitoring::Options& monitoring) {
   DeadlineTerms terms{{own.retry.attempts + 1, "balancer.timeout", own.balancer.timeout}};
@@ -39,54 +34,26 @@ DeadlineTerms balancer_terms(const Options& own, const monitoring::Options& moni
 
 }  // namespace
 
-/// A request needs four messages. If the network always loses more than 1%, allow for ten.
-Recovery::Recovery(const ScenarioDelays& delays) : request_interval_(delays.request_interval) {
-  double percent = 100;
-  for (int message = 0; message < 10; ++message)
-    percent *= 1 - static_cast<double>(delays.loss.parts_per_billion) / 1e9;
-  percent_ = std::clamp<std::uint64_t>(static_cast<std::uint64_t>(percent), 1, percent_);
-}
-
-void Recovery::follow(const Step& step, const Config& config, Verdicts& verdicts) {
-  count_since_faults(step);
-  const auto is_request = [](const Message& message) {
-    const auto* request = message.as<Request>();
-    return request != nullptr && !is_pool_command(request->command);
-  };
-  const bool is_first = demand_.follow(step, is_request, [&](Outcome outcome) {
-    all_.add(outcome == Outcome::ok);
-    const bool is_sparse = last_fault_ && step.now - *last_fault_ > std::chrono::seconds(5) && uncounted_.empty();
-    const bool has_sample =
-        since_faults_.count >= (is_sparse ? 2 : smallest_sample) && since_faults_.count < RecentOutcomes::kept;
-    verdicts.hold(Claim::recovers, all_.reach(percent_) || (has_sample && since_faults_.reach(percent_)));
+bool runs_out(const Step& step, const Config& config) {
+  if (!config.metered || config.slot_of[step.node.value] == Config::no_slot) return false;
+  const monitoring::Options& own = config.backend_options[config.slot_of[step.node.value]].monitoring;
+  const monitoring::Options& watched = config.monitoring->options;
+  return std::ranges::any_of(step.effects, [&](const Effect& effect) {
+    const auto* const observed = std::get_if<Observe>(&effect);
+    if (observed == nullptr) return false;
+    const auto* const sample = observed->fact.as<monitoring::Sampled>();
+    if (sample == nullptr) return own.memory.leak > 0 && observed->fact.as<monitoring::Restarted>() != nullptr;
+    return (own.memory.leak > 0 && sample->memory >= watched.memory_at.leave) ||
+           (own.disk.per_request > 0 && sample->disk >= watched.disk_at.leave);
   });
-  if (is_first) verdicts.hold(Claim::recovers, false);
-  const bool lacks_store = config.store && !all_.reach(percent_) && !failover::may_serve(*config.store, step.world);
-  if (lacks_store || !demand_.is_there(step.now - 2 * request_interval_)) verdicts.excuse(Claim::recovers);
 }
 
-/// Operations count in the order in which they began, because successes end sooner than timeouts.
-void Recovery::count_since_faults(const Step& step) {
-  if (step.kind == EventKind::fault) {
-    last_fault_ = step.now;
-    since_faults_ = {};
-    uncounted_.clear();
-  }
-  if (!last_fault_ || since_faults_.count == RecentOutcomes::kept) return;
-  if (const Operation* const operation = step.inputs.operation;
-      operation != nullptr && !is_pool_command(operation->command) &&
-      since_faults_.count + uncounted_.size() < RecentOutcomes::kept)
-    uncounted_.push_back({operation->id, {}});
-  for (const Effect& effect : step.effects)
-    if (const auto* finish = std::get_if<Finish>(&effect))
-      if (const auto begun = std::ranges::find(uncounted_, finish->operation, &Begun::id); begun != uncounted_.end())
-        begun->outcome = finish->outcome;
-  for (; !uncounted_.empty() && uncounted_.front().outcome; uncounted_.erase(uncounted_.begin()))
-    since_faults_.add(uncounted_.front().outcome == Outcome::ok);
-}
-
-std::string Recovery::summary() const {
-  return fmt::format("of the last {} operations, {} succeeded", all_.count, all_.succeeded.count());
+Service service_of(const Config& config, const WorldView& world, bool has_run_out) {
+  const bool lacks_store = config.store != nullptr && !failover::may_serve(*config.store, world);
+  const bool lacks_backends = std::ranges::all_of(config.backend_options, &Options::standby);
+  return {.property = "cluster.recovers",
+          .promise = lacks_store || lacks_backends || has_run_out ? Service::Promise::none : Service::Promise::full,
+          .workloads = Service::Workloads{{"pool", Service::Role::administrative}}};
 }
 
 DeadlineTerms recovery_terms(const Config& config, const ScenarioDelays& delays) {
@@ -107,13 +74,10 @@ DeadlineTerms recovery_terms(const Config& config, const ScenarioDelays& delays)
   }
   if (config.store)
     service += 2 * delays.round_trip + config.store->options.service_time.upper() + config.store->options.ship_every;
-  // Successes must displace the failures from the recent operations, which takes so many from each client.
-  const std::int64_t requests = (RecentOutcomes::kept - 1) / std::max<std::int64_t>(std::ssize(config.clients), 1) + 1;
-  const std::int64_t lost = (10 * requests * delays.loss.parts_per_billion + 999'999'999) / 1'000'000'000;
   terms.insert(terms.end(), {{1, "warm_up.time", warm_up},
                              {1, "memory.restart", restart},
-                             {std::ssize(config.balancers) + lost, "client timeout", timeout},
-                             {requests, "request", delays.request_interval + 2 * delays.round_trip + service}});
+                             {std::ssize(config.balancers) + 1, "client timeout", timeout},
+                             {1, "request", delays.request_interval + 2 * delays.round_trip + service}});
   if (config.store == nullptr) return terms;
   for (const DeadlineTerm& term : failover::recovery_terms(failover::Claim::writes_again, *config.store, delays))
     terms.push_back({term.count, "store " + term.what, term.each});

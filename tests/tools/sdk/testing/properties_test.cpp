@@ -183,6 +183,25 @@ TEST_CASE_FIXTURE(Fixture, "an operation that never ends does not hide a violati
   CHECK(test.linearizable().run().violated == "linearizable");
 }
 
+TEST_CASE_FIXTURE(Fixture, "a strict test does not pass if its operations keep failing") {
+  const auto with_failures_from = [this](int first_failure) {
+    Test own = test;
+    own.node("client", [first_failure](Node& node) -> Task<> {
+      for (int i = 0;; ++i) {
+        node.invoke(Call::read, "x");
+        co_await node.sleep(50ms);
+        if (i < first_failure || i % 4 != 0)
+          node.complete(0);
+        else
+          node.fail();
+      }
+    });
+    return own.linearizable("counter").strict().faults(Faults::none()).duration(60s).run();
+  };
+  CHECK(with_failures_from(1'000'000));
+  CHECK(text_of(with_failures_from(400)) == Contains("were refused from 20"));
+}
+
 TEST_CASE_FIXTURE(Fixture, "a lambda that never runs is a doubt that names its type") {
   Test vacuous = counter_test(true).strict().always(
       "unique", [](Answer answer, std::set<int>& seen) { seen.insert(answer.value); },

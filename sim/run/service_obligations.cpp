@@ -1,0 +1,85 @@
+// A run that could not show recovery leaves that to other runs. One that saw signs of lasting damage does not.
+#include "sim/run/service_obligations.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/faults/plan_director.hpp"
+#include "sim/language/words.hpp"
+
+namespace orrery::sim {
+namespace {
+
+using State = Recovery::State;
+
+bool is_damaged(const ServiceReport& service) {
+  const State state = service.recovery.state;
+  return service.is_promised && (state > State::fails_anyway || service.suspicion != nullptr);
+}
+
+std::string_view remedy_for(const ServiceReport& service) {
+  if (service.recovery.state == State::fails_anyway) return "lower the load, or raise the clients' timeouts";
+  if (!service.is_promised) return "let the permanent faults end, or remove the cause from the options";
+  if (service.recovery.state == State::starved) return {};
+  if (service.property.empty()) return "find out why the operations fail";
+  return R"(let the load go on after the faults, with a "recovery" period that is longer than the time limit)";
+}
+
+class ServiceObligations {
+ public:
+  explicit ServiceObligations(RunReview& run) : run_(run) {}
+
+  void list(const ServiceReport& service) {
+    const auto found =
+        std::ranges::find(run_.result.claims, service.property, [](const ClaimReport& each) { return each.info.name; });
+    if (is_damaged(service) && !shows_one_run()) raise_doubt(service);
+    if (found != run_.result.claims.end()) list_property(service, *found);
+  }
+
+ private:
+  [[nodiscard]] bool shows_one_run() const { return !plan_.steps.empty() || plan_.is_minimized; }
+
+  void raise_doubt(const ServiceReport& service) {
+    const std::string& figures = service.recovery.figures;
+    if (service.suspicion != nullptr)
+      run_.list.raise(*service.suspicion, figures);
+    else
+      run_.list.raise(doubts::liveness, "clients may not be served again: " + figures, remedy_for(service));
+  }
+
+  void list_property(const ServiceReport& service, ClaimReport& property) {
+    if (service.has_own_condition && (service.requests == 0 || !property.holds)) return;
+    if (!service.has_own_condition) property.checks = service.requests;
+    const State state = service.recovery.state;
+    const bool is_unharmed = state == State::too_few_samples && !director_of(run_.world).recovery().have_faults_begun();
+    std::string id = obligation_id(topics::property, service.property);
+    if (service.requests > 0 && (state == State::recovered || is_unharmed))
+      return run_.list.waive(std::move(id), 1, "");
+    property.holds = property.came_true = false;
+    property.excused = true;
+    if (service.requests == 0 || run_.world.quiet_since() > run_.world.now()) return;
+    std::string reason = fmt::format("{} is undecided: {}", service.property, service.recovery.figures);
+    const bool is_scripted =
+        plan_.streams.empty() && !plan_.scripts.empty() && !contains(plan_.named_claims, service.property);
+    // The doubt about the damage stands for the property, also where the scenario has dismissed it.
+    if (shows_one_run() || is_scripted || is_damaged(service))
+      return run_.list.waive(std::move(id), 0, std::move(reason));
+    run_.list.count(std::move(id), 0, doubts::never_came_true, std::move(reason), remedy_for(service));
+  }
+
+  RunReview& run_;
+  const Plan& plan_ = run_.plan;
+};
+
+}  // namespace
+
+void list_service_obligations(RunReview& run) {
+  for (const ServiceReport& service : director_of(run.world).recovery().reports(run.world, faults_of(run.world)))
+    ServiceObligations(run).list(service);
+}
+
+}  // namespace orrery::sim
