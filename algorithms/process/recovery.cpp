@@ -309,7 +309,7 @@ class Assessment {
       if (!was_ever_served) return;
     }
     if (const std::optional<Comparison::Finding> drop = comparison.drop(); drop && is_current(group, drop->activity))
-      review_drop(group, *drop, "failed", was_ever_served || !group.is_part());
+      review_drop(group, *drop, "failed", !group.is_part() || drop->before.failed < drop->before.all);
   }
 
   /// That a system has never served anybody is no excuse for it.
@@ -320,7 +320,7 @@ class Assessment {
     if (drop && drop->is_clear()) note(State::dropped, all, *drop, "failed");
   }
 
-  /// What has never worked may not be meant to, so the caller says whether the drop `may_be_clear`.
+  /// What has not worked before may not be meant to, so the caller says whether the drop `may_be_clear`.
   void review_drop(const Group& group, const Comparison::Finding& drop, std::string_view verb, bool may_be_clear) {
     has_recent_failures_ = has_recent_failures_ || drop.until == terms_.now;
     const bool is_doubtful = drop.during.failed >= failures_min && drop.probability < doubtful_probability / chances_ &&

@@ -113,7 +113,7 @@ TEST_CASE("recovery: a load that ends, or that fails without any fault, is undec
   CHECK(ended.state == RecoveryState::too_few_samples);
   CHECK(ended.figures == "no client asked after 15s, when no further fault could come");
   CHECK(recovery_with(percent_of_requests(70)).state == RecoveryState::fails_anyway);
-  CHECK(recovery_with(percent_of_requests(100)).state == RecoveryState::fails_anyway);
+  CHECK(recovery_with(percent_of_requests(100)).state == RecoveryState::dropped);  // it has never worked
 }
 
 TEST_CASE("recovery: refusals are a drop only if nobody is served") {

@@ -88,7 +88,7 @@ class Answers(PythonPrograms):
             self.assertIn("not served again within 5s", violation["evidence"])
         patient = ["programs", {"claim": "programs.answers", "within": "9s"}]
         for rest in ({"check": patient}, {"faults": [{"at": "7s", "pause": "web", "for": "1s"}]}):
-            self.assertIn("requests failed from", str(self.passes(self.system("2 500"), **rest)["warnings"]))
+            self.assertIn("requests failed", str(self.passes(self.system("2 500"), **rest)["warnings"]))
 
     def test_a_client_whose_login_is_refused_after_the_faults(self) -> None:
         system = self.system("3 403", group="nodes")

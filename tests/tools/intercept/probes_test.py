@@ -28,10 +28,10 @@ class Probes(ScenarioRuns):
         late = f"[ -e once ] && {ASK} || {{ touch once; sleep 2; false; }}"
         result = self.passes(service(6, probes={"p": late}, final={"f": ASK}, count_from_setup=True, **LOAD), **STRICT)
         self.assertEqual(result["evidence"]["checks_after_fault"], 10)
-        before, after = self.times("p | status 200")
+        before, after, *_, last = self.times("p | status 200")
         self.assertAlmostEqual(self.times("* crash web")[0], before + 1, delta=0.1)
         self.assertGreater(after, before + 7.5)
-        self.assertAlmostEqual(self.times("f | status 200")[0], after, delta=0.1)
+        self.assertAlmostEqual(self.times("f | status 200")[0], last, delta=0.1)
 
     def test_it_has_a_deadline(self) -> None:
         self.passes(service(19, probes={"p": ASK}, recovery_timeout="20s", **LOAD), **STRICT)

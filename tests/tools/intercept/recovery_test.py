@@ -96,7 +96,8 @@ class Recovery(ScenarioRuns):
         self.assertIn("/2", violation["evidence"])
 
     def test_the_processes_of_a_script_are_one_client(self):
-        records = "; ".join(f"""/bin/echo '{{"lock": "{state}"}}'""" for state in ("waiting", "held", "held", "released"))
+        states = ("waiting", "held", "held", "released")
+        records = "; ".join(f"""/bin/echo '{{"lock": "{state}"}}'""" for state in states)
         self.passes({"nodes": {"n1": f"while sleep 1; do {records}; done"}}, duration="4s")
 
     def test_one_success_of_a_probe_is_no_recovery(self):

@@ -136,7 +136,8 @@ class Campaigns(ScenarioRuns):
         for system, rest, name in [
             (service(drivers={"d": LOAD}, assertions={"other": "always"}), {}, "unchecked.assertion"),
             (service(drivers={"d": LOAD}, assertions={"other": "reachable"}), {}, "unchecked.assertion"),
-            (service(drivers={"d": LOAD}), {"faults": [CRASH, {"at": "2s", "drop": "Datagram"}]}, "unchecked.fault"),
+            (service(drivers={"d": LOAD}), {"faults": [CRASH, {"at": "2s", "drop": "Datagram", "for": "1ms"}]},
+             "unchecked.fault"),
         ]:
             self.write(system, **{**STRICT, **rest})
             self.assertEqual(doubts(self.fuzz("1", status=4)[1]["results"][0]), {name})

@@ -44,8 +44,9 @@ bool is_tolerated(const FailedTest& test, const LinePattern& tolerated) {
 Probes::Probes(const Config& config, LoadCounter& load, RunNotes& notes) : config_(config), load_(load), notes_(notes) {
   for (const auto& [node, plan] : config.plans)
     if (plan.is_probe()) {
-      probes_.emplace(node, Probe{plan.kind == NodeKind::suite,
-                                  optional_pattern("tolerated_failures", config.own.at(node).tolerated_failures)});
+      probes_.emplace(node,
+                      Probe{.tolerated = optional_pattern("tolerated_failures", config.own.at(node).tolerated_failures),
+                            .is_suite = plan.kind == NodeKind::suite});
       count_success(config.names[node.value], 0);
     }
 }

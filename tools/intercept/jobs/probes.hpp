@@ -58,24 +58,24 @@ class Probes {
   void count_success(const std::string& probe, std::uint64_t times);
 
   struct Probe {
-    bool is_suite = false;
     std::optional<LinePattern> tolerated{};
-    std::optional<Stage> running{};  // in which its command was started
     Duration started{};
     std::optional<Duration> next_start{};  // nothing: run() has not been called since its command ended
     Duration usual_time{};                 // of its success before the faults
-    std::uint32_t usual_tests = 0;         // that passed then
+    std::string failure{};                 // the last one in this stage
+    std::string cause{};                   // the same, for a signature
+    std::string hint{};                    // what may explain that failure
+    ServiceRecord record{};                // of its runs after the faults
+    std::optional<std::uint32_t> unrecorded{};  // the tests that passed in the last of those; 0: it failed
+    std::uint32_t successes = 0;                // in the record
+    std::uint32_t failures = 0;
+    std::uint32_t usual_tests = 0;  // that passed before the faults
     int failures_in_row = 0;
-    bool has_succeeded = false;  // in this stage
-    std::string failure{};       // the last one in this stage
-    std::string cause{};         // the same, for a signature
-    std::string hint{};          // what may explain that failure
-    bool was_interrupted = false;               // a run during the faults has failed, and so has one of its requests
-    std::optional<std::uint32_t> unrecorded{};  // the tests that passed in its last run after the faults; 0: it failed
-    ServiceRecord record{};
-    std::uint32_t successes = 0;  // after the faults
-    std::uint32_t failures = 0;   // likewise
-    bool is_succeeding = false;   // its last run after the faults has
+    std::optional<Stage> running{};  // in which its command was started
+    bool is_suite = false;
+    bool has_succeeded = false;    // in this stage
+    bool is_succeeding = false;    // its last run after the faults has
+    bool was_interrupted = false;  // a run during the faults has failed, and so has one of its requests
   };
 
   void begin_stage(Stage stage, Duration now);
