@@ -325,7 +325,8 @@ class Assessment {
     has_recent_failures_ = has_recent_failures_ || drop.until == terms_.now;
     const bool is_doubtful = drop.during.failed >= failures_min && drop.probability < doubtful_probability / chances_ &&
                              drop.until - drop.from >= drop_min + terms_.excused;
-    if (drop.is_clear() && may_be_clear)
+    const bool may_be_overload = terms_.faults_began == Duration::max() && !drop.is_total();
+    if (drop.is_clear() && may_be_clear && !may_be_overload)
       note(State::dropped, group, drop, verb);
     else if (is_doubtful || drop.is_clear())
       note(State::unclear, group, drop, verb);
