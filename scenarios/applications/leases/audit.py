@@ -1,6 +1,6 @@
 """Looks for leases on the same job that overlap."""
 
-from testing import always, recorded
+from testing import always, call, recorded
 
 previous: dict[str, float] = {}
 for lease in recorded():
@@ -8,3 +8,4 @@ for lease in recorded():
     overlap = previous.get(job, 0) - lease["from"]
     always("two workers never hold a job's lease at once", overlap <= 0, job=job, overlap_ms=round(1000 * overlap))
     previous[job] = lease["until"]
+always("the coordinator still grants leases", bool(call("coordinator", "PUT", "/leases/last-job/auditor")))
