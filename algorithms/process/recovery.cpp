@@ -130,6 +130,7 @@ class Comparison {
     double probability = 1;  ///< by chance
     bool is_long = false;
     bool has_contention = false;
+    bool may_be_over = false;  ///< it was an outage, and all requests since have succeeded
 
     [[nodiscard]] bool is_total() const { return during.failed == during.all; }
     [[nodiscard]] bool is_clear() const { return is_long && probability < clear_probability; }
@@ -161,6 +162,7 @@ class Comparison {
     finding.is_long = length > terms_.limit + terms_.excused &&
                       (finding.is_total() || longest_time_without_failure(during, finding.until) <= length / 4);
     finding.has_contention = std::ranges::count(during, RequestResult::contended, &Request::result) > 0;
+    finding.may_be_over = found->end < after_.size() && finding.during.failed == found->end - found->begin;
     return finding;
   }
 
@@ -323,7 +325,8 @@ class Assessment {
   /// What has not worked before may not be meant to, so the caller says whether the drop `may_be_clear`.
   void review_drop(const Group& group, const Comparison::Finding& drop, std::string_view verb, bool may_be_clear) {
     has_recent_failures_ = has_recent_failures_ || drop.until == terms_.now;
-    const bool is_doubtful = drop.during.failed >= failures_min && drop.probability < doubtful_probability / chances_ &&
+    const bool is_doubtful = !drop.may_be_over && drop.during.failed >= failures_min &&
+                             drop.probability < doubtful_probability / chances_ &&
                              drop.until - drop.from >= drop_min + terms_.excused;
     const bool may_be_overload = terms_.faults_began == Duration::max() && !drop.is_total();
     if (drop.is_clear() && may_be_clear && !may_be_overload)

@@ -116,6 +116,13 @@ TEST_CASE("recovery: a load that ends, or that fails without any fault, is undec
   CHECK(recovery_with(percent_of_requests(100)).state == RecoveryState::dropped);  // it has never worked
 }
 
+TEST_CASE("recovery: a client that stops at its first success after an outage has seen no damage") {
+  ServiceRecord record;
+  for (Duration time = 0s; time <= 18s; time += 100ms)
+    record.add({{0}, "c"}, time, time, time > 10s && time < 18s ? RequestResult::failed : RequestResult::served);
+  CHECK(recovery_of(record, usual_terms).state == RecoveryState::too_few_samples);
+}
+
 TEST_CASE("recovery: refusals are a drop only if nobody is served") {
   const auto state_with = [](const FailsWhen& refuses, RequestResult result) {
     return recovery_with(after_faults(refuses), usual_terms, 1, result).state;
