@@ -20,8 +20,10 @@ test:
       needed="Set the CI/CD variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
       needed="$needed on Debian 12, or put Orrery's Git URL in subprojects/orrery.wrap."
       if [ -n "$ORRERY_PACKAGE" ]; then
-        curl -fsSL -o /tmp/orrery.deb "$ORRERY_PACKAGE" && apt-get install -y /tmp/orrery.deb ||
-          { printf '%s\n' "Orrery could not be installed. $needed" >&2; exit 1; }
+        if ! curl -fsSL -o /tmp/orrery.deb "$ORRERY_PACKAGE" || ! apt-get install -y /tmp/orrery.deb; then
+          printf '%s\n' "Orrery could not be installed. $needed" >&2
+          exit 1
+        fi
       elif [ ! -f subprojects/orrery.wrap ] && [ ! -d subprojects/orrery ] && ! pkg-config --exists orrery; then
         printf '%s\n' "This job lacks Orrery. $needed" >&2
         exit 1
