@@ -61,6 +61,13 @@ TEST_CASE("generated clusters reveal a restarting backend that looks healthy, an
   CHECK(finds("cluster.repeated_command_unanswered", "cluster.commands_end"));
 }
 
+TEST_CASE("a cluster promises no service while its pool is empty") {
+  const sim::Plan plan = swarm::load("tests/data/scenarios/cluster/empty-pool.json").plan;
+  const sim::RunResult result = sim::run(plan, plan.seed);
+  CHECK_FALSE(result.violation);
+  CHECK_FALSE(result.remarks.doubts.empty());
+}
+
 TEST_CASE("the regression scenarios of the cluster pass") {
   for (const std::string name : {"dead-balancer", "few-requests", "healthy-while-restarting", "probe-every-10s",
                                  "readmitted-together", "repeated-recycle", "report-of-earlier-boot"}) {

@@ -188,6 +188,7 @@ void BalancingJudge::judge(const Step& step, Verdicts& verdicts) {
   Books& books = ghost.books[balancer];
   if (step.kind == EventKind::start) open_books(step, books);
   judge_balancer(step, books, verdicts);
+  if (books.pooled == 0) ghost.has_run_out = true;
 }
 
 void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& verdicts) const {

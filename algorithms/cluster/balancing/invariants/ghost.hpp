@@ -83,7 +83,8 @@ struct Books {
 struct Ghost {
   std::vector<Books> books;  ///< by balancer
   bool begun = false;
-  bool has_run_out = false;  ///< a backend has run out of memory or disk space since the last fault
+  /// Since the last fault, a backend has run out of memory or disk space, or a balancer's pool has been empty.
+  bool has_run_out = false;
 };
 
 /// Whether `active` of `all` attempts are no more than ceil(factor * all * weight / weights). REQUIRES: active > 0, and

@@ -52,9 +52,8 @@ bool runs_out(const Step& step, const Config& config) {
 
 Service service_of(const Config& config, const WorldView& world, bool has_run_out) {
   const bool lacks_store = config.store != nullptr && !failover::may_serve(*config.store, world);
-  const bool lacks_backends = std::ranges::all_of(config.backend_options, &Options::standby);
   return {.property = "cluster.recovers",
-          .promise = lacks_store || lacks_backends || has_run_out ? Service::Promise::none : Service::Promise::full,
+          .promise = lacks_store || has_run_out ? Service::Promise::none : Service::Promise::full,
           .workloads = Service::Workloads{{"pool", Service::Role::administrative}}};
 }
 
