@@ -128,7 +128,7 @@ class Comparison {
     FailureCount during{};
     FailureCount before{};
     double probability = 1;  ///< by chance
-    bool is_long = false;
+    bool is_long = false;    ///< a request has failed later than the time limit after its start
     bool has_contention = false;
     bool may_be_over = false;  ///< it was an outage, and all requests since have succeeded
 
@@ -159,7 +159,7 @@ class Comparison {
                               ? 0
                               : probability_of(later, belief_for(finding));
     const Duration length = finding.until - finding.from;
-    finding.is_long = length > terms_.limit + terms_.excused &&
+    finding.is_long = last_failure(during) - finding.from > terms_.limit + terms_.excused &&
                       (finding.is_total() || longest_time_without_failure(during, finding.until) <= length / 4);
     finding.has_contention = std::ranges::count(during, RequestResult::contended, &Request::result) > 0;
     finding.may_be_over = found->end < after_.size() && finding.during.failed == found->end - found->begin;
@@ -191,6 +191,12 @@ class Comparison {
     FailureCount count;
     for (const Request* const request : requests) count.add(fails(request));
     return count;
+  }
+  [[nodiscard]] Duration last_failure(std::span<const Request* const> requests) const {
+    Duration last{};
+    for (const Request* const request : requests)
+      if (fails(request)) last = std::max(last, request->ended);
+    return last;
   }
   [[nodiscard]] Duration start_of(const Request& request) const { return std::max(request.asked, terms_.faults_ended); }
   [[nodiscard]] bool hangs(const Request& request) const {

@@ -135,6 +135,18 @@ TEST_CASE("recovery: refusals are a drop only if nobody is served") {
         RecoveryState::recovered);
 }
 
+TEST_CASE("recovery: a drop is a violation only if a request fails after the time limit") {
+  const auto state_if_next_request_is = [](RequestResult result) {
+    ServiceRecord record;
+    for (Duration time = 0s; time < 17s; time += 100ms)
+      record.add({{0}, "c"}, time, time, time < 10s ? RequestResult::served : RequestResult::failed);
+    record.add({{0}, "c"}, 60s, 60s, result);
+    return recovery_of(record, usual_terms).state;
+  };
+  CHECK(state_if_next_request_is(RequestResult::waiting) == RecoveryState::unclear);
+  CHECK(state_if_next_request_is(RequestResult::failed) == RecoveryState::dropped);
+}
+
 TEST_CASE("recovery: one request that hangs beyond the limit is a drop") {
   const auto state_if_asked_at = [](Duration time) {
     ServiceRecord record;
