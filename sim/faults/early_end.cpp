@@ -9,6 +9,8 @@
 namespace orrery::sim {
 namespace {
 
+using State = Recovery::State;
+
 Duration start_of_last_workload(const Plan& plan) {
   Duration last{};
   for (const StreamSetup& stream : plan.streams) last = std::max(last, stream.from);
@@ -65,8 +67,10 @@ bool EarlyEnd::awaits_service(const World& world, const RecoveryWatch& recovery,
   const bool may_get_samples = recovery.have_faults_begun() && world.now() < end_without_grace(*plan_) &&
                                (plan_->streams.empty() || std::ranges::any_of(plan_->streams, goes_on));
   const auto is_open = [&](const ServiceReport& each) {
-    const bool lacks_samples = each.requests > 0 && each.recovery.state == Recovery::State::too_few_samples;
-    const bool is_hopeless = each.recovery.is_outage() || each.recovery.state == Recovery::State::dropped;
+    const State state = each.recovery.state;
+    const bool is_suspected = each.is_promised && (state == State::starved || state == State::unclear);
+    const bool lacks_samples = is_suspected || (each.requests > 0 && state == State::too_few_samples);
+    const bool is_hopeless = each.recovery.is_outage() || state == State::dropped;
     return (each.recovery.may_change && (each.is_promised || !is_hopeless)) || (lacks_samples && may_get_samples);
   };
   if (std::ranges::none_of(recovery.reports(world, faults), is_open)) return false;

@@ -37,6 +37,15 @@ Duration time_scale_of(const sim::Plan& plan) {
   return std::chrono::ceil<std::chrono::milliseconds>(std::min<Duration>(scale, std::chrono::days(1)));
 }
 
+/// How late a message is if every fault that is expected in `period` delays it as much as it can.
+Duration longest_delay(const sim::Plan& plan, Duration period) {
+  Duration delay{};
+  for (const sim::Action& fault : plan.faults)
+    if (fault.verb == sim::Verb::delay || fault.verb == sim::Verb::duplicate)
+      delay += fault.by.upper() * (fault.every ? 1 + period / fault.every->mean() : 1);
+  return delay;
+}
+
 /// One attempt to complete a document.
 class ConfigurationDraw {
  public:
@@ -174,8 +183,9 @@ class ConfigurationDraw {
     for (const sim::DefaultDeadline& each : plan_.deadlines) longest = std::max(longest, each.length());
     for (const sim::ClaimSetup& each : plan_.claims) longest = std::max(longest, each.within.value_or(longest));
     for (const sim::WrittenClaim& each : plan_.written_claims) longest = std::max(longest, each.within);
+    const Duration needed = longest_delay(plan_, period) + 2 * longest + period;
     const Duration recovery =
-        own_recovery_ > Duration(0) ? own_recovery_ : std::chrono::ceil<std::chrono::seconds>(2 * longest + period);
+        own_recovery_ > Duration(0) ? own_recovery_ : std::chrono::ceil<std::chrono::seconds>(needed);
     root_.members.erase("duration");
     root_.members.erase("calm");
     supply(root_, "duration.max", json_string(sim::text_of(period + recovery)));

@@ -111,6 +111,22 @@ TEST_CASE("the shipped swarms keep their questions, because their own seed is a 
     CHECK(!swarm::load("scenarios/raft/" + name + ".json").plan.questions.empty());
 }
 
+TEST_CASE("a run goes on while further requests may clear a doubt about its recovery") {
+  for (const std::string name : {"late-election", "unlucky-client"}) {
+    const sim::Plan plan = swarm::load("tests/data/scenarios/recovery/" + name + ".json").plan;
+    const sim::RunResult result = sim::run(plan, plan.seed);
+    CHECK_MESSAGE(result.outcome == sim::RunOutcome::pass, name);
+    CHECK_MESSAGE(result.remarks.doubts.empty(), name);
+  }
+}
+
+TEST_CASE("a generated recovery period outlasts delays that add up") {
+  const std::string text = R"({"name": "delays", "generate": "all", "system": {"kind": "heartbeats"}})";
+  const std::uint64_t seed = 26122314;
+  const sim::Plan plan = plan_of(load_scenarios("a.json", text, catalog(), swarm::text_of, {}).at(0), seed);
+  CHECK(sim::run(plan, seed).remarks.doubts.empty());
+}
+
 TEST_CASE("a wrong variable duration is rejected") {
   for (const std::string wrong : {R"("max": null)", R"("faults": "0s")", R"("faults": "1s..2s")", R"("max": "10s")",
                                   R"("grace": 3)", R"("grace": "99999h")", R"("fault": "1s")"}) {
