@@ -266,8 +266,8 @@ foreach name : ['probes', 'recovery', 'verdicts', 'verdict_properties']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The built-in clients, the faults and the shortcuts of unmodified binaries.
-foreach name : ['built_in_clients', 'clocks', 'network_choices', 'operator_faults', 'printed_events', 'shortcuts',
-  'syscall_faults', 'tcp_faults']
+foreach name : ['built_in_clients', 'clocks', 'network_choices', 'operator_faults', 'printed_events', 'random_draws',
+  'shortcuts', 'syscall_faults', 'tcp_faults']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 # The network interfaces of a node.

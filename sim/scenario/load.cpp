@@ -159,6 +159,7 @@ void keep_earlier_behavior(JsonValue& root) {
   if (format == nullptr) set_default("addressing", "time");
   if (format == nullptr || format->as_integer() == 2) set_default("final_after", "ready");
   if (format == nullptr || format->as_integer() < 4) set_default("model", "3", Kind::number);
+  if (format != nullptr && format->as_integer() == 4) set_default("model", "4", Kind::number);
 }
 
 /// The settings that have no effect even in more of the file's configurations than loading has bound.

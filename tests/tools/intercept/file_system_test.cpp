@@ -109,6 +109,14 @@ TEST_CASE("appends leave a prefix on ext4, holes on XFS, and under POSIX a size 
   CHECK(left_of(durable, story) == States{"f=abc"});
 }
 
+TEST_CASE("any subset of overwrites may survive") {
+  const auto story = [](Story& told) {
+    told.given("f", "0000");
+    for (std::uint64_t sector = 0; sector < 4; ++sector) told.write("f", sector, "1");
+  };
+  for (const FileSystemKind rules : {ext4, xfs, posix}) CHECK(left_of(rules, story).size() == 16);
+}
+
 TEST_CASE("an in-place write is atomic unless it is torn") {
   const auto story = [](Story& told) {
     told.given("f", "ab");

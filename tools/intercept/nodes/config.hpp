@@ -68,7 +68,7 @@ struct Options {
   FileSystemKind file_system = FileSystemKind::ext4;
   ThreadStrategy threads = ThreadStrategy::random;
   Addressing addressing = Addressing::ordinal;
-  std::uint32_t model = 4;  ///< 3: as in failures that were saved before `origin.format` 4
+  std::uint32_t model = 5;  ///< 3, 4: as in failures that were saved with that `origin.format`
   PauseScope pause = PauseScope::process;
   std::string user;                                ///< a name, UID or UID:GID; empty: see default_credentials()
   Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
@@ -118,6 +118,9 @@ struct Config {
   Ratio loss{};                        ///< of the network without faults
   std::vector<MachineFault> faults{};  ///< those that the scenario may inject
   std::shared_ptr<AddressBook> addresses = std::make_shared<AddressBook>();
+
+  /// Programs that talk have no option `model`, so their saved failures need the earliest.
+  [[nodiscard]] RandomDraws draws() const { return {.are_correlated = talks || options.model < 5}; }
 };
 
 }  // namespace orrery::programs

@@ -86,6 +86,7 @@ std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
     Survival survival{static_cast<Survival::Manner>(luck.pick(manner_site, enum_names<Survival::Manner>.size()))};
     survival.tears = lose == Lose::torn;
     survival.luck = luck.pick(survival_site, 0xffff'ffffU);
+    if (last_start_) survival.draws = last_start_->second.draws;
     for (std::string& each : disk_.files.lose_power(survival)) losses_.push_back(std::move(each));
   }
   return last;

@@ -75,11 +75,12 @@ void Node::start(Context& context) {
   const Options& options = config_.own.at(self);
   constexpr std::uint32_t usual_depth = 3;
   Surroundings surroundings = surroundings_of(config_, self, seed_);
-  surroundings.order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth)
-                                             : ThreadOrder(options.threads, usual_depth);
+  surroundings.order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth, config_.draws())
+                                             : ThreadOrder(options.threads, usual_depth, config_.draws());
   surroundings.first_connection = boot * connections_a_millisecond;
   if (config_.options.addressing == Addressing::ordinal) {  // earlier versions saved failures without these
     surroundings.keeps_orphans = true;
+    surroundings.network_choices.draws = config_.draws();
     surroundings.network_choices.port_seed = mix(seed_, name_hash("ports"));
     if (context.pick(segments_site, 2) == 1) surroundings.network_choices.segment_seed = mix(seed_, segments_site.id);
   }

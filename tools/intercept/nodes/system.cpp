@@ -129,8 +129,11 @@ std::vector<OptionSpec> option_specs() {
       option("addressing", &Options::addressing,
              "what identifies a random choice: its ordinal, such as the third packet of a connection, or its time, as "
              "in failures that earlier versions saved"),
-      option("model", &Options::model,
-             "the version of the machines' scheduling and clocks; 3 is for failures that earlier versions saved", 3, 4),
+      option(
+          "model", &Options::model,
+          "the version of the machines' scheduling, clocks and random choices; 3 and 4 are for failures that earlier "
+          "versions saved",
+          3, 5),
       option("threads", &Options::threads, "how the next thread of a program is chosen when several are runnable"),
       option(
           "pause", &Options::pause,

@@ -19,7 +19,8 @@ Kernel::Kernel(Surroundings node, Sandbox& node_sandbox, NodeDisk& node_disk)
       scheduler(*this, surroundings.order) {}
 
 std::uint64_t Kernel::random_bits(TracedProcess& process) const {
-  return mix(mix(surroundings.seed, static_cast<std::uint64_t>(process.own_id)), ++process.random_draws);
+  return surroundings.draws.at(mix(surroundings.seed, static_cast<std::uint64_t>(process.own_id)),
+                               ++process.random_draws);
 }
 
 std::string Kernel::random_bytes(TracedProcess& process, std::size_t size) const {

@@ -31,6 +31,7 @@ struct Surroundings {
   NodeId self = no_node;
   Hosts hosts{};
   std::uint64_t seed = 0;  ///< of its random bytes
+  RandomDraws draws{};
   ThreadOrder order{ThreadStrategy::in_turn, 0};
   std::uint32_t first_connection = 0;  ///< must differ from the connection numbers of earlier starts
   std::uint64_t boot_seed = 0;         ///< stays the same until the power fails

@@ -25,19 +25,19 @@ void ThreadOrder::begin_turn(Duration clock, Picker& random) {
 
 Thread& ThreadOrder::choose(std::span<Thread* const> runnable) {
   if (period_seed_ != 0 && strategy_ == ThreadStrategy::random)
-    return *runnable[mix(period_seed_, ++choices_) % runnable.size()];
+    return *runnable[draws_.at(period_seed_, ++choices_) % runnable.size()];
   // A thread that has yielded is waiting for another, so its priority must not starve that one.
   const auto key = [&](const Thread* thread) {
     const bool by_priority = period_seed_ != 0 && !thread->has_yielded;
-    return std::tuple(!by_priority,
-                      by_priority ? mix(period_seed_, static_cast<std::uint64_t>(thread->own_id)) : thread->order);
+    return std::tuple(!by_priority, by_priority ? draws_.at(period_seed_, static_cast<std::uint64_t>(thread->own_id))
+                                                : thread->order);
   };
   return **std::ranges::min_element(runnable, {}, key);
 }
 
 Duration ThreadOrder::not_before(const Thread& thread) const {
   if (period_seed_ == 0 || strategy_ != ThreadStrategy::pct) return Duration::min();
-  const std::uint64_t draw = mix(~period_seed_, static_cast<std::uint64_t>(thread.own_id));
+  const std::uint64_t draw = draws_.at(~period_seed_, static_cast<std::uint64_t>(thread.own_id));
   return draw % delayed_among + 1 < depth_ ? period_end_ : Duration::min();
 }
 
