@@ -167,8 +167,8 @@ std::string mount_table(const Places& places, bool is_mountinfo) {
     mounts.push_back({"254:0", path, path, access, "ext4", "/dev/vda"});
   };
   if (places.image) {
-    for (const Place& place : std::vector(places.over.rbegin(), places.over.rend()))
-      if (!place.seen.empty() && !place.kept.empty()) add_disk(place.seen, place.is_read_only ? "ro" : "rw");
+    for (auto place = places.over.rbegin(); place != places.over.rend(); ++place)
+      if (!place->seen.empty() && !place->kept.empty()) add_disk(place->seen, place->is_read_only ? "ro" : "rw");
   } else {
     mounts.push_back({"0:6", "/", "/run", "rw", "tmpfs", "tmpfs"});
     for (const char* const path : {"/tmp", "/var"}) add_disk(path, "rw");
