@@ -10,11 +10,16 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-from applications_test import ROOT, load, succeed  # noqa: E402
+from applications_test import ORRERY, ROOT, load, succeed  # noqa: E402
+import needs  # noqa: E402
 from unittest_summary import nightly, run_and_summarise, slow, suite_of  # noqa: E402
+
+SMALLEST = "orders"
 
 
 def check_minimized(path: pathlib.Path) -> None:
+    if path.stem != SMALLEST:
+        needs.no_sanitizer(ORRERY)  # the budget of events is then not reached within the time limit
     scenario = load(path)
     with tempfile.TemporaryDirectory() as directory:
         small = pathlib.Path(directory) / "small.json"
@@ -29,6 +34,6 @@ def check_minimized(path: pathlib.Path) -> None:
 if __name__ == "__main__":
     paths = [path for path in sorted(ROOT.glob("scenarios/applications/[!_]*.json"))
              if path.stem in sys.argv[2:] or not sys.argv[2:]]
-    checks = {path.stem: (slow if path.stem == "orders" else nightly)(functools.partial(check_minimized, path))
+    checks = {path.stem: (slow if path.stem == SMALLEST else nightly)(functools.partial(check_minimized, path))
               for path in paths}
     sys.exit(run_and_summarise(suite_of(checks)))

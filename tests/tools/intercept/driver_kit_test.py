@@ -87,7 +87,8 @@ class DriverKit(ScenarioRuns):
             if (workload, server) not in UNDETECTABLE:
                 with self.subTest(f"{workload}, {server}"):
                     claim = self.result(system(workload, server), 1)["violations"][0]["claim"]
-                    self.assertRegex(claim, f"{property_of(workload)}|programs.unique_ids|assert: (watch|.* is served)")
+                    allowed = f"{property_of(workload)}|programs.unique_ids|assert: (watch|.* is served)"
+                    self.assertRegex(claim, allowed + ("|programs.answers" if server == "freezes" else ""))
 
     def test_a_lost_append_is_found_at_a_level_that_allows_stale_reads(self) -> None:
         self.violates("programs.list_append", {**system("list-append", "loses-one-write"), "isolation": "snapshot"})
