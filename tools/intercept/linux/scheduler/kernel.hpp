@@ -31,7 +31,6 @@ struct Surroundings {
   NodeId self = no_node;
   Hosts hosts{};
   std::uint64_t seed = 0;  ///< of its random bytes
-  RandomDraws draws{};
   ThreadOrder order{ThreadStrategy::in_turn, 0};
   std::uint32_t first_connection = 0;  ///< must differ from the connection numbers of earlier starts
   std::uint64_t boot_seed = 0;         ///< stays the same until the power fails
@@ -43,6 +42,7 @@ struct Surroundings {
   SyscallTraps* traps = nullptr;   ///< its machine's, if it has one
   bool logging_takes_time = true;  ///< otherwise an added log line shifts nothing
   bool has_early_model = false;    ///< the option `model` is 3: no events, no uptime, and slow loops on the clock
+  RandomDraws draws{};
   NetworkChoices network_choices{};
   bool keeps_orphans = false;  ///< whether connections outlive the processes, until the next start
 };
