@@ -208,8 +208,9 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
     results.push_back({*std::move(result), std::move(command)});
     progress.clear();
     if (has_story) add_run_summary(console, options, each.plan, story, results.back());
-    const bool has_stopped_failing =
-        results.back().result.outcome == sim::RunOutcome::pass && !origin.build.empty() && !is_pack(each.file);
+    const bool has_stopped_failing = results.back().result.outcome == sim::RunOutcome::pass &&
+                                     !has_failure(origin, results.back().result) && !origin.build.empty() &&
+                                     !is_pack(each.file);
     if (!origin.digest.empty() || has_stopped_failing) {
       write_new_results();
       report_replay(console, options, compare_replay(origin, results.back().result, record.checkpoints()),

@@ -106,6 +106,10 @@ std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, c
   const Shrunk shrunk = shrink(request);
   const std::string more = fmt::format("; --shrink-time {}s limits both CPU time and simulated events, so raise it",
                                        std::chrono::duration_cast<std::chrono::seconds>(time_limit).count());
+  if (shrunk.outcome == Shrunk::Outcome::passed && group.outcome == sim::RunOutcome::pass) {
+    group.reproduction.shrinking = "no: the run misses an expectation, and violates no property";
+    return std::nullopt;
+  }
   if (shrunk.outcome != Shrunk::Outcome::shrunk) {
     group.reproduction.shrinking = shrunk.why + (shrunk.why == too_short ? more : "");
     return std::nullopt;

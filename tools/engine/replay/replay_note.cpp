@@ -27,14 +27,19 @@ std::string changes_text(const std::vector<std::string>& changes) {
       changes.size() > shown_max ? fmt::format("; and {} more, which --json lists", changes.size() - shown_max) : ""));
 }
 
+bool has_failure(const SavedOrigin& origin, const PlanResult& result) {
+  if (result.outcome != sim::RunOutcome::pass) return result.outcome != sim::RunOutcome::stuck;
+  // A saved violation is also expected, so there a run that is not as expected is one that has stopped failing.
+  return (origin.claim == "expectation" && !result.as_expected) ||
+         std::ranges::count(result.measurements.limits, Limit::State::missed, &Limit::state) > 0;
+}
+
 ReplayNote compare_replay(const SavedOrigin& origin, const PlanResult& result,
                           const std::vector<RunCheckpoint>& checkpoints) {
-  const bool misses_limit = std::ranges::count(result.measurements.limits, Limit::State::missed, &Limit::state) > 0;
-  const bool passes = result.outcome == sim::RunOutcome::pass;
-  const bool fails = passes ? misses_limit : result.outcome != sim::RunOutcome::stuck;
+  const bool fails = has_failure(origin, result);
   if (fails && to_string(result.digest) == origin.digest) return {ReplayNote::Kind::same_run};
   ReplayNote note{.kind = ReplayNote::Kind::passes, .changed = changes_since(origin)};
-  std::string claim = passes ? "expectation" : word_of(result.outcome);
+  std::string claim = result.outcome == sim::RunOutcome::pass ? "expectation" : word_of(result.outcome);
   if (!result.violations.empty()) claim = result.violations.front().violation.claim;
   if (fails)
     note.kind = claim == (origin.claim.empty() ? "crash" : origin.claim) ? ReplayNote::Kind::same_failure

@@ -27,6 +27,8 @@ struct ReplayNote {
 /// The first few, on one line.
 [[nodiscard]] std::string changes_text(const std::vector<std::string>& changes);
 
+/// Whether the replay of a saved failure fails, in the same way or another.
+[[nodiscard]] bool has_failure(const SavedOrigin& origin, const PlanResult& result);
 [[nodiscard]] ReplayNote compare_replay(const SavedOrigin& origin, const PlanResult& result,
                                         const std::vector<RunCheckpoint>& checkpoints);
 

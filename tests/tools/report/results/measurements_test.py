@@ -299,11 +299,13 @@ class BadSystemsDoNotLookGood(ScenarioTest):
                          r"1s..2s .* NO: service.outage.max \(.*\), service.failed.max \(")
         self.assertIn("(violated)", (self.directory / "t.dot").read_text())
 
-    def test_a_saved_seed_that_misses_its_limit_again_is_not_called_fixed(self):
-        scenario = {**RAFT, "expect": {"stats": {"service.outage.max": "< 100ms"}}}
-        self.assertIn("NOT as expected", self.orrery("fuzz", scenario, "--seeds", "2", "--out", "out", statuses=(1,)))
-        saved, = self.directory.glob("out/expectation-*.json")
-        self.assertNotIn("without its failure", self.orrery("run", None, str(saved), statuses=(1,)))
+    def test_a_saved_seed_that_misses_an_expectation_again_is_not_called_fixed(self):
+        for key, tests in {"stats": {"service.outage.max": "< 100ms"}, "state": {"n1.term": "> 100"}}.items():
+            printed = self.orrery("fuzz", {**RAFT, "expect": {key: tests}}, "--seeds", "2", "--out", key, statuses=(1,))
+            self.assertIn("NOT as expected", printed)
+            self.assertNotIn("all properties passed", printed)
+            saved, = self.directory.glob(f"{key}/expectation-*.json")
+            self.assertNotIn("without its failure", self.orrery("run", None, str(saved), statuses=(1,)))
 
 
 class Reports(ScenarioTest):
