@@ -28,7 +28,7 @@ SECONDS_PER_RUN_MAX = 1800
 class Cluster:
     """What a scenario needs from the machine."""
 
-    version_command: str  # its first word is the server
+    version_command: str  # its first word is a required program
     programs: tuple[str, ...] = ()
     modules: tuple[str, ...] = ()
     files: tuple[str, ...] = ()
@@ -44,7 +44,8 @@ CLUSTERS = {
     "nats": Cluster("nats-server --version"),
     "patroni": Cluster("patroni --version", ("etcd", "postgres"), ("psycopg2",), user="postgres"),
     "postgresql": Cluster("postgres --version", ("initdb", "pg_basebackup"), ("psycopg2",), user="postgres"),
-    "rabbitmq": Cluster("rabbitmqctl version", ("rabbitmq-server",), ("pika",)),
+    # `rabbitmqctl version` would leave an epmd running on the host, which listens on every interface.
+    "rabbitmq": Cluster("dpkg-query --show rabbitmq-server", ("rabbitmq-server",), ("pika",)),
     "seaweedfs": Cluster("weed version"),
     "valkey": Cluster("valkey-server --version", ("valkey-cli",), ("redis",)),
 }
