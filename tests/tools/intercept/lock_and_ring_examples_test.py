@@ -23,7 +23,8 @@ from unittest_summary import run_and_summarise, slow  # noqa: E402
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 LOCK = "scenarios/libraries/redis-semaphore.json"
 RING = "scenarios/libraries/uhashring.json"
-HOLDER_PAUSES = [{"when": "fact StateChanged by w1 & holder", "times": 6, "pause": "w1", "for": "2s"}]
+# All of them end before the workers do, so that liveness can be decided.
+HOLDER_PAUSES = [{"when": "fact StateChanged by w1 & holder", "times": 3, "pause": "w1", "for": "2s"}]
 
 
 class Example(unittest.TestCase):
@@ -79,6 +80,9 @@ class Lock(Example):
     def test_an_old_version_renews_an_expired_lease(self) -> None:
         self.run_as_expected(f"{LOCK}#renewal", {"faults": HOLDER_PAUSES})
         self.assert_drawn_as("lock", "waits for L")
+
+    def test_the_shipped_seeds_show_both_bugs(self) -> None:
+        self.call("run", LOCK)
 
     def test_a_newer_version_does_not(self) -> None:
         self.run_as_expected(f"{LOCK}#outage", {"faults": HOLDER_PAUSES, "seed": 1, "expect": "pass"})
