@@ -124,10 +124,25 @@ std::string verdict_of(const CheckedTransactions& judged) {
   return fmt::format("{}{}", judged.verdict() == isolation::Verdict::no ? "not " : "", name_of(judged.asked));
 }
 
+/// A history that lacks the order which a model requires cannot violate that order, so a pass would not be earned.
+void note_missing_order(ReadTransactions& read, isolation::Model asked) {
+  if (read.lines.empty()) return;
+  const auto note = [&](std::string_view order, std::string_view needed) {
+    read.coverage.unchecked.push_back(
+        fmt::format("the {} order of {} was not checked; record {}, or pass --isolation {}", order, name_of(asked),
+                    needed, name_of(isolation::Model{asked.level, isolation::Order::any})));
+  };
+  const auto is_invoked = [](const ReadTransactions::Lines& lines) { return lines.call != 0; };
+  if (asked.order == isolation::Order::realtime && std::ranges::none_of(read.lines, is_invoked))
+    note("real-time", "invocations");
+  if (asked.order == isolation::Order::process && read.processes.empty()) note("session", "processes");
+}
+
 }  // namespace
 
 CheckedTransactions check_transactions(std::string file, ReadTransactions read, isolation::Model asked,
                                        const isolation::Assumptions& assumptions) {
+  note_missing_order(read, asked);
   try {
     isolation::Checked checked = isolation::check(read.history, assumptions);
     return {std::move(file), std::move(read), asked, std::move(checked)};

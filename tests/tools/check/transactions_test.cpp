@@ -68,6 +68,20 @@ TEST_CASE("the requested model determines the exit status") {
   CHECK(checked(write_skew, {"--isolation", "snapshot", "--model", "register"}).status == 2);
 }
 
+TEST_CASE("a model is undecided if the history lacks the order that it requires") {
+  constexpr std::string_view stale_read = R"({:type :ok :f :txn :value [[:append 1 1] [:append 2 1]]}
+{:type :ok :f :txn :value [[:r 1 []] [:r 2 []]]}
+{:type :ok :f :txn :value [[:r 1 [1]] [:r 2 [1]]]}
+)";
+  const Ran ran = checked(stale_read, {"--strict"});
+  CHECK(ran.status == 4);
+  CHECK(says(ran.out, "the real-time order of strict-serializable was not checked"));
+  CHECK(checked(stale_read, {"--strict", "--isolation", "strong-session-serializable"}).status == 4);
+  CHECK(checked(stale_read, {"--strict", "--isolation", "serializable"}).status == 0);
+  CHECK(checked(stale_read).status == 0);
+  CHECK(checked(write_skew, {"--strict", "--isolation", "strong-snapshot-isolation"}).status == 0);
+}
+
 TEST_CASE("transactions are read in every notation of histories") {
   CHECK(found_in(R"([{"process": 0, "type": "invoke", "f": "txn", "value": [["r", 1, null], ["append", 2, 1]]},
     {"process": 1, "type": "invoke", "f": "txn", "value": [["r","two",null],["append",1,1]]},
