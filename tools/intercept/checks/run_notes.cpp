@@ -55,8 +55,7 @@ void RunNotes::review_traffic(const WorldView& world, bool is_needed) {
     else if (!has_talked && stance_on(doubts::network, config_.stances) == Stance::open)
       warn(std::move(reason));
   };
-  expect("nodes", !talked_.empty(),
-         "the nodes exchanged no data, so network faults tested nothing; check the addresses and ports in the log");
+  expect("nodes", !talked_.empty(), "the nodes exchanged no data; check the addresses and ports in the log");
   if (talked_.empty()) return;
   std::vector<std::string_view> silent;
   for (const auto& [node, plan] : config_.plans) {

@@ -31,7 +31,8 @@ std::string percent(double share) { return fmt::format("{:.3g} %", share * 100);
 
 std::string outcomes_text(const Tally& tally) {
   const bool is_undecided = tally.verdict() == TestVerdict::undecided;
-  const bool is_violated_by_none = tally.has_failure && tally.outcomes.front() == tally.runs;  // a limit was missed
+  // An expectation was missed, or something that had to happen in some run never did.
+  const bool is_violated_by_none = tally.verdict() == TestVerdict::violated && tally.outcomes.front() == tally.runs;
   std::vector<std::string> parts;
   for (std::size_t i = 0; i < tally.outcomes.size(); ++i) {
     const bool is_unearned =
@@ -297,6 +298,7 @@ std::string unexpected_text(const campaign::ScenarioTally& scenario, const Liste
   const std::string_view name = sim::subject_of(failed.id);
   if (sim::topic_of(failed.id) != sim::topics::property || is_assertion(name)) return text;
   if (!failed.doubt.remedy.empty()) return text + "; to reach it: " + failed.doubt.remedy;
+  if (name.find('.') == std::string_view::npos) return text;  // the scenario's own, which `describe` does not know
   return text + fmt::format("; for details: {} describe {}", program_name(), name);
 }
 

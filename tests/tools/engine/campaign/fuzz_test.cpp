@@ -58,6 +58,16 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "without a mistake nothing is found, and
   CHECK(report_of(required).at("shortfalls").at(0).at("name") == "planted.flies");
 }
 
+TEST_CASE("a campaign that never reaches a required property of the scenario does not say that its seeds pass") {
+  const Folder folder;
+  const std::string file = folder.write("far.json", R"({"name": "far", "duration": "1s", "system": {"kind": "raft"},
+    "check": [{"id": "far", "sometimes": "n1.term == 99"}]})");
+  const Ran ran = tools::orrery({"fuzz", file, "--seeds", "1..3", "--require-sometimes", "--out", file + ".out"});
+  CHECK(ran.status == 1);
+  CHECK(has(ran.out, "NOT as expected, 3 without a violation"));
+  CHECK_FALSE(has(ran.out, "describe far"));
+}
+
 TEST_CASE("a violation that a scenario expects has to show in some seed, and no other claim may fall") {
   const Folder folder;
   const auto expecting = [&](const std::string& mutant) {
