@@ -15,6 +15,12 @@
 namespace orrery::diagrams {
 namespace {
 
+/// What the disk of an unmodified binary lost in a power failure.
+bool is_disk_loss(const EventGraph& graph, const KeyEvent& key) {
+  const auto* const fact = std::get_if<FactObserved>(&graph.record(key.event).what);
+  return fact != nullptr && fact->type == "DiskLost";
+}
+
 /// A violated safety property stops the run at once, so whatever is unfinished then says nothing about the system.
 bool is_stopped_early(const Recording& recording) {
   const auto is_safety_violation = [](const TraceRecord& record) {
@@ -98,6 +104,7 @@ void keep_causes(std::vector<KeyEvent>& keys, const EventGraph& graph) {
   std::erase_if(keys, [&](const KeyEvent& key) {
     if (key.is_cited || key.is_takeover || (key.kind != fault && key.kind != decision && key.kind != harm))
       return false;
+    if (is_disk_loss(graph, key)) return !is_involved(key.node);
     if (key.kind != fault)
       return key.kind == decision || graph.is(key.event, Event::Kind::result) || graph.is(key.event, Event::Kind::fact);
     const std::vector<std::size_t>& hit = std::get<FaultPhase>(graph.record(key.event).what).nodes;

@@ -106,6 +106,7 @@ TEST_CASE("an identifier in the evidence selects its requests, their fault and t
   CHECK(texts_with(figure, "waits: db is paused") == 1);
   CHECK(texts_with(figure, "gives up on db after 298 ms") == 1);
   CHECK(texts_with(figure, "db is paused, for") == 1);
+  CHECK(texts_with(figure, "db resumes") == 1);
   CHECK(texts_with(figure, "logs: retrying d-17") == 1);
   CHECK(texts_with(figure, "each deposit counts once") == 1);
   CHECK(texts_with(figure, R"("count": 2} at audit.py:12)") == 1);

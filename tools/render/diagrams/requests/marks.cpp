@@ -14,6 +14,7 @@
 #include "tools/render/diagrams/requests/connections.hpp"
 #include "tools/render/diagrams/requests/suspicion.hpp"
 #include "tools/render/diagrams/scene/lane_marks.hpp"
+#include "tools/render/events/fault_wording.hpp"
 #include "tools/render/events/text.hpp"
 #include "tools/render/traffic/payload_text.hpp"
 
@@ -167,9 +168,18 @@ class RequestMarks {
                          rounded_duration(message.sent.time - request.sent.time)));
   }
 
+  [[nodiscard]] static std::string fault_label(const std::string& text) {
+    return sim::replaced(traffic::escaped(text), "Segment[kind=data,by_opener=false]", "replies");
+  }
+
+  [[nodiscard]] std::string end_text(const FaultSpan& fault) const {
+    const auto* const end =
+        fault.end_record == none ? nullptr : std::get_if<FaultPhase>(&input_.run.trace.records[fault.end_record].what);
+    return end != nullptr && !end->start ? fault_text(model_, *end) : "ended: " + fault.text;
+  }
+
   void add_fault(const FaultSpan& fault) {
-    const std::string text =
-        sim::replaced(traffic::escaped(fault.text), "Segment[kind=data,by_opener=false]", "replies");
+    const std::string text = fault_label(fault.text);
     const bool ends = !fault.moment && fault.to != kNever;
     const std::size_t node = fault.nodes.size() == 1 ? fault.nodes.front() : none;
     add_point(node, {fault.from, fault.record},
@@ -177,7 +187,7 @@ class RequestMarks {
               Symbol::diamond);
     if (ends && fault.to <= input_.window.to)
       add_point(node, {fault.to, fault.end_record == none ? instant_of({fault.to, 0}).record : fault.end_record},
-                "end of " + text, Tone::fault, Symbol::diamond);
+                fault_label(end_text(fault)), Tone::fault, Symbol::diamond);
     add_fault_spans(panel_, input_.run, fault);
     if (const StatusSpan* const crash = crash_in(model_, fault)) add_last_sync(*crash);
   }
