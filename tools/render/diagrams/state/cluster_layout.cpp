@@ -135,15 +135,22 @@ void paint_seat_body(Canvas& canvas, const Seat& seat, const Theme& theme) {
 }
 
 /// Paints a node with the captions that fit between it and the edge of the panel. Returns how many do not.
+/// The first is always there, if need be cut short.
 std::size_t paint_seat(Canvas& canvas, const Seat& seat, double height, const Theme& theme) {
   const double room = (seat.is_upper ? seat.center.y : height - seat.center.y) - seat_caption_offset + 1;
+  const auto lines_max = static_cast<std::size_t>(std::max(room / label_line, 1.0));
   std::vector<std::pair<std::string, const Mark*>> lines;
   const auto is_bold = [&](const Mark* mark) { return mark == &seat.node->name || mark->style.tone == Tone::strong; };
   const auto add = [&](const Mark& mark) {
-    const std::vector<std::string> own = seat.wrapped(mark.text, is_bold(&mark));
-    if (!lines.empty() && label_line * static_cast<double>(lines.size() + own.size()) > room) return false;
+    std::vector<std::string> own = seat.wrapped(mark.text, is_bold(&mark));
+    const bool fits = lines.size() + own.size() <= lines_max;
+    if (!fits && !lines.empty()) return false;
+    if (!fits) {
+      own.resize(lines_max);
+      own.back() += "…";
+    }
     for (const std::string& line : own) lines.emplace_back(line, &mark);
-    return true;
+    return fits;
   };
   if (!seat.has_name_inside()) add(seat.node->name);
   std::size_t omitted = 0;
