@@ -124,18 +124,35 @@ std::string verdict_of(const CheckedTransactions& judged) {
   return fmt::format("{}{}", judged.verdict() == isolation::Verdict::no ? "not " : "", name_of(judged.asked));
 }
 
+/// How many transactions have no known place in this order.
+std::size_t unordered_count(const ReadTransactions& read, isolation::Order order) {
+  if (order == isolation::Order::any) return 0;
+  return static_cast<std::size_t>(
+      order == isolation::Order::realtime
+          ? std::ranges::count(read.lines, 0U, &ReadTransactions::Lines::call)
+          : std::ranges::count(read.history.transactions, isolation::none, &isolation::Transaction::process));
+}
+
 /// A history that lacks the order which a model requires cannot violate that order, so a pass would not be earned.
 void note_missing_order(ReadTransactions& read, isolation::Model asked) {
-  if (read.lines.empty()) return;
-  const auto note = [&](std::string_view order, std::string_view needed) {
-    read.coverage.unchecked.push_back(
-        fmt::format("the {} order of {} was not checked; record {}, or pass --isolation {}", order, name_of(asked),
-                    needed, name_of(isolation::Model{asked.level, isolation::Order::any})));
-  };
-  const auto is_invoked = [](const ReadTransactions::Lines& lines) { return lines.call != 0; };
-  if (asked.order == isolation::Order::realtime && std::ranges::none_of(read.lines, is_invoked))
-    note("real-time", "invocations");
-  if (asked.order == isolation::Order::process && read.processes.empty()) note("session", "processes");
+  const std::size_t unordered = unordered_count(read, asked.order);
+  if (unordered == 0) return;
+  const bool is_realtime = asked.order == isolation::Order::realtime;
+  read.coverage.unchecked.push_back(
+      fmt::format("the {} order of {} was not checked for {} of {}; record {}, or pass --isolation {}",
+                  is_realtime ? "real-time" : "session", name_of(asked), grouped(unordered),
+                  counted(read.lines.size(), "transaction"), is_realtime ? "invocations" : "processes",
+                  name_of(isolation::Model{asked.level, isolation::Order::any})));
+}
+
+/// Of the models whose order the history records, the strongest that it satisfies.
+std::vector<std::string> strongest_models(const CheckedTransactions& judged) {
+  isolation::Checked shown;
+  shown.verdicts = judged.checked.verdicts;
+  for (std::size_t i = 0; i < isolation::models.size(); ++i)
+    if (unordered_count(judged.read, isolation::models.at(i).model.order) > 0)
+      shown.verdicts.at(i) = isolation::Verdict::unknown;
+  return model_names(shown.strongest_held());
 }
 
 }  // namespace
@@ -169,8 +186,9 @@ std::string details_of(const CheckedTransactions& judged, bool explains) {
   const auto list = [&](std::string_view head, const std::vector<std::string>& names) {
     if (!names.empty()) text += fmt::format("  {}: {}\n", head, fmt::join(names, ", "));
   };
-  if (judged.asked != isolation::strict_serializable || judged.verdict() != isolation::Verdict::yes)
-    list("strongest models satisfied", model_names(checked.strongest_held()));
+  if (const std::vector<std::string> strongest = strongest_models(judged);
+      judged.asked != isolation::strict_serializable || strongest != model_names({judged.asked}))
+    list("strongest models satisfied", strongest);
   list("weakest models violated", model_names(checked.weakest_broken()));
   list("undecided (no anomaly found, but the unobserved writes have too many possible orders to try)",
        undecided_models(checked));
@@ -205,7 +223,7 @@ trace::Json json_of(const CheckedTransactions& judged) {
                    {"objects", read.keys.size()},
                    {"verdict", verdict_of(judged)},
                    {"valid", is_known ? trace::Json(judged.verdict() == isolation::Verdict::yes) : trace::Json()},
-                   {"holds", model_names(judged.checked.strongest_held())},
+                   {"holds", strongest_models(judged)},
                    {"not", model_names(judged.checked.weakest_broken())},
                    {"undecided", undecided_models(judged.checked)},
                    {"anomalies", trace::Json::array()},

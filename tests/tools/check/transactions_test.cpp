@@ -82,6 +82,18 @@ TEST_CASE("a model is undecided if the history lacks the order that it requires"
   CHECK(checked(write_skew, {"--strict", "--isolation", "strong-snapshot-isolation"}).status == 0);
 }
 
+TEST_CASE("a session model is undecided if only some transactions name their process") {
+  constexpr std::string_view partly = R"({:type :ok :f :txn :process 0 :value [[:append 1 1] [:append 2 1]]}
+{:type :ok :f :txn :value [[:r 1 []] [:r 2 []]]}
+{:type :ok :f :txn :process 0 :value [[:r 1 [1]] [:r 2 [1]]]}
+)";
+  const Ran ran = checked(partly, {"--strict", "--isolation", "strong-session-serializable"});
+  CHECK(ran.status == 4);
+  CHECK(says(ran.out, "was not checked for 1 of 3 transactions"));
+  CHECK(says(ran.out, "strongest models satisfied: serializable\n"));
+  CHECK(checked(partly, {"--strict", "--isolation", "serializable"}).status == 0);
+}
+
 TEST_CASE("transactions are read in every notation of histories") {
   CHECK(found_in(R"([{"process": 0, "type": "invoke", "f": "txn", "value": [["r", 1, null], ["append", 2, 1]]},
     {"process": 1, "type": "invoke", "f": "txn", "value": [["r","two",null],["append",1,1]]},
