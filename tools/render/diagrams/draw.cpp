@@ -171,12 +171,17 @@ Scene first_scene(const View& view, const Recording& recording, const ViewOption
   return std::move(run.presented(view.scenes(run.input())).front());
 }
 
-std::string mismatch_of_entry(const View& view, const Recording& recording, const ViewOptions& options,
-                              const std::string& entry) {
+std::map<std::string, std::string> unmatched_entries(const View& view, const Recording& recording,
+                                                     const ViewOptions& options, const std::set<std::string>& entries) {
+  if (entries.empty()) return {};
   const std::optional<Recording> decoded =
       view.decodes_packets ? requests::decoded_run(recording, options) : std::nullopt;
   const EventGraph graph = graph_of(decoded ? *decoded : recording, true);
-  return ShowEntry(entry).mismatch(graph);
+  std::map<std::string, std::string> unmatched;
+  for (const std::string& entry : entries)
+    if (std::string reason = ShowEntry(entry).mismatch(graph); !reason.empty())
+      unmatched.emplace(entry, std::move(reason));
+  return unmatched;
 }
 
 std::vector<Figure> draw_view(const View& view, const Recording& recording, const ViewOptions& options,

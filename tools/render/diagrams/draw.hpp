@@ -2,7 +2,9 @@
 // arguments give equal bytes. Each function returns at least one page, and throws as the view does.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,9 +22,10 @@ namespace orrery::diagrams {
 [[nodiscard]] Scene first_scene(const View& view, const Recording& recording, const ViewOptions& options,
                                 const Presentation& presentation);
 
-/// Empty if this entry of `show` matches an event of the run. Otherwise the reason, and the names that would.
-[[nodiscard]] std::string mismatch_of_entry(const View& view, const Recording& recording, const ViewOptions& options,
-                                            const std::string& entry);
+/// The entries of `show` that match no event of the run, each with the reason and the names that would.
+[[nodiscard]] std::map<std::string, std::string> unmatched_entries(const View& view, const Recording& recording,
+                                                                   const ViewOptions& options,
+                                                                   const std::set<std::string>& entries);
 
 /// Two runs to the same scale: on one page if they are legible there, or else one after the other. If `b` has a `show`
 /// and a `note` of its own, `options_of_b` has them.

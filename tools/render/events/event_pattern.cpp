@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <compare>
+#include <map>
 #include <utility>
 #include <variant>
 
@@ -193,22 +194,45 @@ bool meets_conditions(const EventGraph& graph, Index event, const PatternTerm& t
 }
 
 /// Case and underscores do not matter. With `is_whole` false, "granted" also matches `LockGranted`.
-bool has_name(const EventGraph& graph, Index event, const sim::MessagePattern& pattern, bool is_whole) {
-  const auto letters = [](const std::string& name) { return sim::replaced(name_in_words(name), " ", ""); };
-  const bool has_type =
-      graph.is(event, Event::Kind::message) || std::holds_alternative<FactObserved>(graph.record(event).what);
-  const std::string wanted = letters(pattern.type.text);
-  return wanted.empty() || std::ranges::any_of(names_of(graph, event), [&](const std::string& name) {
-           if (!is_whole) return has_type && sim::has_word(name_in_words(name), wanted);
-           return pattern.prefix ? letters(name).starts_with(wanted) : letters(name) == wanted;
-         });
-}
+class NameMatcher {
+ public:
+  NameMatcher(const sim::MessagePattern& pattern, bool is_whole)
+      : wanted_(letters_of(pattern.type.text)), is_prefix_(pattern.prefix), is_whole_(is_whole) {}
+
+  [[nodiscard]] bool matches(const EventGraph& graph, Index event) {
+    if (wanted_.empty()) return true;
+    const bool has_type =
+        graph.is(event, Event::Kind::message) || std::holds_alternative<FactObserved>(graph.record(event).what);
+    return (is_whole_ || has_type) &&
+           std::ranges::any_of(names_of(graph, event), [&](const std::string& name) { return matches(name); });
+  }
+
+ private:
+  [[nodiscard]] static std::string letters_of(const std::string& name) {
+    return sim::replaced(name_in_words(name), " ", "");
+  }
+
+  [[nodiscard]] bool matches(const std::string& name) {
+    const auto [known, is_new] = results_.try_emplace(name);
+    if (is_new && is_whole_)
+      known->second = is_prefix_ ? letters_of(name).starts_with(wanted_) : letters_of(name) == wanted_;
+    else if (is_new)
+      known->second = sim::has_word(name_in_words(name), wanted_);
+    return known->second;
+  }
+
+  std::string wanted_;
+  bool is_prefix_;
+  bool is_whole_;
+  std::map<std::string, bool> results_;  // a run has millions of events, but few names
+};
 
 std::vector<Index> events_of_term(const EventGraph& graph, const PatternTerm& term) {
   std::vector<Index> found;
   const auto collect = [&](bool is_whole, const auto& is_candidate) {
+    NameMatcher name(term.name, is_whole);
     for (Index event = 0; event < graph.events.size(); ++event)
-      if (is_candidate(event) && has_name(graph, event, term.name, is_whole) && meets_conditions(graph, event, term))
+      if (is_candidate(event) && name.matches(graph, event) && meets_conditions(graph, event, term))
         found.push_back(event);
     return !found.empty();
   };

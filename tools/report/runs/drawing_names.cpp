@@ -2,6 +2,7 @@
 #include "tools/report/runs/drawing_names.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ostream>
 #include <set>
 #include <string_view>
@@ -142,13 +143,13 @@ void check_entries_match(const Drawing& drawing, const std::vector<Subject>& sub
   };
   std::set<std::string> entries(drawing.options.show.begin(), drawing.options.show.end());
   if (drawing.second) entries.insert(drawing.second->show.begin(), drawing.second->show.end());
-  for (const std::string& entry : entries) {
-    std::string names;
-    const auto matches = [&](const Subject& each) {
-      names = diagrams::mismatch_of_entry(view_for(drawing, each.recording), each.recording, drawing.options, entry);
-      return names.empty();
-    };
-    if (std::ranges::any_of(subjects, matches)) continue;
+  std::map<std::string, std::string> unmatched;  // by all runs so far
+  for (const Subject& each : subjects) {
+    unmatched =
+        diagrams::unmatched_entries(view_for(drawing, each.recording), each.recording, drawing.options, entries);
+    std::erase_if(entries, [&](const std::string& entry) { return !unmatched.contains(entry); });
+  }
+  for (const auto& [entry, names] : unmatched) {
     const std::string text =
         fmt::format("{}: show \"{}\": {}", subjects.front().name, visible(entry), visible_lines(names));
     if (drawing.is_show_required || std::ranges::none_of(subjects, ends_early)) throw BadInput(text);
