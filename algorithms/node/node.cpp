@@ -48,7 +48,7 @@ void end_operation(detail::OperationHandle* handle, Outcome outcome, HistoryValu
 }  // namespace
 
 void detail::no_message_to_read() {
-  throw NodeFailure("uses an empty Received: after a time-out or as<M>(), test it with `if` first");
+  throw NodeFailure("uses an empty Received: after a timeout or as<M>(), test it with `if` first");
 }
 
 NodeId Node::id() const { return runtime_.self(); }

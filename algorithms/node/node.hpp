@@ -167,12 +167,12 @@ class Node {
   /// Calls back when all records appended so far are durable, in the order of these calls.
   void sync_then(std::function<void()> callback, CallSite site = CallSite());
 
-  /// The oldest unread message of one of these types, or an empty Received after the time-out.
+  /// The oldest unread message of one of these types, or an empty Received after the timeout.
   template <class... Messages>
   detail::AwaitMessage<Messages...> receive(Duration timeout = detail::no_timeout, CallSite site = CallSite()) {
     return {scheduler(), WaitKind::message, site, timeout, detail::type_list<Use::received, Messages...>};
   }
-  /// Sends the request once. Gives its reply, or an empty Received after the time-out. Late replies are discarded.
+  /// Sends the request once. Gives its reply, or an empty Received after the timeout. Late replies are discarded.
   template <class Reply, class Request>
   detail::AwaitMessage<Reply> call(NodeId to, Request&& request, Duration timeout, CallSite site = CallSite()) {
     detail::AwaitMessage<Reply> wait(scheduler(), WaitKind::reply, site, timeout, detail::type_list<Use::reply, Reply>);
@@ -180,7 +180,7 @@ class Node {
     wait.callee = to;
     return wait;
   }
-  /// Gives the replies in their order of arrival, when all have arrived or after the time-out.
+  /// Gives the replies in their order of arrival, when all have arrived or after the timeout.
   template <class Reply, class Request>
   detail::AwaitReplies<Reply> call_all(const std::vector<NodeId>& to, Request&& request, Duration timeout,
                                        CallSite site = CallSite()) {
@@ -191,7 +191,7 @@ class Node {
     wait.replies_needed = to.size();
     return wait;
   }
-  /// Gives the first `size` replies, by default those of a majority, or none at all after the time-out.
+  /// Gives the first `size` replies, by default those of a majority, or none at all after the timeout.
   template <class Reply, class Request>
   detail::AwaitReplies<Reply> call_quorum(const std::vector<NodeId>& to, Request&& request, Duration timeout,
                                           std::optional<std::size_t> size = {}, CallSite site = CallSite()) {
@@ -203,7 +203,7 @@ class Node {
   detail::AwaitNothing sleep(Duration time, CallSite site = CallSite()) {
     return {scheduler(), WaitKind::time, site, time};
   }
-  /// Waits until another task of this node makes the condition true. Gives false after the time-out.
+  /// Waits until another task of this node makes the condition true. Gives false after the timeout.
   template <std::predicate Condition>
   detail::AwaitCondition until(Condition condition, Duration timeout = detail::no_timeout, CallSite site = CallSite()) {
     static_assert(!detail::has_coroutine_bugs || std::is_trivially_destructible_v<Condition>,

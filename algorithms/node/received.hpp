@@ -1,4 +1,4 @@
-// Received<M>: a message with its sender, or nothing after a time-out. It can be a field, to be replied to later.
+// Received<M>: a message with its sender, or nothing after a timeout. It can be a field, to be replied to later.
 #pragma once
 
 #include <concepts>

@@ -21,7 +21,7 @@ namespace detail {
 
 [[nodiscard]] Behavior raft_behavior(std::shared_ptr<const AnyMachine> initial);
 [[nodiscard]] Behavior lease_server_behavior();
-/// Gives an empty message after the time-out.
+/// Gives an empty message after the timeout.
 Task<Message> submit_command(Node& node, const void* machine, Message command, Duration timeout, CallSite site);
 
 template <class Result>
@@ -48,7 +48,7 @@ class Replicated {
 };
 
 /// Finds the leader, and gives the result of the command, which is applied once however often it must be sent. After
-/// the time-out it gives nothing, and the command may still be applied at any later time.
+/// the timeout it gives nothing, and the command may still be applied at any later time.
 template <class Machine, class Command>
 auto submit(Node& node, Command&& command, Duration timeout, detail::CallSite site = detail::CallSite()) {
   using Plain = std::remove_cvref_t<Command>;
@@ -78,7 +78,7 @@ struct Lease {
   ORRERY_DESCRIBE(Lease, lock, token, expires, attempt);
 };
 
-/// Waits for the lock, and gives nothing after the time-out.
+/// Waits for the lock, and gives nothing after the timeout.
 Task<std::optional<Lease>> acquire(Node& node, std::string_view lock, Duration length, Duration timeout,
                                    detail::CallSite site = detail::CallSite());
 /// Sends one request. If that is lost, the lock is free when the lease has expired.

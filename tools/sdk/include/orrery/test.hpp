@@ -56,7 +56,7 @@ struct ExploreLimits {
   int crashes = 0;
   std::optional<int> depth{};  ///< events
   int duplicates = 0;
-  int timers = 4;                      ///< time-outs and sleeps count too
+  int timers = 4;                      ///< timeouts and sleeps count too
   std::chrono::seconds wall_time{60};  ///< of the whole search, which does not pass if it is cut short
 };
 
