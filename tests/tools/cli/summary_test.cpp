@@ -141,6 +141,12 @@ TEST_CASE("the summary has the request that a fault hit") {
   check_summary({cases + "redlock.json"}, {"`acquire job` from Alice to r4, r5 is lost", "r3 crashes"});
 }
 
+TEST_CASE("the summary says when a fault finds its node already stopped") {
+  check_summary({"tests/data/diagrams/overlapping-faults.json"},
+                {"until 1.5s\n", "until 800ms (already down)\n", "until 1.2s\n", "until 2.5s\n",
+                 "until 2.7s (already paused)\n", "until 2.8s\n"});
+}
+
 TEST_CASE("a long run has the same faults and leaders as a short one") {
   check_summary({"scenarios/raft/leader-crash.json", "--set", "duration=120s"},
                 {"n3 is leader in term 1", "n3 crashes, until 3s", "n1 is leader in term 2, after 170ms without one"});

@@ -30,6 +30,16 @@ bool explains_loss(const FaultPhase& fault, const Flight& flight) {
          (fault.verb == flight.why && (has(fault.nodes, flight.from) || has(fault.nodes, flight.to)));
 }
 
+/// Whether each node of the fault had this status when it began.
+bool finds_all(const RunModel& model, const FaultSpan& fault, NodeStatus status) {
+  const auto had_status = [&](std::size_t node) {
+    return std::ranges::any_of(model.statuses, [&](const StatusSpan& span) {
+      return span.node == node && span.status == status && span.record < fault.record && fault.record < span.end_record;
+    });
+  };
+  return !fault.nodes.empty() && std::ranges::all_of(fault.nodes, had_status);
+}
+
 class FaultFinder {
  public:
   explicit FaultFinder(KeyEventList& list) : list_(list), graph_(list.graph) {}
@@ -70,12 +80,20 @@ class FaultFinder {
           list_.phase_starts.insert({start, is_folded ? start : end});
           if (is_folded)
             say_repeated(*key, spans.size(), spans.back()->from);
-          else if (span->end_record != none)
-            say_until(*key, span->to);
+          else
+            complete_single(*key, *span);
         }
         occurrences_[span->record] = {span, &std::get<FaultPhase>(graph_.record(start).what), key};
       }
     }
+  }
+
+  /// A crash or pause of nodes that are already stopped at most prolongs that, so its times alone would mislead.
+  void complete_single(KeyEvent& key, const FaultSpan& span) const {
+    if (span.end_record != none) say_until(key, span.to);
+    const std::string& verb = std::get<FaultPhase>(graph_.record(key.event).what).verb;
+    if (verb == "crash" && finds_all(graph_.model(), span, NodeStatus::crashed)) say_already(key, "down");
+    if (verb == "pause" && finds_all(graph_.model(), span, NodeStatus::paused)) say_already(key, "paused");
   }
 
   /// The key event of the fault that starts in the same event of the simulator, and names the node; null if none does.

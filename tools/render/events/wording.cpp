@@ -343,6 +343,8 @@ std::string still_waiting_sentence(const EventGraph& graph, Index invoke) {
 
 void say_until(KeyEvent& key, TraceTime end) { key.sentence += ", until " + report_time(end); }
 
+void say_already(KeyEvent& key, std::string_view state) { key.sentence += fmt::format(" (already {})", state); }
+
 void say_interval(const EventGraph& graph, KeyEvent& key) {
   key.end = key.occurrences.back();
   key.label = time_text(graph.time(key.end) - key.at.time);

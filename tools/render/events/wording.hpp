@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/render/events/key_events.hpp"
@@ -45,6 +46,7 @@ namespace orrery::diagrams {
 
 // These complete the label and the sentence of a key event that stands for more than its own event.
 void say_until(KeyEvent& key, TraceTime end);
+void say_already(KeyEvent& key, std::string_view state);
 /// Makes it the time from the first to the last of its occurrences.
 void say_interval(const EventGraph& graph, KeyEvent& key);
 void say_repeated(KeyEvent& key, std::size_t times, TraceTime last);
