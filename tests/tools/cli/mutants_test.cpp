@@ -2,6 +2,7 @@
 // run again from its picks.
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -147,6 +148,17 @@ TEST_CASE_FIXTURE(PowerCut, "what a campaign found is run again by the command t
   const Ran again = orrery({"run", file, "--mutant", "echo.answer_before_durable", "--seed", seed, "--json"});
   CHECK(again.status == 1);
   CHECK(Json::parse(again.out).at("results").at(0).at("violations").at(0).at("claim") == found.at("what"));
+}
+
+TEST_CASE("a mutant is tested in a scenario that inherits its system, unless the base checks its property") {
+  const Ran ran = orrery({"mutants", "lease-lock", "--mutant", "lock.skips_changes", "--mutant", "lock.never_doubts",
+                          "--strategy", "random", "--seeds", "20", "--no-shrink", "--json"});
+  CHECK(ran.status == 0);
+  const Json report = Json::parse(ran.out);
+  std::map<std::string, std::string> files;
+  for (const Json& row : report.at("mutants")) files[row.at("mutant")] = row.at("file");
+  CHECK(files["lock.skips_changes"] == "scenarios/locking/lease-failover-chaos.json");
+  CHECK(files["lock.never_doubts"] == "scenarios/locking/lease-lock-chaos.json");
 }
 
 TEST_CASE("what there is no campaign for is bad input, with what was meant") {

@@ -67,12 +67,19 @@ std::vector<sim::StrategyKind> strategies_of(const MutantsOptions& options) {
   return kinds;
 }
 
-/// The `system.kind` of a scenario; empty if it can't be told so easily.
-std::string kind_of(const std::filesystem::path& file) {
+/// The `system.kind` that a scenario sets, or inherits through up to `depth` levels of `extends`; empty if none.
+std::string kind_of(const std::filesystem::path& file, int depth = 8) {
   const Json root = Json::parse(read_plain(located(file)).text, nullptr, false);
-  if (!root.is_object() || !root.contains("system") || !root["system"].is_object()) return {};
-  const auto kind = root["system"].find("kind");
-  return kind != root["system"].end() && kind->is_string() ? kind->get<std::string>() : std::string();
+  if (!root.is_object()) return {};
+  if (const auto system = root.find("system"); system != root.end() && system->is_object())
+    if (const auto own = system->find("kind"); own != system->end() && own->is_string()) return own->get<std::string>();
+  std::string kind;
+  for (const Json& base : root.value("extends", Json())) {
+    if (!base.is_string() || depth == 0) continue;
+    if (std::string inherited = kind_of(file.parent_path() / base.get<std::string>(), depth - 1); !inherited.empty())
+      kind = std::move(inherited);
+  }
+  return kind;
 }
 
 /// The swarms in which mutants are looked for where no file is named, by kind: of each topic those that its parts have,
@@ -94,6 +101,8 @@ std::map<std::string, std::vector<std::string>> chaos_files() {
     }
   }
   std::ranges::sort(parts);
+  // A scenario that inherits its system is a special case of its base, so it comes later.
+  std::ranges::stable_partition(parts, [](const std::filesystem::path& file) { return !kind_of(file, 0).empty(); });
   std::ranges::sort(wholes);
   std::map<std::string, std::vector<std::string>> files;
   for (const auto& all : {parts, wholes})
