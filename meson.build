@@ -4,7 +4,6 @@ project('orrery', 'cpp',
   version: '0.1.0',
   meson_version: '>=1.0.0',
   default_options: [
-    'cpp_std=c++20',
     'warning_level=3',
     'buildtype=release',
     'optimization=2',
@@ -17,7 +16,11 @@ project('orrery', 'cpp',
 )
 
 cpp = meson.get_compiler('cpp')
+if cpp.get_id() == 'gcc' and cpp.version().version_compare('<16')
+  error('Orrery needs GCC 16 or later, but this is GCC ' + cpp.version() + '. Set CXX to choose another compiler.')
+endif
 add_project_arguments(
+  '-std=c++23',  # not as cpp_std, for which Debian 12's Meson lacks this value
   '-Wconversion',
   '-Wsign-conversion',
   '-ffp-contract=off',  # a fused multiply-add rounds once, not twice: digests would differ between machines
@@ -46,10 +49,9 @@ endif
 if cpp.get_id() == 'gcc'
   # A tenth of the compiling went into looking for memory that could be freed, of which there was little: KiB before it looks.
   add_project_arguments('--param=ggc-min-heapsize=524288', language: 'cpp')
-  # g++ 12 warns wrongly, after inlining, about std::string's own copies (GCC bug 105651) and about counted references, where
-  # it can't see that the count was not 0.
+  # After inlining, g++ warns wrongly about counted references, where it can't see that the count was not 0.
   # -O3 adds writes behind the end of fmt's buffers that can't happen.
-  add_project_arguments('-Wno-restrict', '-Wno-use-after-free', '-Wno-stringop-overflow', language: 'cpp')
+  add_project_arguments('-Wno-use-after-free', '-Wno-stringop-overflow', language: 'cpp')
   # With inlining or sanitizers, it takes checked optionals and the unused alternatives of a variant for uninitialized.
   add_project_arguments('-Wno-maybe-uninitialized', language: 'cpp')
 endif

@@ -42,9 +42,6 @@ subdir('intercept/commands')
 subdir('real/commands')
 subdir('teach/commands')
 subdir('dev/commands')
-if cpp.get_id() == 'clang' and for_others and not within
-  subdir('dev/tidy')
-endif
 
 # Each library is one compile step. A larger one takes more memory and keeps other processors waiting; each further one costs
 # about as much as 2,000 lines. The linker keeps the first copy of an inline function, so the optimized libraries come first.

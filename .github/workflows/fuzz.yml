@@ -37,6 +37,7 @@ jobs:
       - uses: ./.github/actions/compiler-cache
         with:
           name: fuzz
+      - uses: ./.github/actions/toolchain
       - name: Install the hosted library
         run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build
@@ -79,6 +80,7 @@ jobs:
       - uses: ./.github/actions/compiler-cache
         with:
           name: fuzz
+      - uses: ./.github/actions/toolchain
       - name: Install the hosted library
         run: apt-get install -y --no-install-recommends libraft-dev
       - name: Build

@@ -31,14 +31,11 @@ jobs:
       SYSTEM: ${{ matrix.distribution }}-${{ matrix.version }}
     steps:
       - name: Install git
-        run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
-      - name: Install micromamba  # it installs Emscripten
-        uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - name: Build the package
         run: |
           tools/package | tail -n 2 >built

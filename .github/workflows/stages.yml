@@ -33,7 +33,7 @@ jobs:
           machines, databases, clients, site, configurations, presets]
     steps:
       - name: Install git
-        run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # lint-all and wrap need the history
@@ -42,10 +42,7 @@ jobs:
       - uses: ./.github/actions/compiler-cache
         with:
           name: ${{ matrix.stage }}
-      - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
-        uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - name: Run the stage
         run: .ci/run ${{ matrix.stage }}
       - name: Keep what the swarms found

@@ -39,10 +39,7 @@ jobs:
       - uses: ./.github/actions/compiler-cache
         with:
           name: ${{ matrix.release }}
-      - name: Install micromamba  # .ci/run uses it for programs that Debian does not package
-        uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - name: Choose the base commit
         env:
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

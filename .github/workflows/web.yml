@@ -28,17 +28,14 @@ jobs:
       address: ${{ steps.pages.outputs.base_url }}
     steps:
       - name: Install git
-        run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
       - name: Trust the checkout
         run: git config --global --add safe.directory "$PWD"
       - uses: ./.github/actions/compiler-cache
         with:
           name: web
-      - name: Install micromamba  # it installs Emscripten
-        uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - name: Ask where it is published
         id: pages
         if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)

@@ -157,7 +157,7 @@ class Finding(unittest.TestCase):
             (root / "build").mkdir()
             (root / "algorithms/a/a.cpp").write_text(SOURCE, encoding="utf-8")
             (root / "build/a-unity0.cpp").write_text(f"#include<{root}/build/../algorithms/a/a.cpp>", encoding="utf-8")
-            unit = {"file": "a-unity0.cpp", "output": "tools/liba.a.p/a.o", "command": "g++ -std=c++20 -c a.cpp"}
+            unit = {"file": "a-unity0.cpp", "output": "tools/liba.a.p/a.o", "command": "g++ -std=c++23 -c a.cpp"}
             (root / "build/compile_commands.json").write_text(json.dumps([unit]), encoding="utf-8")
             found = {(p.kind, p.before, p.after) for p in places_of(root, root / "build", "algorithms/a")}
         self.assertIn(("comparison", "if (other < term) return;", "if (other <= term) return;"), found)

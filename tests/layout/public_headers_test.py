@@ -8,9 +8,10 @@ import tempfile
 import unittest
 
 sys.dont_write_bytecode = True
-from unittest_summary import run_and_summarise  # noqa: E402
-
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tests/support"))
+import needs  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 
 def check(root: pathlib.Path) -> subprocess.CompletedProcess[str]:
@@ -37,6 +38,16 @@ class PublicHeaders(unittest.TestCase):
         ran = check(ROOT)
         self.assertEqual(ran.returncode, 0, ran.stderr)
         self.assertIn("algorithms/process/system.hpp", ran.stdout.splitlines())
+
+    @slow
+    def test_the_headers_compile_as_cpp20(self) -> None:
+        needs.program("g++")
+        interface = ROOT / "tools/sdk/include"
+        headers = [*check(ROOT).stdout.splitlines(), *interface.glob("orrery/*.hpp")]
+        ran = subprocess.run(["g++", "-std=c++20", "-pedantic-errors", "-fsyntax-only", f"-I{ROOT}", f"-I{interface}",
+                              "-xc++", "-"], input="".join(f'#include "{header}"\n' for header in headers),
+                             capture_output=True, text=True, check=False)
+        self.assertEqual(ran.returncode, 0, ran.stderr)
 
     def test_only_listed_headers_are_printed(self) -> None:
         ran = check_tree(["# comment", "", "sim/b.hpp", "sim/a.hpp"], {

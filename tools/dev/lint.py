@@ -25,7 +25,6 @@ from testing.selection import Part
 SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 # The analyzer follows pointers through gigabytes of small objects, which is faster in transparent huge pages.
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=268435456"}
-PLUGIN = "tools/dev/tidy/libskip_system_headers.so"  # in the build directory
 CPP = (".cpp", ".hpp")
 PAGE = "tools/teach/web/page"
 KIT = "tools/teach/labs/kit/"  # its solutions are built next to the framework
@@ -101,10 +100,9 @@ def units_of(folder: str, new: list[str]) -> list[Unit]:
     return sorted(units, key=lambda unit: -sum(map(os.path.getsize, unit.files)))
 
 
-def tidy(unit: Unit, folder: str) -> dict[str, list[str]]:
+def tidy(unit: Unit, program: str) -> dict[str, list[str]]:
     """Returns the findings of each file of the unit."""
-    done = subprocess.run(["clang-tidy", "--quiet", f"--load={folder}/{PLUGIN}", str(unit.source), "--", *unit.flags,
-                           *SHALLOW_ANALYSIS],
+    done = subprocess.run([program, "--quiet", str(unit.source), "--", *unit.flags, *SHALLOW_ANALYSIS],
                           env={**HUGE_PAGES, **os.environ}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False)
     said = done.stdout
@@ -120,16 +118,16 @@ def tidy(unit: Unit, folder: str) -> dict[str, list[str]]:
     return findings
 
 
-def require_working_tidy(folder: str) -> None:
-    """A plugin that hid the project's code too would let every file pass."""
+def require_working_tidy(folder: str, program: str) -> None:
+    """A clang-tidy that reported nothing would let every file pass."""
     source = pathlib.Path(folder, "known_finding.cpp")
     source.write_text("#include <vector>\nbool f(std::vector<int>& v) { return v.size() == 0; }\n", encoding="utf-8")
-    if "container-size-empty" not in str(tidy(Unit(source, [], [os.path.relpath(source)]), folder)):
-        sys.exit(f"{source}: expected a finding of clang-tidy; is it of the same version as llvm-config?")
+    if "container-size-empty" not in str(tidy(Unit(source, [], [os.path.relpath(source)]), program)):
+        sys.exit(f"{source}: expected a finding of {program}")
 
 
-def tidy_and_record(unit: Unit, folder: str, records: LintRecords) -> list[list[str]]:
-    findings = list(tidy(unit, folder).values())
+def tidy_and_record(unit: Unit, program: str, records: LintRecords) -> list[list[str]]:
+    findings = list(tidy(unit, program).values())
     if not any(findings):  # a compile error in one file hides the findings of the others
         for path in unit.files:
             records.add(path)
@@ -137,13 +135,13 @@ def tidy_and_record(unit: Unit, folder: str, records: LintRecords) -> list[list[
     return findings
 
 
-def cpp_checks(paths: list[str], folder: str) -> list[Check]:
+def cpp_checks(paths: list[str], folder: str, program: str) -> list[Check]:
     # Code that is built in other projects includes Orrery's headers by the paths that those projects use.
     others = ("tools/cli/templates/project/", "tools/sdk/examples/mailbox/", "tests/outside/", "tests/data/")
     sources = [path for path in paths if path.endswith(CPP) and not path.startswith(others)]
-    require_working_tidy(folder)
-    settings = output_of("clang-tidy", "--version")
-    settings += output_of("cat", ".clang-tidy", "meson.build", "tools/dev/tidy/skip_system_headers.cpp", __file__)
+    require_working_tidy(folder, program)
+    settings = output_of(program, "--version")
+    settings += output_of("cat", ".clang-tidy", "meson.build", __file__)
     dependencies = json.loads(output_of("meson", "introspect", "--dependencies", folder))
     settings += repr(sorted({(each["name"], each["version"]) for each in dependencies}))
     records = LintRecords(shared_directory(), settings)
@@ -152,7 +150,7 @@ def cpp_checks(paths: list[str], folder: str) -> list[Check]:
     if unchanged:
         print(f"orrery: {unchanged} files have passed clang-tidy before, and have not changed", file=sys.stderr)
     return [lambda: [[]] * unchanged,
-            *(functools.partial(tidy_and_record, unit, folder, records) for unit in units_of(folder, left))]
+            *(functools.partial(tidy_and_record, unit, program, records) for unit in units_of(folder, left))]
 
 
 def findings_of_scripts(paths: list[str]) -> list[list[str]]:
@@ -208,6 +206,7 @@ def part_of(paths: list[str], part: Part) -> list[str]:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="tools/lint", usage="see tools/lint --help")
     parser.add_argument("directory", help="a build directory that is configured with Clang")
+    parser.add_argument("tidy", help="the clang-tidy of that Clang")
     parser.add_argument("--since", default=BASE)
     parser.add_argument("--changed", action="store_true")
     parser.add_argument("--shard", type=Part.parse, default=Part())
@@ -223,7 +222,7 @@ def main() -> int:
     checks: list[Check] = [single(format_findings, since), functools.partial(findings_of_scripts, scripts)]
     if any(path.startswith(PAGE) for path in changed):
         checks += [single(page_findings, "tsc", "--noEmit"), single(page_findings, "eslint", ".")]
-    checks += cpp_checks(paths, options.directory)
+    checks += cpp_checks(paths, options.directory, options.tidy)
     passed = failed = 0
     for findings in run_in_parallel(checks):
         if findings:

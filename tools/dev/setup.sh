@@ -11,6 +11,9 @@ packages_base=(g++ meson ninja-build pkg-config python3 libfmt-dev nlohmann-json
   fonts-dejavu-core)  # for the ticks and crosses of diagrams
 # shellcheck disable=SC2034
 packages_test=(doctest-dev git python3-jsonschema python3-yaml)
+gcc_version=16
+# shellcheck disable=SC2034
+node_version=26
 package_options=(-Db_staticpic=true --prefix=/usr)
 export CCACHE_BASEDIR=${CCACHE_BASEDIR-$root}  # so that clones and worktrees share compiled objects
 
@@ -57,32 +60,42 @@ ensure_packages() {
   apt_install "${missing[@]}" || say "could not install: ${missing[*]}; going on with what is here"
 }
 
-# default_compiler: CXX if the caller set it, else the first C++ compiler found; empty if there is none.
+# default_compiler: CXX if the caller set it, else the first g++ that is new enough; empty if there is none.
 default_compiler() {
-  local candidate
-  for candidate in ${CXX:+"$CXX"} g++ clang++ c++; do
-    if command -v "${candidate##* }" >/dev/null; then
-      printf '%s\n' "$candidate"
-      return 0
-    fi
+  local candidate version
+  if [ -n "${CXX-}" ] && command -v "${CXX##* }" >/dev/null; then
+    printf '%s\n' "$CXX"
+    return 0
+  fi
+  for candidate in g++ "g++-$gcc_version"; do
+    version=$("$candidate" -dumpversion 2>/dev/null) || continue
+    [ "${version%%.*}" -lt "$gcc_version" ] || { printf '%s\n' "$candidate"; return 0; }
   done
 }
 
-# find_clang: the release's own, else any that is here; version 15 can't read the ranges of g++ 12's library.
+# is_in_apt PACKAGE
+is_in_apt() { [ -n "$(apt-cache madison "$1" 2>/dev/null)" ]; }
+
+# clang_version: 22, or the newest that an older distribution has.
+clang_version() {
+  local version
+  for version in 22 21 20 19; do
+    if command -v "clang++-$version" >/dev/null || is_in_apt "clang-$version"; then break; fi
+  done
+  echo "$version"
+}
+
+# find_clang: the command of a Clang that uses the standard library of the default g++; empty if there is none.
 find_clang() {
-  local candidate
-  for candidate in clang++ clang++-14 clang++-16 clang++-17 clang++-18 clang++-19; do
-    command -v "$candidate" >/dev/null && { printf '%s\n' "$candidate"; return 0; }
-  done
+  local clang gcc
+  clang=clang++-$(clang_version)
+  gcc=$(CXX='' default_compiler)
+  command -v "$clang" >/dev/null && [ -n "$gcc" ] || return 0
+  printf '%s\n' "$clang --gcc-install-dir=$(dirname -- "$("$gcc" -print-libgcc-file-name)")"
 }
 
-# ensure_clang: with the runtime of its sanitizers, which is a package of each version.
-ensure_clang() {
-  ensure_packages clang
-  local clang
-  clang=$(find_clang)
-  [ -z "$clang" ] || ensure_packages "libclang-rt-$("$clang" -dumpversion | cut -d . -f 1)-dev"
-}
+# ensure_clang: with the runtime of its sanitizers.
+ensure_clang() { ensure_packages "clang-$(clang_version)" "libclang-rt-$(clang_version)-dev"; }
 
 # require_tools: exits with 2 if one of the programs that everything needs is not there.
 require_tools() {
@@ -90,7 +103,8 @@ require_tools() {
   for tool in meson ninja dot python3; do
     command -v "$tool" >/dev/null || missing+=("$tool")
   done
-  [ -n "$(default_compiler)" ] || missing+=("a C++20 compiler")
+  if [ -z "$(default_compiler)" ] && is_in_apt "g++-$gcc_version"; then ensure_packages "g++-$gcc_version"; fi
+  [ -n "$(default_compiler)" ] || missing+=("GCC $gcc_version or later (see tools/docs/how-to/install.md#compiler)")
   if [ ${#missing[@]} -gt 0 ]; then
     say "not found: ${missing[*]}"
     exit 2

@@ -4,11 +4,13 @@ Left alone is what judges, shows or describes an algorithm, what a process tells
 only runs with a listed mutant.
 """
 
+import itertools
 import json
 import os
 import pathlib
 import re
 import shlex
+import subprocess
 from typing import Any
 
 from places import Place, lines_with, numbered, read
@@ -212,6 +214,13 @@ def functions(node: Any, scope: str, finders: dict[str, Finder], root: str) -> N
             finder.children([part for part in child.get_children() if part.kind.name == "COMPOUND_STMT"], [])
 
 
+def standard_library_of(command: list[str]) -> list[str]:
+    """Returns the flags with which Clang reads the standard library that the compile command uses."""
+    compiler = list(itertools.takewhile(lambda word: not word.startswith("-"), command))
+    libgcc = subprocess.check_output([*compiler, "-print-libgcc-file-name"], text=True)
+    return [f"--gcc-install-dir={os.path.dirname(libgcc)}"]
+
+
 def units_of(build: pathlib.Path, folder: str) -> list[tuple[str, list[str]]]:
     """Returns the translation units of a source directory, each with the flags that the parser needs."""
     units = []
@@ -222,7 +231,7 @@ def units_of(build: pathlib.Path, folder: str) -> list[tuple[str, list[str]]]:
             continue
         words = shlex.split(entry["command"])
         options = [word for word in words if re.match(r"-(I|D|std=|isystem.)", word)]
-        units.append((entry["file"], options))
+        units.append((entry["file"], [*options, *standard_library_of(words)]))
     return units
 
 

@@ -33,7 +33,7 @@ TEST_CASE("a promotion before fencing needs only a silent primary and no other f
   CHECK(orrery({"run", small}).status == 0);  // it fails as it expects
   CHECK(orrery({"fmt", small, "--check"}).status == 0);
   // The file and the minimizer's output both state what the failure depends on.
-  CHECK(file.at("origin").value("depends", "") == report.at("depends"));
+  CHECK(report.at("depends") == file.at("origin").value("depends", ""));
   // The failure comes from the bug: the correct code passes.
   Json right = file;
   right.erase("mutants");

@@ -79,7 +79,7 @@ TEST_CASE("a bug violates the same property in real servers as in the simulator"
   const LiveRun run = run_for_real(scenario);
   CHECK(run.status == 1);
   const json simulated = json::parse(orrery({"run", "-", "--json"}, scenario.dump()).out)["results"][0];
-  CHECK(run.report["real"]["violations"][0]["claim"].get<std::string>() == simulated["violations"][0]["claim"]);
+  CHECK(run.report["real"]["violations"][0]["claim"] == simulated["violations"][0]["claim"]);
 }
 
 TEST_CASE("any system runs outside the simulator" * tier::slow()) {

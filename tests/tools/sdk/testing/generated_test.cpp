@@ -65,7 +65,7 @@ bool is_allowed(Seen seen, std::uint64_t& memory) {
 
 bool are_states_allowed(const Cluster& cluster) {
   std::uint64_t all = 0;
-  for (const std::uint64_t shown : cluster.states<std::uint64_t>()) all = mix(all, shown);
+  for (const std::uint64_t& shown : cluster.states<std::uint64_t>()) all = mix(all, shown);
   for (const Adder& adder : cluster.states<Adder>()) all = mix(all, static_cast<std::uint64_t>(adder.sum));
   return is_allowed({}, all);
 }

@@ -80,7 +80,8 @@ bool SyscallBuffer::map_memory(Thread& thread) {
 
 void SyscallBuffer::note_use(int descriptor) {
   const auto found = std::ranges::find(recent_, descriptor, &RecentDescriptor::number);
-  (found != recent_.end() ? *found : recent_.emplace_back()) = {descriptor, ++calls_};
+  RecentDescriptor& entry = found != recent_.end() ? *found : recent_.emplace_back();
+  entry = {descriptor, ++calls_};
 }
 
 void SyscallBuffer::learn_from(Kernel& kernel, Thread& thread) {

@@ -58,7 +58,7 @@ C_LIBRARIES = {
 # The system's include directory cannot be on the path, because it is for another architecture.
 LIBRARY_HEADERS = ["CLI", "fmt", "nlohmann", "xxhash.h", "xxh3.h"]
 
-COMPILE = ["-std=c++20", "-fwasm-exceptions", "-ffp-contract=off", "-DFMT_HEADER_ONLY", "-DXXH_INLINE_ALL", "-I$root",
+COMPILE = ["-std=c++23", "-fwasm-exceptions", "-ffp-contract=off", "-DFMT_HEADER_ONLY", "-DXXH_INLINE_ALL", "-I$root",
            "-DFMT_CONSTEVAL=",  # the native build checks format strings, and fmt 9 cannot with this Clang
            "-Wno-c++11-narrowing",  # size_t has 32 bits, and the native build cannot notice where that narrows
            "-isystem headers", *(f"-isystem $libraries/{name}" for name in ["", "lua5.1/src", "lua5.1/etc", "zlib"])]
