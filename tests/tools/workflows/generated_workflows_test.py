@@ -124,7 +124,7 @@ class GitHubTest(unittest.TestCase):
         workflow = yaml.safe_load((self.checkout / self.PROJECT_FILE).read_text())
         done = self.install_orrery(workflow)
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stdout, "lacks Orrery.*ORRERY_PACKAGE.*Debian 12")
+        self.assertRegex(done.stdout, "lacks Orrery.*ORRERY_PACKAGE.*Debian 13")
         (self.checkout / "subprojects").mkdir()
         (self.checkout / "subprojects/orrery.wrap").touch()
         self.assertEqual(self.install_orrery(workflow).returncode, 0)

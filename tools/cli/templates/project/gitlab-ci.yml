@@ -1,7 +1,7 @@
 # Builds the project and runs ci.sh. Orrery comes from subprojects/orrery.wrap, or from the package at the URL in the
 # CI/CD variable ORRERY_PACKAGE. That package must be built on the release of this job's image.
 test:
-  image: debian:12
+  image: gcc:16-trixie
   timeout: 90 minutes
   variables:
     RUNNER_SCRIPT_TIMEOUT: 85m  # a job that reaches its own limit uploads nothing
@@ -14,11 +14,11 @@ test:
       - .ccache/
   before_script:
     - apt-get update
-    - apt-get install -y --no-install-recommends ca-certificates curl git g++ meson ninja-build pkg-config python3
+    - apt-get install -y --no-install-recommends ca-certificates curl git meson ninja-build pkg-config python3
       ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev
     - |
       needed="Set the CI/CD variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
-      needed="$needed on Debian 12, or put Orrery's Git URL in subprojects/orrery.wrap."
+      needed="$needed on Debian 13, or put Orrery's Git URL in subprojects/orrery.wrap."
       if [ -n "$ORRERY_PACKAGE" ]; then
         if ! curl -fsSL -o /tmp/orrery.deb "$ORRERY_PACKAGE" || ! apt-get install -y /tmp/orrery.deb; then
           printf '%s\n' "Orrery could not be installed. $needed" >&2

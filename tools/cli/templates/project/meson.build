@@ -1,5 +1,6 @@
 project('echo', 'cpp', version: '0.1.0', meson_version: '>=1.0.0',
-  default_options: ['cpp_std=c++20', 'warning_level=3', 'buildtype=debugoptimized'])
+  default_options: ['warning_level=3', 'buildtype=debugoptimized'])
+add_project_arguments('-std=c++23', language: 'cpp')  # Meson 1.0 has no cpp_std=c++23
 
 # If subprojects/orrery.wrap exists, use it even when Orrery is also installed.
 if import('fs').is_file('subprojects/orrery.wrap')

@@ -12,19 +12,19 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: debian:12
+    container: gcc:16-trixie
     timeout-minutes: 90
     steps:
       - name: Install what the build needs
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git g++ meson ninja-build pkg-config python3 \
+          apt-get install -y --no-install-recommends ca-certificates curl git meson ninja-build pkg-config python3 \
             ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev
       - uses: actions/checkout@v7
       - name: Install Orrery
         run: |
           needed="Set the repository variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
-          needed="$needed on Debian 12, or put Orrery's Git URL in subprojects/orrery.wrap."
+          needed="$needed on Debian 13, or put Orrery's Git URL in subprojects/orrery.wrap."
           if [ -n "$PACKAGE" ]; then
             if ! curl -fsSL -o /tmp/orrery.deb "$PACKAGE" || ! apt-get install -y /tmp/orrery.deb; then
               printf '%s\n' "Orrery could not be installed. $needed" >&2

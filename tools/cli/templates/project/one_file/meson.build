@@ -1,4 +1,5 @@
-project('@NAME@', 'cpp', meson_version: '>=1.0.0', default_options: ['cpp_std=c++20', 'warning_level=3'])
+project('@NAME@', 'cpp', meson_version: '>=1.0.0', default_options: ['warning_level=3'])
+add_project_arguments('-std=c++23', language: 'cpp')  # Meson 1.0 has no cpp_std=c++23
 
 # If subprojects/orrery.wrap exists, use it even when Orrery is also installed.
 if import('fs').is_file('subprojects/orrery.wrap')
