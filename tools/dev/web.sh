@@ -4,16 +4,20 @@
 page=${root:?source tools/dev/setup.sh first}/tools/teach/web/page
 wasm_tools=$root/build-wasm-tools
 
-# provide_page_packages: Node.js and the npm packages of the page.
+# provide_page_packages: the npm packages of the page. Exits with 2 if Node.js is too old.
 provide_page_packages() {
-  command -v npm >/dev/null || ensure_packages nodejs npm
-  command -v npm >/dev/null || { say "not found: npm"; exit 2; }
+  local version
+  version=$(node -p 'parseInt(process.versions.node)' 2>/dev/null) || version=0
+  if [ "$version" -lt "${node_version:?}" ] || ! command -v npm >/dev/null; then
+    say "not found: Node.js $node_version or later, with npm"
+    exit 2
+  fi
   [ ! -d "$page/node_modules" ] || [ "$page/package-lock.json" -nt "$page/node_modules" ] || return 0
   say "installing the npm packages of the page"
   (cd -- "$page" && npm ci --no-audit --no-fund --loglevel=error >&2) && touch "$page/node_modules"
 }
 
-# provide_emscripten: puts em++ on PATH. It comes from conda-forge, because Debian 12's lacks much of the C++20 library.
+# provide_emscripten: puts em++ on PATH. It comes from conda-forge, because Debian 12's lacks much of the C++23 library.
 provide_emscripten() {
   local prefix=$wasm_tools/emscripten-4.0.9
   if [ ! -e "$prefix/installed" ]; then

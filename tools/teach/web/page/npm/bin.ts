@@ -19,7 +19,7 @@ const worker = new Worker(new URL("command.js", import.meta.url), {
 });
 worker.on("message", ({ fd, bytes }: TerminalText) => (fd === 1 ? process.stdout : process.stderr).write(bytes));
 worker.on("error", (error) => {
-  console.error(`orrery: internal error in orrery: ${error.message}`);
+  console.error(`orrery: internal error in orrery: ${error instanceof Error ? error.message : String(error)}`);
   process.exitCode = internalError;
 });
 worker.on("exit", (status) => { process.exitCode ??= status; });

@@ -10,7 +10,7 @@ const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const out = (...parts) => join(wasm, "npm", ...parts);
 rmSync(out(), { recursive: true, force: true });
 
-const bundle = { bundle: true, packages: "external", platform: "node", format: "esm", target: "node18", outdir: out("bin") };
+const bundle = { bundle: true, packages: "external", platform: "node", format: "esm", target: "node26", outdir: out("bin") };
 await build({ ...bundle, entryPoints: { orrery: here("bin.ts") }, banner: { js: "#!/usr/bin/env node" } });
 await build({ ...bundle, entryPoints: { command: here("command.ts"), "markdown-it": here("markdown_it.ts") } });
 cpSync(join(wasm, "orrery-node.js"), out("bin/orrery-node.cjs"));
@@ -41,7 +41,7 @@ writeFileSync(out("package.json"), JSON.stringify({
   type: "module",
   bin: { orrery: "bin/orrery.js" },
   exports: { "./markdown-it": "./bin/markdown-it.js" },
-  engines: { node: ">=20" },
+  engines: { node: ">=26" },
   dependencies: Object.fromEntries(["@resvg/resvg-wasm", "@viz-js/viz"].map((name) => [name, devDependencies[name]])),
 }, null, 2));
 const packed = execFileSync("npm", ["pack", "--silent"], { cwd: out(), encoding: "utf8" }).trim();
