@@ -6,7 +6,6 @@ node_sources = files(
   'node_process.cpp',
   'runtime.cpp',
   'scheduler.cpp',
-  'task.cpp',
   'topology.cpp',
   'used_types.cpp',
   'user_code.cpp',

@@ -31,15 +31,6 @@ inline constexpr std::uint64_t reply_bit = 1;
 template <Use use, class... Messages>
 inline constexpr std::array<const Type*, sizeof...(Messages)> type_list{used_type<use, Messages>()...};
 
-/// For an argument inside a co_await expression.
-template <Use use, class T>
-[[nodiscard]] Message awaited_as(T&& value, std::uint64_t call_id = 0) {
-  static_assert(!has_coroutine_bugs || std::is_trivially_destructible_v<T>,
-                "g++ before 12.3 destroys a temporary struct twice inside co_await: store this message in a variable, "
-                "and pass that");
-  return used_as<use>(std::forward<T>(value), call_id);
-}
-
 }  // namespace detail
 
 class Node {
@@ -163,30 +154,32 @@ class Node {
   /// Runs `task` concurrently. It starts when the current task next waits or ends.
   void spawn(Task<> task);
   // These two run the callback as a task of its own, never before they have returned. A crash discards it.
-  Timer after(Duration delay, std::function<void()> callback, CallSite site = CallSite());
+  Timer after(Duration delay, std::function<void()> callback, CallSite site = CallSite::current());
   /// Calls back when all records appended so far are durable, in the order of these calls.
-  void sync_then(std::function<void()> callback, CallSite site = CallSite());
+  void sync_then(std::function<void()> callback, CallSite site = CallSite::current());
 
   /// The oldest unread message of one of these types, or an empty Received after the timeout.
   template <class... Messages>
-  detail::AwaitMessage<Messages...> receive(Duration timeout = detail::no_timeout, CallSite site = CallSite()) {
+  detail::AwaitMessage<Messages...> receive(Duration timeout = detail::no_timeout,
+                                            CallSite site = CallSite::current()) {
     return {scheduler(), WaitKind::message, site, timeout, detail::type_list<Use::received, Messages...>};
   }
   /// Sends the request once. Gives its reply, or an empty Received after the timeout. Late replies are discarded.
   template <class Reply, class Request>
-  detail::AwaitMessage<Reply> call(NodeId to, Request&& request, Duration timeout, CallSite site = CallSite()) {
+  detail::AwaitMessage<Reply> call(NodeId to, Request&& request, Duration timeout,
+                                   CallSite site = CallSite::current()) {
     detail::AwaitMessage<Reply> wait(scheduler(), WaitKind::reply, site, timeout, detail::type_list<Use::reply, Reply>);
-    wait.outgoing = detail::awaited_as<Use::sent>(std::forward<Request>(request), next_call_id());
+    wait.outgoing = detail::used_as<Use::sent>(std::forward<Request>(request), next_call_id());
     wait.callee = to;
     return wait;
   }
   /// Gives the replies in their order of arrival, when all have arrived or after the timeout.
   template <class Reply, class Request>
   detail::AwaitReplies<Reply> call_all(const std::vector<NodeId>& to, Request&& request, Duration timeout,
-                                       CallSite site = CallSite()) {
+                                       CallSite site = CallSite::current()) {
     detail::AwaitReplies<Reply> wait(scheduler(), WaitKind::all_replies, site, timeout,
                                      detail::type_list<Use::reply, Reply>);
-    wait.outgoing = detail::awaited_as<Use::sent>(std::forward<Request>(request), next_call_id());
+    wait.outgoing = detail::used_as<Use::sent>(std::forward<Request>(request), next_call_id());
     wait.callees = to;
     wait.replies_needed = to.size();
     return wait;
@@ -194,31 +187,30 @@ class Node {
   /// Gives the first `size` replies, by default those of a majority, or none at all after the timeout.
   template <class Reply, class Request>
   detail::AwaitReplies<Reply> call_quorum(const std::vector<NodeId>& to, Request&& request, Duration timeout,
-                                          std::optional<std::size_t> size = {}, CallSite site = CallSite()) {
+                                          std::optional<std::size_t> size = {}, CallSite site = CallSite::current()) {
     detail::AwaitReplies<Reply> wait = call_all<Reply>(to, std::forward<Request>(request), timeout, site);
     wait.kind = WaitKind::quorum;
     wait.replies_needed = size.value_or(to.size() / 2 + 1);
     return wait;
   }
-  detail::AwaitNothing sleep(Duration time, CallSite site = CallSite()) {
+  detail::AwaitNothing sleep(Duration time, CallSite site = CallSite::current()) {
     return {scheduler(), WaitKind::time, site, time};
   }
   /// Waits until another task of this node makes the condition true. Gives false after the timeout.
   template <std::predicate Condition>
-  detail::AwaitCondition until(Condition condition, Duration timeout = detail::no_timeout, CallSite site = CallSite()) {
-    static_assert(!detail::has_coroutine_bugs || std::is_trivially_destructible_v<Condition>,
-                  "g++ before 12.3 destroys a lambda's captures twice inside co_await: capture by reference");
+  detail::AwaitCondition until(Condition condition, Duration timeout = detail::no_timeout,
+                               CallSite site = CallSite::current()) {
     detail::AwaitCondition wait(scheduler(), WaitKind::condition, site, timeout);
     wait.is_true = std::move(condition);
     return wait;
   }
   /// Waits until all records appended so far are durable.
-  detail::AwaitNothing sync(CallSite site = CallSite()) { return {scheduler(), WaitKind::disk, site}; }
+  detail::AwaitNothing sync(CallSite site = CallSite::current()) { return {scheduler(), WaitKind::disk, site}; }
   /// append(), then sync().
   template <class Record>
-  detail::AwaitNothing persist(Record&& record, CallSite site = CallSite()) {
+  detail::AwaitNothing persist(Record&& record, CallSite site = CallSite::current()) {
     detail::AwaitNothing wait = sync(site);
-    wait.outgoing = detail::awaited_as<Use::record>(std::forward<Record>(record));
+    wait.outgoing = detail::used_as<Use::record>(std::forward<Record>(record));
     return wait;
   }
 

@@ -254,8 +254,8 @@ void TaskScheduler::destroy_tasks() {
 std::vector<std::string> TaskScheduler::describe() const {
   std::vector<std::string> phrases;
   for (const Suspended& each : suspended_) {
-    const std::string_view path = each.wait->site.file;
-    phrases.push_back(fmt::format("waits at {}:{} for {}", path.substr(path.rfind('/') + 1), each.wait->site.line,
+    const std::string_view path = each.wait->site.file_name();
+    phrases.push_back(fmt::format("waits at {}:{} for {}", path.substr(path.rfind('/') + 1), each.wait->site.line(),
                                   awaited_text(*each.wait, runtime_.topology())));
   }
   if (phrases.empty()) phrases.emplace_back("has finished all its tasks");

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <coroutine>
-#include <cstddef>
 #include <exception>
 #include <optional>
 #include <type_traits>
@@ -17,12 +16,7 @@ namespace detail {
 
 class TaskScheduler;
 
-class PromiseBase {
- public:
-  // NOLINTNEXTLINE(misc-new-delete-overloads): the sized operator delete is its partner
-  [[nodiscard]] static void* operator new(std::size_t size);
-  static void operator delete(void* frame, std::size_t size);
-
+struct PromiseBase {
   struct ResumeCaller : std::suspend_always {
     std::coroutine_handle<> caller;
     [[nodiscard]] std::coroutine_handle<> await_suspend(std::coroutine_handle<>) const noexcept { return caller; }
@@ -33,18 +27,7 @@ class PromiseBase {
 
   std::coroutine_handle<> caller = std::noop_coroutine();
   std::exception_ptr exception;
-
- protected:
-  /// Throws unless `frame` is what operator new has just returned. GCC bug 106188 gives some coroutines a wrong handle.
-  static void check_frame(const void* frame);
 };
-
-/// Whether the compiler has GCC bugs 106188 and 99576. Debian 12's does.
-#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ * 100 + __GNUC_MINOR__ < 1203
-inline constexpr bool has_coroutine_bugs = true;
-#else
-inline constexpr bool has_coroutine_bugs = false;
-#endif
 
 template <class T>
 struct Promise : PromiseBase {
@@ -63,11 +46,7 @@ class [[nodiscard]] Task {
  public:
   struct promise_type : detail::Promise<T> {
     promise_type() = default;  // an aggregate would be initialized from the coroutine's arguments
-    Task get_return_object() {
-      const auto frame = std::coroutine_handle<promise_type>::from_promise(*this);
-      if constexpr (detail::has_coroutine_bugs) this->check_frame(frame.address());
-      return Task(frame);
-    }
+    Task get_return_object() { return Task(std::coroutine_handle<promise_type>::from_promise(*this)); }
   };
 
   /// The task runs as an ordinary call until it first waits, so a loop over tasks that never wait uses no stack.

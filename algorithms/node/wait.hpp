@@ -4,6 +4,7 @@
 #include <coroutine>
 #include <cstdint>
 #include <functional>
+#include <source_location>
 #include <span>
 #include <utility>
 #include <vector>
@@ -16,12 +17,7 @@ class TaskScheduler;
 
 inline constexpr Duration no_timeout = Duration::max();
 
-/// As a default argument, the place of the call. Clang 14 has no std::source_location.
-struct CallSite {
-  explicit CallSite(const char* in = __builtin_FILE(), unsigned at = __builtin_LINE()) : file(in), line(at) {}
-  const char* file;
-  unsigned line;
-};
+using CallSite = std::source_location;
 
 struct Arrival {
   NodeId from = no_node;

@@ -50,13 +50,13 @@ class Replicated {
 /// Finds the leader, and gives the result of the command, which is applied once however often it must be sent. After
 /// the timeout it gives nothing, and the command may still be applied at any later time.
 template <class Machine, class Command>
-auto submit(Node& node, Command&& command, Duration timeout, detail::CallSite site = detail::CallSite()) {
+auto submit(Node& node, Command&& command, Duration timeout, detail::CallSite site = detail::CallSite::current()) {
   using Plain = std::remove_cvref_t<Command>;
   if constexpr (detail::AppliesCommand<Machine, Plain>) {
     static_cast<void>(&detail::is_command_of<Machine, Plain>);
     return detail::result_of<detail::ResultOf<Machine, Plain>>(
         detail::submit_command(node, &detail::machine_tag<Machine>,
-                               detail::awaited_as<detail::Use::record>(std::forward<Command>(command)), timeout, site));
+                               detail::used_as<detail::Use::record>(std::forward<Command>(command)), timeout, site));
   } else {
     static_assert(std::is_void_v<Machine>,
                   "the state machine needs `Result apply(const Command&)` for this command, where Result is a struct "
@@ -80,7 +80,7 @@ struct Lease {
 
 /// Waits for the lock, and gives nothing after the timeout.
 Task<std::optional<Lease>> acquire(Node& node, std::string_view lock, Duration length, Duration timeout,
-                                   detail::CallSite site = detail::CallSite());
+                                   detail::CallSite site = detail::CallSite::current());
 /// Sends one request. If that is lost, the lock is free when the lease has expired.
 void release(Node& node, const Lease& lease);
 
