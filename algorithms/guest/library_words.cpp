@@ -54,9 +54,8 @@ std::string words_for_maintainers(std::string_view system, std::string_view even
       "The library is Canonical's C Raft, libraft {}, unmodified from its package. Each server is one struct raft. Its "
       "struct raft_io and struct raft_fsm (network, disk, clock, randomness, state machine) are simulated. ",
       hosted_version(system));
-  const auto call = std::find_if(raft_calls.begin(), raft_calls.end(), [&](const LibraryCall& each) {
-    return event.find(each.event) != std::string_view::npos;
-  });
+  const auto call = std::find_if(raft_calls.begin(), raft_calls.end(),
+                                 [&](const LibraryCall& each) { return event.contains(each.event); });
   if (call != raft_calls.end()) {
     std::string in(call->call);
     // Later versions call their messages RAFT_APPEND_ENTRIES and so on.

@@ -25,9 +25,7 @@ void add_for(std::vector<StatisticSpec>& specs, const StatisticSpec& spec, std::
     specs.back().title.replace(in_title, place.size(), name);
 }
 
-bool is_form(const StatisticSpec& spec) {
-  return spec.name.find(fact_place) != std::string::npos || spec.name.find(workload_place) != std::string::npos;
-}
+bool is_form(const StatisticSpec& spec) { return spec.name.contains(fact_place) || spec.name.contains(workload_place); }
 
 StatisticSpec spec_of(const MeasureSpec& measure) {
   const bool counted = measure.kind == MeasureSpec::Kind::count || measure.kind == MeasureSpec::Kind::total;

@@ -147,7 +147,7 @@ class ActionWords {
     if (verb_.empty() || whom_ == nullptr) return std::nullopt;
     std::vector<std::string> parts = before_;
     const std::string whom = line_of(*whom_);
-    const bool of_link = verb_ == "isolate" && whom.find("->") != std::string::npos;
+    const bool of_link = verb_ == "isolate" && whom.contains("->");
     parts.push_back(fmt::format("\"{}\": {}", of_link ? "cut" : verb_, whom));
     parts.insert(parts.end(), after_.begin(), after_.end());
     if (probability_ != nullptr)

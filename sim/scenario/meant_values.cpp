@@ -48,8 +48,8 @@ std::optional<Sides> sides_of(std::string_view text) {
       result.sides.emplace_back();
       continue;
     }
-    if (kBetweenNames.find(text.front()) != std::string_view::npos) {
-      if (std::string_view("([{").find(text.front()) != std::string_view::npos) result.sides.emplace_back();
+    if (kBetweenNames.contains(text.front())) {
+      if (std::string_view("([{").contains(text.front())) result.sides.emplace_back();
       text.remove_prefix(1);
       continue;
     }

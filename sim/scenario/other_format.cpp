@@ -99,7 +99,7 @@ std::optional<std::string> member_line(std::string_view line, char separator) {
   const std::string_view key = sim::trimmed(line.substr(0, end), blanks);
   const std::string_view value = line.substr(end + 1);
   const auto is_of_key = [](char c) {
-    return sim::is_letter(c) || sim::is_digit(c) || std::string_view("_-.$").find(c) != std::string_view::npos;
+    return sim::is_letter(c) || sim::is_digit(c) || std::string_view("_-.$").contains(c);
   };
   if (key.empty() || !std::ranges::all_of(key, is_of_key)) return std::nullopt;
   if (separator == ':' && !value.empty() && value.front() != ' ' && value.front() != '\t') return std::nullopt;

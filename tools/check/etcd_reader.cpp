@@ -254,8 +254,8 @@ class EtcdReader::File {
       return {Told::partial, tells_revision ? revision : 0, false, {}, std::move(told.answer.member)};
     }
     if (!told.refusal.empty()) {
-      const bool is_future = told.refusal.find("future rev") != std::string::npos;
-      if (!is_future && told.refusal.find("has been compacted") == std::string::npos)
+      const bool is_future = told.refusal.contains("future rev");
+      if (!is_future && !told.refusal.contains("has been compacted"))
         cursor_.fail(told.place, fmt::format("expected a \"ClientError\" about a compacted or future revision, got "
                                              "\"{}\"; other errors belong in \"Error\"",
                                              told.refusal));

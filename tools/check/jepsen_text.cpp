@@ -31,7 +31,7 @@ bool is_type_at(std::string_view line, std::size_t at) {
   for (const std::string_view type : types) {
     if (!line.substr(at).starts_with(type)) continue;
     const std::size_t end = at + type.size();
-    return end == line.size() || blanks.find(line[end]) != std::string_view::npos;
+    return end == line.size() || blanks.contains(line[end]);
   }
   return false;
 }
@@ -39,7 +39,7 @@ bool is_type_at(std::string_view line, std::size_t at) {
 /// If the line has no operation, `process` is npos.
 FoundOperation find_operation(std::string_view line) {
   for (std::size_t at = line.find(':', 1); at != std::string_view::npos; at = line.find(':', at + 1)) {
-    if (blanks.find(line[at - 1]) == std::string_view::npos || !is_type_at(line, at)) continue;
+    if (!blanks.contains(line[at - 1]) || !is_type_at(line, at)) continue;
     const std::size_t last = line.find_last_not_of(blanks, at - 1);
     if (last == std::string_view::npos) return {};
     const std::size_t before = line.find_last_of(blanks, last);
@@ -62,7 +62,7 @@ class JepsenTextReader {
       const std::string_view line = cursor_.rest();
       const FoundOperation found = find_operation(line);
       const std::string_view head = line.substr(0, found.process == std::string_view::npos ? 0 : found.process);
-      if (found.process != std::string_view::npos && (!is_log || head.find(logger_) != std::string_view::npos)) {
+      if (found.process != std::string_view::npos && (!is_log || head.contains(logger_))) {
         const bool is_of_etcd = is_etcd_head(head);
         is_etcd = is_etcd && is_of_etcd;
         operation(found, is_of_etcd);
@@ -144,7 +144,7 @@ std::string_view jepsen_logger_in(std::string_view text) {
   // Both logger names also appear in stack traces, where more text follows them.
   for (std::size_t at = text.find(new_logger); at != std::string_view::npos; at = text.find(new_logger, at + 1))
     if (text.substr(at + new_logger.size()).find_first_of(": \t") == 0) return new_logger;
-  return text.find(old_logger) == std::string_view::npos ? std::string_view() : old_logger;
+  return !text.contains(old_logger) ? std::string_view() : old_logger;
 }
 
 void read_jepsen_text(Cursor& cursor, RawHistory& raw) { JepsenTextReader(cursor, raw).read(); }

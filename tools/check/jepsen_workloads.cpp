@@ -32,8 +32,8 @@ constexpr std::array telling_operations = std::to_array<TellingOperation>(
 
 /// Spares most files from being parsed twice.
 bool may_have_telling_operation(std::string_view text) {
-  return std::ranges::any_of(
-      telling_operations, [&](const TellingOperation& each) { return text.find(each.name) != std::string_view::npos; });
+  return std::ranges::any_of(telling_operations,
+                             [&](const TellingOperation& each) { return text.contains(each.name); });
 }
 
 /// Keywords become strings, and sets become lists.

@@ -46,8 +46,7 @@ char first_but(std::string_view passed_over, std::string_view text) {
 void read_format(Cursor& cursor, RawHistory& raw) {
   const std::string_view text = cursor.rest();
   const char first = cursor.peek();
-  const bool is_array =
-      first == '[' && std::string_view("{#;(]").find(first_but(" \t\r\n", text.substr(1))) != std::string_view::npos;
+  const bool is_array = first == '[' && std::string_view("{#;(]").contains(first_but(" \t\r\n", text.substr(1)));
   if (first == '{' || is_array) {
     const char inside = first_but(" \t\r\n,[{", text);  // distinguishes JSON from EDN
     if (inside == '"' || inside == '\'' || inside == '}' || inside == ']') return read_json(cursor, raw);
@@ -57,8 +56,7 @@ void read_format(Cursor& cursor, RawHistory& raw) {
   if (text.starts_with("```"))
     cursor.fail("the file contains a Markdown code fence: remove the lines that start with ```");
   const std::string_view line = text.substr(0, text.find('\n'));
-  if (!jepsen_logger_in(text).empty() || line.find(":in") != std::string_view::npos)
-    return read_jepsen_text(cursor, raw);
+  if (!jepsen_logger_in(text).empty() || line.contains(":in")) return read_jepsen_text(cursor, raw);
   cursor.fail_expected(
       "a history: JSON ({\"process\": ...}), EDN ({:process ...}), or Jepsen's history.txt or jepsen.log");
 }

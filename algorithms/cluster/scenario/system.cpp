@@ -102,8 +102,7 @@ Options options_at(const SystemSetup& setup, Options options, NodeId node, std::
   const auto own = setup.per_node.find(node);
   if (own == setup.per_node.end()) return options;
   for (const OptionSpec& spec : balancing::option_specs())
-    if (own->second.contains(spec.name) && spec.nodes.find(kind) != std::string::npos)
-      spec.store(&options, own->second.at(spec.name));
+    if (own->second.contains(spec.name) && spec.nodes.contains(kind)) spec.store(&options, own->second.at(spec.name));
   check_options(options);
   return options;
 }

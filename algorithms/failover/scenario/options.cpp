@@ -307,7 +307,7 @@ void read_local_options(Config& config, const SystemSetup& setup, const std::vec
     Options& options = config.node_options[node.value];
     if (const auto own = setup.per_node.find(node); own != setup.per_node.end())
       for (const OptionSpec& spec : option_specs())
-        if (own->second.contains(spec.name) && spec.nodes.find(kind) != std::string::npos)
+        if (own->second.contains(spec.name) && spec.nodes.contains(kind))
           spec.store(&options, own->second.at(spec.name));
     check_options(options);
     // The handlers read these two in every mode, but they are declared to have no effect in these.

@@ -24,8 +24,7 @@ template <class Config, class Check>
     if (std::ranges::count(setup.servers, node) > 0) kind = "servers";
     Config own = common;
     for (const OptionSpec& spec : specs)
-      if (values.contains(spec.name) && spec.nodes.find(kind) != std::string::npos)
-        spec.store(&own.options, values.at(spec.name));
+      if (values.contains(spec.name) && spec.nodes.contains(kind)) spec.store(&own.options, values.at(spec.name));
     check(own.options);
     configs.at(node.value) = std::make_shared<const Config>(std::move(own));
   }

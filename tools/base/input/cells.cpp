@@ -37,7 +37,7 @@ std::vector<std::string_view> cells_of(std::string_view line, std::string_view s
       if (line[at] == quote) quote = '\0';
     } else if (!over && (line[at] == '"' || line[at] == '\'') && trimmed(line.substr(begin, at - begin)).empty()) {
       quote = line[at];
-    } else if (over || separators.find(line[at]) != std::string_view::npos) {
+    } else if (over || separators.contains(line[at])) {
       cells.push_back(trimmed(line.substr(begin, at - begin)));
       begin = at + 1;
     }

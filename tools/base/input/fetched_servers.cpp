@@ -28,7 +28,7 @@ std::string cache_directory() {
 
 std::optional<std::string> fetched_server(const std::string& source) {
   std::error_code failed;
-  if (source.find('=') == std::string::npos ||
+  if (!source.contains('=') ||
       source.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789=._") != std::string::npos ||
       std::filesystem::exists(source, failed))
     return std::nullopt;

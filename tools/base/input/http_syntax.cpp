@@ -58,7 +58,7 @@ Body body_after(std::string_view head, bool answers_head) {
 
 Chunks read_chunks(std::string_view body) {
   Chunks chunks;
-  for (std::string_view rest = body; rest.find('\n') != std::string_view::npos; rest = body.substr(chunks.size)) {
+  for (std::string_view rest = body; rest.contains('\n'); rest = body.substr(chunks.size)) {
     const auto length = sim::number_in<std::size_t>(rest.substr(0, rest.find_first_of("; \t\r\n")), 16);
     chunks.is_malformed = !length;
     if (!length || *length > rest.size()) break;

@@ -51,7 +51,7 @@ std::string list_of(const std::string& values) {
 }
 
 bool mentions(const sim::Plan& plan, const std::string& keyword) {
-  return label_of(plan).find(keyword) != std::string::npos || plan.name.find(keyword) != std::string::npos;
+  return label_of(plan).contains(keyword) || plan.name.contains(keyword);
 }
 
 /// Loads the container images of the selected scenarios, and notes if a saved run used other binaries.

@@ -52,7 +52,7 @@ struct ArrayReader : nlohmann::json_sax<nlohmann::json> {
 /// Whether text that starts with [ continues like a JSON array, unlike `[::1]:80`.
 bool goes_on_as_array(std::string_view text) {
   const std::string_view inside = trimmed(text.substr(1));
-  if (inside.empty() || std::string_view("\"[{]").find(inside.front()) != std::string_view::npos) return true;
+  if (inside.empty() || std::string_view("\"[{]").contains(inside.front())) return true;
   const std::size_t digits = std::min(inside.find_first_not_of("+-.0123456789eE"), inside.size());
   const std::string_view behind = trimmed(inside.substr(digits));
   return digits > 0 && (behind.empty() || behind.front() == ',');
@@ -72,7 +72,7 @@ std::optional<std::vector<std::string>> array_in(std::string_view text) {
   const std::string_view inside = trimmed(text.substr(1, text.size() - 2));
   if (inside.starts_with('\'') && !text.ends_with(']')) throw NoList("the list begins with [ but has no closing ]");
   const bool is_closed = text.find(']') == text.size() - 1;
-  if (!inside.starts_with('\'') && (!is_closed || inside.find(',') == std::string_view::npos)) return std::nullopt;
+  if (!inside.starts_with('\'') && (!is_closed || !inside.contains(','))) return std::nullopt;
   return names_in(inside.ends_with(',') ? inside.substr(0, inside.size() - 1) : inside);
 }
 
@@ -92,7 +92,7 @@ bool is_object(std::string_view text) {
   text = trimmed(text);
   if (!text.starts_with('{')) return false;
   const std::string_view inside = trimmed(text.substr(1), blanks);
-  return inside.empty() || std::string_view("\"'\n").find(inside.front()) != std::string_view::npos;
+  return inside.empty() || std::string_view("\"'\n").contains(inside.front());
 }
 
 /// The key column of a table whose header names it. Returns nothing if each line is a key. Throws NoList if there is a

@@ -49,7 +49,7 @@ constexpr std::array foreign_kinds{
 /// OpenDocument type are stored uncompressed.
 std::string_view office_file(std::string_view bytes) {
   if (!bytes.starts_with("PK\x03\x04"sv)) return "";
-  const auto names = [&](std::string_view part) { return bytes.find(part) != std::string_view::npos; };
+  const auto names = [&](std::string_view part) { return bytes.contains(part); };
   if (names("xl/workbook.") || names("application/vnd.oasis.opendocument.spreadsheet"))
     return "is an Excel or LibreOffice workbook; save the column or sheet that you need as plain text or CSV";
   if (names("word/document.xml") || names("application/vnd.oasis.opendocument.text"))

@@ -40,7 +40,7 @@ std::string version_in(std::string_view text) {
   for (std::size_t at = text.find_first_of(digits); at != std::string_view::npos; at = text.find_first_of(digits, at)) {
     const std::size_t end = std::min(text.find_first_not_of("0123456789.", at), text.size());
     const std::string_view number = text.substr(at, text.find_last_of(digits, end - 1) + 1 - at);
-    if (number.find('.') != std::string_view::npos) return std::string(number);
+    if (number.contains('.')) return std::string(number);
     at = end;
   }
   return {};

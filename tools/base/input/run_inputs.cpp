@@ -16,7 +16,7 @@ std::set<std::filesystem::path>& own_outputs() {
 bool has_own_schema(const std::filesystem::path& file) {
   constexpr std::size_t beginning_bytes = 32;
   std::error_code failed;
-  return is_regular_file(file, failed) && read_beginning(file, beginning_bytes).find("\"orrery.") != std::string::npos;
+  return is_regular_file(file, failed) && read_beginning(file, beginning_bytes).contains("\"orrery.");
 }
 
 bool is_own_output(const std::filesystem::path& path) {

@@ -14,7 +14,7 @@ namespace {
 constexpr std::string_view word_separators = " \t\r\n";
 constexpr std::string_view name_letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
 
-bool is_in(char letter, std::string_view letters) { return letters.find(letter) != std::string_view::npos; }
+bool is_in(char letter, std::string_view letters) { return letters.contains(letter); }
 
 /// Whether the text at this position is a whole name or path, or the leading directories of a path.
 bool stands_alone(std::string_view word, std::size_t at, std::size_t size) {

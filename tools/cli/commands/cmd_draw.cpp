@@ -145,8 +145,7 @@ int draw_command(Console& console, DrawOptions options) {
   const Drawing drawing = own ? *own : drawing_of(scenario ? &*scenario : nullptr, options.words);
   if (picture && !own) check_taken(options.words, *drawing.view);
   check_presentation(options.words, subjects);
-  if (options.as != nullptr && options.as->takes.find(" show ") != std::string_view::npos)
-    check_entries_match(drawing, subjects, &console);
+  if (options.as != nullptr && options.as->takes.contains(" show ")) check_entries_match(drawing, subjects, &console);
   if (options.as != nullptr) warn_of_unmatched_names(drawing, subjects, console);
   if (picture)
     draw_to(options.output, drawing, subjects, &console);

@@ -45,7 +45,7 @@ std::uint64_t age_and_size(const char* path) {
 int add_object(dl_phdr_info* object, std::size_t, void* into) {
   auto& sum = *static_cast<std::uint64_t*>(into);
   const std::string_view name = object->dlpi_name;
-  if (name.find("vdso") != std::string_view::npos) return 0;  // part of the kernel, which varies by machine
+  if (name.contains("vdso")) return 0;  // part of the kernel, which varies by machine
   std::uint64_t own = 0;
   for (std::size_t i = 0; i < object->dlpi_phnum && own == 0; ++i) {
     const ElfW(Phdr)& segment = object->dlpi_phdr[i];

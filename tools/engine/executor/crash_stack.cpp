@@ -37,8 +37,7 @@ std::string source_of_address(const char* address) {
 
 /// Frames between the event loop and the user's code, which have long names and explain nothing.
 bool is_plumbing(std::string_view frame) {
-  return frame.find("orrery::detail::") != std::string_view::npos ||
-         frame.find("std::function<") != std::string_view::npos;
+  return frame.contains("orrery::detail::") || frame.contains("std::function<");
 }
 
 }  // namespace
@@ -86,7 +85,7 @@ std::string CrashStack::text() const {
     if (address == previous) continue;  // recursion
     // All but the first are return addresses, which may belong to the line after the call.
     const std::string source = source_of_address(previous == nullptr ? address : address - 1);
-    if (source.find("orrery::sim::World::") != std::string::npos && previous != nullptr) break;
+    if (source.contains("orrery::sim::World::") && previous != nullptr) break;
     for (const std::string_view line : sim::parts_of(source, '\n'))
       if (!line.empty() && !is_plumbing(line))
         text += fmt::format("  {}\n", visible(line.substr(0, line.find(" at ??"))));

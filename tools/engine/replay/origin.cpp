@@ -73,7 +73,7 @@ void read_or_report(const std::string& place, const Read& read) try {
 /// The project's own sources, which are what usually changes.
 InputStates project_sources(InputStates files) {
   std::erase_if(files, [](const auto& each) {
-    const auto is_in = [&](const char* directory) { return each.first.find(directory) != std::string::npos; };
+    const auto is_in = [&](const char* directory) { return each.first.contains(directory); };
     return !each.first.starts_with("{cwd}/") || !each.second.starts_with("file ") || is_in("/node_modules/") ||
            is_in("/lib/python") || is_in("/__pycache__/");
   });

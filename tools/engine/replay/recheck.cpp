@@ -151,8 +151,7 @@ class Rechecker {
     const std::vector<std::string>& expected = saved_.plan.expect.violates;
     if (!result_.origin.claim.empty()) return failure.claim == result_.origin.claim && !has_other_cause(failure);
     return expected.empty() || std::ranges::any_of(expected, [&](const std::string& each) {
-             return failure.claim == each ||
-                    (failure.claim == "crash" && failure.evidence.find(each) != std::string::npos);
+             return failure.claim == each || (failure.claim == "crash" && failure.evidence.contains(each));
            });
   }
 

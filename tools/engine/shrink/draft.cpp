@@ -175,8 +175,8 @@ Draft Draft::without_mutants() const {
 std::vector<std::string> Draft::counts() const {
   std::vector<std::string> names;
   for (const OptionSpec& option : system_->options)
-    if (option.kind == OptionKind::count && option.min > 0 && option.name != "nodes" &&
-        option.name.find('.') == std::string::npos && kept_["system"].value(option.name, Json()) != option.min)
+    if (option.kind == OptionKind::count && option.min > 0 && option.name != "nodes" && !option.name.contains('.') &&
+        kept_["system"].value(option.name, Json()) != option.min)
       names.push_back(option.name);
   return names;
 }

@@ -196,7 +196,7 @@ void pass::remove_nodes(Reduction& reduction) {
     for (const Json& fault : faults_in(file)) {
       bool named = false;
       for (std::size_t gone = i + 2; gone <= nodes.get<std::size_t>(); ++gone)
-        named = named || fault.dump().find(fmt::format("n{}", gone)) != std::string::npos;
+        named = named || fault.dump().contains(fmt::format("n{}", gone));
       if (!named) faults.push_back(fault);
     }
     return with_faults(std::move(file), std::move(faults));

@@ -30,11 +30,11 @@ bool is_redis_warning(std::string_view line) {
 }
 
 bool has_error_level(std::string_view line) {
-  if (line.find(" # ") != std::string_view::npos && is_redis_warning(line)) return true;
+  if (line.contains(" # ") && is_redis_warning(line)) return true;
   constexpr std::array levels{"ERROR",     "FATAL",  "PANIC",   "CRITICAL", "SEVERE",      "[ERR]",
                               "[error]",   "[crit]", "[alert]", " E | ",    "level=error", R"("level":"error")",
                               R"("s":"E")"};
-  return std::ranges::any_of(levels, [&](const char* level) { return line.find(level) != std::string_view::npos; });
+  return std::ranges::any_of(levels, [&](const char* level) { return line.contains(level); });
 }
 
 /// The line's first words without digits. Times, addresses and IDs do not make a new kind.

@@ -19,7 +19,7 @@ constexpr std::string_view traceback_heading = "Traceback (most recent call last
 constexpr std::uint32_t interpreter_writes_min = 3;
 
 bool has_any_part(std::string_view line, std::initializer_list<std::string_view> parts) {
-  return std::ranges::any_of(parts, [&](std::string_view part) { return line.find(part) != std::string_view::npos; });
+  return std::ranges::any_of(parts, [&](std::string_view part) { return line.contains(part); });
 }
 
 bool has_any_prefix(std::string_view line, std::initializer_list<std::string_view> prefixes) {

@@ -28,7 +28,7 @@ bool is_panic_line(std::string_view line) {
 /// Recognizes the crash reports of net/http, Gin, Echo, Rust, the JVM and the sanitizers. The process may survive one,
 /// or be the child of a process that does.
 bool is_report(std::string_view line) {
-  const auto has = [&](std::string_view part) { return line.find(part) != std::string_view::npos; };
+  const auto has = [&](std::string_view part) { return line.contains(part); };
   const std::size_t undefined = line.find(": runtime error: ");  // after FILE:LINE:COLUMN
   return has(": panic serving ") || (has("[Recovery] ") && has(" panic recovered:")) || has("[PANIC RECOVER] ") ||
          (line.starts_with("thread '") && has(" panicked at ")) ||
@@ -53,8 +53,7 @@ bool is_crash_signal(int signal) {
 
 /// The first line about an exception of Python, the JVM or Node.js.
 bool begins_exception(std::string_view line) {
-  return line.find("Traceback (most") != std::string_view::npos || line.starts_with("Exception in thread ") ||
-         sim::trimmed(line) == "^";
+  return line.contains("Traceback (most") || line.starts_with("Exception in thread ") || sim::trimmed(line) == "^";
 }
 
 bool is_interpreter(std::string_view name) {
@@ -66,7 +65,7 @@ bool mentions_network_error(std::string_view line) {
                              "onnection reset",   "ConnectionError", "psycopg2.OperationalError",
                              "timed out",         "ETIMEDOUT",       "TimeoutError",
                              "HTTP Error 5",      "not connect"};
-  return std::ranges::any_of(parts, [&](const char* part) { return line.find(part) != std::string_view::npos; });
+  return std::ranges::any_of(parts, [&](const char* part) { return line.contains(part); });
 }
 
 /// The script of a Python frame as a command names it: `File "/app/ping.py", line 3` gives `ping.py`.
@@ -78,7 +77,7 @@ std::string_view script_of(std::string_view frame) {
 
 bool names_script(std::string_view command, std::string_view script) {
   return !script.empty() && std::ranges::any_of(std::string_view(" /;'\""), [&](char before) {
-    return command.find(before + std::string(script)) != std::string_view::npos;
+    return command.contains(before + std::string(script));
   });
 }
 

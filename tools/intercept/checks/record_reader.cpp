@@ -15,7 +15,7 @@ using RecordKind = PrintedRecord::Kind;
 
 constexpr int wrapping_max = 12;
 
-bool mentions(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+bool mentions(std::string_view text, std::string_view part) { return text.contains(part); }
 
 /// Spares most lines from being parsed.
 bool may_have_record(std::string_view text) {

@@ -89,7 +89,7 @@ std::optional<bool> take_greeting(const Options& options, std::string& came) {
   if (first == 0 || (has_two && second == 0)) return std::nullopt;
   const std::string replies = came.substr(0, first + second);
   came.erase(0, replies.size());
-  return replies.find("slave") == std::string::npos && (options.password.empty() || !replies.starts_with('-'));
+  return !replies.contains("slave") && (options.password.empty() || !replies.starts_with('-'));
 }
 
 std::string request_for(const Options& options, const Message& command, NodeId client) {

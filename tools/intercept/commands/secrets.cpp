@@ -21,7 +21,7 @@ bool has_secret_name(const std::filesystem::path& path) {
 
 bool is_library_file(const std::string& path) {
   return path == "/etc/ssl/openssl.cnf" || path.starts_with("/usr/lib") || path.starts_with("/usr/share/") ||
-         path.find("/node_modules/") != std::string::npos || path.find("/lib/python") != std::string::npos;
+         path.contains("/node_modules/") || path.contains("/lib/python");
 }
 
 constexpr auto secret_words = std::to_array<std::string_view>(
@@ -31,7 +31,7 @@ constexpr auto secret_words = std::to_array<std::string_view>(
 bool assigns_secret(std::string_view line) {
   constexpr std::size_t value_length_min = 6;
   return std::ranges::any_of(secret_words, [&](std::string_view word) {
-    if (line.find(word) == std::string_view::npos) return false;
+    if (!line.contains(word)) return false;
     const std::string_view rest = line.substr(line.find(word) + word.size());
     const std::string_view between = rest.substr(0, rest.find_first_not_of(" \"':="));
     const std::string_view value =
@@ -48,15 +48,15 @@ bool has_url_with_password(std::string_view line) {
   if (scheme_end == std::string_view::npos) return false;
   line.remove_prefix(scheme_end + 3);
   const std::string_view authority = line.substr(0, line.find_first_of("/ \"'"));
-  return authority.find('@') != std::string_view::npos && authority.find(':') < authority.find('@');
+  return authority.contains('@') && authority.find(':') < authority.find('@');
 }
 
 }  // namespace
 
 std::string sign_of_secret(const std::filesystem::path& path, std::string_view text) {
   if (text.empty() || is_library_file(path)) return {};
-  const bool is_text = text.find('\0') == std::string_view::npos;
-  if (is_text && text.find("PRIVATE KEY-----") != std::string_view::npos) return "it contains a private key";
+  const bool is_text = !text.contains('\0');
+  if (is_text && text.contains("PRIVATE KEY-----")) return "it contains a private key";
   if (has_secret_name(path) || path.stem() == "secrets" || sim::contains(secret_words, path.stem().native()))
     return "files of this name often hold credentials";
   std::string lower(is_text ? text : "");

@@ -57,7 +57,7 @@ bool is_web_port(std::uint16_t port, const Words& call) {
 bool is_client_call(const Words& call) {
   return sim::has_word("curl etcdctl mongo mongosh mysql pg_isready psql redis-cli sleep valkey-cli wget",
                        call.front()) ||
-         call.front().find("wait-for") != std::string::npos;
+         call.front().contains("wait-for");
 }
 
 bool has_host_name(const ProgramNode& node, std::string_view host) {
@@ -229,7 +229,7 @@ Clients clients_for(const std::vector<ProgramNode>& nodes) {
               {name, server.port, is_web_port(server.port, server.call), server.is_port_guessed});
     } else if (value_after(server.call, "--cluster-enabled") == "yes") {
       clients.left_out.push_back({"clients", server.names, "Orrery's clients are not set up for Redis Cluster"});
-    } else if (password.find('$') != std::string::npos || (store.client == "redis" && password != store.password)) {
+    } else if (password.contains('$') || (store.client == "redis" && password != store.password)) {
       clients.left_out.push_back({"clients", server.names, "Orrery's clients do not have its password"});
     } else if (!store.client.empty() && store.client != server.protocol->client) {
       clients.left_out.push_back(

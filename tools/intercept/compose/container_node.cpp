@@ -30,7 +30,7 @@ std::string ready_line(const std::vector<std::string>& check) {
   if (check.empty()) return "none";
   // A shell reads the line anyway. Quoting is needed only to protect what looks like a placeholder.
   const bool is_script = check.size() == 3 && check[0] == "/bin/sh" && check[1] == "-c";
-  return is_script && check[2].find('{') == std::string::npos ? check[2] : container_line(check);
+  return is_script && !check[2].contains('{') ? check[2] : container_line(check);
 }
 
 /// Relative to `{cwd}`, so that the project can move, unless the two have only the root in common.

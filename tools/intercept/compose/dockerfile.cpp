@@ -138,7 +138,7 @@ void add_copied(const std::string& text, const fs::path& context, Stage& stage) 
   for (std::size_t i = 0; i + 1 < words.size(); ++i) {
     const fs::path outside = context / words[i];
     std::error_code failed;
-    if (words[i].find("://") != std::string::npos) stage.build_steps.push_back("ADD " + text);
+    if (words[i].contains("://")) stage.build_steps.push_back("ADD " + text);
     if (!fs::exists(outside, failed)) continue;  // a glob pattern or a URL
     fs::path to = inside(stage, words.back());
     const bool is_directory = fs::is_directory(outside, failed);

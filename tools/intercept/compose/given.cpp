@@ -33,8 +33,8 @@ std::string placed(std::string_view word, bool is_first, const fs::path& here) {
   const std::size_t begin = is_first ? 0 : word.rfind('=') + 1;
   const std::string path(word.substr(begin));
   std::error_code failed;
-  if (path.empty() || quoted_word(path) != path || fs::path(path).is_absolute() ||
-      (is_first && path.find('/') == std::string::npos) || !fs::is_regular_file(here / path, failed))
+  if (path.empty() || quoted_word(path) != path || fs::path(path).is_absolute() || (is_first && !path.contains('/')) ||
+      !fs::is_regular_file(here / path, failed))
     return std::string(word);
   return fmt::format("{}'{{cwd}}/{}'", word.substr(0, begin), fs::path(path).lexically_normal().generic_string());
 }
@@ -49,7 +49,7 @@ std::string with_places(std::string_view command, const fs::path& here) {
     const std::string_view word = command.substr(0, command.find(' '));
     command.remove_prefix(word.size());
     result += placed(word, is_first, here);
-    is_first = is_first && (word == "exec" || word.find('=') != std::string_view::npos);
+    is_first = is_first && (word == "exec" || word.contains('='));
   }
   return result;
 }
@@ -57,7 +57,7 @@ std::string with_places(std::string_view command, const fs::path& here) {
 /// Whether the argument looks like node names with a command, even if it is malformed.
 bool is_command(const std::string& given) {
   std::error_code failed;
-  return given.find('=') != std::string::npos && !fs::exists(given, failed);
+  return given.contains('=') && !fs::exists(given, failed);
 }
 
 /// An option that takes `NAME=COMMAND`, for error messages.
@@ -81,10 +81,8 @@ ProgramNode program_node_of(const std::string& given, const CommandOption& optio
   if (option.name == "--suite") return {names, std::string(command)};
   if (option.name != "--programs" && calls_test_runner(command))
     return {names,
-            fmt::format(
-                "cd '{{cwd}}' && {}{}",
-                command.find("pytest") == std::string_view::npos ? "" : "export PYTEST_ADDOPTS=--junitxml={junit} && ",
-                command)};
+            fmt::format("cd '{{cwd}}' && {}{}",
+                        !command.contains("pytest") ? "" : "export PYTEST_ADDOPTS=--junitxml={junit} && ", command)};
   return {names, with_places(command, here)};
 }
 
@@ -130,7 +128,7 @@ SortedArguments sorted_arguments(const ProgramArguments& arguments, const fs::pa
   std::ranges::copy(arguments.files, std::back_inserter(sorted.files));
   const auto add_jobs = [&](const std::vector<std::string>& values, std::string_view option, ProgramNode::Role role) {
     for (const std::string& each : values)
-      if (each.find('=') == std::string::npos)
+      if (!each.contains('='))
         sorted.jobs.push_back({each, option, role});
       else
         sorted.commands.emplace_back(program_node_of(each, {option, job_forms}, here)).role = role;
@@ -193,7 +191,7 @@ ProgramNodes import_compose(std::istream& in, const SortedArguments& sorted, con
 bool calls_test_runner(std::string_view command) {
   constexpr std::array runners{"pytest ", " -m unittest ", " go test ", " --test ", " npm test ", " cargo test "};
   const std::string words = fmt::format(" {} ", command);
-  return std::ranges::any_of(runners, [&](const char* each) { return words.find(each) != std::string::npos; });
+  return std::ranges::any_of(runners, [&](const char* each) { return words.contains(each); });
 }
 
 GivenPrograms given_programs(std::istream& in, const ProgramArguments& given, const fs::path& here) {

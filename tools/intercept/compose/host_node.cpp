@@ -152,7 +152,7 @@ void configure_on_host(const HostService& host, const fs::path& here, ProgramNod
       project.sources.insert(mount.source);
     else if (mount.type == Mount::Type::content)
       node.options["files"][mount.inside.substr(1)] = mount.source;
-    else if (call.find(own_place(mount.inside)) != std::string::npos)
+    else if (call.contains(own_place(mount.inside)))
       node.command += fmt::format("mkdir -p {}; ", own_place(mount.inside));
   node.command += configuration + call;
   if (service.build) project.sources.insert(service.build->context);

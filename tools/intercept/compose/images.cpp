@@ -32,7 +32,7 @@ constexpr std::array images = std::to_array<Image>({
 
 std::string last_component(const fs::path& path) { return path.filename().string(); }
 
-bool is_from_bitnami(const Service& service) { return service.image.find("bitnami") != std::string::npos; }
+bool is_from_bitnami(const Service& service) { return service.image.contains("bitnami"); }
 
 bool is_read_by_entry_point(const Service& service, const std::string& variable) {
   const Image* const image = known_image(service.image);

@@ -172,8 +172,6 @@ void to_long_syntax(JsonValue& file, const fs::path& folder) {
     }
 }
 
-bool is_remote_context(std::string_view context) {
-  return context.find("://") != std::string_view::npos || context.starts_with("git@");
-}
+bool is_remote_context(std::string_view context) { return context.contains("://") || context.starts_with("git@"); }
 
 }  // namespace orrery::tools

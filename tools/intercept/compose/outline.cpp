@@ -44,7 +44,7 @@ std::vector<std::string> options_in_redis_variables(const Service& service, cons
   };
   const std::string flags = variable("ARGS") + " " + variable("EXTRA_FLAGS");
   for (const std::string_view word : sim::words_in(flags)) options.emplace_back(word);
-  if (service.image.find("bitnami") == std::string::npos) return options;
+  if (!service.image.contains("bitnami")) return options;
   add("--requirepass", variable("PASSWORD"));
   add("--requirepass", std::string(trimmed(mounted_text(service, variable("PASSWORD_FILE")))));
   add("--port", variable("PORT_NUMBER"));
@@ -91,7 +91,7 @@ std::vector<std::string> equivalent_call(const Service& service, std::vector<std
       for (const char* prefix : {"REDIS_", "VALKEY_"})
         std::ranges::copy(options_in_redis_variables(service, prefix), std::back_inserter(words));
     }
-  if (words.size() > 1 && words.front().find("entrypoint") != std::string::npos) words.erase(words.begin());
+  if (words.size() > 1 && words.front().contains("entrypoint")) words.erase(words.begin());
   const auto file = std::ranges::find_if(words, [](const std::string& word) { return word.ends_with(".conf"); });
   if (file != words.end() && (words.front() == "redis-server" || words.front() == "valkey-server"))
     std::ranges::copy(options_in_redis_file(mounted_text(service, *file)), std::back_inserter(words));

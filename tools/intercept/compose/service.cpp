@@ -194,7 +194,7 @@ class ServiceReader {
           service_.ports.push_back(port_of(*port));
     const std::string mode = scalar_in(value_, "network_mode", "a mode");
     service_.uses_host_network = mode == "host";
-    if (mode.find(':') != std::string::npos)
+    if (mode.contains(':'))
       service_.obstacles.push_back(
           fmt::format("`network_mode: {}` is not supported; use service names instead of localhost", mode));
   }

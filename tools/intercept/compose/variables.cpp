@@ -113,7 +113,7 @@ std::string Variables::value_of(std::string_view inside) {
   const bool or_empty = rest.starts_with(':');
   if (or_empty) rest.remove_prefix(1);
   const char wanted = rest.empty() ? '\0' : rest.front();
-  const bool is_known = wanted == '\0' ? !or_empty : std::string_view("-+?").find(wanted) != std::string_view::npos;
+  const bool is_known = wanted == '\0' ? !or_empty : std::string_view("-+?").contains(wanted);
   if (name.empty() || !is_known)
     throw BadText(
         fmt::format("${{{}}} is not a valid variable reference: expected ${{NAME}}, ${{NAME:-default}}, "

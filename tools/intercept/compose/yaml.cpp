@@ -167,8 +167,7 @@ class YamlStream {
           scalar.style == YAML_PLAIN_SCALAR_STYLE && (scalar.plain_implicit != 0 || tag == override_tag);
       value.kind = is_plain && is_null(value.text) ? Kind::null : Kind::string;
       if (is_plain && sim::has_word("True TRUE False FALSE", value.text)) value.text = sim::lower_case(value.text);
-      if (value.text.find('\0') != std::string::npos)
-        fail(value, "a string with a NUL byte cannot be passed to a program");
+      if (value.text.contains('\0')) fail(value, "a string with a NUL byte cannot be passed to a program");
     } else if (event.is(YAML_SEQUENCE_START_EVENT)) {
       anchor = text_of(event->data.sequence_start.anchor);
       tag = text_of(event->data.sequence_start.tag);

@@ -97,7 +97,7 @@ std::optional<std::string> GdbConnection::receive() {
 void GdbConnection::send(std::string_view packet) {
   std::string escaped;
   for (const char byte : packet) {
-    const bool is_special = std::string_view("$#}*").find(byte) != std::string_view::npos;
+    const bool is_special = std::string_view("$#}*").contains(byte);
     if (is_special) escaped += '}';
     escaped += is_special ? static_cast<char>(byte ^ 0x20) : byte;
   }

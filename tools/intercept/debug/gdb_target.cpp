@@ -58,8 +58,7 @@ std::string read_gdb_registers(const Thread& thread) {
 /// Replaces what would be markup, or not ASCII.
 std::string plain_xml(std::string text) {
   std::ranges::replace_if(
-      text, [](char each) { return each < ' ' || std::string_view("<>&\"").find(each) != std::string_view::npos; },
-      '?');
+      text, [](char each) { return each < ' ' || std::string_view("<>&\"").contains(each); }, '?');
   return text;
 }
 

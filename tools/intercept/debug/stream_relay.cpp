@@ -47,7 +47,7 @@ bool has_host_member(const Epoll& epoll, const struct stat& file) {
   constexpr unsigned minor_bits = 20;
   const std::string member =
       fmt::format(" ino:{:x} sdev:{:x}\n", file.st_ino, major(file.st_dev) << minor_bits | minor(file.st_dev));
-  return content_of(fmt::format("/proc/self/fdinfo/{}", epoll.descriptor())).find(member) != std::string::npos;
+  return content_of(fmt::format("/proc/self/fdinfo/{}", epoll.descriptor())).contains(member);
 }
 
 }  // namespace

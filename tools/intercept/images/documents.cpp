@@ -38,7 +38,7 @@ std::vector<std::string> Document::keys() const {
   if (!is_null() && !value_->is_object()) fail("an object");
   std::vector<std::string> all;
   for (auto member = value_->begin(); member != value_->end(); ++member) {
-    if (member.key().find('\0') != std::string::npos) fail("keys without a zero byte");
+    if (member.key().contains('\0')) fail("keys without a zero byte");
     all.push_back(member.key());
   }
   return all;
@@ -55,7 +55,7 @@ std::string Document::text() const {
   if (is_null()) return {};
   if (!value_->is_string()) fail("a string");
   std::string result = value_->get<std::string>();
-  if (result.find('\0') != std::string::npos) fail("a string without a zero byte");
+  if (result.contains('\0')) fail("a string without a zero byte");
   return result;
 }
 

@@ -100,7 +100,7 @@ void FileTree::add(FileEntry entry, const ByteStream& contents) {
 void FileTree::add_layer_entry(const FileEntry& entry, const ByteStream& contents) {
   std::string path = checked_entry_path(entry.path);
   // AUFS has directories with such names for its own use. Their contents are hidden like any other whiteout's.
-  if (!path.starts_with(whiteout_prefix) && path.find("/.wh.") == std::string::npos) return add(entry, contents);
+  if (!path.starts_with(whiteout_prefix) && !path.contains("/.wh.")) return add(entry, contents);
   files_.add(1);
   if (name_part(path).starts_with(whiteout_prefix)) whiteouts_.push_back(std::move(path));
 }

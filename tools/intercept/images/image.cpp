@@ -99,7 +99,7 @@ std::shared_ptr<const ContainerImage> load_image(const std::string& source) {
     return tools::BadInput(fmt::format("{}: {}", tools::visible(source), error.what()));
   };
   try {
-    if (source.find('\0') != std::string::npos) throw tools::BadInput("expected a name without a zero byte");
+    if (source.contains('\0')) throw tools::BadInput("expected a name without a zero byte");
     if (!image) image = std::make_shared<const ContainerImage>(image_store::load_source(source));
   } catch (const tools::BadInput& error) {
     throw with_source(error);

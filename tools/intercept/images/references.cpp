@@ -17,7 +17,7 @@ bool is_letter_or_digit(char letter) { return is_lower_or_digit(letter) || (lett
 
 bool is_registry(std::string_view text) {
   return (text.starts_with('[') || is_letter_or_digit(text.front())) && std::ranges::all_of(text, [](char letter) {
-           return is_letter_or_digit(letter) || std::string_view(".-:[]").find(letter) != std::string_view::npos;
+           return is_letter_or_digit(letter) || std::string_view(".-:[]").contains(letter);
          });
 }
 
@@ -69,7 +69,7 @@ std::optional<Reference> parse_reference(std::string_view text) {
     text = text.substr(0, colon);
   }
   if (!is_repository(text)) return std::nullopt;
-  if (reference.registry == "docker.io" && text.find('/') == std::string_view::npos) reference.repository = "library/";
+  if (reference.registry == "docker.io" && !text.contains('/')) reference.repository = "library/";
   reference.repository += text;
   if (reference.version.empty()) reference.version = ":latest";
   return reference;

@@ -77,7 +77,7 @@ std::variant<ImagePath, Reference> parse_source(const std::string& source) {
   const bool must_be_path = is_written_as_path(source);
 
   if (const std::optional<ImagePath> found = existing_path(source)) {
-    const bool has_slash = source.find('/') != std::string::npos;
+    const bool has_slash = source.contains('/');
     const bool is_meant = found->tag.empty() ? has_slash || is_clearly_image(found->path)  //
                                              : found->form == SourceForm::layout;
     if (must_be_path || !reference || is_meant) return *found;

@@ -22,7 +22,7 @@ std::size_t indent_of_line(std::string_view line) { return std::min(line.find_fi
 /// The size of `notes_test.go:13:` at the start of the text, or 0.
 std::size_t go_location_size(std::string_view text) {
   const std::string_view word = text.substr(0, text.find(' '));
-  return word.find(".go:") != std::string_view::npos && word.ends_with(':') ? word.size() : 0;
+  return word.contains(".go:") && word.ends_with(':') ? word.size() : 0;
 }
 
 }  // namespace
@@ -140,7 +140,7 @@ void GoTestReader::begin_message(std::string_view text, std::size_t indent) {
 /// Testify prints a table, with a tab before each column and a label in the first line of each section.
 void GoTestReader::continue_message(std::string_view text) {
   text = sim::trimmed(text, " ");
-  if (skip_prefix(text, "\t") && text.find('\t') != std::string_view::npos) {
+  if (skip_prefix(text, "\t") && text.contains('\t')) {
     const std::string_view label = sim::trimmed(text.substr(0, text.find('\t')));
     if (!label.empty()) skips_section_ = label == "Error Trace:" || label == "Test:";
     text.remove_prefix(text.find('\t') + 1);

@@ -30,7 +30,7 @@ Value value_of(Validity validity) {
 std::string edn_key(const std::string& name) {
   const auto all_are = [&](std::string_view besides, int (*is)(int)) {
     return !name.empty() && std::ranges::all_of(name, [&](char each) {
-      return is(static_cast<unsigned char>(each)) != 0 || besides.find(each) != std::string_view::npos;
+      return is(static_cast<unsigned char>(each)) != 0 || besides.contains(each);
     });
   };
   if (all_are(".", std::isdigit)) return name;

@@ -26,13 +26,13 @@ std::string program_not_found(std::string_view line) {
   if (is_env ? !line.ends_with(": No such file or directory") : !is_shell) return {};
   line = line.substr(0, line.rfind(": "));
   const std::size_t begin = line.rfind(": ");
-  if (begin == std::string_view::npos || (!is_env && line.find("sh: ") == std::string_view::npos)) return {};
+  if (begin == std::string_view::npos || (!is_env && !line.contains("sh: "))) return {};
   return std::string(line.substr(begin + 2));
 }
 
 /// Knows the messages of OpenSSL (and so of Python, Node.js and curl), Go, Java and rustls.
 bool rejects_new_certificate(std::string_view line) {
-  const auto has = [line](std::string_view text) { return line.find(text) != std::string_view::npos; };
+  const auto has = [line](std::string_view text) { return line.contains(text); };
   return has("NotYetValid") || has("NotValidYet") || has("certificate is not yet valid") ||
          (has("x509: certificate") && has(" is before "));
 }

@@ -51,7 +51,7 @@ std::vector<std::string> environment_of(const Config& config, NodeId self, const
 
 /// A node with an image names the host's directories only to mount them, which takes their real paths.
 std::string with_directories(std::string text, bool has_image) {
-  if (text.find("{cwd}") == std::string::npos && text.find("{drivers}") == std::string::npos) return text;
+  if (!text.contains("{cwd}") && !text.contains("{drivers}")) return text;
   const FixedPaths paths;
   const auto seen = [&](const std::string& real) { return has_image ? real : paths.fixed(real); };
   text = sim::replaced(std::move(text), "{cwd}/..", tools::project_directory() + "/..");

@@ -52,7 +52,7 @@ void check_service_options(const Config& config, NodeId node) {
   if (options.hostname.size() > host_name_max) throw OptionError("hostname", "expected at most 64 characters");
   for (const std::string& alias : aliases_in(config.plans.at(node).aliases)) check_host_name("aliases", alias);
   for (const auto& [name, value] : options.environment)
-    if (name.empty() || name.find('=') != std::string::npos)
+    if (name.empty() || name.contains('='))
       throw OptionError("environment", fmt::format("expected the name of a variable, found \"{}\"", name));
   if (!options.stop_signal.empty() && !signal_called(options.stop_signal))
     throw OptionError("stop_signal",

@@ -220,7 +220,7 @@ Parts bind(const SystemSetup& setup) {
     const sim::Violation* const violation = simulated.violation();
     if (hangs.empty() && violation != nullptr && violation->claim == answers_property)
       remarks.signature = signature_of_line(park->answers().cause_of_trouble(violation->node, violation->at));
-    if (!hangs.empty() && remarks.signature.find(hangs.front().cause) == std::string::npos)
+    if (!hangs.empty() && !remarks.signature.contains(hangs.front().cause))
       remarks.signature += (remarks.signature.empty() ? "" : "; ") + hangs.front().cause;
   };
   if (config->options.addressing == Addressing::ordinal)

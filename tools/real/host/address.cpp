@@ -21,8 +21,7 @@ Address Address::parse(std::string_view text, std::string_view place) {
   const std::string port(colon == std::string_view::npos ? "" : text.substr(colon + 1));
   const bool bracketed = name.starts_with('[') && name.ends_with(']');
   if (bracketed) name = name.substr(1, name.size() - 2);
-  if (name.empty() || (!bracketed && name.find(':') != std::string::npos) ||
-      sim::number_in<std::uint16_t>(port).value_or(0) == 0)
+  if (name.empty() || (!bracketed && name.contains(':')) || sim::number_in<std::uint16_t>(port).value_or(0) == 0)
     throw tools::BadInput(fmt::format(R"({}: expected HOST:PORT such as 127.0.0.1:7001 or [::1]:7001, found "{}")",
                                       place, tools::visible(text)));
   addrinfo wanted{};

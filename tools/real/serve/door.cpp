@@ -95,7 +95,7 @@ bool Door::serve_caller(Callers::iterator at) {
   } else if (!caller.dialogue && callers_.size() > callers_max_ && !connection.input().empty()) {
     if (!std::exchange(caller.client.closing, true))
       connection.output() += error_reply("ERR max number of clients reached");
-  } else if (caller.dialogue || connection.input().find('\n') != std::string_view::npos) {
+  } else if (caller.dialogue || connection.input().contains('\n')) {
     if (!caller.dialogue)
       caller.dialogue = service_.open([this, at](std::string_view replies) {
         put_in_protocol(at->connection->output(), replies, at->client.protocol);

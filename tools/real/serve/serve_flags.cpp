@@ -117,7 +117,7 @@ std::vector<ListedNode> nodes_of(const ServeFlags& flags, const System& system, 
   for (const std::string& each : tools::names_of(list)) {
     const std::string_view name = std::string_view(each).substr(0, each.find('='));
     const std::string_view address = std::string_view(each).substr(std::min(each.size(), name.size() + 1));
-    if (name.empty() || (address.empty() && name.find(':') != std::string_view::npos))
+    if (name.empty() || (address.empty() && name.contains(':')))
       throw BadInput(fmt::format(R"({}: expected NAME=HOST:PORT such as n1=127.0.0.1:7001, found "{}")", list.name,
                                  visible(each)));
     nodes.push_back({std::string(sim::trimmed(name)), std::string(sim::trimmed(address))});
@@ -179,7 +179,7 @@ std::string secret_of(const ServeFlags& flags, tools::Console& console) {
   if (flags.secret_file.empty()) return {};
   const std::string text = tools::plain_input(console.in, flags.secret_file);
   const std::string_view secret = sim::trimmed(text, " \t\n");
-  if (secret.size() < least || secret.size() > most || secret.find('\n') != std::string_view::npos)
+  if (secret.size() < least || secret.size() > most || secret.contains('\n'))
     throw BadInput(fmt::format(
         "{}: expected one line of {} to {} characters, such as the output of `head -c 24 /dev/urandom | base64`",
         flags.secret_file, least, most));

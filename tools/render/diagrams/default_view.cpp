@@ -74,7 +74,7 @@ bool needs_space_time(const ViewOptions& options) {
 }
 
 bool can_honor(const View& view, const ViewOptions& options) {
-  return (!options.from && options.nodes.empty()) || view.takes.find(" from ") != std::string_view::npos;
+  return (!options.from && options.nodes.empty()) || view.takes.contains(" from ");
 }
 
 /// The view of the state records on which the run's violation was found, or null.

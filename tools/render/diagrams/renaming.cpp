@@ -59,9 +59,7 @@ void rename_json_strings(nlohmann::ordered_json& value, const DisplayNames& name
 }
 
 void rename_in_body(JsonText& body, const DisplayNames& names) {
-  const auto occurs = [&](const auto& name) {
-    return name.first != name.second && body.text().find(name.first) != std::string::npos;
-  };
+  const auto occurs = [&](const auto& name) { return name.first != name.second && body.text().contains(name.first); };
   if (std::ranges::none_of(names, occurs)) return;
   nlohmann::ordered_json value = body.parse();
   rename_json_strings(value, names);

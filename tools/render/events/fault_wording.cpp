@@ -55,7 +55,7 @@ std::string with_links_in_words(const std::string& operands) {
   std::vector<std::string> words;
   for (const std::string_view word : sim::words_in(operands)) {
     const std::size_t arrow = word.find("->");
-    const bool is_both_ways = word.find("<->") != std::string_view::npos;
+    const bool is_both_ways = word.contains("<->");
     if (arrow == std::string_view::npos) {
       words.emplace_back(word);
       continue;

@@ -157,7 +157,7 @@ RecordSubject subject_of_violation(const TraceFile& trace) {
     return has_labeled_messages(trace) ? RecordSubject::other : RecordSubject::lock;
   if ((property == "programs.lock" || property == "programs.history") && has_fact_of_type(trace, printed_hold_fact))
     return RecordSubject::lock;
-  const bool is_scenarios_own = property.find('.') == std::string::npos && property != "crash";
+  const bool is_scenarios_own = !property.contains('.') && property != "crash";
   return is_scenarios_own && changes_fields(trace, record->event) ? RecordSubject::state : RecordSubject::other;
 }
 

@@ -26,9 +26,7 @@ std::string with_spaces(std::string name) {
 
 std::string timer_text(const std::string& name) {
   return with_spaces(name) +
-         (name.ends_with("timeout") || name.starts_with("timeout_") || name.find("timer") != std::string::npos
-              ? ""
-              : " timer");
+         (name.ends_with("timeout") || name.starts_with("timeout_") || name.contains("timer") ? "" : " timer");
 }
 
 std::string result_text(const Operation& operation, const OperationStep& step) {

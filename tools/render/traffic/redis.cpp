@@ -79,7 +79,7 @@ class RespReader {
     const std::optional<std::string_view> data = resp::take_bulk(rest_, static_cast<std::uint64_t>(length));
     if (!data) fail(Decoded::Status::incomplete);
     const std::string text = text_or_size(data.value_or(""));
-    const bool is_plain = !text.empty() && (text.starts_with('{') || text.find(' ') == std::string::npos);
+    const bool is_plain = !text.empty() && (text.starts_with('{') || !text.contains(' '));
     return is_plain ? text : fmt::format("\"{}\"", text);
   }
 
@@ -98,7 +98,7 @@ class RespReader {
     const std::string_view text = line();
     if (!is_ok() || text.empty()) return {};
     const resp::Element header = resp::parse_header(text);
-    const auto is_one_of = [&](std::string_view types) { return types.find(header.type) != std::string_view::npos; };
+    const auto is_one_of = [&](std::string_view types) { return types.contains(header.type); };
     has_error_ = has_error_ || is_one_of("-!");
     if (is_one_of("+-:,(")) return escaped(header.text);
     if (is_one_of("$=!")) return bulk(header);

@@ -298,7 +298,7 @@ std::string unexpected_text(const campaign::ScenarioTally& scenario, const Liste
   const std::string_view name = sim::subject_of(failed.id);
   if (sim::topic_of(failed.id) != sim::topics::property || is_assertion(name)) return text;
   if (!failed.doubt.remedy.empty()) return text + "; to reach it: " + failed.doubt.remedy;
-  if (name.find('.') == std::string_view::npos) return text;  // the scenario's own, which `describe` does not know
+  if (!name.contains('.')) return text;  // the scenario's own, which `describe` does not know
   return text + fmt::format("; for details: {} describe {}", program_name(), name);
 }
 

@@ -19,7 +19,7 @@ std::string markdown_text(std::string_view text) {
   std::string out;
   for (std::size_t i = 0; i < line.size(); ++i) {
     const bool within_word = i > 0 && i + 1 < line.size() && is_word_letter(line[i - 1]) && is_word_letter(line[i + 1]);
-    const bool is_mark = std::string_view("\\`*[]<>&#|~$").find(line[i]) != std::string_view::npos;
+    const bool is_mark = std::string_view("\\`*[]<>&#|~$").contains(line[i]);
     if (is_mark || (line[i] == '_' && !within_word)) out += '\\';
     out += line[i];
   }

@@ -19,7 +19,7 @@ namespace {
 std::string text_cell(std::string text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   const bool is_number = text.size() > 1 && text.find_first_not_of("0123456789.", 1) == std::string::npos;
-  if (first != std::string::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos &&
+  if (first != std::string::npos && std::string_view("=+-@").contains(text[first]) &&
       !(is_number && text.front() == '-'))
     text.insert(0, "'");
   if (text.find_first_of("\",;\t\r\n") == std::string::npos) return text;

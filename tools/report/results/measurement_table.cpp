@@ -36,7 +36,7 @@ std::string rough_number(double value) {
   int decimals = 0;
   for (double scaled = value; scaled > 0 && scaled < 100; scaled *= 10) ++decimals;
   std::string text = fmt::format("{:.{}f}", value, decimals);
-  while (text.find('.') != std::string::npos && (text.ends_with('0') || text.ends_with('.'))) text.pop_back();
+  while (text.contains('.') && (text.ends_with('0') || text.ends_with('.'))) text.pop_back();
   return text;
 }
 

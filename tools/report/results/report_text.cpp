@@ -244,7 +244,7 @@ void write_debugging_hint(Paragraph& paragraph, const Reported& reported) {
                                                     reported.reproduce, shell_word(node)));
   std::string command = reported.reproduce;
   const std::size_t verb = command.find(" run ");
-  if (verb == std::string::npos || command.find(" --events ") != std::string::npos) return;
+  if (verb == std::string::npos || command.contains(" --events ")) return;
   command = sim::replaced(command.replace(verb + 1, 3, "shell"), " --until ", " --at ");
   const std::vector<sim::NodeSetup>& nodes = result.plan->nodes;
   const bool has_program = first.violation.node != no_node && nodes[first.violation.node.value].kind() != "client";

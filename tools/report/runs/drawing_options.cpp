@@ -111,7 +111,7 @@ bool takes(const diagrams::View& view, const std::string& key) {
   if (key == "variants" || key == "show" || key == "build") return view.scenes != nullptr;
   if (key == "rename") return view.plot == nullptr;
   if (key == "hide" || key == "order") return takes(view, "nodes");
-  return view.takes.find(" " + key + " ") != std::string_view::npos;
+  return view.takes.contains(" " + key + " ");
 }
 
 std::string views_help() {
@@ -385,8 +385,7 @@ void check_taken(const DrawingWords& words, const diagrams::View& view) {
 }
 
 void refuse_drawing(const DrawingWords& words, const std::string& what, std::string_view takes) {
-  refuse_unless(words, what,
-                [&](const std::string& key) { return takes.find(" " + key + " ") != std::string_view::npos; });
+  refuse_unless(words, what, [&](const std::string& key) { return takes.contains(" " + key + " "); });
 }
 
 std::vector<std::string> curve_settings(const DrawingWords& words) {

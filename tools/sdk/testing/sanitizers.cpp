@@ -19,7 +19,7 @@ namespace orrery::tools {
 namespace {
 
 void abort_after_undefined_behavior() {
-  if (output_since_last_look().find(": runtime error: ") != std::string::npos) std::abort();
+  if (output_since_last_look().contains(": runtime error: ")) std::abort();
 }
 
 }  // namespace

@@ -69,7 +69,7 @@ std::string digest_text(std::string_view text) {
 /// Identifies this executable by its commit, or by its contents if it was not built from a commit.
 std::string program_identity() {
   std::string name = build_name();
-  const bool is_of_commit = name.find("-dirty") == std::string::npos && name.find("unknown") == std::string::npos;
+  const bool is_of_commit = !name.contains("-dirty") && !name.contains("unknown");
   return is_of_commit ? name : name + digest_text(read_file("/proc/self/exe").value_or(""));
 }
 

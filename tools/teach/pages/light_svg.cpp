@@ -28,9 +28,7 @@ constexpr std::array<UnseenTag, 4> kUnseenTags{{{"<!--", "-->"},
                                                 {"<title>", "</title>"},
                                                 {R"(<polygon fill="none" stroke="black" stroke-width="0")", "/>"}}};
 
-bool is_part_group(std::string_view tag) {
-  return tag.starts_with("<g id=") && tag.find(" transform=") == std::string_view::npos;
-}
+bool is_part_group(std::string_view tag) { return tag.starts_with("<g id=") && !tag.contains(" transform="); }
 
 std::optional<double> number_at(std::string_view& text) {
   double value = 0;
@@ -201,7 +199,7 @@ std::string without(const std::string& text, std::string_view part) {
 
 // Declares the font once for the whole SVG.
 std::string with_font_named_once(std::string svg) {
-  if (svg.find("<svg") == std::string::npos || svg.find(kSvgFont) == std::string::npos) return svg;
+  if (!svg.contains("<svg") || !svg.contains(kSvgFont)) return svg;
   svg = without(svg, kSvgFont);
   return svg.insert(svg.find("<svg") + 4, kSvgFont);
 }

@@ -324,7 +324,7 @@ std::size_t questions_of(const Recording& recording) {
 
 std::string pages_together(const std::string& title, const std::vector<PlacedSheet>& sheets) {
   constexpr std::string_view begin = "<header>", end = "</main>\n", source = "<img src=\"";
-  const bool of_students = !sheets.empty() && sheets.front().html.find(kNameAndDate) != std::string::npos;
+  const bool of_students = !sheets.empty() && sheets.front().html.contains(kNameAndDate);
   std::string body;
   if (of_students) body = fmt::format("<div class=\"handout\"><b>{}</b> Name <span></span></div>\n", escape_xml(title));
   for (const PlacedSheet& sheet : sheets) {

@@ -81,7 +81,7 @@ bool is_withheld(const diagrams::TraceHeader& header, const diagrams::TraceRecor
 bool is_space_time(const diagrams::View& view) { return &view == &diagrams::views().front(); }
 
 // Whether the view shows a point in time instead of an interval.
-bool is_of_moment(const diagrams::View& view) { return view.takes.find(" from ") == std::string_view::npos; }
+bool is_of_moment(const diagrams::View& view) { return !view.takes.contains(" from "); }
 
 // The start time of the last `count` drawn, non-repeated messages before `end`.
 TraceTime start_with(const RunModel& model, const ViewOptions& options, TraceTime end, std::size_t count) {

@@ -150,7 +150,7 @@ class Matcher {
         next = match_back_reference(at, pattern);
       } else {
         const std::string_view element = take_element(pattern);
-        if (!pattern.empty() && std::string_view("?*+-").find(pattern.front()) != std::string_view::npos)
+        if (!pattern.empty() && std::string_view("?*+-").contains(pattern.front()))
           return match_repeated(at, element, pattern, depth);
         if (has_element_at(at, element)) next = at + 1;
       }

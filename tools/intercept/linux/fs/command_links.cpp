@@ -43,7 +43,7 @@ bool needs_own_path(const std::filesystem::path& command) {
   if (command.filename().native().starts_with("python") && exists(command.parent_path() / "../pyvenv.cfg", failed))
     return true;
   const std::string start = tools::read_beginning(command, interpreter_line_max);
-  return start.starts_with("#!") && (start.substr(0, start.find('\n')) + " ").find("sh ") != std::string::npos;
+  return start.starts_with("#!") && (start.substr(0, start.find('\n')) + " ").contains("sh ");
 }
 
 std::string launcher_script(const std::filesystem::path& command) {
@@ -79,7 +79,7 @@ std::string node_search_path() {
 }
 
 void provide_command(const Sandbox& sandbox, const std::string& name) {
-  if (name.empty() || name.find('/') != std::string::npos) return;
+  if (name.empty() || name.contains('/')) return;
   if (std::optional<tools::InputLog>& log = tools::input_log()) log->commands.insert(name);
   const std::string command = tools::command_path(name);
   if (command.empty() || is_first_in_standard_path(command)) return;

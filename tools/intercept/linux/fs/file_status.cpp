@@ -38,12 +38,12 @@ FileStatus::FileStatus(Places places, InodeNumbers& inodes) : places_(std::move(
 /// program which compares them never takes a stale build for a current one.
 void FileStatus::keep_host_time(FileId id, const std::string& path, const struct stat& status) {
   inodes_.keep_across_reboots(status.st_dev);
-  const bool is_installed = !is_checked_out(places_, path) || path.find("/lib/python") != std::string::npos;
+  const bool is_installed = !is_checked_out(places_, path) || path.contains("/lib/python");
   if (!S_ISREG(status.st_mode)) return;
   constexpr std::size_t sniffed_bytes = 256;
   if (is_installed)
     times_.try_emplace(id, all_at({status.st_mtim.tv_sec, 0}));
-  else if (tools::read_beginning(places_.original(path), sniffed_bytes).find('\0') != std::string::npos)
+  else if (tools::read_beginning(places_.original(path), sniffed_bytes).contains('\0'))
     times_.try_emplace(id, all_at(to_timespec(first_day - std::chrono::hours(1))));
 }
 

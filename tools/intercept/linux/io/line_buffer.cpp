@@ -30,8 +30,8 @@ void LineBuffer::add(const LineWriter& writer, std::string_view bytes, const Wri
   }
   line.text += bytes;
   if (!line.text.empty())
-    unfinished_[writer] = {std::move(line.text), line.has_new_brace || bytes.find('}') != std::string_view::npos, false,
-                           is_buffered, line.writes + 1};
+    unfinished_[writer] = {std::move(line.text), line.has_new_brace || bytes.contains('}'), false, is_buffered,
+                           line.writes + 1};
 }
 
 void LineBuffer::end(const WriterTest& has_ended) {

@@ -173,7 +173,7 @@ bool is_go_program(pid_t process) {
   const Descriptor program(open(fmt::format("/proc/{}/exe", process).c_str(), O_RDONLY | O_CLOEXEC));
   std::string headers(8192, '\0');
   static_cast<void>(!read(program.get(), headers.data(), headers.size()));
-  return headers.find("\4\0\0\0Go\0\0"sv) != std::string::npos;  // the type and name of its build ID note
+  return headers.contains("\4\0\0\0Go\0\0"sv);  // the type and name of its build ID note
 }
 
 std::optional<std::string> libstdcxx_without_rdrand(const std::string& path) {

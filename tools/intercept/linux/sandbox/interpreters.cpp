@@ -46,7 +46,7 @@ std::string host_file_of_container(const Command& command, const std::filesystem
 
 /// Searches PATH, as execvp does.
 std::string host_file_of_program(const Command& command, const std::string& program) {
-  if (program.find('/') != std::string::npos) return host_file_of_container(command, program);
+  if (program.contains('/')) return host_file_of_container(command, program);
   constexpr std::string_view prefix = "PATH=";
   for (const std::string_view variable : command.environment) {
     if (!variable.starts_with(prefix)) continue;

@@ -105,7 +105,7 @@ std::vector<Mapping> mappings_of(pid_t process) {
     mapping.end = parse_unsigned(take_until(line, ' '), 16);
     const std::string_view permissions = take_until(line, ' ');
     mapping.is_readable = permissions.starts_with('r');
-    mapping.is_executable = permissions.find('x') != std::string_view::npos;
+    mapping.is_executable = permissions.contains('x');
     mapping.is_shared = permissions.ends_with('s');
     mapping.offset = parse_unsigned(take_until(line, ' '), 16);
     mapping.device = take_until(line, ' ');

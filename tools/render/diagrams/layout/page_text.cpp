@@ -20,7 +20,7 @@ void add_text_line(DrawnPanel& block, const std::string& line, const TextStyle& 
 
 void add_paragraph(DrawnPanel& block, const std::string& text, const TextStyle& style) {
   if (text.empty()) return;
-  if (text.find('\n') == std::string::npos && text_width(text, style.size, style.bold) <= block.width)
+  if (!text.contains('\n') && text_width(text, style.size, style.bold) <= block.width)
     return add_text_line(block, text, style);
   for (const std::string& line : wrap_text(text, block.width / (style.bold ? bold_width_ratio : 1), style.size))
     add_text_line(block, line, style);

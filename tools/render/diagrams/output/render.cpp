@@ -58,7 +58,7 @@ std::string described(std::string svg, const std::string& alt) {
 /// and may still exit with 0. Warnings and messages from its libraries do not count: Fontconfig complains if it has no
 /// cache directory, but the drawing is fine.
 bool graphviz_reported_error(const std::string& said) {
-  return said.starts_with("Error:") || said.find("\nError:") != std::string::npos;
+  return said.starts_with("Error:") || said.contains("\nError:");
 }
 
 // The output of a Graphviz program. `path` names the diagram in errors.

@@ -235,7 +235,7 @@ class RequestMarks {
     traffic::Instant previous;
     for (const OutputLine& line : activity_.output) {
       if (!input_.window.contains(line.at.time) || line.text.starts_with(' ')) continue;
-      if (line.text.find(" HTTP/1.1\" ") != std::string::npos) continue;  // an access log repeats the arrows
+      if (line.text.contains(" HTTP/1.1\" ")) continue;  // an access log repeats the arrows
       if (!model_.violations.empty() && line.at.event >= model_.violations.front().shown) break;
       if (focus_.identifiers.empty() ? !follows_fault(line.at.time) || !is_in_shown_call(line.node, line.at.time)
                                      : !mentions_any(line.text, focus_.identifiers))

@@ -83,8 +83,7 @@ bool is_evident(const EventGraph& graph, Index event, const std::string& label, 
   const std::optional<TraceRank>& rank = graph.recording->trace.header.rank;
   if (rank && field.name == rank->field && has_word(label, rank->letter + field.value)) return true;
   return has_word(label, name_in_words(field.value)) || has_word(label, field.value) ||
-         (field.value.front() == '[' &&
-          (label.find('[') != std::string::npos || !graph.is(event, Event::Kind::message)));
+         (field.value.front() == '[' && (label.contains('[') || !graph.is(event, Event::Kind::message)));
 }
 
 /// The values that one field has in the events of one type.

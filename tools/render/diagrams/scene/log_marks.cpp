@@ -147,7 +147,7 @@ class LogReplay {
         const bool is_of_protocol = record.node && input.model.nodes[*record.node].kind == "server" &&
                                     !violated->claim.starts_with("programs.") &&
                                     !violated->claim.starts_with(assertion_prefix);
-        is_about_votes_ = is_of_protocol && (cited_ == 0 || violated->claim.find("vote") != std::string::npos);
+        is_about_votes_ = is_of_protocol && (cited_ == 0 || violated->claim.contains("vote"));
       }
     }
     for (const FaceMark& face : input.model.faces)

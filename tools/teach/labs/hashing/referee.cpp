@@ -267,9 +267,8 @@ class RingReferee final : public Referee {
       const auto may_follow = [&](const Write& other) {
         return &other != &write && other.replaces && other.ended > write.began;
       };
-      const bool is_kept =
-          !value.is_null() && (value.get_ref<const std::string&>().find(write.value) != std::string::npos ||
-                               std::ranges::any_of(writes, may_follow));
+      const bool is_kept = !value.is_null() && (value.get_ref<const std::string&>().contains(write.value) ||
+                                                std::ranges::any_of(writes, may_follow));
       scene.expect(Claim::keeps_writes, is_kept,
                    "owns {} under membership list {} and stores {} for it, but {} was told that `{}` succeeded", key,
                    epoch(), found, name(write.client), write.text);
