@@ -58,7 +58,8 @@ Answer splice_to_regular_file(Kernel& kernel, Thread& thread, const std::shared_
   const HostFile& source = *in->as<HostFile>();
   if ((in->events(kernel, thread) & (POLLIN | POLLHUP | POLLERR)) != 0)
     return kernel.file_calls.copy(kernel, thread, source, out, call);
-  return may_wait && !source.is_nonblocking() ? thread.block({.files = {{in, POLLIN}}}) : fails(EAGAIN);
+  if (!may_wait || source.is_nonblocking()) return fails(EAGAIN);
+  return thread.block({.files = {{in, POLLIN}}});
 }
 
 Answer send_file_to_socket(Kernel& kernel, Thread& thread, const HostFile& in, Socket& out) {

@@ -211,7 +211,8 @@ Answer sys_sendmmsg(Kernel& kernel, Thread& thread) {
     const auto flags = static_cast<unsigned>(transfer.message_flags);
     const std::int64_t result =
         thread.tracee.execute_without_blocking({SYS_sendmsg, {thread.argument(0), transfer.header_at, flags}});
-    return would_block(result) ? thread.block({.files = {{socket.file, POLLOUT}}}) : returns(result);
+    if (would_block(result)) return thread.block({.files = {{socket.file, POLLOUT}}});
+    return returns(result);
   });
 }
 
