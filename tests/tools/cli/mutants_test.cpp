@@ -161,6 +161,16 @@ TEST_CASE("a mutant is tested in a scenario that inherits its system, unless the
   CHECK(files["lock.never_doubts"] == "scenarios/locking/lease-lock-chaos.json");
 }
 
+TEST_CASE_FIXTURE(PowerCut, "a mutant whose property no target checks is reported as skipped") {
+  Json scenario = Json::parse(power_cut);
+  scenario["check"].push_back("!echo.remembers");
+  const std::string unchecked = folder.write("unchecked.json", scenario.dump());
+  const Ran alone = orrery({"mutants", unchecked, "--seeds", "1", "--strategy", "random"});
+  CHECK(has(alone.err, "warning: skipping echo.answer_before_durable: no target checks echo.remembers"));
+  const Ran both = orrery({"mutants", unchecked, file, "--seeds", "1", "--strategy", "random", "--no-shrink"});
+  CHECK_FALSE(has(both.err, "skipping"));
+}
+
 TEST_CASE("what there is no campaign for is bad input, with what was meant") {
   CHECK(has(orrery({"mutants", "rafft"}).err, "did you mean \"raft\"?"));
   CHECK(orrery({"mutants", "rafft"}).status == 2);

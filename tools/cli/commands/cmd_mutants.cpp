@@ -207,6 +207,17 @@ struct Swarm {
   std::vector<const MutantSpec*> mutants;
 };
 
+/// Names the mutants of the targets' systems that no swarm tests.
+void warn_of_skipped_mutants(const std::vector<Swarm>& swarms, Console& console) {
+  std::map<std::string, std::string> skipped;  // with the property that each violates
+  for (const Swarm& swarm : swarms)
+    for (const MutantSpec& spec : swarm.plain.front().system->mutants) skipped.emplace(spec.name, spec.breaks);
+  for (const Swarm& swarm : swarms)
+    for (const MutantSpec* spec : swarm.mutants) skipped.erase(spec->name);
+  for (const auto& [mutant, property] : skipped)
+    console.err << fmt::format("warning: skipping {}: no target checks {}\n", mutant, property);
+}
+
 std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
   std::vector<Swarm> swarms;
   const bool asked = !options.mutants.empty();  // then also where no claim is said to judge them
@@ -232,6 +243,7 @@ std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
     }
     std::move(here.begin(), here.end(), std::back_inserter(swarms));
   }
+  if (!asked) warn_of_skipped_mutants(swarms, console);
   return swarms;
 }
 
