@@ -2,7 +2,7 @@
 #include "tools/intercept/compose/dockerfile.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <charconv>
 #include <filesystem>
 #include <optional>
 #include <set>
@@ -176,7 +176,9 @@ void take(const Instruction& instruction, const ImageBuild& build, Stage& stage)
     for (const Words& call : calls_in(written))
       if (!only_installs(call)) stage.build_steps.push_back(fmt::format("RUN {}", fmt::join(call, " ")));
   } else if (name == "EXPOSE") {
-    stage.says.ports.push_back(static_cast<std::uint16_t>(std::atoi(text().c_str())));
+    for (const std::string& word : words_in(text()))
+      if (std::uint16_t port = 0; std::from_chars(word.data(), word.data() + word.size(), port).ec == std::errc())
+        stage.says.ports.push_back(port);
   } else if (name == "COPY" || name == "ADD") {
     add_copied(text(), build.context, stage);
   }

@@ -1,4 +1,7 @@
 // Tests Dockerfile paths: copied files are resolved to their source directory, and the command runs there.
+#include "tools/intercept/compose/dockerfile.hpp"
+
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -52,6 +55,14 @@ TEST_CASE("a file that is copied to an existing directory does not take that dir
   for (const char* dockerfile : {"FROM x\nCOPY requirements.txt /srv\nCOPY . /srv\nWORKDIR /srv\nCMD python3 main.py",
                                  "FROM x\nWORKDIR /app\nCOPY requirements.txt /app\nCOPY . /app\nCMD python3 main.py"})
     CHECK(command_of(folder, dockerfile) == "exec env -C '{cwd}' python3 main.py");
+}
+
+TEST_CASE("EXPOSE gives each port that it lists, and nothing for other words") {
+  const Folder folder;
+  folder.write("Dockerfile", "FROM x\nEXPOSE 80/tcp 6379\nEXPOSE $UNSET 70000\nCMD server");
+  Service service = read_compose({{{"x.json", R"({"services": {"x": {"build": "."}}})"}}, folder.str()}).services.at(0);
+  CHECK(add_dockerfile(service).empty());
+  CHECK(service.ports == std::vector<std::uint16_t>{80, 6379});
 }
 
 TEST_CASE("a shell is used for commands that need one") {
