@@ -120,6 +120,7 @@ class CoroutineProcess final : public NodeProcess {
         identity_(other.identity_),
         frames_(std::move(other.frames_)),
         saved_state_(other.saved_state_) {
+    // NOLINTNEXTLINE(bugprone-copy-constructor-mutates-argument): the frames cannot be copied, so they move
     if (frames_ != nullptr) other.saved_state_ = std::make_shared<const AnyState>(frames_->state());
   }
 

@@ -92,6 +92,7 @@ std::string line_of(const JsonValue& value) {
   if (value.is(Kind::string)) return nlohmann::json(quotable(value.text)).dump();
   if (!value.is(Kind::array) && !value.is(Kind::object)) return canonical_text(value);
   std::vector<std::string> parts;
+  parts.reserve(value.items.size() + value.members.size());
   for (const JsonValue& item : value.items) parts.push_back(line_of(item));
   for (const JsonMember& member : value.members)
     parts.push_back(fmt::format("{}: {}", nlohmann::json(quotable(member.key)).dump(), line_of(member.value)));

@@ -23,6 +23,7 @@ constexpr std::uint32_t cluster_sizes = 3;  // the current one, and up to two se
 /// The run's causes in a cluster of `servers`, without their times. Servers that do not fit take the places of others.
 Counterexample causes_among(const Counterexample& run, std::uint32_t servers) {
   std::vector<NodeId> places;
+  places.reserve(run.setup.nodes());
   for (std::uint32_t i = 0; i < run.setup.nodes(); ++i)
     places.push_back({i < run.setup.servers ? i % servers : i - (run.setup.servers - servers)});
   Counterexample causes = renumbered(run, places);

@@ -56,6 +56,7 @@ bool replace_range(BestRun& best, std::size_t begin, const ActReplay& fork, std:
   for (std::size_t end = std::min(best.length(), begin + longest); end > begin + added && !best.is_out_of_time();
        --end) {
     std::optional<Counterexample> run = best.attempt_rest(begin, fork, end);
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.Move): each iteration has a new `run`
     if (run && run->acts.size() < best.length() && best.adopt(std::move(run))) return true;
   }
   return false;

@@ -19,6 +19,7 @@ class WriteChecker {
   /// `number`: the position of this hold among all holds, in the order in which they began.
   void on_began(const HoldBegan& began, std::uint64_t number, std::uint64_t event);
   /// REQUIRES: the step delivers a Write.
+  // NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker)
   void on_write(const LockStep& step) { arrived_.push_back({step.node, step.from, *step.message}); }
   void on_reply(const LockStep& step, NodeId to, const WriteReply& reply);
   void recall(Remembered& memory) const;

@@ -383,6 +383,7 @@ void PlacementJudge::judge_unmoved(const Moment& moment) const {
 void PlacementJudge::judge_order(const Moment& moment) const {
   if (!info_->order_independent || moment.directory.bounded() != nullptr || ghost_.standings.size() < 2) return;
   std::vector<std::pair<NodeId, Ratio>> members;
+  members.reserve(moment.members.size());
   for (const NodeOf& member : moment.members) members.emplace_back(member.node, member.weight);
   std::reverse(members.begin(), members.end());
   const hashing::AnyPlacement other = config_->make(members, moment.directory.state.seed);

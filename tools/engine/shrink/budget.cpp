@@ -160,7 +160,9 @@ void Budget::run_in_parallel(const Jobs& jobs) {
     }
     early.erase(answer);
     correct_time();
-    if (jobs.take(next, std::move(result)) || ++next == jobs.count || jobs.is_over()) break;
+    if (jobs.take(next, std::move(result))) break;
+    ++next;
+    if (next == jobs.count || jobs.is_over()) break;
   }
   pool.reset();
   correct_time();

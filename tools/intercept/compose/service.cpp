@@ -38,6 +38,7 @@ std::optional<std::vector<std::string>> command_of(const JsonValue* value) {
   } catch (const BadText& error) {
     fail(value->error(error.what(), "[\"sh\", \"-c\", \"...\"] for a command that needs a shell"));
   }
+  words.reserve(value->items.size());
   for (const JsonValue& item : value->items) words.push_back(scalar_of(item, "a word of the command"));
   return words;
 }

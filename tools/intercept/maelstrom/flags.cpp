@@ -77,9 +77,8 @@ std::string command_of(const Flags& flags) {
 std::vector<std::string> nodes_of(const Flags& flags) {
   if (!flags.node_count)
     return flags.nodes.empty() ? std::vector<std::string>{"n1", "n2", "n3", "n4", "n5"} : flags.nodes;
-  std::vector<std::string> names;
-  for (std::uint64_t i = 0; i < count_in("--node-count", *flags.node_count, 1, most_nodes); ++i)
-    names.push_back(fmt::format("n{}", i));
+  std::vector<std::string> names(count_in("--node-count", *flags.node_count, 1, most_nodes));
+  for (std::size_t i = 0; i < names.size(); ++i) names[i] = fmt::format("n{}", i);
   return names;
 }
 

@@ -274,7 +274,9 @@ void Node::tell_facts(Context& context) {
   report_ended_commands(context);
   if (program.exit_code() && std::exchange(face_.runs, false)) report_exit(context, *program.exit_code());
   if (output_.ends().crash_due() <= context.now()) output_.ends().report_crash(context);
-  if (deadlock_.empty() && !(deadlock_ = program.deadlock()).empty()) context.observe(Deadlocked{deadlock_});
+  if (!deadlock_.empty()) return;
+  deadlock_ = program.deadlock();
+  if (!deadlock_.empty()) context.observe(Deadlocked{deadlock_});
 }
 
 }  // namespace orrery::programs

@@ -74,6 +74,7 @@ std::string with_links_in_words(const std::string& operands) {
 std::string sides_text(const RunModel& model, const FaultPhase& fault) {
   constexpr std::size_t names_max = 4;
   std::vector<std::string> sides;
+  sides.reserve(fault.groups.size());
   for (const std::vector<std::size_t>& group : fault.groups) sides.push_back(fault_nodes(model, group));
   if (fault.verb == "cut" && sides.size() == 2) {
     // In "between n1, n2 and n3", only the second side can be a list.

@@ -34,7 +34,11 @@ struct Table {
 /// Three significant digits, without an exponent or zeros at the end of a fraction.
 std::string rough_number(double value) {
   int decimals = 0;
-  for (double scaled = value; scaled > 0 && scaled < 100; scaled *= 10) ++decimals;
+  double scaled = value;
+  while (scaled > 0 && scaled < 100) {
+    scaled *= 10;
+    ++decimals;
+  }
   std::string text = fmt::format("{:.{}f}", value, decimals);
   while (text.contains('.') && (text.ends_with('0') || text.ends_with('.'))) text.pop_back();
   return text;

@@ -43,6 +43,7 @@ void print_omission_notes(Console& console, const ChosenRuns& chosen, const std:
                                view.name);
   if (chosen.others.empty()) return;
   std::vector<std::string> drawn;
+  drawn.reserve(chosen.runs.size());
   for (const scenario::Scenario* each : chosen.runs)
     drawn.push_back(fmt::format("{} with seed {}", label_of(each->plan), each->plan.seed));
   console.err << fmt::format("note: drawing {}; not drawn: {}\n", fmt::join(drawn, " and "), chosen.others);

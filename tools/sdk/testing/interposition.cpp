@@ -40,7 +40,7 @@ const void* object_of(const void* address) {
   dl_find_object found{};
   return _dl_find_object(const_cast<void*>(address), &found) == 0 ? found.dlfo_link_map : nullptr;
 }
-const void* own_object() { return object_of(&probed_caller); }
+const void* own_object() { return object_of(static_cast<const void*>(&probed_caller)); }
 
 /// The definition that the program and its other libraries call. A call from here may be bound to our own.
 template <class Function>

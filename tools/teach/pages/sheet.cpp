@@ -251,6 +251,7 @@ class SheetWriter {
 
   [[nodiscard]] static double room_beside(const AskedAt& moment) {
     std::vector<std::size_t> options;
+    options.reserve(moment.questions.size());
     for (const Question& question : moment.questions) options.push_back(question.asked->options.size());
     return room_for_picture(options, moment.questions.front().number == 1);
   }

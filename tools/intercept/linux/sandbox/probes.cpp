@@ -122,6 +122,7 @@ std::string try_mounting(int namespaces) {
     if (!cover_with_tmpfs("/dev", 0)) return failure_of("mounting a tmpfs");
     if (syscall(SYS_open_tree, AT_FDCWD, "/dev", OPEN_TREE_CLONE) < 0) return failure_of("open_tree");
     if (!make_read_only_except({})) return failure_of("mount_setattr");
+    // NOLINTNEXTLINE(clang-analyzer-unix.Chroot): the process ends here
     return chroot("/dev") == 0 ? "" : failure_of("chroot");
   });
 }

@@ -89,8 +89,9 @@ void SyscallBuffer::learn_from(Kernel& kernel, Thread& thread) {
   if (descriptor < 0 || descriptor >= offered_descriptors || !could_be_buffered(thread)) return;
   note_use(descriptor);
   std::uint32_t& calls = calls_by_site_[thread.tracee.registers().rip];
-  if (calls == calls_before_patch || ++calls < calls_before_patch || !may_patch || !CallSitePatches::suits(thread))
-    return;
+  if (calls == calls_before_patch) return;
+  ++calls;
+  if (calls < calls_before_patch || !may_patch || !CallSitePatches::suits(thread)) return;
   if (!shared_ && !map_memory(thread)) return;
   patches_.add(thread, shared_at_);
   if (kernel.processes.debugger != nullptr) remove_patches(thread.memory());

@@ -183,6 +183,7 @@ std::vector<double> label_tiers(const LanePanel& panel, const TimeAxis& axis) {
       add(span.lane, span.mark, look_of(span.mark), span.from.time);
   }
   std::vector<double> tiers;
+  tiers.reserve(labels.size());
   for (Index lane = 0; lane < labels.size(); ++lane)
     tiers.push_back(
         panel.lanes[lane].axis ? 0 : static_cast<double>(std::min(level_count(levels_of(labels[lane])), tiers_max)));

@@ -153,11 +153,11 @@ std::vector<std::string> drawn_together(const std::vector<WantedSvg>& pictures) 
   for (const WantedSvg& picture : pictures) {
     const std::size_t to = all.find(end, from);
     if (to == std::string::npos) throw RefusedDiagram(picture.path, "neato failed: it produced no output");
-    std::string svg = all.substr(from, to + end.size() - from);
+    std::string& svg = svgs.emplace_back(all.substr(from, to + end.size() - from));
     from = to + end.size();
     if (const std::size_t at = svg.find(later_page); at != std::string::npos)
       svg.replace(at, later_page.size(), "<g id=\"");
-    svgs.push_back(picture.alt.empty() ? std::move(svg) : described(std::move(svg), picture.alt));
+    if (!picture.alt.empty()) svg = described(std::move(svg), picture.alt);
   }
   return svgs;
 }

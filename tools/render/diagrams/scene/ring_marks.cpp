@@ -296,6 +296,7 @@ class RingMarks {
   /// The nodes whose load changed most come first, and then those that hold most.
   void rank_loads() {
     std::vector<RingPanel::Load*> loads;
+    loads.reserve(panel_.loads.size());
     for (RingPanel::Load& load : panel_.loads) loads.push_back(&load);
     std::ranges::stable_sort(loads, std::greater(), [](const RingPanel::Load* load) {
       const std::uint64_t now = load->bar.front().keys;

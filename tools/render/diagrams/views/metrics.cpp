@@ -68,6 +68,7 @@ void add_health_state(MonitoredNode& node, const TraceGauges& gauges, Instant at
 /// Those that reported metrics.
 std::vector<MonitoredNode> monitored_nodes(const ViewInput& input, const TraceGauges& gauges) {
   std::vector<MonitoredNode> nodes;
+  nodes.reserve(input.nodes.size());
   const std::vector<MetricLine> empty(gauges.lines.size());
   for (const std::size_t node : input.nodes) nodes.push_back({node, empty, empty});
   for (Index index = 0; index < input.run.trace.records.size(); ++index) {
