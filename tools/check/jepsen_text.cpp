@@ -144,7 +144,7 @@ std::string_view jepsen_logger_in(std::string_view text) {
   // Both logger names also appear in stack traces, where more text follows them.
   for (std::size_t at = text.find(new_logger); at != std::string_view::npos; at = text.find(new_logger, at + 1))
     if (text.substr(at + new_logger.size()).find_first_of(": \t") == 0) return new_logger;
-  return !text.contains(old_logger) ? std::string_view() : old_logger;
+  return text.contains(old_logger) ? old_logger : std::string_view();
 }
 
 void read_jepsen_text(Cursor& cursor, RawHistory& raw) { JepsenTextReader(cursor, raw).read(); }

@@ -82,7 +82,7 @@ ProgramNode program_node_of(const std::string& given, const CommandOption& optio
   if (option.name != "--programs" && calls_test_runner(command))
     return {names,
             fmt::format("cd '{{cwd}}' && {}{}",
-                        !command.contains("pytest") ? "" : "export PYTEST_ADDOPTS=--junitxml={junit} && ", command)};
+                        command.contains("pytest") ? "export PYTEST_ADDOPTS=--junitxml={junit} && " : "", command)};
   return {names, with_places(command, here)};
 }
 

@@ -69,7 +69,7 @@ std::string command_of(const Flags& flags) {
   }
   if (access(flags.bin.c_str(), X_OK) != 0)
     throw BadInput(fmt::format("--bin: {0} is not executable; run chmod +x {0}", tools::shell_word(flags.bin)));
-  std::string command = tools::shell_word(!flags.bin.contains('/') ? "./" + flags.bin : flags.bin);
+  std::string command = tools::shell_word(flags.bin.contains('/') ? flags.bin : "./" + flags.bin);
   for (const std::string& argument : flags.arguments) command += " " + tools::shell_word(argument);
   return command;
 }

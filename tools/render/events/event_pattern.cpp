@@ -48,7 +48,7 @@ PatternTerm parse_pattern_term(std::string_view text) {
     term.by = sim::parse_nodes(text.substr(by + 4));
     text = text.substr(0, by);
   }
-  const std::size_t name_end = !text.contains("->") ? find_unquoted(text, " ") : text.size();
+  const std::size_t name_end = text.contains("->") ? text.size() : find_unquoted(text, " ");
   const sim::Messages messages = sim::parse_messages(text.substr(0, name_end));
   term.name = messages.pattern.value_or(sim::MessagePattern());
   term.link = messages.link;

@@ -124,7 +124,7 @@ int redis_call(lua_State* state) {
 int redis_error_reply(lua_State* state) {
   std::string_view message = string_argument(state, 1);
   message.remove_prefix(message.starts_with('-') ? 1 : 0);
-  push_field_table(state, "err", fmt::format("{}{}", !message.contains(' ') ? "ERR " : "", message));
+  push_field_table(state, "err", fmt::format("{}{}", message.contains(' ') ? "" : "ERR ", message));
   return 1;
 }
 

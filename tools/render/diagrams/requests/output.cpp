@@ -24,7 +24,7 @@ std::vector<OutputLine> output_of(const TraceFile& trace) {
     std::ranges::replace(line, '\t', ' ');
     if (line.find_first_not_of(" \r") == std::string::npos) continue;
     lines.push_back({*record.node, {record.time, record.event}, traffic::escaped(line), index});
-    parsed_as = !line.contains("ssert") ? "Operated" : "Asserted";
+    parsed_as = line.contains("ssert") ? "Asserted" : "Operated";
   }
   return lines;
 }
