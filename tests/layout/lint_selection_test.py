@@ -15,7 +15,7 @@ from unittest_summary import run_and_summarise
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools/dev"))
 import new_code  # noqa: E402
-from lint import part_of  # noqa: E402
+from lint import Unit, part_of, tidy_and_record  # noqa: E402
 from lint_records import LintRecords  # noqa: E402
 from testing.selection import Part  # noqa: E402
 
@@ -55,6 +55,17 @@ class Selection(unittest.TestCase):
         self.assertFalse(LintRecords(self.root / "passed", "more checks").has_passed("a.cpp"))
         (self.root / "c.hpp").write_text("int changed;")
         self.assertFalse(LintRecords(self.root / "passed", "checks").has_passed("a.cpp"))
+
+    def test_a_file_is_recorded_beside_a_finding_but_not_beside_a_compile_error_or_a_crash(self):
+        unit = Unit(pathlib.Path("unit.cpp"), [], ["bad.cpp", "good.cpp"])
+        program = self.root / "tidy"
+        for check, status, passed in (("bugprone-use-after-move", 1, ["good.cpp"]), ("clang-diagnostic-error", 1, []),
+                                      ("clang-diagnostic-shadow", 1, []), ("bugprone-use-after-move", 139, [])):
+            program.write_text(f"#!/bin/sh\necho 'bad.cpp:1:1: error: wrong [{check}]'\nexit {status}\n")
+            program.chmod(0o755)
+            records = LintRecords(self.root / "passed", f"{check} {status}")
+            tidy_and_record(unit, str(program), records)
+            self.assertEqual([path for path in unit.files if records.has_passed(path)], passed, (check, status))
 
 
 if __name__ == "__main__":

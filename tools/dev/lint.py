@@ -100,8 +100,12 @@ def units_of(folder: str, new: list[str]) -> list[Unit]:
     return sorted(units, key=lambda unit: -sum(map(os.path.getsize, unit.files)))
 
 
-def tidy(unit: Unit, program: str) -> dict[str, list[str]]:
-    """Returns the findings of each file of the unit."""
+class Analysis(NamedTuple):
+    findings: dict[str, list[str]]  # of each file of the unit
+    is_complete: bool  # a compile error or a crash hides the findings of other files
+
+
+def tidy(unit: Unit, program: str) -> Analysis:
     done = subprocess.run([program, "--quiet", str(unit.source), "--", *unit.flags, *SHALLOW_ANALYSIS],
                           env={**HUGE_PAGES, **os.environ}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False)
@@ -113,9 +117,10 @@ def tidy(unit: Unit, program: str) -> dict[str, list[str]]:
             findings[path].append(path + rest)
         elif "clang-diagnostic-error" in rest:  # in an old file: the unit was not analyzed
             findings[unit.files[0]].append(path + rest)
-    if done.returncode not in (0, 1):  # 1 also stands for findings in older headers
+    has_crashed = done.returncode not in (0, 1)  # 1 also stands for findings in older headers
+    if has_crashed:
         findings[unit.files[0]].append(f"{unit.source}: clang-tidy ended with status {done.returncode}")
-    return findings
+    return Analysis(findings, not has_crashed and "clang-diagnostic-" not in said)
 
 
 def require_working_tidy(folder: str, program: str) -> None:
@@ -127,12 +132,12 @@ def require_working_tidy(folder: str, program: str) -> None:
 
 
 def tidy_and_record(unit: Unit, program: str, records: LintRecords) -> list[list[str]]:
-    findings = list(tidy(unit, program).values())
-    if not any(findings):  # a compile error in one file hides the findings of the others
-        for path in unit.files:
+    findings, is_complete = tidy(unit, program)
+    for path in unit.files:
+        if is_complete and not findings[path]:
             records.add(path)
     print(f"orrery: clang-tidy has checked {unit.files[0]} and {len(unit.files) - 1} more", file=sys.stderr)
-    return findings
+    return list(findings.values())
 
 
 def cpp_checks(paths: list[str], folder: str, program: str) -> list[Check]:

@@ -17,7 +17,7 @@ def untracked_files() -> list[str]:
 
 def changed_files(commit: str) -> list[str]:
     """Returns the files that differ from `commit`, including uncommitted and untracked ones."""
-    return git_paths("diff", "--name-only", commit, "--") + untracked_files()
+    return git_paths("diff", "--name-only", "--no-renames", commit, "--") + untracked_files()
 
 
 def new_files() -> list[str]:
