@@ -97,7 +97,8 @@ struct MutantSpec {
   std::string breaks;  ///< the claim that should fall first
   std::string source;
   PublishedEffort published{};
-  std::string rule{};  ///< the function that it overrides, so that `orrery describe` leads to the code
+  std::string rule{};   ///< the function that it overrides, so that `orrery describe` leads to the code
+  std::string needs{};  ///< the condition (needs.hpp) without which it has no effect, such as `nodes>1`
 };
 [[nodiscard]] inline MutantSpec replacing(std::string_view rule, MutantSpec spec) {
   spec.rule = rule;

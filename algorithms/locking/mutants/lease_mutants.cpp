@@ -13,6 +13,7 @@ struct Row {
   Mutant mutant;
   std::string_view rule;  ///< the rule that it replaces
   MutantSpec spec;
+  std::string_view needs{};
 };
 
 const std::vector<Row>& lease_rows() {
@@ -86,18 +87,21 @@ const std::vector<Row>& lease_rows() {
        "LeaseServerRules::is_next_change",
        {"lock.skips_changes",
         "a replica applies a change although it missed the previous one; has an effect only if there are replicas",
-        "lock.replicates_in_order", "invented for Orrery, not taken from a bug report"}},
+        "lock.replicates_in_order", "invented for Orrery, not taken from a bug report"},
+       "nodes>1"},
       {Mutant::follows_old_primary,
        "LeaseServerRules::is_stale_epoch",
        {"lock.follows_old_primary",
         "a server follows a primary from an older epoch than its own; has an effect only if there are replicas",
-        "lock.follows_newest_epoch", "invented for Orrery, not taken from a bug report"}},
+        "lock.follows_newest_epoch", "invented for Orrery, not taken from a bug report"},
+       "nodes>1"},
       {Mutant::asks_one_server,
        "LeaseClientRules::next_server",
        {"lock.asks_one_server",
         "a client keeps retrying an unresponsive server and never tries another; has an effect only if there are "
         "replicas",
-        "lock.asks_again", "invented for Orrery, not taken from a bug report"}},
+        "lock.asks_again", "invented for Orrery, not taken from a bug report"},
+       "nodes>1"},
       {Mutant::renewal_postponed,
        "LeaseClientRules::starts_renewal_timer",
        {"lock.renewal_postponed", "each acquisition restarts the timer that renews all of a client's locks",
@@ -177,7 +181,7 @@ const std::vector<Row>& redlock_rows() {
 std::vector<MutantSpec> specs_of(const std::vector<Row>& rows) {
   std::vector<MutantSpec> specs;
   specs.reserve(rows.size());
-  for (const Row& row : rows) specs.push_back(replacing(row.rule, row.spec));
+  for (const Row& row : rows) specs.emplace_back(replacing(row.rule, row.spec)).needs = row.needs;
   return specs;
 }
 

@@ -161,6 +161,15 @@ TEST_CASE("a mutant is tested in a scenario that inherits its system, unless the
   CHECK(files["lock.never_doubts"] == "scenarios/locking/lease-lock-chaos.json");
 }
 
+TEST_CASE("a mutant is tested in a scenario that has what it needs") {
+  const Ran ran = orrery({"mutants", "lease-lock", "--mutant", "lock.follows_old_primary", "--mutant",
+                          "lock.asks_one_server", "--strategy", "random", "--seeds", "20", "--no-shrink"});
+  CHECK(has(ran.out, "2 of 2 mutants found"));
+  const Ran without_replicas = orrery(
+      {"mutants", "scenarios/locking/lease-lock-chaos.json", "--strategy", "random", "--seeds", "1", "--no-shrink"});
+  CHECK(has(without_replicas.err, "warning: skipping lock.asks_one_server: no target checks lock.asks_again while "));
+}
+
 TEST_CASE_FIXTURE(PowerCut, "a mutant whose property no target checks is reported as skipped") {
   Json scenario = Json::parse(power_cut);
   scenario["check"].push_back("!echo.remembers");

@@ -16,7 +16,9 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/enum_names.hpp"
+#include "algorithms/process/needs.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/needs.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/progress.hpp"
@@ -184,12 +186,13 @@ bool wanted(const MutantsOptions& options, const std::string& mutant) {
   return options.mutants.empty() || sim::contains(options.mutants, mutant);
 }
 
-/// Whether the claim that the mutant should break is judged there.
-bool judged(const std::vector<scenario::Scenario>& scenarios, const std::string& claim) {
+/// Whether one of the scenarios has what the mutant needs, and checks the property that it violates.
+bool can_detect(const std::vector<scenario::Scenario>& scenarios, const MutantSpec& mutant) {
   return std::ranges::any_of(scenarios, [&](const scenario::Scenario& each) {
-    if (claim == linearizable_claim.name) return each.plan.linearizable;
-    return std::ranges::none_of(each.plan.claims,
-                                [&](const sim::ClaimSetup& setup) { return setup.name == claim && setup.ignored; });
+    if (!sim::has_what_it_needs(each.plan, mutant.needs)) return false;
+    if (mutant.breaks == linearizable_claim.name) return each.plan.linearizable;
+    return std::ranges::none_of(
+        each.plan.claims, [&](const sim::ClaimSetup& setup) { return setup.name == mutant.breaks && setup.ignored; });
   });
 }
 
@@ -209,13 +212,18 @@ struct Swarm {
 
 /// Names the mutants of the targets' systems that no swarm tests.
 void warn_of_skipped_mutants(const std::vector<Swarm>& swarms, Console& console) {
-  std::map<std::string, std::string> skipped;  // with the property that each violates
-  for (const Swarm& swarm : swarms)
-    for (const MutantSpec& spec : swarm.plain.front().system->mutants) skipped.emplace(spec.name, spec.breaks);
+  std::map<std::string, std::string> skipped;  // with what a target would have to check
+  for (const Swarm& swarm : swarms) {
+    const System& system = *swarm.plain.front().system;
+    for (const MutantSpec& spec : system.mutants)
+      skipped.emplace(spec.name, spec.needs.empty()
+                                     ? spec.breaks
+                                     : fmt::format("{} while {}", spec.breaks, needs_text(system, spec.needs)));
+  }
   for (const Swarm& swarm : swarms)
     for (const MutantSpec* spec : swarm.mutants) skipped.erase(spec->name);
-  for (const auto& [mutant, property] : skipped)
-    console.err << fmt::format("warning: skipping {}: no target checks {}\n", mutant, property);
+  for (const auto& [mutant, check] : skipped)
+    console.err << fmt::format("warning: skipping {}: no target checks {}\n", mutant, check);
 }
 
 std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
@@ -228,12 +236,12 @@ std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
     if (hunt.system == nullptr) {
       for (Swarm& swarm : here)
         for (const MutantSpec& spec : swarm.plain.front().system->mutants)
-          if (wanted(options, spec.name) && (asked || judged(swarm.plain, spec.breaks))) swarm.mutants.push_back(&spec);
+          if (wanted(options, spec.name) && (asked || can_detect(swarm.plain, spec))) swarm.mutants.push_back(&spec);
     } else {
       for (const MutantSpec& spec : hunt.system->mutants) {
         if (!wanted(options, spec.name) || has_own_hunt(spec, *hunt.system, hunts)) continue;
         const auto judge =
-            std::ranges::find_if(here, [&](const Swarm& swarm) { return judged(swarm.plain, spec.breaks); });
+            std::ranges::find_if(here, [&](const Swarm& swarm) { return can_detect(swarm.plain, spec); });
         if (judge != here.end())
           judge->mutants.push_back(&spec);
         else if (asked)
@@ -513,10 +521,10 @@ Action add_mutants(Program& program) {
       program.command("mutants", "measure which seeded bugs (mutants) fuzzing finds, and how quickly",
                       "  orrery mutants raft\n"
                       "  orrery mutants raft --mutant raft.commit_old_term --strategy random --seeds 200");
-  command.list(
-      "TARGET", options->targets,
-      "a system, an algorithm family or a directory name under scenarios/ (each mutant is tested in the first "
-      "*-chaos.json, chaos-full.json or chaos.json that checks the property it violates); or FILE, DIR, FILE#variant");
+  command.list("TARGET", options->targets,
+               "a system, an algorithm family or a directory name under scenarios/ (each mutant is tested in the first "
+               "*-chaos.json, chaos-full.json or chaos.json in which it has an effect and its property is checked); or "
+               "FILE, DIR, FILE#variant");
   command.option("--seeds N", options->seeds, "the maximum number of runs per mutant and strategy (default: 5000)");
   command.option("--base B", options->base, "the first seed (default: 1)");
   command.option("--jobs N", options->jobs, "the number of worker processes (default: one per CPU)");
