@@ -27,7 +27,7 @@ inline std::string_view printed_in_evidence(const WorldView& world, NodeId node)
 inline std::string_view printed_in_evidence(const WorldView&, CitedKey key) { return key.name; }
 template <class T>
 const T& printed_in_evidence(const WorldView&, const T& value) {
-  return value;
+  return value;  // NOLINT(bugprone-return-const-ref-from-parameter): cited() formats it in the same expression
 }
 template <class T>
 using PrintedInEvidence = decltype(printed_in_evidence(std::declval<const WorldView&>(), std::declval<const T&>()));

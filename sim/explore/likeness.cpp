@@ -36,6 +36,7 @@ bool is_timeless(const sim::World& world, const Budget& budget, const Exploring&
   if (any_node(world, [](const sim::Node& node) { return !node.outstanding.empty() || node.disk.damaged(); }))
     return false;
   std::vector<Message> commands;
+  commands.reserve(world.history().size() + budget.asks.size());
   for (std::size_t i = 0; i < world.history().size(); ++i) commands.push_back(world.history()[i].command);
   for (const Ask& ask : budget.asks) commands.push_back(ask.command);
   return facts.timeless(world.setup().system_setup, commands);

@@ -24,6 +24,7 @@ void add_message_rule(const Injection& fault, RuleVerb verb) {
     }
     // Names in the pattern are bound now, so that the rule needs no world.
     std::vector<std::pair<std::string, std::int64_t>> numbers;
+    numbers.reserve(fault.plan->nodes.size() + fault.state.bound.size());
     for (std::uint32_t i = 0; i < fault.plan->nodes.size(); ++i) numbers.emplace_back(fault.plan->nodes[i].name, i);
     for (const auto& [name, nodes] : fault.state.bound)
       if (nodes.size() == 1) numbers.emplace_back(name, nodes.front().value);

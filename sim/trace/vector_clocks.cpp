@@ -58,7 +58,8 @@ void VectorClocks::forget(const Carried& carried) {
   free_.push_back(carried.clock);
   on_their_way_[static_cast<std::size_t>(&carried - on_their_way_.data())].is_gone = true;
   constexpr std::size_t few = 64;
-  if (++gone_ < few || gone_ * 2 < on_their_way_.size()) return;
+  ++gone_;
+  if (gone_ < few || gone_ * 2 < on_their_way_.size()) return;
   std::erase_if(on_their_way_, [](const Carried& each) { return each.is_gone; });
   gone_ = 0;
 }

@@ -20,9 +20,10 @@ bool RandomChoices::has_unused_pin(NodeId node, const Site& site) const {
 
 Duration RandomChoices::apply_pins(NodeId node, const Site& site, Duration chosen, DurationRange range) {
   if (pins_->empty()) return chosen;
-  for (PinnedDuration& pin : pins_.write())
-    if (pin.node == node && pin.site == site.id && pin.choices_left > 0 && --pin.choices_left == 0)
-      return std::clamp(pin.to, range.min, range.max);
+  for (PinnedDuration& pin : pins_.write()) {
+    if (pin.node != node || pin.site != site.id || pin.choices_left == 0) continue;
+    if (--pin.choices_left == 0) return std::clamp(pin.to, range.min, range.max);
+  }
   return chosen;
 }
 

@@ -49,8 +49,10 @@ class NodeRules {
   /// Only a conflict truncates the log: a delayed message may end before entries that were acknowledged since.
   [[nodiscard]] virtual std::optional<Index> first_to_discard(const Node& node, const Ship& ship) const {
     Index index = ship.prev_index;
-    for (const Entry& entry : ship.entries)
-      if (++index <= node.last_index() && !entries_match(node.epoch_at(index), entry.epoch)) return index;
+    for (const Entry& entry : ship.entries) {
+      ++index;
+      if (index <= node.last_index() && !entries_match(node.epoch_at(index), entry.epoch)) return index;
+    }
     return std::nullopt;
   }
   [[nodiscard]] virtual std::uint64_t acknowledged_from(const NodeState& state, Index from) const {

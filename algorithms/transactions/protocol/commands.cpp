@@ -51,6 +51,7 @@ std::string command_text(const Message& command) {
   const auto* commit = command.as<Commit>();
   if (commit == nullptr || commit->appends.empty()) return "";
   std::vector<std::string_view> keys;
+  keys.reserve(commit->appends.size());
   for (const KeyAppend& append : commit->appends) keys.emplace_back(append.key);
   return fmt::format("commit {} to {}", element_text(commit->appends.front().element), fmt::join(keys, ", "));
 }

@@ -273,7 +273,7 @@ TEST_CASE("a program in Go does the same in every run" * tier::slow()) {
   const Folder folder;
   const std::string program = folder.at("gossip");
   const std::string build = fmt::format("go build -o '{}' tests/data/programs/gossip.go", program);
-  REQUIRE(std::system(build.c_str()) == 0);
+  REQUIRE(std::system(build.c_str()) == 0);  // NOLINT(bugprone-command-processor)
   check_gossip_is_deterministic(program);
 }
 
@@ -284,7 +284,7 @@ TEST_CASE("a program in C++ does the same in every run") {
   const Folder folder;
   const std::string program = folder.at("gossip");
   const std::string build = fmt::format("c++ -pthread -o '{}' tests/data/programs/gossip.cc", program);
-  REQUIRE(std::system(build.c_str()) == 0);
+  REQUIRE(std::system(build.c_str()) == 0);  // NOLINT(bugprone-command-processor)
   check_gossip_is_deterministic(program);
 }
 

@@ -18,6 +18,7 @@ namespace {
 /// use at a time and each is written 32 times.
 class SerialHistory {
  public:
+  // NOLINTNEXTLINE(bugprone-random-generator-seed): every run measures the same history
   explicit SerialHistory(bool of_lists) : of_lists_(of_lists) {
     for (std::size_t& key : in_use_) key = new_key();
   }

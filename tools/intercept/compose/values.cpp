@@ -33,6 +33,7 @@ std::vector<const JsonValue*> each_of(const JsonValue* value) {
   if (value == nullptr) return {};
   if (!value->is(JsonValue::Kind::array)) return {value};
   std::vector<const JsonValue*> all;
+  all.reserve(value->items.size());
   for (const JsonValue& item : value->items) all.push_back(&item);
   return all;
 }

@@ -25,7 +25,7 @@ struct Sector {
   std::uint32_t count = 0;  // sectors in its group
   std::array<char, content_bytes> content{};
   std::uint16_t used = 0;
-  GroupKind kind{};
+  GroupKind kind{};  // NOLINT(bugprone-invalid-enum-default-initialization): zero, as in an unwritten sector
   std::array<std::uint8_t, 4> checksum{};
   std::uint8_t mark = 0;  // the last byte; zero means that the write did not get this far
 };

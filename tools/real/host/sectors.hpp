@@ -25,7 +25,7 @@ enum class GroupKind : std::uint8_t {
 };
 
 struct Group {
-  GroupKind kind{};
+  GroupKind kind = GroupKind::records;
   Lsn lsn{};  ///< of the next record; for a checkpoint, the last record that it covers
   std::string bytes{};
   std::uint64_t at = 0;  ///< where it begins in its file

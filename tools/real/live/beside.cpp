@@ -68,6 +68,7 @@ Figure figure_of(const std::string& text, const sim::RunResult& real, const std:
 
 std::vector<std::string> shown_by(const sim::RunResult& run) {
   std::vector<std::string> shown;
+  shown.reserve(run.delivered.size() + run.observed.size());
   for (const std::string_view type : run.delivered) shown.push_back(fmt::format("message {}", type));
   for (const std::string_view type : run.observed) shown.push_back(fmt::format("fact {}", type));
   for (const sim::ClaimReport& claim : run.claims)

@@ -275,6 +275,7 @@ void add_to_junit(Report& report, const tools::ScenarioRuns& made) {
 std::string junit_of(const Report& report, const std::string& when) {
   const std::vector<tools::Tally> tallies = tallies_of(report);
   std::vector<tools::JunitSuite> suites;
+  suites.reserve(tallies.size());
   for (std::uint64_t i = 0; i < tallies.size(); ++i) suites.push_back(suite_of(report, i, tallies[i], when));
   return tools::junit_xml(suites);
 }

@@ -133,6 +133,7 @@ class QuestionSlides {
     const SlideQuestion& question = questions_[index];
     const diagrams::Asked& asked = *question.asked;
     std::vector<std::string> right;
+    right.reserve(asked.right.size());
     for (const std::size_t option : asked.right)
       right.push_back(fmt::format("({}) {}", letter_of_option(option), asked.options[option]));
     const Slide brief{

@@ -87,6 +87,7 @@ std::vector<std::string> PageFigures::place(const std::string& name, const std::
                                             std::size_t most, HoverWords words) {
   std::vector<std::string> addresses;
   const std::vector<std::string> paths = diagrams::page_paths(figure_path(name, ".svg").string(), figures.size());
+  addresses.reserve(figures.size());
   for (std::size_t i = 0; i < figures.size(); ++i)
     addresses.push_back(figures[i].dot.size() > most ? "" : draw(figures[i].dot, figures[i].alt, paths[i], words));
   return addresses;

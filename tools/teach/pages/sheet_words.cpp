@@ -39,6 +39,7 @@ std::vector<std::string> given_in(const scenario::Scenario& scenario, const Json
   if (given != nullptr)
     for (const JsonValue& sentence : given->items) sentences.push_back(sentence.text);
   std::vector<std::string> settings;
+  settings.reserve(scenario.document.swept.size());
   for (const auto& [path, value] : scenario.document.swept)
     settings.push_back(fmt::format("{} = {}", path.substr(path.rfind('.') + 1), value));
   if (!settings.empty()) sentences.push_back(fmt::format("In this run: {}.", fmt::join(settings, ", ")));

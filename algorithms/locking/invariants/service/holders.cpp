@@ -167,6 +167,7 @@ bool HolderChecker::waits_for_itself(kv::SessionId session) const {
                                      [&](const Waiter& waiter) { return waiter.session == seen[i]; });
       if (self == each.queue.end()) continue;
       std::vector<kv::SessionId> before;
+      before.reserve(each.holders.size() + each.queue.size());
       for (const Holder& holder : each.holders) before.push_back(holder.session);
       for (auto waiter = each.queue.begin(); waiter != self; ++waiter) before.push_back(waiter->session);
       for (const kv::SessionId next : before) {

@@ -84,7 +84,7 @@ TEST_CASE("doubts with one cause are shown as that cause") {
 }
 
 TEST_CASE("shards that went through JSON add up to the whole") {
-  std::mt19937 random(7);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the test has to repeat
+  std::mt19937 random(7);  // NOLINT(bugprone-random-generator-seed): the test has to repeat
   for (int round = 0; round < 200; ++round) {
     Tally whole;
     std::vector<Tally> shards(1 + random() % 3, Tally{.is_partial = true});

@@ -16,7 +16,7 @@ namespace {
 using Words = std::vector<std::string>;
 
 std::string said_by_shell(const std::string& command) {
-  std::FILE* const shell = popen(command.c_str(), "r");
+  std::FILE* const shell = popen(command.c_str(), "r");  // NOLINT(bugprone-command-processor): the oracle
   REQUIRE(shell != nullptr);
   std::string said;
   std::array<char, 4096> part{};

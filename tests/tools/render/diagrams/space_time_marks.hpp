@@ -24,6 +24,7 @@ namespace orrery::diagrams::tests {
 
 [[nodiscard]] inline std::vector<std::string> lane_names(const LanePanel& panel) {
   std::vector<std::string> names;
+  names.reserve(panel.lanes.size());
   for (const Lane& lane : panel.lanes) names.push_back(lane.name.text);
   return names;
 }

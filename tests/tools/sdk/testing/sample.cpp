@@ -33,7 +33,7 @@ orrery::Task<> client(orrery::Node& node) {
   for (const Add add{{{"x", 1}}};;) {
     const auto total = co_await node.call<Total>(node.id("server"), add, 200ms);
     if (total) node.observe(*total);
-    if (total && std::getenv("SAMPLE_PRINTS") != nullptr) std::cout << "total " << total->value << std::endl;
+    if (total && std::getenv("SAMPLE_PRINTS") != nullptr) std::cout << "total " << total->value << '\n' << std::flush;
     co_await node.sleep(node.random(1ms, 20ms));
   }
 }

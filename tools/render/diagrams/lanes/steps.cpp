@@ -31,6 +31,7 @@ std::vector<Step> steps_of(const LanePanel& panel) {
   const std::vector<ArrowMark>& arrows = panel.arrows;
   const std::vector<std::vector<LaneEvent>> events = events_by_lane(panel);
   std::vector<Step> steps;
+  steps.reserve(panel.points.size());
   for (Index point = 0; point < panel.points.size(); ++point) steps.push_back({panel.points[point].at, point});
 
   std::vector<Bundle> bundles = bundles_of(panel);

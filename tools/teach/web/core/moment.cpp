@@ -168,7 +168,7 @@ Json pending_json(Json& nodes, const Timeline& timeline, const sim::World& world
 /// The latency of the last delivered message before this one.
 Duration usual_flight(const std::vector<Flight>& sent, std::size_t id) {
   constexpr std::size_t most = 200;
-  for (std::size_t i = id; i-- > 0 && id - i <= most;)
+  for (std::size_t i = id; i-- > id - std::min(id, most);)
     if (sent[i].arrived != nowhere) return sent[i].gone - sent[i].at;
   return std::chrono::milliseconds(1);
 }
@@ -180,7 +180,7 @@ Json lost_json(const Timeline& timeline, Index happening, Duration now) {
   const std::vector<Happening>& all = timeline.account().happenings();
   const std::size_t end = happening + 1 < all.size() ? all[happening + 1].sends : sent.size();
   Json messages = Json::array();
-  for (std::size_t id = std::min(end, sent.size()); id-- > 0 && end - id <= most;) {
+  for (std::size_t id = std::min(end, sent.size()); id-- > end - std::min(end, most);) {
     const Flight& each = sent[id];
     if (each.by == nowhere || each.lost.empty() || each.gone > now) continue;
     const Duration flight = each.at_receiver ? each.gone - each.at : usual_flight(sent, id);
