@@ -92,7 +92,10 @@ void JsonTextVisitor::negative(std::int64_t value) {
 
 [[gnu::flatten]] void JsonTextVisitor::boolean(bool value) {
   separate();
-  out_ += std::string_view(value ? "true" : "false");
+  if (value)
+    out_ += "true";
+  else
+    out_ += "false";
 }
 
 void JsonTextVisitor::text(std::string_view value) {

@@ -18,7 +18,10 @@ namespace {
 template <class T>
 void append_value(TextBuffer& out, const T& value) {
   if constexpr (std::same_as<T, bool>) {
-    out += std::string_view(value ? "true" : "false");
+    if (value)
+      out += "true";
+    else
+      out += "false";
   } else if constexpr (std::integral<T>) {  // no time of a run is negative
     out.append_number(static_cast<std::uint64_t>(value));
   } else if constexpr (NamedEnum<T>) {
