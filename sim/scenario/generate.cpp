@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -297,7 +298,7 @@ class ConfigurationDraw {
 
 std::vector<std::string> read_generated_parts(const JsonValue& value, const Reader& read) {
   std::vector<std::string> parts;
-  for (const JsonValue& item : value.is(JsonValue::Kind::array) ? value.items : std::vector{value})
+  for (const JsonValue& item : value.is(JsonValue::Kind::array) ? std::span(value.items) : std::span(&value, 1))
     if (read.one_of(item, generated_parts(), "part to generate")) parts.push_back(item.text);
   return parts;
 }
