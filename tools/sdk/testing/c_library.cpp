@@ -19,6 +19,7 @@
 #include <pthread.h>
 #include <sys/epoll.h>
 #include <sys/select.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <threads.h>
 #include <unistd.h>
@@ -56,6 +57,15 @@ UserCode* node_reading_clock() {
   return calling_node("reads a clock of std::chrono or the C library, which only nodes have: use Cluster::now()");
 }
 UserCode* node_drawing() { return calling_node("draws a random number, which only nodes can"); }
+
+/// Memory allocators read the clock, and dlsym() calls them, so this function cannot be looked up on first use. It is
+/// null while the libraries before ours are initialized.
+const auto real_clock_gettime = reinterpret_cast<int (*)(clockid_t, timespec*)>(real_function_address("clock_gettime"));
+
+int read_real_clock(clockid_t clock, timespec* time) {
+  if (real_clock_gettime != nullptr) return real_clock_gettime(clock, time);
+  return static_cast<int>(syscall(SYS_clock_gettime, clock, time));
+}
 
 timespec simulated_time(const UserCode& node, clockid_t clock) {
   const bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
@@ -100,7 +110,7 @@ void link_c_library() noexcept {}
 
 ORRERY_REPLACE(int, clock_gettime, clockid_t clock, timespec* time) {
   const UserCode* const node = reads_clock_for_node(__builtin_return_address(0)) ? node_reading_clock() : nullptr;
-  if (node == nullptr) return ORRERY_REAL(clock_gettime)(clock, time);
+  if (node == nullptr) return read_real_clock(clock, time);
   *time = simulated_time(*node, clock);
   return 0;
 }
