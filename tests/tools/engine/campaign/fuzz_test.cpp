@@ -389,7 +389,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "pct says what it promises, and what a s
   CHECK(has(fuzz(file, {"--strategy", "gided"}).err, "guided"));
 }
 
-/// Ctrl-C, once the journal of `folder` has some lines.
+/// Ctrl-C, once the journal has 20 seeds.
 class PressesLater {
  public:
   explicit PressesLater(std::string journal) : child_(fork()) {
@@ -397,9 +397,9 @@ class PressesLater {
     const pid_t parent = getppid();
     while (getppid() == parent) {
       std::ifstream in(journal);
-      int lines = 0;
-      for (std::string line; std::getline(in, line);) ++lines;
-      if (lines > 20) {
+      int seeds = 0;  // the other lines are objects
+      for (std::string line; std::getline(in, line);) seeds += line.starts_with('[') ? 1 : 0;
+      if (seeds >= 20) {
         kill(parent, SIGINT);
         break;
       }
