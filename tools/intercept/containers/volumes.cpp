@@ -95,6 +95,7 @@ void fill_volume(const fs::path& from, const fs::path& to, const Places& places)
 void create_layer(const Place& place) {
   std::error_code failed;
   if (!fs::create_directory(place.kept, failed)) return;
+  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): perms is a bitmask
   const fs::perms like = place.lower.empty() ? fs::perms(0755) : fs::status(place.lower, failed).permissions();
   fs::permissions(place.kept, like | fs::perms::owner_all);
 }
