@@ -72,12 +72,18 @@ class NameCheck {
 
   std::vector<std::string> run() && {
     for (const OptionSpec& spec : system_.options) {
+      where_ = fmt::format("the option \"{}\"", spec.name);
       condition(spec.needs, spec.name);
       for (const std::string_view kind : split_needs(spec.nodes, ' '))
-        if (!is_node_kind(system_, kind)) unknown(kind, spec.name);
+        if (!is_node_kind(system_, kind)) unknown(kind);
       ends(spec.lower_ends, spec.name);
       ends(spec.upper_ends, spec.name);
     }
+    for (const MutantSpec& mutant : system_.mutants) {
+      where_ = fmt::format("the mutant \"{}\"", mutant.name);
+      condition(mutant.needs);
+    }
+    where_ = "the configuration space";
     const ConfigurationSpace& space = system_.space;
     for (const auto& group : space.groups) condition(group.name + " " + group.needs);
     for (const auto& load : space.loads) {
@@ -91,9 +97,8 @@ class NameCheck {
   }
 
  private:
-  void unknown(std::string_view name, std::string_view user) {
-    const std::string where = user.empty() ? "the configuration space" : fmt::format("the option \"{}\"", user);
-    problems_.push_back(fmt::format("{} refers to \"{}\", which the system does not have", where, name));
+  void unknown(std::string_view name) {
+    problems_.push_back(fmt::format("{} refers to \"{}\", which the system does not have", where_, name));
   }
 
   void ends(const std::vector<RangeEnd>& all, std::string_view user = {}) {
@@ -106,10 +111,10 @@ class NameCheck {
       for (const Need& need : any) {
         if (need.name == "never") continue;
         const OptionSpec* const spec = option_named(system_.options, need.name, user);
-        if (spec == nullptr && !is_about_load(need) && !is_node_kind(system_, need.name)) unknown(need.name, user);
+        if (spec == nullptr && !is_about_load(need) && !is_node_kind(system_, need.name)) unknown(need.name);
         if (need.relation != '=') continue;
         for (const std::string_view value : split_needs(need.operand, '|'))
-          if (!can_have(need, spec, value)) unknown(value, user);
+          if (!can_have(need, spec, value)) unknown(value);
       }
   }
 
@@ -120,6 +125,7 @@ class NameCheck {
   }
 
   const System& system_;
+  std::string where_;  ///< the declaration that is being checked
   std::vector<std::string> problems_;
 };
 

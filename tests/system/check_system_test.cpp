@@ -83,6 +83,14 @@ TEST_CASE("messages that nobody declares, and messages that nobody takes") {
   CHECK(problems_after([](System& s) { s.records.push_back(nullptr); }) == "ring: a record has no type");
 }
 
+TEST_CASE("a misspelled name in a condition is rejected") {
+  CHECK(problems_after([](System& s) { s.mutants[0].needs = "nodes>1 hold"; }) == "");
+  CHECK(problems_after([](System& s) { s.mutants[0].needs = "ndoes>1"; }) ==
+        "ring: the mutant \"ring.pass_before_durable\" refers to \"ndoes\", which the system does not have");
+  CHECK(problems_after([](System& s) { s.options[0].needs = "ndoes>1"; }) ==
+        "ring: the option \"hold\" refers to \"ndoes\", which the system does not have");
+}
+
 TEST_CASE("measures of what there is not") {
   using Kind = MeasureSpec::Kind;
   const auto with = [](MeasureSpec measure) {
