@@ -68,9 +68,10 @@ def downloads():
 
 
 def install_orrery(root):
-    """Debian 13 provides the libraries that it has, the C library among them."""
+    """Debian 13 provides the libraries that it has, the C library among them, but its libstdc++ is too old."""
     for library in re.findall(r"=> (/\S+)", run("ldd", ORRERY)):
-        if not (root / "usr/lib/x86_64-linux-gnu" / pathlib.Path(library).name).exists():
+        name = pathlib.Path(library).name
+        if name.startswith("libstdc++") or not (root / "usr/lib/x86_64-linux-gnu" / name).exists():
             shutil.copy(library, root / "opt")
     for path in (ORRERY, shutil.which("busybox"), *downloads().rglob("overlay.ko")):
         shutil.copy(path, root / "opt")
