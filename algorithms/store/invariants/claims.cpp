@@ -425,6 +425,8 @@ CitedEvidence StoreJudge::obstacle(std::size_t claim, const WorldView& world) co
   if (!world.up(config_->coordinator))
     return cited(world, {.reason = "coordinator_down"}, "{} is down", config_->coordinator);
   const View& view = view_of_coordinator();
+  if (view.empty())
+    return cited(world, {.reason = "no_ring"}, "{} has not formed the first ring", config_->coordinator);
   if (view.active.size() != 1)
     return cited(world, {.reason = "handoff_unfinished"}, "{} ring configurations are still in use",
                  view.active.size());

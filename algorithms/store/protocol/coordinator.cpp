@@ -3,6 +3,7 @@
 #include "algorithms/store/protocol/coordinator.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
@@ -136,6 +137,13 @@ std::vector<MemberOf> Coordinator::desired(Monotonic now) const {
   return members;
 }
 
+void Coordinator::add_leaving_servers(std::vector<MemberOf>& members, Monotonic now) const {
+  for (const Watched& node : std::span(state.nodes).first(config_->servers.size()))
+    if (members.size() < config_->options.replicas && !node.wanted.member && alive(node, now))
+      members.push_back({{node.wanted.node, node.incarnation}, node.wanted.weight});
+  std::ranges::sort(members, {}, [](const MemberOf& member) { return member.identity.node; });
+}
+
 void Coordinator::decide(Context& context) {
   const Monotonic now = context.now();
   std::vector<MemberOf> members = desired(now);
@@ -145,6 +153,7 @@ void Coordinator::decide(Context& context) {
     const auto wanted = static_cast<std::size_t>(
         std::count_if(state.nodes.begin(), state.nodes.end(), [](const Watched& node) { return node.wanted.member; }));
     const bool waited = now - state.started > config_->of(config_->coordinator).suspect_after;
+    if (waited) add_leaving_servers(members, now);
     if (members.size() < wanted && !(waited && members.size() >= config_->options.replicas)) return;
     if (members.empty()) return;
   } else {

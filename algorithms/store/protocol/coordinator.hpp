@@ -67,6 +67,9 @@ class Coordinator final : public ProcessOf<Coordinator, CoordinatorWire> {
   /// Who is to be a member now. With too few nodes or zones alive for all replicas, those stay who are members, though
   /// silent.
   [[nodiscard]] std::vector<MemberOf> desired(Monotonic now) const;
+  /// Fills the first ring with live servers that are to leave, up to the number of replicas. As in any later ring, they
+  /// stay until another node can replace them.
+  void add_leaving_servers(std::vector<MemberOf>& members, Monotonic now) const;
   void decide(Context& context);
   void end_handoff_if_done(Context& context);
   void announce(Context& context);

@@ -95,16 +95,25 @@ struct CoordinatorRules {
   [[nodiscard]] Zone zone(NodeId node) const {
     return {config.zones[node.value], config.zones[node.value].empty() ? node : no_node};
   }
+  [[nodiscard]] bool is_alive(const Candidate& node) const {
+    return node.disk != Incarnation{} && event.now <= node.heard + config.of(event.self).suspect_after;
+  }
+  [[nodiscard]] bool has_waited() const { return event.now > me.started + config.of(event.self).suspect_after; }
   /// The nodes that should be members and have sent a heartbeat recently, plus any current members without which the
-  /// replicas would lack a node or a zone.
+  /// replicas would lack a node or a zone. If the first ring still lacks a node after the timeout, a live server that
+  /// is to leave fills the gap.
   [[nodiscard]] std::vector<MemberOf> next_members() const {
     const auto node_of = [](const MemberOf& member) { return member.identity.node; };
     std::vector<MemberOf> next;
     next.reserve(me.nodes.size());
     for (const auto& [node, each] : me.nodes)
-      if (each.wanted.member && each.disk != Incarnation{} &&
-          event.now <= each.heard + config.of(event.self).suspect_after)
-        next.push_back({{node, each.disk}, each.wanted.weight});
+      if (each.wanted.member && is_alive(each)) next.push_back({{node, each.disk}, each.wanted.weight});
+    if (view.empty() && has_waited())
+      for (const NodeId node : config.servers) {
+        const Candidate& each = me.nodes.at(node);
+        if (!each.wanted.member && is_alive(each) && next.size() < options.replicas)
+          next.push_back({{node, each.disk}, each.wanted.weight});
+      }
     for (const MemberOf& member : members()) {
       if (std::ranges::find(next, node_of(member), node_of) != next.end()) continue;
       std::set<Zone> wanted;
@@ -126,7 +135,7 @@ struct CoordinatorRules {
     owed.under(ring_follows_members, "no ring change is needed");
     std::vector<MemberOf> next = next_members();
     if (std::ranges::equal(next, members())) return;
-    const bool waited = event.now > me.started + config.of(event.self).suspect_after && next.size() >= options.replicas;
+    const bool waited = has_waited() && next.size() >= options.replicas;
     if (view.empty() && next.size() < count_wanted() && !waited) return;
     const auto has_its_disk = [&](const MemberOf& member) { return is_there(member.identity); };
     if (view.active.size() >= active_most && std::ranges::all_of(members(), has_its_disk)) return;

@@ -1,6 +1,7 @@
 // The store tells its story: nodes die, join, lose their disks; routers are late; clients are told the truth.
 #include <chrono>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -263,4 +264,35 @@ TEST_CASE("a replica does not answer for a configuration that it has left behind
 TEST_CASE("nothing is owed where too few nodes are left for a first ring") {
   const sim::Plan plan = test::story(R"("faults": [{"crash": "n1", "stays": true}])", R"("replicas": 4)");
   CHECK(sim::run(plan, 1).as_expected);
+}
+
+TEST_CASE("a server that is to leave is in the first ring for as long as the replicas need it") {
+  const sim::Plan plan = story(R"("workload": [{"id": "w", "clients": "c1", "ops": [
+          {"id": "leave", "at": "10ms", "op": "leave n1"}, {"id": "write", "at": "3s", "op": "put x 1"}]}],
+        "faults": [{"crash": "n4", "for": "5s"}])");
+  const auto members_at = [&](Duration at) {
+    const sim::World world = world_at(plan, at);
+    std::vector<std::string> names;
+    if (const View& view = coordinator(plan, world).state.view; !view.empty())
+      for (const MemberOf& member : view.active.back().members)
+        names.push_back(plan.nodes[member.identity.node.value].name);
+    return names;
+  };
+  CHECK(members_at(900ms).empty());
+  CHECK(members_at(2s) == std::vector<std::string>{"n1", "n2", "n3"});
+  CHECK(members_at(9s) == std::vector<std::string>{"n2", "n3", "n4"});
+  const sim::RunResult result = sim::run(plan, 1);
+  CHECK(result.as_expected);
+  CHECK(result.operations.at("leave") == "ok");
+  CHECK(result.operations.at("write") == "ok");
+}
+
+TEST_CASE("the evidence says so if the store never had a ring") {
+  const System* const the_system = &store::system();
+  const std::string text = R"({"name": "waiting", "duration": "5s", "faults": [{"crash": "n4", "permanent": true}],
+      "system": {"kind": "sharded-kv", "nodes": 4, "suspect_after": "20s"},
+      "check": [{"property": "store.readable_again", "within": "3s"}]})";
+  const sim::RunResult result = sim::run(scenario::load("waiting.json", text, std::span(&the_system, 1)).front(), 1);
+  REQUIRE(result.violation);
+  CHECK(result.violation->evidence.ends_with("coordinator has not formed the first ring"));
 }
