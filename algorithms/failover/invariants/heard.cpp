@@ -26,6 +26,17 @@ Duration silence(const Told& told, NodeId of, Epoch epoch, Duration since, Durat
 
 }  // namespace
 
+void Elections::announce(const ShardConfig& config) {
+  if (!is_newer(config, latest.told)) return;
+  if (config.epoch > latest.told.epoch) before.emplace(config.epoch, latest);
+  latest.told = config;
+}
+
+const Decisions& Elections::known_in(Epoch epoch) const {
+  const auto later = before.upper_bound(epoch);
+  return later == before.end() ? latest : later->second;
+}
+
 void Heard::begin(const Config& config) {
   told_.resize(config.shard_of.size());
   for (const NodeId monitor : config.cast.monitors) {
@@ -38,7 +49,7 @@ void Heard::begin(const Config& config) {
     const ShardConfig first = config.first_config(shard);
     Elections& elections = shards_.emplace_back();
     elections.reigns[first.epoch] = {first.primary, Duration(0)};
-    elections.told = first;
+    elections.latest.told = first;
   }
 }
 
@@ -52,25 +63,22 @@ void Heard::follow_decisions(const Step& step) {
     const auto* send = std::get_if<Send>(&effect);
     if (send == nullptr) continue;
     if (const auto* wanted = send->message.as<Configure>()) {
-      Elections& shard = shards_[wanted->config.shard];
-      const bool known =
-          std::find(shard.proposed.begin(), shard.proposed.end(), wanted->config) != shard.proposed.end();
-      if (!known && is_newer(wanted->config, shard.told)) shard.proposed.push_back(wanted->config);
+      Decisions& latest = shards_[wanted->config.shard].latest;
+      if (!std::ranges::contains(latest.proposed, wanted->config) && is_newer(wanted->config, latest.told))
+        latest.proposed.push_back(wanted->config);
     } else if (const auto* promote = send->message.as<Promote>()) {
-      Elections& shard = shards_[promote->config.shard];
       Epoch& own = told_[step.node.value].promoted[promote->config.shard];
       own = std::max(own, promote->config.epoch);
-      if (is_newer(promote->config, shard.told)) shard.told = promote->config;
+      shards_[promote->config.shard].announce(promote->config);
     } else if (const auto* configured = send->message.as<Configured>()) {
       Elections& shard = shards_[configured->shard];
-      for (const ShardConfig& each : shard.proposed)
-        if (each.epoch == configured->epoch && each.version == configured->version && is_newer(each, shard.told))
-          shard.told = each;
+      for (const ShardConfig& each : shard.latest.proposed)
+        if (each.epoch == configured->epoch && each.version == configured->version) shard.announce(each);
     } else {
       continue;
     }
     for (Elections& shard : shards_)
-      std::erase_if(shard.proposed, [&](const ShardConfig& each) { return !is_newer(each, shard.told); });
+      std::erase_if(shard.latest.proposed, [&](const ShardConfig& each) { return !is_newer(each, shard.latest.told); });
   }
 }
 
@@ -154,13 +162,14 @@ Heard::InSync Heard::in_sync(const Chosen& fact, const std::vector<NodeId>& said
   const Elections& shard = shards_[fact.shard];
   if (const auto basis = shard.basis.find(fact.epoch); basis != shard.basis.end())
     return {basis->second.in_sync, basis->second.in_sync};
-  InSync result{shard.told.in_sync, shard.told.in_sync};
-  for (const ShardConfig& each : shard.proposed) {
+  const Decisions& known = shard.known_in(fact.epoch);
+  InSync result{known.told.in_sync, known.told.in_sync};
+  for (const ShardConfig& each : known.proposed) {
     std::erase_if(result.surely, [&](NodeId node) { return !has(each.in_sync, node); });
     for (const NodeId node : each.in_sync) add_to(result.perhaps, node);
   }
   // A coordinator may have committed a smaller set through Raft and crashed before announcing it.
-  const auto untold = shard.reigns.upper_bound(shard.told.epoch);
+  const auto untold = shard.reigns.upper_bound(known.told.epoch);
   if (untold != shard.reigns.end() && untold->first < fact.epoch)
     std::erase_if(result.surely, [&](NodeId node) { return !has(said, node); });
   return result;
@@ -169,8 +178,9 @@ Heard::InSync Heard::in_sync(const Chosen& fact, const std::vector<NodeId>& said
 void Heard::recall(Remembered& memory) const {
   for (std::uint32_t i = 0; i < shards_.size(); ++i) {
     const Elections& shard = shards_[i];
-    memory.note_values("elections", i, shard.silent_to, shard.asks, shard.basis, shard.against, shard.told,
-                       shard.proposed);
+    memory.note_values("elections", i, shard.silent_to, shard.asks, shard.basis, shard.against, shard.latest.told,
+                       shard.latest.proposed);
+    for (const auto& [epoch, then] : shard.before) memory.note_values("decided", i, epoch, then.told, then.proposed);
     for (const auto& [epoch, reign] : shard.reigns) memory.note_values("chosen", i, epoch, reign.primary, reign.since);
   }
 }

@@ -34,6 +34,12 @@ struct Told {
   std::vector<Epoch> promoted;
 };
 
+/// What the messages show of the decisions in a shard's Raft log.
+struct Decisions {
+  ShardConfig told;                   ///< the newest that a monitor has announced to a node as decided
+  std::vector<ShardConfig> proposed;  ///< newer in-sync sets that primaries have proposed
+};
+
 /// A shard's elections.
 struct Elections {
   struct Reign {
@@ -45,8 +51,13 @@ struct Elections {
   std::map<std::pair<Epoch, NodeId>, ShardConfig> asks;  ///< by candidate: the newest configuration a voter knew
   std::map<Epoch, ShardConfig> basis;                    ///< the same, for the elected candidate
   std::map<std::pair<Epoch, NodeId>, Epoch> against;     ///< by candidate: the primary's epoch in its own log
-  ShardConfig told;                   ///< the newest that a monitor has announced to a node as decided
-  std::vector<ShardConfig> proposed;  ///< newer in-sync sets that primaries have proposed
+  Decisions latest;
+  std::map<Epoch, Decisions> before;  ///< by epoch: `latest`, just before that epoch was announced
+
+  void announce(const ShardConfig& config);
+  /// The decisions of earlier epochs. A deposed coordinator may still choose a primary after a later epoch has been
+  /// announced: it cannot know of that epoch, and Raft never commits its choice.
+  [[nodiscard]] const Decisions& known_in(Epoch epoch) const;
 };
 
 class Heard {

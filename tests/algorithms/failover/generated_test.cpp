@@ -3,10 +3,13 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include <doctest/doctest.h>
 
+#include "algorithms/failover/protocol/facts.hpp"
 #include "algorithms/failover/system.hpp"
+#include "sim/world/observer.hpp"
 #include "tests/algorithms/failover/stories.hpp"
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
@@ -46,4 +49,16 @@ TEST_CASE("healthy replicas stay in the in-sync set while nothing is written") {
   const sim::RunResult mutated = sim::run(swarm::load(file, {"failover.idle_replica_dropped"}).plan, 1);
   REQUIRE(mutated.violation);
   CHECK(mutated.violation->claim == "failover.stays_in_sync");
+}
+
+TEST_CASE("a deposed coordinator's choice is checked against the in-sync set from before its epoch") {
+  struct Choices final : sim::Observer {
+    std::vector<std::uint64_t> epochs;
+    void on_fact(const sim::World&, NodeId, const Message& fact) override {
+      if (const auto* chosen = fact.as<failover::Chosen>()) epochs.push_back(chosen->epoch.value);
+    }
+  } choices;
+  const sim::Plan plan = swarm::load("tests/data/failover/deposed-coordinator.json").plan;
+  CHECK(sim::run(plan, 1, &choices).as_expected);
+  CHECK(choices.epochs == std::vector<std::uint64_t>{3, 2});
 }
