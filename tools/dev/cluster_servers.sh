@@ -26,7 +26,7 @@ link_conda_program() {
     fi
     say "installing $package from conda-forge"
     rm -rf -- "$prefix"  # micromamba refuses what an interrupted installation left behind
-    if ! output=$(micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge "$package" 2>&1); then
+    if ! output=$(micromamba create --yes --prefix "$prefix" --channel conda-forge "$package" 2>&1 >/dev/null); then
       say "could not install $package: $output"
       return 0
     fi

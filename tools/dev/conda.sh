@@ -12,7 +12,7 @@ provide_from_conda() {
     fi
     say "installing $1 from conda-forge"
     rm -rf -- "$prefix"  # micromamba refuses what an interrupted installation left behind
-    if ! output=$(micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge "$1" 2>&1); then
+    if ! output=$(micromamba create --yes --prefix "$prefix" --channel conda-forge "$1" 2>&1 >/dev/null); then
       say "could not install $1: $output"
       return 0
     fi

@@ -25,7 +25,7 @@ provide_emscripten() {
       { say "not found: micromamba (https://mamba.readthedocs.io), which installs Emscripten for the WebAssembly build"; exit 2; }
     say "installing Emscripten from conda-forge"
     rm -rf -- "$prefix"  # micromamba refuses what an interrupted installation left behind
-    micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge emscripten=4.0.9 >&2 || exit 2
+    micromamba create --yes --prefix "$prefix" --channel conda-forge emscripten=4.0.9 >/dev/null || exit 2
     touch "$prefix/installed"
   fi
   PATH=$prefix/bin:$PATH
