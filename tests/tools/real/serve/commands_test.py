@@ -186,7 +186,10 @@ def check_scripts() -> None:
              ["EVAL", "return 1"], *(["EVAL", "return 1", keys] for keys in ("1", "-1", "x"))]
     with both_servers() as (ours, theirs):
         need_lua(ours)
-        compare(ours, theirs, cache + [["EVAL", script, "1", "key", "argument"] for script in SCRIPTS])
+        # The store follows Redis 7.0, which passes 0.1 to a command with 17 digits. Redis 8 passes the shortest form.
+        is_same_version = b"redis_version:7.0." in theirs("INFO", "server")
+        scripts = SCRIPTS if is_same_version else [script.replace("0.1)", "0.25)") for script in SCRIPTS]
+        compare(ours, theirs, cache + [["EVAL", script, "1", "key", "argument"] for script in scripts])
 
 
 MATCHING_SCRIPT = """

@@ -32,8 +32,11 @@ def transcript(port, requests):
     """Returns the bytes of the replies, without what differs between any two servers."""
     client = Client(port)
     client.send(*requests, "QUIT")
+    # Redis 8 comes with the module `vectorset`, and has one more word in an error message.
+    replies = re.sub(rb"(?s)(?<=modules\r\n)\*1\r\n.{0,40}vectorset.*?args\r\n", b"", client.replies.read())
+    replies = replies.replace(b"HELLO <proto> AUTH", b"HELLO AUTH")
     return re.sub(rb"(?<=version\r\n)\$\d+\r\n[\d.]+|(?<=\nid\r\n):\d+|(?<=-WRONGPASS)[^\r]*|(?<=default user\.)[^\r]*",
-                  b"", client.replies.read()).split(b"\r\n")
+                  b"", replies).split(b"\r\n")
 
 
 def compare_with_redis(sessions, secret):
