@@ -27,8 +27,11 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 /// A lecturer's folder of Raft, and a student's beside it.
 struct Class {
   Class() {
-    REQUIRE(orrery({"lab", "new", "raft", "--for", "lecturers", "-o", folder.at("lab")}).status == 0);
-    REQUIRE(orrery({"lab", "new", "raft", "-o", folder.at("ann")}).status == 0);
+    // Nodes do not see the paths that this process has written as outputs, so the labs are moved.
+    const Folder written;
+    REQUIRE(orrery({"lab", "new", "raft", "--for", "lecturers", "-o", written.at("lab")}).status == 0);
+    REQUIRE(orrery({"lab", "new", "raft", "-o", written.at("ann")}).status == 0);
+    std::filesystem::rename(written.str(), folder.str());
   }
   /// Of the first stage.
   [[nodiscard]] Ran grade(const std::string& submission, const Words& more = {"--no-shrink"}) const {

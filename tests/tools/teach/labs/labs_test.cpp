@@ -40,7 +40,10 @@ Json mistakes_of(const std::string& lab) {
 /// As a lecturer has it.
 struct Course {
   explicit Course(const std::string& lab) {
-    REQUIRE(orrery({"lab", "new", lab, "--for", "lecturers", "-o", folder.str()}).status == 0);
+    // Nodes do not see the paths that this process has written as outputs, so the lab is moved.
+    const Folder written;
+    REQUIRE(orrery({"lab", "new", lab, "--for", "lecturers", "-o", written.str()}).status == 0);
+    std::filesystem::rename(written.str(), folder.str());
   }
   [[nodiscard]] Json grades(const Words& submissions, Words words) const {
     words.insert(words.begin(), {"lab", "grade", "--tests", folder.str(), "--unconfined", "--json", "--no-shrink"});
