@@ -35,6 +35,8 @@ std::string movable_instructions(const Thread& thread) {
   for (const std::string& code : {
            "\xb8"s + bytes_of(thread.number()),  // mov eax, number
            "\x8b\x7c\x24\x08\x31\xc0"s,          // mov edi, [rsp + 8]; xor eax, eax: read() of glibc
+           "\x48\x8b\x44\x24\x10"s,              // mov rax, [rsp + 16]: cancellation points of glibc 2.41, one thread
+           "\x4c\x89\x5c\x24\x08"s,              // mov [rsp + 8], r11: the same with several threads
            "\x48\x89\xce\x48\x89\xdf"s,          // mov rsi, rcx; mov rdi, rbx: Syscall6() since Go 1.19
            "\x48\x8b\x44\x24\x08"s,              // mov rax, [rsp + 8]: Syscall() of earlier versions
        }) {
