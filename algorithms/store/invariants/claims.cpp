@@ -137,6 +137,8 @@ class StoreJudge final : public LivenessCitingJudge, public StoreCauses {
   /// Of the coordinator's view; null before there is one.
   [[nodiscard]] const Layout* layout();
   [[nodiscard]] bool members_up(const Step& step, std::span<const Identity> replicas, Stamp stamp) const;
+  /// Whether enough servers and joined spares are up for the first ring. REQUIRES: the coordinator is up.
+  [[nodiscard]] bool can_form_first_ring(const WorldView& world) const;
 
   std::shared_ptr<const Config> config_;
   Cow<Ghost> ghost_;
@@ -217,7 +219,9 @@ void StoreJudge::judge(const Step& step, Verdicts& verdicts) {
   }
   const bool moved = step.kind == EventKind::start || step.kind == EventKind::fault ||
                      (step.face_changed && stamp_of(step.before) != stamp_of(step.after));
-  if (moved) judge_readable(step, verdicts);
+  const bool is_command_before_first_ring = step.node == config_->coordinator && view_of_coordinator().empty() &&
+                                            step.message != nullptr && step.message->as<Ask>() != nullptr;
+  if (moved || is_command_before_first_ring) judge_readable(step, verdicts);
 }
 
 /// Follows what a storage node writes in this event.
@@ -420,6 +424,15 @@ bool StoreJudge::members_up(const Step& step, std::span<const Identity> replicas
   return static_cast<std::size_t>(up) >= majority(replicas.size());
 }
 
+bool StoreJudge::can_form_first_ring(const WorldView& world) const {
+  const CoordinatorState& state = world.process(config_->coordinator).as<Coordinator>()->state;
+  const auto usable = std::ranges::count_if(state.nodes, [&](const Watched& each) {
+    const NodeId node = each.wanted.node;
+    return world.up(node) && (each.wanted.member || std::ranges::contains(config_->servers, node));
+  });
+  return usable >= config_->options.replicas;
+}
+
 CitedEvidence StoreJudge::obstacle(std::size_t claim, const WorldView& world) const {
   if (claim != static_cast<std::size_t>(Claim::readable_again)) return {};
   if (!world.up(config_->coordinator))
@@ -440,8 +453,7 @@ void StoreJudge::judge_readable(const Step& step, Verdicts& verdicts) {
   const auto claim = static_cast<std::size_t>(Claim::readable_again);
   if (!step.world.up(config_->coordinator)) return verdicts.hold(claim, false);
   const View& view = view_of_coordinator();
-  const auto up = std::ranges::count_if(config_->servers, [&](NodeId node) { return step.world.up(node); });
-  if (view.empty() && up < config_->options.replicas) return verdicts.excuse(claim);  // too few for a first ring
+  if (view.empty() && !can_form_first_ring(step.world)) return verdicts.excuse(claim);
   if (view.active.size() != 1) return verdicts.hold(claim, false);
   const Stamp stamp = view.stamp();
   for (const NodeId router : config_->routers)

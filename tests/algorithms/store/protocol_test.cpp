@@ -296,3 +296,23 @@ TEST_CASE("the evidence says so if the store never had a ring") {
   REQUIRE(result.violation);
   CHECK(result.violation->evidence.ends_with("coordinator has not formed the first ring"));
 }
+
+TEST_CASE("a spare that has joined counts toward the nodes that the first ring needs") {
+  const auto run_with = [](const std::string& suspect_after, const std::string& fault) {
+    const System* const the_system = &store::system();
+    const std::string text = fmt::format(
+        R"({{"name": "spare", "duration": "8s", "faults": [{{"crash": "n3", "permanent": true}}, {}],
+            "system": {{"kind": "sharded-kv", "nodes": 3, "spares": 1, "suspect_after": "{}"}},
+            "check": [{{"property": "store.readable_again", "within": "3s"}}]}})",
+        fault, suspect_after);
+    return sim::run(scenario::load("spare.json", text, std::span(&the_system, 1)).front(), 1);
+  };
+  const std::string join = R"({"at": "1s", "op": "join spare1", "client": "admin"})";
+  const sim::RunResult too_slow = run_with("20s", join);
+  REQUIRE(too_slow.violation);
+  CHECK(too_slow.violation->evidence.ends_with("coordinator has not formed the first ring"));
+
+  CHECK_FALSE(run_with("1s", join).violation);
+  CHECK_FALSE(run_with("20s", R"({"at": "1s", "op": "leave spare1", "client": "admin"})").violation);
+  CHECK_FALSE(run_with("20s", join + R"(, {"at": "1500ms", "crash": "spare1", "permanent": true})").violation);
+}
