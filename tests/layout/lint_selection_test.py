@@ -64,7 +64,7 @@ class Selection(unittest.TestCase):
             program.write_text(f"#!/bin/sh\necho 'bad.cpp:1:1: error: wrong [{check}]'\nexit {status}\n")
             program.chmod(0o755)
             records = LintRecords(self.root / "passed", f"{check} {status}")
-            tidy_and_record(unit, str(program), records)
+            tidy_and_record(unit, [str(program)], records)
             self.assertEqual([path for path in unit.files if records.has_passed(path)], passed, (check, status))
 
 

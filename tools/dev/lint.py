@@ -23,6 +23,8 @@ from testing.selection import Part
 
 # The static analyzer follows only calls of small functions. Its deep mode takes hours on this tree.
 SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
+# Even so it takes twice as long as all other checks together, so the check of each change leaves it out.
+NO_ANALYSIS = ["--checks=-clang-analyzer-*"]
 # The analyzer follows pointers through gigabytes of small objects, which is faster in transparent huge pages.
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=268435456"}
 CPP = (".cpp", ".hpp")
@@ -105,8 +107,8 @@ class Analysis(NamedTuple):
     is_complete: bool  # a compile error or a crash hides the findings of other files
 
 
-def tidy(unit: Unit, program: str) -> Analysis:
-    done = subprocess.run([program, "--quiet", str(unit.source), "--", *unit.flags, *SHALLOW_ANALYSIS],
+def tidy(unit: Unit, program: list[str]) -> Analysis:
+    done = subprocess.run([*program, "--quiet", str(unit.source), "--", *unit.flags, *SHALLOW_ANALYSIS],
                           env={**HUGE_PAGES, **os.environ}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           check=False)
     said = done.stdout
@@ -123,15 +125,15 @@ def tidy(unit: Unit, program: str) -> Analysis:
     return Analysis(findings, not has_crashed and "clang-diagnostic-" not in said)
 
 
-def require_working_tidy(folder: str, program: str) -> None:
+def require_working_tidy(folder: str, program: list[str]) -> None:
     """A clang-tidy that reported nothing would let every file pass."""
     source = pathlib.Path(folder, "known_finding.cpp")
     source.write_text("#include <vector>\nbool f(std::vector<int>& v) { return v.size() == 0; }\n", encoding="utf-8")
     if "container-size-empty" not in str(tidy(Unit(source, [], [os.path.relpath(source)]), program)):
-        sys.exit(f"{source}: expected a finding of {program}")
+        sys.exit(f"{source}: expected a finding of {program[0]}")
 
 
-def tidy_and_record(unit: Unit, program: str, records: LintRecords) -> list[list[str]]:
+def tidy_and_record(unit: Unit, program: list[str], records: LintRecords) -> list[list[str]]:
     findings, is_complete = tidy(unit, program)
     for path in unit.files:
         if is_complete and not findings[path]:
@@ -140,12 +142,12 @@ def tidy_and_record(unit: Unit, program: str, records: LintRecords) -> list[list
     return list(findings.values())
 
 
-def cpp_checks(paths: list[str], folder: str, program: str) -> list[Check]:
+def cpp_checks(paths: list[str], folder: str, program: list[str]) -> list[Check]:
     # Code that is built in other projects includes Orrery's headers by the paths that those projects use.
     others = ("tools/cli/templates/project/", "tools/sdk/examples/mailbox/", "tests/outside/", "tests/data/")
     sources = [path for path in paths if path.endswith(CPP) and not path.startswith(others)]
     require_working_tidy(folder, program)
-    settings = output_of(program, "--version")
+    settings = output_of(*program, "--version") + shlex.join(program)
     settings += output_of("cat", ".clang-tidy", "meson.build", __file__)
     dependencies = json.loads(output_of("meson", "introspect", "--dependencies", folder))
     settings += repr(sorted({(each["name"], each["version"]) for each in dependencies}))
@@ -227,7 +229,7 @@ def main() -> int:
     checks: list[Check] = [single(format_findings, since), functools.partial(findings_of_scripts, scripts)]
     if any(path.startswith(PAGE) for path in changed):
         checks += [single(page_findings, "tsc", "--noEmit"), single(page_findings, "eslint", ".")]
-    checks += cpp_checks(paths, options.directory, options.tidy)
+    checks += cpp_checks(paths, options.directory, [options.tidy, *(NO_ANALYSIS if options.changed else [])])
     passed = failed = 0
     for findings in run_in_parallel(checks):
         if findings:
