@@ -81,6 +81,7 @@ if within or (get_option('optimization') == 'g' and get_option('b_sanitize') == 
   warm = ['optimization=1']
   cool = ['optimization=g']
 endif
+is_fully_optimized = not within and get_option('optimization') in ['2', '3']
 # A library is compiled as one file, because much of the compile time goes into parsing the same headers and instantiating the
 # same templates. -Dunity=off compiles each file by itself. A subproject gets its parent's options, so each library repeats ours.
 if within

@@ -13,7 +13,7 @@
 namespace orrery::guest {
 namespace {
 
-std::vector<OptionSpec> cache_options() {
+[[gnu::cold]] std::vector<OptionSpec> cache_options() {
   using namespace std::chrono_literals;
   return {
       option("distribution", &CacheOptions::distribution, "how the library distributes keys across caches")
@@ -78,7 +78,7 @@ Message parse_unlist(std::span<const std::string_view> arguments) {
 
 bool is_cache(const FaceBox& face) { return face.get<CacheFace>() != nullptr; }
 
-System make_memcached_system() {
+[[gnu::cold]] System make_memcached_system() {
   using Kind = MeasureSpec::Kind;
   System system;
   system.name = "memcached";

@@ -15,7 +15,7 @@
 namespace orrery::guest {
 namespace {
 
-std::vector<OptionSpec> dht_options() {
+[[gnu::cold]] std::vector<OptionSpec> dht_options() {
   using namespace std::chrono_literals;
   return {
       option("maintain_storage", &DhtOptions::maintain_storage,
@@ -107,7 +107,7 @@ Message parse_leave(std::span<const std::string_view> arguments) {
   return Message::of(LeaveDht{});
 }
 
-System make_opendht_system() {
+[[gnu::cold]] System make_opendht_system() {
   System system;
   system.name = "opendht";
   system.about = "a distributed hash table of OpenDHT nodes, using the library as packaged by Debian";

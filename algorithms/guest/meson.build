@@ -8,10 +8,11 @@ guest_sources = files(
   'memory.cpp',
   'system.cpp',
 )
-# The core has these.
+# `orrery why` has these.
 guest_words_sources = files(
   'library_words.cpp',
 )
+# The core has these.
 guest_packages_sources = files(
   'packages.cpp',
 )

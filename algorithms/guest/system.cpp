@@ -43,7 +43,7 @@ constexpr std::array<std::string_view, 1> not_shown{"raft.next_above_match"};  /
 
 bool is_among(const auto& all, std::string_view name) { return std::find(all.begin(), all.end(), name) != all.end(); }
 
-std::vector<OptionSpec> option_specs() {
+[[gnu::cold]] std::vector<OptionSpec> option_specs() {
   std::vector<OptionSpec> specs;
   for (const OptionSpec& spec : raft::system().options)
     if (is_among(own_options, spec.name)) specs.push_back(spec);
@@ -68,7 +68,7 @@ Parts bind(const SystemSetup& given) {
   return parts;
 }
 
-System make_canonical_system() {
+[[gnu::cold]] System make_canonical_system() {
   System system = raft::system();
   system.name = canonical_name;
   system.about = "a key-value store on Canonical's C Raft, as packaged by Debian, checked against Raft's properties";

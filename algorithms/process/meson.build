@@ -12,6 +12,7 @@ process_sources = files(
   'quantiles.cpp',
   'recovery.cpp',
   'showing.cpp',
+  'sorting.cpp',
   'spread.cpp',
   'visit.cpp',
 )

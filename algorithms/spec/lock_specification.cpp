@@ -5,7 +5,7 @@
 
 namespace orrery::spec {
 
-const Specification& lock_specification() {
+[[gnu::cold]] const Specification& lock_specification() {
   using enum ClaimKind;
   static const Specification specification(
       "lock",

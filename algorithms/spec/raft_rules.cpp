@@ -51,7 +51,7 @@ constexpr ClaimInfo catches_up_info =
 
 }  // namespace
 
-const Specification& raft_specification() {
+[[gnu::cold]] const Specification& raft_specification() {
   namespace shared = raft_properties;
   static const Specification specification(
       "raft", {

@@ -1,6 +1,8 @@
 // Rules that lack the same fields share a line, because one more field in the records usually enables several.
 #include "algorithms/spec/record_checker.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -30,6 +32,12 @@ std::vector<std::string> RecordChecker::unchecked_rules(const std::set<std::stri
     lines.push_back(fmt::format("not checked, because no {} record has \"{}\": {}", specification_->name(),
                                 fmt::join(missing, "\" or \""), fmt::join(names, ", ")));
   return lines;
+}
+
+bool UncheckedRules::read(const Judge& checker) {
+  if (const auto* const own = dynamic_cast<const RecordChecker*>(&checker))
+    std::ranges::move(own->unchecked_rules(ignored_), std::back_inserter(lines_));
+  return true;
 }
 
 }  // namespace orrery::spec

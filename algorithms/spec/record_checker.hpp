@@ -9,10 +9,12 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include "algorithms/process/cited_evidence.hpp"
+#include "algorithms/process/exploring.hpp"
 #include "algorithms/spec/records.hpp"
 
 namespace orrery::spec {
@@ -79,6 +81,21 @@ class RecordChecker : public LivenessCitingJudge {
  private:
   const Specification* specification_;
   std::set<std::string_view> reported_;
+};
+
+/// Collects RecordChecker::unchecked_rules() from the checkers of a world, as the argument of World::recall().
+class UncheckedRules final : public Remembered {
+ public:
+  explicit UncheckedRules(std::set<std::string_view> ignored) : ignored_(std::move(ignored)) {}
+
+  bool read(const Judge& checker) override;
+  void note(std::uint64_t, NodeId, NodeId) override {}
+
+  [[nodiscard]] const std::vector<std::string>& lines() const { return lines_; }
+
+ private:
+  std::set<std::string_view> ignored_;
+  std::vector<std::string> lines_;
 };
 
 }  // namespace orrery::spec

@@ -34,7 +34,7 @@ StatisticSpec spec_of(const MeasureSpec& measure) {
 
 }  // namespace
 
-std::vector<StatisticSpec> statistic_specs() {
+[[gnu::cold]] std::vector<StatisticSpec> statistic_specs() {
   using Kind = StatisticKind;
   std::vector<StatisticSpec> specs{
       {"messages.sent", "messages that were sent", Kind::counter, "sent messages"},

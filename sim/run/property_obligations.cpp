@@ -14,7 +14,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/assertion_names.hpp"
-#include "algorithms/spec/specifications.hpp"
+#include "algorithms/spec/record_checker.hpp"
 #include "sim/faults/plan_director.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/ensure.hpp"
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::scenario {
@@ -155,7 +156,7 @@ ErrorList ErrorList::without_repetition() const {
 void ErrorList::throw_if_any() const {
   if (errors_.empty()) return;
   std::vector<ScenarioError> ordered = errors_;
-  std::ranges::stable_sort(ordered, [](const ScenarioError& a, const ScenarioError& b) {
+  sort_stably(ordered, [](const ScenarioError& a, const ScenarioError& b) {
     return std::tie(a.file, a.line, a.column) < std::tie(b.file, b.line, b.column);
   });
   throw BadScenario(std::move(ordered));

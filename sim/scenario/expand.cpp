@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/merge.hpp"
@@ -235,7 +236,7 @@ class Expander {
     }
     std::vector<const JsonMember*> axes;  // by their paths: keys have no order
     for (const JsonMember& each : sweep.members) axes.push_back(&each);
-    std::ranges::sort(axes, [](const JsonMember* a, const JsonMember* b) { return a->key < b->key; });
+    sort_stably(axes, [](const JsonMember* a, const JsonMember* b) { return a->key < b->key; });
     for (const JsonMember* each : axes) {
       const JsonMember& axis = *each;
       if (!axis.value.is(Kind::array) || axis.value.items.empty()) {

@@ -31,4 +31,6 @@ nlohmann::ordered_json guarded_json(std::string_view text) {
   return nlohmann::ordered_json::parse(text, nullptr, false);
 }
 
+nlohmann::ordered_json parse_json(std::string_view text) { return nlohmann::ordered_json::parse(text); }
+
 }  // namespace orrery::scenario

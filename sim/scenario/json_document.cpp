@@ -298,7 +298,8 @@ JsonValue read_json(std::string file, std::string_view text, const JsonLimits& l
     fail({}, fmt::format("this looks like {}; save it as UTF-8", other));
   if (cursor.at_end()) fail({1, 1}, "the file is empty; expected a JSON object");
   Builder builder(name, text, limits);
-  if (!nlohmann::json::sax_parse(text.begin(), text.end(), &builder)) fail({}, "not valid JSON");
+  nlohmann::json::json_sax_t* const events = &builder;  // so that one compiled parser serves every reader
+  if (!nlohmann::json::sax_parse(text.begin(), text.end(), events)) fail({}, "not valid JSON");
   return builder.take();
 }
 

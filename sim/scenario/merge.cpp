@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/standard_keys.hpp"
@@ -118,7 +119,7 @@ class Merger {
       else
         later.push_back(&source);
     }
-    std::ranges::sort(later, [](const JsonMember* a, const JsonMember* b) {
+    sort_stably(later, [](const JsonMember* a, const JsonMember* b) {
       return std::pair(length_of(a->key), std::string_view(a->key)) <
              std::pair(length_of(b->key), std::string_view(b->key));
     });

@@ -21,7 +21,6 @@ scenario_sources = files(
   'generate_faults.cpp',
   'generate_options.cpp',
   'generate_parts.cpp',
-  'guarded_json.cpp',
   'json_document.cpp',
   'json_members.cpp',
   'json_trouble.cpp',
@@ -45,4 +44,8 @@ scenario_sources = files(
   'values.cpp',
   'variable_length.cpp',
   'vocabulary.cpp',
+)
+# Traces and the results of seeds pass through this, so it is compiled with the simulator.
+json_parser_sources = files(
+  'guarded_json.cpp',
 )

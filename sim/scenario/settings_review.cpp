@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"
 #include "sim/scenario/merge.hpp"
@@ -158,7 +159,7 @@ std::vector<ScenarioError> SettingsReview::findings() const {
   std::set<std::string> reported;
   for (const Requirement& each : requirements_)
     if (!each.is_met && reported.insert(each.setting).second) all.push_back(each.finding);
-  std::ranges::stable_sort(all, {}, &ScenarioError::line);
+  sort_stably(all, {}, &ScenarioError::line);
   return all;
 }
 

@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"
@@ -63,8 +64,7 @@ class RangeReview {
       if (option.kind == OptionKind::range) review_randomness(option);
       review_range(option);
     }
-    std::ranges::stable_sort(findings_, std::greater(),
-                             [](const Finding& each) { return std::tie(each.basis, each.factor); });
+    sort_stably(findings_, std::greater(), [](const Finding& each) { return std::tie(each.basis, each.factor); });
     std::vector<std::string> sentences;
     for (Finding& each : findings_)
       if (sentences.size() < sentences_max && std::ranges::count(sentences, each.sentence) == 0)

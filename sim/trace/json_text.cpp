@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/plain_letters.hpp"
 
 namespace orrery::trace {
@@ -27,7 +28,8 @@ bool is_plain(std::string_view text) {
 }
 
 [[gnu::noinline]] void append_escaped(TextBuffer& out, std::string_view text) {
-  out += std::string_view(nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  out += std::string_view(
+      nlohmann::ordered_json(text).dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
 }
 
 }  // namespace
@@ -44,7 +46,7 @@ void make_utf8(std::string& text) {
     return;
   TextBuffer quoted;
   append_escaped(quoted, text);
-  text = nlohmann::json::parse(quoted.view()).get<std::string>();
+  text = scenario::parse_json(quoted.view()).get<std::string>();
 }
 
 std::string as_utf8(std::string_view text) {

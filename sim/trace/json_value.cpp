@@ -1,13 +1,15 @@
 // Converts a value to JSON by writing it as in a trace and parsing that text.
 #include "sim/trace/json_value.hpp"
 
+#include "sim/scenario/guarded_json.hpp"
+
 namespace orrery::trace {
 
 Json json_of(const std::function<void(Visitor&)>& show, const JsonTextVisitor::NameOf& name_of) {
   TextBuffer text;
   JsonTextVisitor visitor(text, name_of);
   show(visitor);
-  return text.size() == 0 ? Json() : Json::parse(text.view());
+  return text.size() == 0 ? Json() : scenario::parse_json(text.view());
 }
 
 Json json_of(const FaceBox& face, const JsonTextVisitor::NameOf& name_of) {

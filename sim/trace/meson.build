@@ -1,11 +1,9 @@
 # The account of a run, and its text as JSONL.
 trace_sources = files(
-  'account.cpp',
   'cause_finder.cpp',
   'disk_records.cpp',
   'face_text.cpp',
   'fact_summary.cpp',
-  'intervals.cpp',
   'json_text.cpp',
   'json_value.cpp',
   'operation_text.cpp',
@@ -20,4 +18,9 @@ trace_sources = files(
   'trace_reader.cpp',
   'trace_writer.cpp',
   'vector_clocks.cpp',
+)
+# Only diagrams and the web page use these.
+drawn_trace_sources = files(
+  'account.cpp',
+  'intervals.cpp',
 )

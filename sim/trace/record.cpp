@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/plain_line.hpp"
 
 namespace orrery::trace {
@@ -16,7 +17,7 @@ std::optional<std::size_t> node_called(const std::vector<TraceNode>& nodes, std:
 }
 
 nlohmann::ordered_json JsonText::parse() const {
-  return text_.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json::parse(text_);
+  return text_.empty() ? nlohmann::ordered_json() : scenario::parse_json(text_);
 }
 
 std::optional<std::string> JsonText::member(std::string_view key) const {

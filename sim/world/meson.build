@@ -12,9 +12,12 @@ sim_world_sources = files(
   'node_picker.cpp',
   'node_table.cpp',
   'random_choices.cpp',
-  'real_event.cpp',
   'timers.cpp',
   'transport.cpp',
-  'twins.cpp',
   'world.cpp',
+)
+# Only nodes outside the simulator use these.
+real_world_sources = files(
+  'real_event.cpp',
+  'twins.cpp',
 )

@@ -42,7 +42,8 @@ class Run(unittest.TestCase):
     def test_a_failed_step_fails_the_run_and_the_others_still_run(self):
         for fails in ("", *STEPS):
             self.assertEqual(self.calls(fails=fails, status=1 if fails else 0),
-                             ["tools/test --tier quick,slow", "tools/lint --changed", "tests/outside/build installed"])
+                             ["tools/test --tier quick", "tools/test --tier quick,components,slow",
+                              "tools/lint --changed", "tests/outside/build installed"])
 
     def test_a_stage_runs_whole_or_one_shard(self):
         self.assertEqual(self.calls("nightly"), ["tools/test --tier nightly --shard 1/1"])

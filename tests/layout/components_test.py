@@ -59,11 +59,12 @@ class OutsideACheckout(unittest.TestCase):
                 done = run({**PARTIAL, "bench": WHOLE}[missing[1]], *arguments)
             self.assertEqual((done.returncode, done.stdout), (0, run(WHOLE, *arguments).stdout), arguments)
 
-    def test_the_core_runs_fuzzes_and_draws_raft(self):
+    def test_the_core_runs_fuzzes_and_minimizes_raft(self):
         with tempfile.TemporaryDirectory() as directory:
-            for status, line in [(0, "run leader-crash --diagram a.svg"), (0, "describe raft"), (0, "new mine"),
-                                 (1, "fuzz scenarios/raft/chaos.json --mutant raft.no_uptodate_check --seeds 2 "
-                                     "--no-shrink --out out")]:
+            bug = "scenarios/raft/chaos.json --mutant raft.no_uptodate_check"
+            for status, line in [(0, "run leader-crash --trace t.jsonl"), (0, "describe raft"), (0, "new mine"),
+                                 (0, "validate leader-crash"), (0, "list systems"), (1, f"fuzz {bug} --seeds 1..3"),
+                                 (0, f"shrink {bug} --seed 3 --jobs 1 -o small.json")]:
                 done = run(PARTIAL["core"], *line.split(), cwd=directory)
                 self.assertEqual(done.returncode, status, done.stderr)
                 self.assertNotRegex(done.stderr, MISSING)
@@ -74,7 +75,8 @@ class OutsideACheckout(unittest.TestCase):
 
     def test_an_option_asks_for_its_component_before_it_has_any_effect(self):
         for component, line in [("histories", "run leader-crash --trace t.jsonl --history h.jsonl"),
-                                ("lessons", "draw leader-crash --sheet student -o s.html"),
+                                ("diagrams", "run leader-crash --trace t.jsonl --diagram a.svg"),
+                                ("diagrams", "fuzz leader-crash --out out"),
                                 ("lessons", "validate leader-crash --sheets"),
                                 ("explore", "fuzz leader-crash --explore 10 --out out"),
                                 ("programs", "new mine --programs n1=true"),
@@ -84,6 +86,14 @@ class OutsideACheckout(unittest.TestCase):
                 done = run(PARTIAL["core"], *line.split(), cwd=directory)
                 self.assertEqual((MISSING.findall(done.stderr), done.stdout, os.listdir(directory)),
                                  ([component], "", []), line)
+
+    def test_diagrams_need_only_their_own_component_except_for_sheets(self):
+        needs.no_sanitizer(WHOLE)
+        with tempfile.TemporaryDirectory() as directory:
+            done = run(PARTIAL["diagrams"], *"draw leader-crash --sheet student -o s.html".split(), cwd=directory)
+            self.assertEqual((MISSING.findall(done.stderr), os.listdir(directory)), (["lessons"], []))
+            done = run(PARTIAL["diagrams"], *"run leader-crash --diagram a.svg".split(), cwd=directory)
+            self.assertEqual((done.returncode, os.listdir(directory)), (0, ["a.svg"]))
 
     def test_the_store_is_needed_before_a_run_whose_nodes_start_it(self):
         needs.no_sanitizer(WHOLE)
@@ -155,6 +165,11 @@ class InACheckout(unittest.TestCase):
     def test_a_build_without_an_effect_is_not_repeated(self):
         self.build_with("true")
         self.assertIn("could not build: hashing", run(self.orrery, "hash", "--list").stderr)
+
+    def test_a_test_builds_nothing(self):
+        done = run(self.orrery, "hash", "--list", env={**os.environ, "ORRERY_TESTED": str(self.root / "build")})
+        self.assertIn("a test may not build", done.stderr)
+        self.assertFalse((self.root / "build/builds").exists())
 
     def test_a_node_builds_nothing(self):
         needs.seccomp(WHOLE)

@@ -68,10 +68,10 @@ class Cases(unittest.TestCase):
 class Tiers(unittest.TestCase):
     def test_each_case_runs_in_its_tier_or_is_counted_as_left_out(self) -> None:
         for tiers, passed, failed in (("quick", 1, 0), ("slow", 1, 1), ("nightly", 1, 0), ("quick,slow", 2, 1),
-                                      ("slow,nightly", 2, 1), ("all", 3, 1)):
+                                      ("slow,nightly", 2, 1), ("components", 1, 0), ("all", 4, 1)):
             result = run_cases("tiered*", tiers=tiers)
             self.assertEqual((result.passed, result.failed, result.cases_left_out),
-                             (passed, failed, 4 - passed - failed), tiers)
+                             (passed, failed, 5 - passed - failed), tiers)
             self.assertEqual({cost.tier for cost in result.costs}, set(selection.parse_tiers(tiers)))
 
 

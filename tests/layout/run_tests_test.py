@@ -180,12 +180,29 @@ class CommandLine(unittest.TestCase):
         more = [meson_test("long", "nightly"), meson_test("mixed", prints="left out: 2\\n0 passed, 0 failed")]
         status, lines = self.run_main("--tier=quick", more=more)
         self.assertEqual((status, lines[-1]), (0, "1 passed, 0 failed, 1 skipped"))
-        self.assertIn("left out: 2 cases and 1 whole script; to run them: tools/test --tier slow,nightly", lines)
+        self.assertIn("left out: 2 cases and 1 whole test; to run them: tools/test --tier components,slow,nightly",
+                      lines)
         status, lines = self.run_main("--tier=quick", "--only=mixed", more=more)
-        self.assertEqual((status, lines[0]),
-                         (1, "left out: 2 cases; to run them: tools/test --tier slow,nightly --only=mixed"))
+        self.assertEqual((status, lines[1]),
+                         (1, "left out: 2 cases; to run them: tools/test --tier components,slow,nightly --only=mixed"))
         self.assertEqual(self.run_main("--tier=nightly", "--only=long", more=more)[0], 0)
         self.assertEqual(self.run_main("--tier=slow", "--only=short", more=[meson_test("short", "quick")])[0], 1)
+
+    def test_the_quick_tier_names_the_components_that_it_leaves_out(self):
+        more = [meson_test("labs", "components")]
+        self.assertIn("components left out: bench, clusters, explore, failover, histories, hosted, labs, lessons, "
+                      "membership, programs, store; to test them: tools/test --tier components",
+                      self.run_main("--tier=quick", more=more)[1])
+        self.assertEqual(self.run_main("--tier=components", "--only=labs", more=more)[0], 0)
+
+    def test_the_suite_components_is_the_tier_of_unmarked_cases_only(self):
+        for tiers, marks in [("quick", ""), ("components", "quick components"), ("quick,slow", "slow")]:
+            self.assertEqual(shards.marks_to_run(tiers.split(","), meson_test("labs", "components")), marks.split())
+
+    def test_skips_with_one_reason_take_one_line(self):
+        more = [meson_test("other", prints="skipped: y: needs the program etcd\\n0 passed, 0 failed, 1 skipped")]
+        self.assertEqual([line for line in self.run_main(more=more)[1] if "needs" in line],
+                         ["skipped: build: tests/other/a_test.py: y and 1 more: needs the program etcd"])
 
     def test_the_shards_have_every_test_once(self):
         self.assertCountEqual([self.run_main(f"--shard={number}/2")[1][-1] for number in (1, 2)],

@@ -67,6 +67,8 @@ TEST_CASE("tiered: slow and aborts" * tier::slow()) { std::abort(); }
 
 TEST_CASE("tiered: quick") { CHECK(getpid() > 0); }
 
+TEST_CASE("tiered: components" * tier::components()) { CHECK(getpid() > 0); }
+
 TEST_CASE("tiered: nightly" * tier::nightly()) { CHECK(getpid() > 0); }
 
 TEST_CASE("tiered: slow" * tier::slow()) { CHECK(getpid() > 0); }

@@ -10,6 +10,12 @@ import unittest
 from collections.abc import Callable, Iterator, Mapping
 
 
+def components(test):
+    """Marks a quick method, class or function that needs a component besides diagrams, hashing and locking."""
+    test.tier = "components"
+    return test
+
+
 def slow(test):
     """Marks a method, class or function with a fixed input that takes seconds. CI runs it for every change."""
     test.tier = "slow"

@@ -1,4 +1,4 @@
-runners += {'sim': [files(
+simulator_tests += files(
   'front_doors_test.cpp',
   'faults/active_faults_test.cpp',
   'faults/fault_targets_test.cpp',
@@ -39,4 +39,4 @@ runners += {'sim': [files(
   'world/world_process_faults_test.cpp',
   'world/world_soak_test.cpp',
   'world/world_test.cpp',
-), [test_support_dep]]}
+)

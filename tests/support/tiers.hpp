@@ -7,6 +7,9 @@
 
 namespace orrery::tier {
 
+/// A quick case that needs a component besides diagrams, hashing and locking. CI runs it for every change.
+inline doctest::test_suite components() { return {"components"}; }
+
 /// A fixed input that takes seconds. CI runs it for every change.
 inline doctest::test_suite slow() { return {"slow"}; }
 

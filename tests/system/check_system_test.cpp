@@ -12,6 +12,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/catalog.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/system/ring.hpp"
 
 namespace orrery::ring::check_system_test {
@@ -29,7 +30,7 @@ Message refuse(std::span<const std::string_view>) { throw OperationError("never"
 
 }  // namespace
 
-TEST_CASE("every system is in order") {
+TEST_CASE("every system is in order" * tier::components()) {
   for (const System* system : catalog()) CHECK(problems_of(*system) == "");
   CHECK(problems_of(ring::system()) == "");
 }

@@ -16,7 +16,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(TESTS / name) for name in ("layout", "outside", "support")]
 import installed_commands  # noqa: E402
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import run_and_summarise, slow, suite_of  # noqa: E402
 
 ORRERY = pathlib.Path(sys.argv[1]).resolve()
 # A checkout need not have the web page, and `play` would build it. play_test.cpp checks that command without it.
@@ -39,4 +39,5 @@ def check(command):
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
         commands = [each for each in installed_commands.prepare(ORRERY.parent) if each != NEEDS_THE_PAGE]
-        sys.exit(run_and_summarise(suite_of({each: functools.partial(check, each) for each in commands})))
+        checks = {each: functools.partial(check, each) for each in commands}
+        sys.exit(run_and_summarise(suite_of(checks | {each: slow(checks[each]) for each in ("pack", "shrink", "why")})))

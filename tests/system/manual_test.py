@@ -36,9 +36,10 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import nightly, run_and_summarise, suite_of  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow, suite_of  # noqa: E402
 
 PAGES_THAT_FUZZ_SERVERS = ("inspect-requests.md", "own-application.md", "own-raft-library.md", "own-server.md")
+SLOW_PAGES = ("README.md", "find-a-bug.md", "keep-a-regression-test.md")
 ROOT = TESTS.parent
 ANY_LINES = "..."
 COMMAND_TIMEOUT_S = 600  # for sanitized builds on a busy machine
@@ -236,7 +237,9 @@ def main() -> int:
 
     def check_of(page: pathlib.Path) -> Callable[[], None]:
         check = functools.partial(check_page, page, orrery, update)
-        return nightly(check) if page.name in PAGES_THAT_FUZZ_SERVERS else check
+        if page.name in PAGES_THAT_FUZZ_SERVERS:
+            return nightly(check)
+        return slow(check) if page.name in SLOW_PAGES else check
 
     pages = [ROOT / "README.md", *sorted(ROOT.glob("tools/docs/tutorials/*.md"))]
     pages.remove(ROOT / "tools/docs/tutorials/own-class.md")  # it needs the installed library: see tests/outside/build

@@ -1,4 +1,4 @@
-runners += {'system': [files(
+simulator_tests += files(
   'check_system_test.cpp',
   'circle.cpp',
   'circle_test.cpp',
@@ -8,4 +8,4 @@ runners += {'system': [files(
   'role_arguments_test.cpp',
   'strange_words_test.cpp',
   'system.cpp',
-), [tools_dep]]}
+)

@@ -11,6 +11,8 @@
 
 #include <doctest/doctest.h>
 
+namespace system_strange_words_test {
+
 namespace {
 
 constexpr std::array<std::string_view, 3> strange_words{"raft", "leader", "election"};
@@ -105,3 +107,5 @@ TEST_CASE("neither the world nor the diagrams speak of one algorithm") {
 }
 
 }  // namespace
+
+}  // namespace system_strange_words_test

@@ -1,11 +1,9 @@
-runners += {'tools': [files(
-  '../sim/scenario/desk_system.cpp',
+tool_tests += files(
   'base/console/processors_test.cpp',
   'base/input/lists_test.cpp',
   'base/input/people_files_test.cpp',
   'base/input/plain_text_test.cpp',
   'base/input/targets_test.cpp',
-  'cli/check_test.cpp',
   'cli/cli_test.cpp',
   'cli/defects_test.cpp',
   'cli/diff_test.cpp',
@@ -46,6 +44,10 @@ runners += {'tools': [files(
   'report/results/markdown_test.cpp',
   'report/results/saved_steps_test.cpp',
   'report/why/why_test.cpp',
+)
+component_tool_tests += files(
+  'cli/bench_test.cpp',
+  'cli/check_test.cpp',
   'teach/pages/catalogue_test.cpp',
   'teach/pages/courses_test.cpp',
   'teach/pages/figures_test.cpp',
@@ -54,4 +56,4 @@ runners += {'tools': [files(
   'teach/pages/sheet_test.cpp',
   'teach/pages/site_test.cpp',
   'teach/pages/slides_test.cpp',
-), [tools_dep]]}
+)

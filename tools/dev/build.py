@@ -19,7 +19,7 @@ from collections.abc import Iterator, Sequence
 from build_progress import STATUS, Progress
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-KILOBYTES_PER_JOB = 2_000_000
+KILOBYTES_PER_JOB = 3_000_000
 COMPONENTS = re.compile(r"^orrery_components = .*$", re.MULTILINE)
 EDITED = re.compile(r"^orrery_edited = .*\n", re.MULTILINE)
 REPORT_SECONDS = 30  # when stderr is not a terminal
@@ -125,6 +125,8 @@ def main() -> int:
     jobs = os.environ.get("JOBS") or str(default_jobs())
     if not jobs.isdecimal():
         parser.error(f'JOBS: expected a number, found "{jobs}"')
+    if os.environ.get("ORRERY_TESTED") == os.path.realpath(options.directory):  # set by run_tests.py
+        parser.exit(1, "a test may not build: one that needs further components belongs in the tier `components`\n")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     os.environ["NINJA_STATUS"] = STATUS
     os.environ.setdefault("CCACHE_BASEDIR", str(ROOT))  # so that clones and worktrees share compiled objects

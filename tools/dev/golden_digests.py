@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Compares the digest of every shipped scenario with the golden file, so that a change of behaviour is a reviewed diff.
 
-Usage: golden_digests.py ORRERY [--update | --short | --first | --quick]     (from the root of the tree)
+Usage: golden_digests.py ORRERY [--update | --short | --sample | --first | --quick]     (from the root of the tree)
 
 Runs `ORRERY run --json --runs 20` on scenarios/ and compares with tests/golden/digests.txt: one line for each file, variant,
 sweep point and seed. Where these are several runs, a line of its own tells the digest of the first run alone. First runs
 are made once more for it, from copies whose keys are sorted, as `jq -S` leaves them; to compare, with the allocator's
 memory filled (MALLOC_PERTURB_). --short leaves out the variants that the golden file shows to be long.
+--sample has only the shortest ones, of the systems that a plain tools/test builds.
 --first looks at first runs and nothing else, for builds that are slow: under sanitizers,
 whose allocator fills memory anyway. --quick does so with one variant of each file, the one with the fewest events, if
 these are not too many; TEST_ALL=1 in the environment makes it --first. --update rewrites the file from the runs; the
@@ -32,6 +33,8 @@ FIRST_OPTIONS = ("--set", "runs=1")
 MANY_OPTIONS = ("--runs", "20")  # what more runs would say is for the scenario to judge
 QUICK_EVENTS = 250_000  # of a variant, all sweep points: more take seconds under sanitizers
 SHORT_EVENTS = 100_000  # of a variant, all sweep points and runs
+SAMPLE_EVENTS = 10_000
+SAMPLED = ("scenarios/echo/", "scenarios/hashing/", "scenarios/locking/", "scenarios/raft/")
 
 
 class BadRun(Exception):
@@ -173,6 +176,15 @@ def compare_short(orrery: str) -> tuple[int, list[str]]:
     return agree, told + unequal
 
 
+def compare_sample(orrery: str) -> tuple[int, list[str]]:
+    golden = golden_lines()
+    targets = sorted(target for target, events in events_by_target(golden).items()
+                     if events <= SAMPLE_EVENTS and target.startswith(SAMPLED))
+    actual, unequal = all_lines(orrery, True, targets)
+    agree, told = differences({name: line for name, line in golden.items() if target_of(name) in targets}, actual)
+    return agree, told + unequal
+
+
 def compare_first(orrery, quick):
     """Returns the same of first runs, once. Lines about more than that are left to compare_all()."""
     golden = golden_lines()
@@ -188,10 +200,10 @@ def main(arguments):
     if "-h" in arguments or "--help" in arguments:
         print(__doc__.strip())
         return 0
-    modes = [a for a in arguments if a in ("--update", "--short", "--first", "--quick")]
+    modes = [a for a in arguments if a in ("--update", "--short", "--sample", "--first", "--quick")]
     programs = [a for a in arguments if a not in modes]
     if len(programs) != 1 or len(modes) > 1:
-        print("usage: golden_digests.py ORRERY [--update | --short | --first | --quick]", file=sys.stderr)
+        print("usage: golden_digests.py ORRERY [--update | --short | --sample | --first | --quick]", file=sys.stderr)
         return 2
     orrery = os.path.abspath(programs[0])
     quick = modes == ["--quick"] and os.environ.get("TEST_ALL") != "1"
@@ -200,6 +212,8 @@ def main(arguments):
             agree, told = compare_first(orrery, quick)
         elif modes == ["--short"]:
             agree, told = compare_short(orrery)
+        elif modes == ["--sample"]:
+            agree, told = compare_sample(orrery)
         else:
             agree, told = compare_all(orrery, update=modes == ["--update"])
     except (BadRun, OSError) as error:
@@ -207,7 +221,8 @@ def main(arguments):
         return 1
     for text in told:
         print(text)
-    skips = [f"{directory}: needs pinned versions of third-party software" for directory in OTHERS]
+    others = () if modes == ["--sample"] else OTHERS
+    skips = [f"{directory}: needs pinned versions of third-party software" for directory in others]
     if modes in (["--first"], ["--quick"]):
         left_out = "long variants and later runs" if quick else "later runs"
         skips.append(f"{left_out}: needs an optimized build without sanitizers")

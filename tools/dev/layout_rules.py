@@ -79,7 +79,7 @@ COMPONENTS = {
     "engine": Component("runs, verdicts; fuzzing, shrinking, model checking", ("base", "render"),
                         ("executor", "verdict", "campaign", "run", "shrink", "replay", "explore", "fuzz")),
     "report": Component("results as text, JSON, JUnit and diagrams", ("base", "render", "engine"),
-                        ("verdict", "results", "runs", "why", "explore", "fuzz")),
+                        ("verdict", "results", "runs", "fuzz", "diagrams", "why", "explore")),
     "sdk": Component("the installed library; C++ tests", ("base", "render", "engine", "report"),
                      ("", "testing", "built_in")),
     "cli": Component("the command line", ("base", "render", "engine", "report", "sdk"),
@@ -106,6 +106,11 @@ MAY_INCLUDE |= {
 }
 for _name in COMPONENTS.keys() - CORE:
     MAY_INCLUDE[f"tools/{_name}/commands"] |= {unit for part in CORE for unit in _units_of(part)}
+# Diagrams are built on first use, so what every run needs reaches them only through run_diagram() and
+# failure_diagrams().
+_DIAGRAMS = {unit for unit in _units_of("render") if unit.startswith(("tools/render/diagrams", "tools/render/exports"))}
+for _unit in [*_units_of("engine"), *(f"tools/report/{layer}" for layer in ("verdict", "results", "runs", "fuzz"))]:
+    MAY_INCLUDE[_unit] -= _DIAGRAMS
 MAY_INCLUDE["tools/intercept/linux"] = {_PROCESS, _LANGUAGE, _PLAN, *_units_of("base")}
 
 _HEADERS_BY_RULE = {

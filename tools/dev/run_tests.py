@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the tests of one or more Meson build directories in parallel: the second half of tools/test.
 
-The output ends with the most costly cases, every skip and what it needs, every failure, and the line "N passed,
+The output ends with the most costly cases, a line for each reason of skips, every failure, and the line "N passed,
 M failed, K skipped". The exit status is 1 if a test failed or none ran. With CI=true, a skip that
 tests/expected_skips.txt does not list is a failure. JOBS=N sets the number of parallel processes. Tests of the suite
 "tree" read only the sources and run once.
@@ -15,7 +15,7 @@ import signal
 import sys
 import tempfile
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from testing import costs, expected_skips, pins, process, selection, shards
@@ -41,7 +41,6 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--update-pins", action="store_true", help="pin the seeds that tests had to search for")
     parser.add_argument("--times", action="store_const", const=50, default=10,
                         help="list the 50 most costly cases instead of 10")
-    parser.add_argument("--resume", action="store_true", help="accepted and ignored: every selected test runs")
     return parser.parse_intermixed_args(arguments)
 
 
@@ -96,29 +95,44 @@ def handle_new_pins(finished: Sequence[Finished], should_update: bool) -> None:
 
 
 def print_left_out(finished: Sequence[Finished], tiers: Sequence[str], patterns: Sequence[str]) -> None:
+    def command(others: Sequence[str]) -> str:
+        return shlex.join(["tools/test", "--tier", ",".join(others), *(f"--only={pattern}" for pattern in patterns)])
+
     counts = {"case": sum(done.result.cases_left_out for done in finished),
-              "whole script": sum(done.result.scripts_left_out for done in finished)}
+              "whole test": sum(done.result.scripts_left_out for done in finished)}
     parts = [f"{count} {noun}{'s' if count > 1 else ''}" for noun, count in counts.items() if count]
-    if parts:
-        others = ",".join(tier for tier in selection.TIERS if tier not in tiers)
-        command = shlex.join(["tools/test", "--tier", others, *(f"--only={pattern}" for pattern in patterns)])
-        print(f"left out: {' and '.join(parts)}; to run them: {command}")
+    if not parts:
+        return
+    if set(tiers) == {"quick"}:
+        print(f"components left out: {', '.join(selection.other_components())}; to test them: "
+              f"{command(['components'])}")
+    others = [tier for tier in selection.TIERS if tier not in tiers]
+    print(f"left out: {' and '.join(parts)}; to run them: {command(others)}")
+
+
+def print_skips(skipped: Mapping[str, Sequence[str]]) -> None:
+    """`skipped` has the tests that lack each need."""
+    for missing, tests in skipped.items():
+        more = f" and {len(tests) - 1} more" if len(tests) > 1 else ""
+        print(f"skipped: {tests[0]}{more}: needs {missing}")
 
 
 def report(finished: Sequence[Finished], errors: Sequence[str], allowed: Sequence[expected_skips.Entry] | None) -> int:
     """Prints skips, failures and the last line, and returns the exit status. `allowed` is None if any skip is."""
     total = Result(failed=len(errors), failures=list(errors))
+    skipped: dict[str, list[str]] = {}
     for shard, result, _ in finished:
         total.passed += result.passed
         total.failed += result.failed
         total.failures += [f"{shard.build}: {failure}" for failure in result.failures]
         for skip in result.skips:
-            line = f"{shard.build}: {skip.test}: needs {skip.missing}"
+            test = f"{shard.build}: {skip.test}"
             if allowed is None or expected_skips.is_expected(skip, allowed):
                 total.skips.append(skip)
-                print(f"skipped: {line}")
+                skipped.setdefault(skip.missing, []).append(test)
             else:
-                total.fail(f"{line} (with CI=true, a skip must be listed in {EXPECTED_SKIPS})")
+                total.fail(f"{test}: needs {skip.missing} (with CI=true, a skip must be listed in {EXPECTED_SKIPS})")
+    print_skips(skipped)
     for failure in total.failures:
         print(f"FAILED {failure}")
     print(total.summary())

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the Ninja targets that the selected tests need, one on each line, so that tools/test builds nothing else."""
+"""Prints what the selected tests need as arguments of build.py, one on each line, so that nothing else is built."""
 
 import argparse
 import json
@@ -19,7 +19,7 @@ def needed_targets(build: str, tiers: Sequence[str], patterns: Sequence[str]) ->
         files = [*test["cmd"], *(file for program in programs for file in program["extra_files"])]
         is_named = not patterns or any(selection.matches(pattern, test["name"], shards.source_path(build, file))
                                        for pattern in patterns for file in files)
-        if is_named and shards.may_have_cases_in(tiers, test):
+        if is_named and shards.marks_to_run(tiers, test):
             needed.update(os.path.relpath(program["filename"][0], os.path.realpath(build)) for program in programs)
     return needed
 
@@ -29,5 +29,6 @@ if __name__ == "__main__":
     parser.add_argument("build", nargs="?", help="a configured build directory; without one, only checks the options")
     selection.add_options(parser)
     options = parser.parse_args()
-    for path in sorted(needed_targets(options.build, options.tier, options.only) if options.build else []):
-        print(path)
+    if options.build and (needed := needed_targets(options.build, options.tier, options.only)):
+        components = selection.QUICK_COMPONENTS if set(options.tier) == {"quick"} else ["all"]
+        print(*sorted(needed), *(f"--add={name}" for name in components), sep="\n")

@@ -59,7 +59,7 @@ std::vector<AddedNodes> store_nodes() {
            {"work"}}};
 }
 
-std::vector<OptionSpec> store_option_specs() {
+[[gnu::cold]] std::vector<OptionSpec> store_option_specs() {
   std::vector<OptionSpec> specs = failover::option_specs_in(words);
   for (OptionSpec& spec : specs) spec = std::move(spec).needing("stores");
   return options_within("store", &StoreOptions::store, std::move(specs));

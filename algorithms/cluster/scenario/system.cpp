@@ -224,7 +224,7 @@ NodeId found_unreachable(const Message& fact) {
 
 NodeId ejected_backend(const Message& fact) { return fact.as<balancing::Ejected>()->backend; }
 
-std::vector<MeasureSpec> measures() {
+[[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   const MeasureSpec::Report by_checks{&type_of<balancing::HealthChanged>(), marked_down};
   const MeasureSpec::Report by_monitor{&type_of<monitoring::StateChanged>(), found_unreachable};
@@ -322,7 +322,7 @@ std::vector<BundleSpec> bundles() {
   return {std::move(cluster), std::move(monitors), std::move(store), reference_bundle(failover::rule_infos())};
 }
 
-ConfigurationSpace configuration_space() {
+[[gnu::cold]] ConfigurationSpace configuration_space() {
   const std::vector<RangeEnd> below_capacity{multiple_of(3, "service_time"), multiple_of(2, "round_trip")};
   ConfigurationSpace space;
   space.groups = {{"nodes", 1, 2}, {"backends", 1, 6}, {"monitors", 1, 1, "", true}};
@@ -336,7 +336,7 @@ ConfigurationSpace configuration_space() {
   return space;
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system;
   system.showing = &cluster::showing;
   system.name = "cluster";

@@ -3,7 +3,7 @@
 
 namespace orrery::failover {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   return {
       {"failover.promotes_before_fencing", "a replica is promoted before fencing has completed",
        "failover.fenced_before_promotion",

@@ -97,7 +97,7 @@ void LogMonitor::write_log(Context& context, Message command) {
   log_.on_message(of_log, context.self(), Message::of(kv::Request{own, {++commands_}, std::move(command)}));
 }
 
-std::vector<ProcessSpec> monitor_specs() {
+[[gnu::cold]] std::vector<ProcessSpec> monitor_specs() {
   ProcessSpec with_log = process_spec<Monitor>();
   for (const Type* type : raft::Server::handled()) with_log.handled.push_back(type);
   with_log.handled.push_back(&type_of<kv::Reply>());

@@ -159,7 +159,7 @@ std::uint64_t capacity_of(const OptionValues& values) {
 
 }  // namespace
 
-std::vector<MessageSpec> message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> message_specs() {
   std::vector<MessageSpec> specs{
       {&type_of<kv::Request>(), 0, false, label_request,
        "a client's request to a node, with a serial number that retries reuse"},
@@ -209,7 +209,7 @@ std::vector<MessageSpec> message_specs() {
   return specs;
 }
 
-std::vector<FactSpec> fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> fact_specs() {
   std::vector<FactSpec> specs{
       {&type_of<HeartbeatMissed>(), "a heartbeat did not arrive on time", silent},
       {&type_of<BeliefChanged>(), "a monitor now considers a node alive, suspect or dead", label_belief,

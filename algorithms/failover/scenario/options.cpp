@@ -40,7 +40,7 @@ std::shared_ptr<const raft::Config> log_of(const Config& config) {
   return log;
 }
 
-OptionSpec priority_option() {
+[[gnu::cold]] OptionSpec priority_option() {
   OptionSpec spec = option("priority", &Options::priority,
                            "the replica with the lowest nonzero priority is promoted, and one with priority 0 never "
                            "is, as in Redis Sentinel",
@@ -79,7 +79,7 @@ OptionValues patroni_defaults() {
           {"resume_on_restart", true}};
 }
 
-OptionSpec product_option() {
+[[gnu::cold]] OptionSpec product_option() {
   std::vector<OptionValue> mostly_none(18, std::string("none"));
   mostly_none.insert(mostly_none.end(), {std::string("redis-sentinel-7"), std::string("patroni-3")});
   return option("preset", &Options::preset,
@@ -98,7 +98,7 @@ std::string store_kind(const CastWords& words) {
 }
 
 /// Raft's timers, as options of the monitors.
-std::vector<OptionSpec> raft_timer_specs(const std::string& monitors) {
+[[gnu::cold]] std::vector<OptionSpec> raft_timer_specs(const std::string& monitors) {
   std::vector<OptionSpec> specs;
   for (OptionSpec spec : raft::option_specs()) {
     if (spec.name != "election_timeout" && spec.name != "heartbeat") continue;
@@ -110,7 +110,7 @@ std::vector<OptionSpec> raft_timer_specs(const std::string& monitors) {
   return options_within("raft", &Options::raft, std::move(specs));
 }
 
-std::vector<OptionSpec> make_option_specs(const CastWords& words) {
+[[gnu::cold]] std::vector<OptionSpec> make_option_specs(const CastWords& words) {
   using namespace std::chrono_literals;
   const std::string nodes = store_kind(words);
   const std::string monitors = fmt::format("{}s", words.monitor);
@@ -318,7 +318,7 @@ void read_local_options(Config& config, const SystemSetup& setup, const std::vec
 
 }  // namespace
 
-std::span<const OptionSpec> option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> option_specs() {
   static const std::vector<OptionSpec> specs = make_option_specs({});
   return specs;
 }

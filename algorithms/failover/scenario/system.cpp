@@ -58,7 +58,7 @@ Parts bind(const SystemSetup& setup) {
   return parts;
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system;
   system.showing = &failover::showing;
   system.name = "failover";
@@ -126,7 +126,7 @@ System make_system() {
 
 }  // namespace
 
-std::vector<RoleSpec> role_specs() {
+[[gnu::cold]] std::vector<RoleSpec> role_specs() {
   return {
       {"replica", RoleStyle::idle, "a node that follows a primary", is_node_in<Role::replica>},
       {"primary", RoleStyle::active, "a primary that may accept writes", is_node_in<Role::primary>},
@@ -136,7 +136,7 @@ std::vector<RoleSpec> role_specs() {
   };
 }
 
-std::vector<MeasureSpec> measures() {
+[[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   std::vector<MeasureSpec> specs{
       titled("time to detect the failure", {.name = "failover.detection",

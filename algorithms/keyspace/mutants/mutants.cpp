@@ -7,7 +7,7 @@
 
 namespace orrery::keyspace {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   const std::string replies = "keyspace.replies";
   const auto redis = [](const std::string& command) { return "contradicts the Redis documentation of " + command; };
   const std::string locks = "contradicts the documentation of LOCK and UNLOCK";

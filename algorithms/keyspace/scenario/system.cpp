@@ -84,7 +84,7 @@ std::string request_label(const Message& message) {
   return label;
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system = raft::system();
   system.name = "keyspace";
   system.about =

@@ -248,7 +248,7 @@ const std::vector<LockRow>& lock_rows(LockService service) {
 
 }  // namespace
 
-std::vector<MutantSpec> lock_mutant_specs(LockService service) {
+[[gnu::cold]] std::vector<MutantSpec> lock_mutant_specs(LockService service) {
   std::vector<MutantSpec> specs;
   for (const LockRow& row : lock_rows(service)) specs.push_back(replacing(row.rule, row.spec));
   return specs;

@@ -38,7 +38,7 @@ FactMeaning meaning_of_release(const Message& m) {
 
 }  // namespace
 
-std::vector<MessageSpec> lease_message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> lease_message_specs() {
   return {
       {&type_of<SetNx>(), 0, false, [](const Message& m) { return fmt::format("acquire {}", m.as<SetNx>()->lock); },
        "a client acquires a lock if it is free"},
@@ -67,7 +67,7 @@ std::vector<MessageSpec> lease_message_specs() {
   };
 }
 
-std::vector<FactSpec> lease_fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> lease_fact_specs() {
   return {
       {&type_of<Granted>(), "the service grants a lock to a client, or continues an existing grant",
        [](const Message& m) { return with_token("grants " + m.as<Granted>()->lock, m.as<Granted>()->token); },

@@ -82,7 +82,7 @@ OptionValues node_redlock_defaults() {
 
 }  // namespace
 
-std::span<const OptionSpec> lease_option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> lease_option_specs() {
   using O = LeaseOptions;
   static const std::vector<OptionSpec> specs = [] {
     std::vector<OptionSpec> all = common();
@@ -113,7 +113,7 @@ std::span<const OptionSpec> lease_option_specs() {
   return specs;
 }
 
-std::span<const OptionSpec> redlock_option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> redlock_option_specs() {
   using O = LeaseOptions;
   static const std::vector<OptionSpec> specs = [] {
     std::vector<OptionSpec> all{

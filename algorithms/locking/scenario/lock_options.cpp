@@ -41,7 +41,7 @@ OptionSpec adapt_raft_option(OptionSpec spec) {
   return spec;
 }
 
-std::vector<OptionSpec> make_option_specs(LockService service) {
+[[gnu::cold]] std::vector<OptionSpec> make_option_specs(LockService service) {
   using O = LockOptions;
   std::vector<OptionSpec> all;
   if (service == LockService::keys)
@@ -115,7 +115,7 @@ std::vector<OptionSpec> make_option_specs(LockService service) {
 
 }  // namespace
 
-std::span<const OptionSpec> lock_option_specs(LockService service) {
+[[gnu::cold]] std::span<const OptionSpec> lock_option_specs(LockService service) {
   static const std::vector<OptionSpec> of_table = make_option_specs(LockService::table);
   static const std::vector<OptionSpec> of_keys = make_option_specs(LockService::keys);
   return service == LockService::table ? of_table : of_keys;

@@ -156,7 +156,7 @@ ConfigurationSpace lease_space(bool independent) {
   return space;
 }
 
-std::vector<MeasureSpec> measures() {
+[[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   std::vector<MeasureSpec> specs = client_measures();
   specs.push_back(titled("failed attempts", {"lock.failed_attempts", "attempts to acquire a lock that failed",
@@ -194,7 +194,7 @@ System make_common() {
   return system;
 }
 
-System make_lease_system() {
+[[gnu::cold]] System make_lease_system() {
   System system = make_common();
   system.name = "lease-lock";
   system.about = "a Redis-style lock server: leases, compare-and-delete, fencing tokens and asynchronous replicas";
@@ -221,7 +221,7 @@ System make_lease_system() {
   return system;
 }
 
-System make_redlock_system() {
+[[gnu::cold]] System make_redlock_system() {
   System system = make_common();
   system.name = "redlock";
   system.about = "Redlock: a client holds a lock when a majority of independent lease servers have granted it";

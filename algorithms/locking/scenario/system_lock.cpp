@@ -249,7 +249,7 @@ FactMeaning meaning_of_grant(const Message& fact) {
                                                     : "{lock} is granted to {client}, token {token}");
 }
 
-std::vector<FactSpec> lock_fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> lock_fact_specs() {
   const auto silent = [](const Message&) { return std::string(); };
   std::vector<FactSpec> specs{
       {&type_of<LockGranted>(), "a lock is granted to a client",
@@ -283,7 +283,7 @@ std::vector<FactSpec> lock_fact_specs() {
   return specs;
 }
 
-std::vector<MeasureSpec> lock_measures() {
+[[gnu::cold]] std::vector<MeasureSpec> lock_measures() {
   using Kind = MeasureSpec::Kind;
   std::vector<MeasureSpec> specs = client_measures();
   specs.push_back(titled("clients woken by a release",
@@ -300,7 +300,7 @@ std::vector<MeasureSpec> lock_measures() {
 constexpr std::uint32_t apart_from_raft = 100;
 
 /// All that the two kinds have in common, and Raft's part.
-System make_service_system(LockService service) {
+[[gnu::cold]] System make_service_system(LockService service) {
   const System& raft = raft::system();
   System system;
   system.showing = &lock_showing;
@@ -373,7 +373,7 @@ System make_service_system(LockService service) {
   return system;
 }
 
-System make_lock_system() {
+[[gnu::cold]] System make_lock_system() {
   System system = make_service_system(LockService::table);
   system.name = "raft-lock";
   system.about = "a lock service replicated by Raft: sessions, queues, fencing tokens, shared locks, semaphores";
@@ -383,7 +383,7 @@ System make_lock_system() {
   return system;
 }
 
-System make_session_system() {
+[[gnu::cold]] System make_session_system() {
   System system = make_service_system(LockService::keys);
   system.name = "session-lock";
   system.about =

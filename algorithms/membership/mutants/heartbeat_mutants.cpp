@@ -59,7 +59,7 @@ std::shared_ptr<const WatcherRules> watcher_rules_with(std::uint64_t mutants) {
   return std::make_shared<const MutatedWatcherRules>(mutants);
 }
 
-std::vector<MutantSpec> heartbeat_mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> heartbeat_mutant_specs() {
   return {
       replacing("WatcherRules::record_arrival",
                 {"heartbeats.learns_outages",

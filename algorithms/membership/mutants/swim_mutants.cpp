@@ -133,7 +133,7 @@ std::shared_ptr<const MemberRules> member_rules_with(std::uint64_t mutants) {
   return std::make_shared<const MutatedMemberRules>(mutants);
 }
 
-std::vector<MutantSpec> swim_mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> swim_mutant_specs() {
   return {
       replacing("MemberRules::must_refute",
                 {"swim.no_refutation", "a member that learns that it is suspected does not refute the suspicion",

@@ -3,7 +3,7 @@
 
 namespace orrery::membership {
 
-std::span<const OptionSpec> heartbeat_option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> heartbeat_option_specs() {
   using namespace std::chrono_literals;
   using O = HeartbeatOptions;
   static const std::vector<OptionSpec> specs{

@@ -32,7 +32,7 @@ FactMeaning meaning_of_trust(const Message& m) {
 
 }  // namespace
 
-std::vector<MessageSpec> swim_message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> swim_message_specs() {
   return {
       spec_of<Ping>(0, false, "a direct probe of a member",
                     [](const Message& m) { return with_news("ping", m.as<Ping>()->updates); }),
@@ -58,7 +58,7 @@ std::vector<MessageSpec> swim_message_specs() {
   };
 }
 
-std::vector<FactSpec> swim_fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> swim_fact_specs() {
   return {
       {&type_of<Began>(), "a node starts or restarts", nothing},
       {&type_of<Raised>(), "a member increments its incarnation number, to refute a suspicion or to rejoin",

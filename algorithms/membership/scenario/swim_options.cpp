@@ -3,7 +3,7 @@
 
 namespace orrery::membership {
 
-std::span<const OptionSpec> swim_option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> swim_option_specs() {
   using namespace std::chrono_literals;
   constexpr std::string_view members = "servers spares";
   using O = SwimOptions;

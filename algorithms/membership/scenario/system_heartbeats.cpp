@@ -71,7 +71,7 @@ Parts bind_heartbeats(const SystemSetup& setup) {
   return parts;
 }
 
-std::vector<MeasureSpec> heartbeat_measures() {
+[[gnu::cold]] std::vector<MeasureSpec> heartbeat_measures() {
   using Kind = MeasureSpec::Kind;
   return {
       titled("time to detect a crash", {.name = "heartbeats.detection",
@@ -102,7 +102,7 @@ std::vector<MeasureSpec> heartbeat_measures() {
   };
 }
 
-System make_heartbeats_system() {
+[[gnu::cold]] System make_heartbeats_system() {
   System system;
   system.showing = &heartbeats_showing;
   system.name = "heartbeats";

@@ -71,7 +71,7 @@ Parts bind_swim(const SystemSetup& setup) {
   return parts;
 }
 
-std::vector<MeasureSpec> swim_measures() {
+[[gnu::cold]] std::vector<MeasureSpec> swim_measures() {
   using Kind = MeasureSpec::Kind;
   return {
       titled("suspicions", {.name = "swim.suspicions",
@@ -150,7 +150,7 @@ std::vector<MeasureSpec> swim_measures() {
   };
 }
 
-System make_swim_system() {
+[[gnu::cold]] System make_swim_system() {
   System system;
   system.showing = &swim_showing;
   system.name = "swim";

@@ -3,7 +3,7 @@
 
 namespace orrery::placement {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   return {
       {"hashing.modulo_instead_of_ring", "keys are placed by hash mod n", "hashing.monotone",
        "Karger et al. (1997) designed consistent hashing to avoid this"},

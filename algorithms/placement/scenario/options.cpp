@@ -5,7 +5,7 @@
 
 namespace orrery::placement {
 
-std::span<const OptionSpec> option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> option_specs() {
   static const std::vector<OptionSpec> specs{
       option("algorithm", &Options::algorithm, "how keys are placed").cluster_wide(),
       option("hash", &Options::hash, "the hash function for keys and points")

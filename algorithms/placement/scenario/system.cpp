@@ -68,7 +68,7 @@ Parts bind(const SystemSetup& setup) {
   return parts;
 }
 
-std::vector<MeasureSpec> measures() {
+[[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   return {
       titled("moved keys",
@@ -99,7 +99,7 @@ FactMeaning meaning_of_move(const Message& m) {
   return FactMeaning::decision(keys.elsewhere == 0 ? moved : moved + ", {elsewhere} of them needlessly");
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system;
   system.showing = &placement::showing;
   system.name = "placement";

@@ -14,6 +14,7 @@
 #include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/precedence.hpp"
 #include "algorithms/process/shared.hpp"
+#include "algorithms/raft/flatten.hpp"
 #include "algorithms/raft/invariants/apply.hpp"
 #include "algorithms/raft/invariants/commits.hpp"
 #include "algorithms/raft/invariants/elections.hpp"
@@ -64,8 +65,8 @@ class Checkers {
   }
 
   // Runs at almost every event, so the checkers are inlined into it, except on the paths marked `noinline`.
-  [[gnu::flatten]] void on_server_step(const Step& step, Verdicts& verdicts, const Config& config, const Server& server,
-                                       const Face* after) {
+  ORRERY_FLATTEN void on_server_step(const Step& step, Verdicts& verdicts, const Config& config, const Server& server,
+                                     const Face* after) {
     if (ghost_.nodes.empty()) ghost_.nodes.resize(step.world.node_count());
     NodeGhost& node = ghost_.nodes[step.node.value];
     // A follower's sync usually changes nothing that the invariants read.

@@ -16,7 +16,7 @@ PublishedEffort sandtable(const std::string& bug, std::string effort) {
 
 }  // namespace
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   return {
       replacing("ElectionRules::counts_vote",
                 {"raft.stale_vote_count", "a candidate counts a vote that it was granted in an earlier term",

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/conformance/field_text.hpp"
+#include "algorithms/raft/flatten.hpp"
 
 namespace orrery::raft {
 namespace {
@@ -188,9 +189,9 @@ class FieldComparison {
 
 }  // namespace
 
-[[gnu::flatten]] std::optional<StateDifference> difference_in_fields(const State& state, const ExpectedFields& expected,
-                                                                     const Step& step,
-                                                                     std::span<const Verdicts::Mark> marks) {
+ORRERY_FLATTEN std::optional<StateDifference> difference_in_fields(const State& state, const ExpectedFields& expected,
+                                                                   const Step& step,
+                                                                   std::span<const Verdicts::Mark> marks) {
   return FieldComparison(state, expected, step, marks).run();
 }
 

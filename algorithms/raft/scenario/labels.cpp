@@ -133,7 +133,7 @@ std::string label_installed(const Message& fact) {
 
 }  // namespace
 
-std::vector<MessageSpec> message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> message_specs() {
   return {
       {&type_of<RequestVote>(), 0, false, label_request_vote, "a candidate requests a vote for its term"},
       {&type_of<RequestVoteReply>(), 0, true, label_request_vote_reply,
@@ -166,7 +166,7 @@ std::vector<MessageSpec> message_specs() {
   };
 }
 
-std::vector<FactSpec> fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> fact_specs() {
   return {
       {&type_of<BecameCandidate>(), "started an election", silent},
       {&type_of<BecameLeader>(), "won an election", silent},

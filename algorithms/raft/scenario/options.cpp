@@ -28,7 +28,7 @@ OptionValues etcd_defaults() {
           {"max_messages_in_flight", std::int64_t{512}}};
 }
 
-OptionSpec product_option() {
+[[gnu::cold]] OptionSpec product_option() {
   OptionSpec spec =
       option("preset", &ProductChoice::product,
              "use a product's defaults for options that are not set here. etcd-3.5: elections after "
@@ -41,7 +41,7 @@ OptionSpec product_option() {
 
 }  // namespace
 
-std::span<const OptionSpec> option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> option_specs() {
   using namespace std::chrono_literals;
   static const std::vector<OptionSpec> specs{
       product_option(),

@@ -86,7 +86,7 @@ Parts bind(const SystemSetup& setup) {
   return parts;
 }
 
-std::vector<MeasureSpec> measures() {
+[[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   return {
       titled("rejected AppendEntries", {"raft.append_rejections", "how often a leader had to backtrack, per follower",
@@ -105,7 +105,7 @@ std::vector<MeasureSpec> measures() {
 }
 
 /// A permanent crash may leave `members` without a quorum. The liveness properties then require nothing.
-ConfigurationSpace configuration_space() {
+[[gnu::cold]] ConfigurationSpace configuration_space() {
   ConfigurationSpace space;
   space.groups = {{"nodes", 1, 7}};
   space.loads = {
@@ -121,7 +121,7 @@ ConfigurationSpace configuration_space() {
   return space;
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system;
   system.showing = &raft::showing;
   system.exploring = &raft::exploring;

@@ -4,7 +4,7 @@
 
 namespace orrery::store {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   return {
       replacing("Rules::handoff_replaces",
                 {"store.handoff_overwrites_newer",

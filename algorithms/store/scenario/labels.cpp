@@ -81,7 +81,7 @@ FactMeaning meaning_of_takeover(const Message& m) {
 
 }  // namespace
 
-std::vector<MessageSpec> message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> message_specs() {
   return {
       {&type_of<Read>(), 0, false, label_read, "a router asks a storage node for its version of a key"},
       {&type_of<ReadReply>(), 0, true, label_read_reply, "the storage node's value and version of the key"},
@@ -105,7 +105,7 @@ std::vector<MessageSpec> message_specs() {
   };
 }
 
-std::vector<FactSpec> fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> fact_specs() {
   return {
       {&type_of<RingChanged>(), "the coordinator begins an epoch, with a new set of ring members", label_ring_changed,
        meaning_of_ring_change},

@@ -3,7 +3,7 @@
 
 namespace orrery::store {
 
-std::span<const OptionSpec> option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> option_specs() {
   using namespace std::chrono_literals;
   static const std::vector<OptionSpec> specs{
       option("replicas", &Options::replicas, "copies of each key, on different nodes", 1, 15)

@@ -127,7 +127,7 @@ std::vector<AddedNodes> added_nodes() {
   return {std::move(coordinator), std::move(routers), std::move(spares)};
 }
 
-std::vector<MeasureSpec> measures() {
+[[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   return {
       titled("rings", {"store.epochs", "how many ring configurations (epochs) there were", Kind::count,
@@ -149,7 +149,7 @@ std::vector<MeasureSpec> measures() {
   };
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system;
   system.showing = &store::showing;
   system.name = "sharded-kv";

@@ -5,7 +5,7 @@
 
 namespace orrery::transactions {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   const std::string adya = "Adya, Weak Consistency, MIT 1999";
   const std::string critique = "Berenson et al., A Critique of ANSI SQL Isolation Levels, SIGMOD 1995";
   const std::string elle = "Kingsbury and Alvaro, Elle, VLDB 2020";

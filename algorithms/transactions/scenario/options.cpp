@@ -6,7 +6,7 @@
 
 namespace orrery::transactions {
 
-const std::vector<OptionSpec>& option_specs() {
+[[gnu::cold]] const std::vector<OptionSpec>& option_specs() {
   static const std::vector<OptionSpec> specs = [] {
     std::vector<OptionSpec> all{
         option("isolation", &Options::isolation,

@@ -129,7 +129,7 @@ bool is_rejected_or_aborted(const Message& message) {
   return reply.status != kv::Status::ok || (decided != nullptr && !decided->committed);
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   const System& raft = raft::system();
   System system;
   system.name = "transactions";

@@ -13,9 +13,11 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace cluster_generated_test {
+
 using namespace orrery;
 
-TEST_CASE("generated clusters pass") { CHECK(generated::failures(cluster::system(), 30) == ""); }
+TEST_CASE("generated clusters pass" * tier::slow()) { CHECK(generated::failures(cluster::system(), 30) == ""); }
 
 // Sensible configurations rarely reach the monitor's thresholds, so these are overloaded. The tests of failover cover
 // the store's options.
@@ -78,3 +80,5 @@ TEST_CASE("the regression scenarios of the cluster pass") {
     CHECK(result.remarks.doubts.empty());
   }
 }
+
+}  // namespace cluster_generated_test

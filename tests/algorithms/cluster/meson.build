@@ -1,4 +1,4 @@
-runners += {'cluster': [files(
+component_system_tests += files(
   'generated_test.cpp',
   'whole_test.cpp',
-), [test_support_dep]]}
+)

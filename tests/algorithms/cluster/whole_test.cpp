@@ -11,6 +11,8 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/swarm.hpp"
 
+namespace cluster_whole_test {
+
 using namespace orrery;
 
 namespace {
@@ -74,3 +76,5 @@ TEST_CASE("a store is asked for whole, and its options are named as the scenario
   CHECK(has(shards, "expected at most the number of stores, 2"));
   CHECK(has(complaint(R"("stores": 2, "sentinels": 3, "store": {"quorom": 3})"), "quorum"));
 }
+
+}  // namespace cluster_whole_test

@@ -1,3 +1,3 @@
-runners += {'echo': [files(
+simulator_tests += files(
   'echo_test.cpp',
-), [test_support_dep]]}
+)

@@ -14,6 +14,8 @@
 #include "algorithms/kv/commands.hpp"
 #include "tests/algorithms/failover/processes.hpp"
 
+namespace failover_caller_test {
+
 using namespace orrery;
 using namespace orrery::failover;
 using namespace orrery::failover::test;
@@ -122,3 +124,5 @@ TEST_CASE("a late message from an older epoch does not redirect a client") {
   caller.hears({0, {2}, n3});
   CHECK(caller.calls(Message::of(kv::Put{"x", "1"})) == n2);
 }
+
+}  // namespace failover_caller_test

@@ -10,6 +10,9 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
+
+namespace failover_chaos_test {
 
 using namespace orrery;
 
@@ -21,7 +24,8 @@ const std::string pinned_swarm = "tests/algorithms/failover/pinned-swarm.json";
 
 }  // namespace
 
-TEST_CASE("the failover swarm test passes, checks every property and meets every reachability property") {
+TEST_CASE("the failover swarm test passes, checks every property and meets every reachability property" *
+          tier::slow()) {
   swarm::comes_through(failover_swarm);
 }
 
@@ -35,7 +39,9 @@ TEST_CASE("a monitor may campaign against a primary before it learns of that pri
   swarm::comes_through_late(pinned_swarm, {205'565});
 }
 
-TEST_CASE("the swarm test finds every mutant of failover") {
+TEST_CASE("the swarm test finds every mutant of failover" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   swarm::finds(failover_swarm, rules::of_harm(failover::mutant_specs(), failover::rule_infos()));
 }
+
+}  // namespace failover_chaos_test

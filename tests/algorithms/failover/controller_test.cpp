@@ -7,6 +7,8 @@
 
 #include "tests/algorithms/failover/processes.hpp"
 
+namespace failover_controller_test {
+
 using namespace orrery;
 using namespace orrery::failover;
 using namespace orrery::failover::test;
@@ -39,3 +41,5 @@ TEST_CASE("a controller confirms that a port is shut, and confirms again for eac
   controller.on(asked_again, m2, FenceOrder{n1, {2}});
   CHECK(reports(again, m2, {n1, {2}}));
 }
+
+}  // namespace failover_controller_test

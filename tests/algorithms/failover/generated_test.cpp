@@ -14,6 +14,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace failover_generated_test {
+
 using namespace orrery;
 
 TEST_CASE("generated configurations of failover pass") { CHECK(generated::failures(failover::system(), 30) == ""); }
@@ -62,3 +64,5 @@ TEST_CASE("a deposed coordinator's choice is checked against the in-sync set fro
   CHECK(sim::run(plan, 1, &choices).as_expected);
   CHECK(choices.epochs == std::vector<std::uint64_t>{3, 2});
 }
+
+}  // namespace failover_generated_test

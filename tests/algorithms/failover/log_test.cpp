@@ -10,6 +10,8 @@
 #include "algorithms/failover/protocol/registry.hpp"
 #include "tests/algorithms/failover/processes.hpp"
 
+namespace failover_log_test {
+
 using namespace orrery;
 using namespace orrery::failover;
 using namespace orrery::failover::test;
@@ -75,3 +77,5 @@ TEST_CASE("a monitor renews no lease of a primary whose role an entry of its log
   monitor.heed(context, decided, decided, false, true);  // the entry was cut off: it was never committed
   CHECK(granted(monitor) == Epoch{1});
 }
+
+}  // namespace failover_log_test

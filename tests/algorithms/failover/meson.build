@@ -1,4 +1,4 @@
-runners += {'failover': [files(
+component_system_tests += files(
   'caller_test.cpp',
   'chaos_test.cpp',
   'controller_test.cpp',
@@ -10,4 +10,4 @@ runners += {'failover': [files(
   'reference_test.cpp',
   'rules_test.cpp',
   'stories_test.cpp',
-), [test_support_dep]]}
+)

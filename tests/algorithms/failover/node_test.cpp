@@ -16,6 +16,8 @@
 #include "algorithms/kv/commands.hpp"
 #include "tests/algorithms/failover/processes.hpp"
 
+namespace failover_node_test {
+
 using namespace orrery;
 using namespace orrery::failover;
 using namespace orrery::failover::test;
@@ -218,3 +220,5 @@ TEST_CASE("a log that is shipped in intervals is shipped at the end of each") {
   CHECK(node.due(Node::ship_timer) == 50ms);
   CHECK(node.said<Ship>().size() == 2);
 }
+
+}  // namespace failover_node_test

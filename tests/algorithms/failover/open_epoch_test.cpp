@@ -12,6 +12,8 @@
 
 #include "tests/algorithms/failover/stories.hpp"
 
+namespace failover_open_epoch_test {
+
 using namespace orrery;
 using failover::test::reached;
 
@@ -69,3 +71,5 @@ TEST_CASE("after an abandoned handover the primary moves to a newer epoch, with 
       CHECK(left.violation->claim == "failover.primary_heeded");
     }
 }
+
+}  // namespace failover_open_epoch_test

@@ -6,6 +6,8 @@
 
 #include "tests/algorithms/failover/stories.hpp"
 
+namespace failover_presets_test {
+
 using namespace orrery;
 
 namespace {
@@ -72,3 +74,5 @@ TEST_CASE("without suspect_after, dead_after must be longer than a heartbeat") {
   CHECK_THROWS_WITH((void)run_fault(R"("preset": "patroni-3", "dead_after": "5s")", crash_for_good, R"("seed": 1)"),
                     doctest::Contains("dead_after"));
 }
+
+}  // namespace failover_presets_test

@@ -9,6 +9,8 @@
 
 #include "tests/algorithms/failover/processes.hpp"
 
+namespace failover_reference_test {
+
 using namespace orrery;
 using namespace std::chrono_literals;
 
@@ -55,3 +57,5 @@ TEST_CASE("reference model: a lease starts at the last heartbeat that a majority
   CHECK(failover::reference::lease_begin({300ms, 100ms, 200ms, 400ms}) == 200ms);
   CHECK(failover::reference::lease_begin({300ms, Duration::min(), Duration::min()}) == Duration::min());
 }
+
+}  // namespace failover_reference_test

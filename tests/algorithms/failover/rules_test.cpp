@@ -13,10 +13,13 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
+
+namespace failover_rules_test {
 
 using namespace orrery;
 
-TEST_CASE("every rule has a mutant that breaks it") {
+TEST_CASE("every rule has a mutant that breaks it" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   rules::all_fall(rules::of_swarm("scenarios/cluster/failover-chaos.json"), failover::mutant_specs(),
                   failover::rule_infos(),
@@ -69,3 +72,5 @@ TEST_CASE("poor service without faults is detected, whether a bug or a setting c
   CHECK(falls("calm", "system.lease", "101ms", "nobody_replaced"));
   CHECK(falls("lossy", "system.client_retry", "2s", "prompt"));
 }
+
+}  // namespace failover_rules_test

@@ -10,6 +10,8 @@
 
 #include <doctest/doctest.h>
 
+namespace failover_stories_test {
+
 using namespace orrery;
 using failover::test::actual;
 using failover::test::reached;
@@ -136,3 +138,5 @@ TEST_CASE("a replica of priority 0 is never promoted, and whoever says 0 is told
   REQUIRE(found.violation);
   CHECK(found.violation->claim == "failover.best_replica");
 }
+
+}  // namespace failover_stories_test

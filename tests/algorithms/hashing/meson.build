@@ -1,4 +1,4 @@
-runners += {'hashing': [files(
+algorithm_tests += files(
   'anchor_test.cpp',
   'balance_test.cpp',
   'bounded_loads_test.cpp',
@@ -18,4 +18,4 @@ runners += {'hashing': [files(
   'rendezvous_test.cpp',
   'replica_walk_test.cpp',
   'ring_test.cpp',
-), [tools_dep]]}
+)

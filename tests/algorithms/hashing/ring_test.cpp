@@ -13,6 +13,8 @@
 #include "tests/support/sanitized.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace hashing_ring_test {
+
 using namespace orrery::hashing;
 
 namespace {
@@ -241,3 +243,5 @@ TEST_CASE("each known mistake changes what it is about") {
   std::reverse(turned.begin(), turned.end());
   CHECK(named_points(Ring(members(12), ties)) != named_points(Ring(turned, ties)));
 }
+
+}  // namespace hashing_ring_test

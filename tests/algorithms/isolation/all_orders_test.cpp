@@ -18,7 +18,7 @@
 #include "tests/support/sanitized.hpp"
 #include "tests/support/tiers.hpp"
 
-namespace orrery::isolation {
+namespace orrery::isolation::all_orders_test {
 namespace {
 
 class CarelessStore {
@@ -140,4 +140,4 @@ TEST_CASE("the verdict of each model is that of a search over all orders" * tier
 }
 
 }  // namespace
-}  // namespace orrery::isolation
+}  // namespace orrery::isolation::all_orders_test

@@ -9,7 +9,7 @@
 #include "algorithms/isolation/check.hpp"
 #include "algorithms/isolation/words.hpp"
 
-namespace orrery::isolation {
+namespace orrery::isolation::anomalies_test {
 namespace {
 
 /// Transactions parted by `|`. `x+1` appends, `x<1` writes, `x=12` reads. `fail` and `info` are outcomes; `@2` is a
@@ -165,4 +165,4 @@ TEST_CASE("the shortest cycle is reported, each edge with its two operations") {
 }
 
 }  // namespace
-}  // namespace orrery::isolation
+}  // namespace orrery::isolation::anomalies_test

@@ -8,7 +8,7 @@
 #include "tests/algorithms/isolation/dice.hpp"
 #include "tests/support/sanitized.hpp"
 
-namespace orrery::isolation {
+namespace orrery::isolation::large_test {
 namespace {
 
 /// Twenty clients of a store with snapshots, in which the first to commit wins. Each is invoked, takes its snapshot,
@@ -158,4 +158,4 @@ TEST_CASE("one long cycle with a single anti-dependency is found among thousands
 }
 
 }  // namespace
-}  // namespace orrery::isolation
+}  // namespace orrery::isolation::large_test

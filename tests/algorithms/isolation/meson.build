@@ -1,6 +1,6 @@
-runners += {'isolation': [files(
+component_system_tests += files(
   'all_orders.cpp',
   'all_orders_test.cpp',
   'anomalies_test.cpp',
   'large_test.cpp',
-), [tools_dep]]}
+)

@@ -6,7 +6,7 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
-namespace orrery::keyspace {
+namespace orrery::keyspace::chaos_test {
 namespace {
 
 constexpr const char* commands_swarm = "scenarios/keyspace/commands-chaos.json";
@@ -23,4 +23,4 @@ TEST_CASE("each seeded bug of the keyspace violates its invariant, and each inva
 }
 
 }  // namespace
-}  // namespace orrery::keyspace
+}  // namespace orrery::keyspace::chaos_test

@@ -4,7 +4,7 @@
 
 #include "algorithms/keyspace/protocol/keyspace.hpp"
 
-namespace orrery::keyspace {
+namespace orrery::keyspace::format_test {
 namespace {
 
 /// Random batches with every verb and condition that commit 1209208 put into a log, given by their stored numbers.
@@ -89,4 +89,4 @@ TEST_CASE("a snapshot keeps scripts and long expiration times, and the first ver
 }
 
 }  // namespace
-}  // namespace orrery::keyspace
+}  // namespace orrery::keyspace::format_test

@@ -7,7 +7,7 @@
 
 #include "algorithms/kv/commands.hpp"
 
-namespace orrery::keyspace {
+namespace orrery::keyspace::keyspace_test {
 namespace {
 
 using namespace std::chrono_literals;
@@ -135,4 +135,4 @@ TEST_CASE("neither a value nor the replies of a batch exceed their size limits")
 }
 
 }  // namespace
-}  // namespace orrery::keyspace
+}  // namespace orrery::keyspace::keyspace_test

@@ -1,6 +1,6 @@
-runners += {'keyspace': [files(
+component_system_tests += files(
   'chaos_test.cpp',
   'format_test.cpp',
   'keyspace_test.cpp',
   'redis_commands_test.cpp',
-), [tools_dep]]}
+)

@@ -14,7 +14,7 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/tiers.hpp"
 
-namespace orrery::keyspace {
+namespace orrery::keyspace::redis_commands_test {
 namespace {
 
 need::Need lua_need() { return {has_lua(), "a build with Lua (liblua5.1-0-dev)"}; }
@@ -223,4 +223,4 @@ TEST_CASE_FIXTURE(RedisStore, "an expiration time is exact up to the largest tha
 }
 
 }  // namespace
-}  // namespace orrery::keyspace
+}  // namespace orrery::keyspace::redis_commands_test

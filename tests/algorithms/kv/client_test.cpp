@@ -9,6 +9,8 @@
 
 #include "algorithms/kv/commands.hpp"
 
+namespace kv_client_test {
+
 using namespace orrery;
 using namespace orrery::kv;
 using std::chrono::milliseconds;
@@ -244,3 +246,5 @@ TEST_CASE("a budget is so many retries for each request, however they are split"
   CHECK(within_budget(fifth, 10'000'000'000, 1'999'999'999));
   CHECK_FALSE(within_budget(fifth, 10'000'000'000, 2'000'000'000));
 }
+
+}  // namespace kv_client_test

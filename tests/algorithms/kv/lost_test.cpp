@@ -8,6 +8,8 @@
 
 #include "algorithms/kv/commands.hpp"
 
+namespace kv_lost_test {
+
 using namespace orrery;
 using namespace orrery::kv;
 using std::chrono::milliseconds;
@@ -83,3 +85,5 @@ TEST_CASE("what something else may explain is not lost") {
   CHECK(History().put(0, 1, "a").append(2, 3, "b").reads(4, 5, "ab").lost().empty());
   CHECK(History().put(0, 1, "a").swap(2, 3, "b", false).reads(4, 5, "a").lost().empty());
 }
+
+}  // namespace kv_lost_test

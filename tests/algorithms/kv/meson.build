@@ -1,6 +1,6 @@
-runners += {'kv': [files(
+algorithm_tests += files(
   'client_test.cpp',
   'lost_test.cpp',
   'store_test.cpp',
   'waiting_test.cpp',
-), [tools_dep]]}
+)

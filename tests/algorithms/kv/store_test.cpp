@@ -9,6 +9,8 @@
 #include "algorithms/kv/machine.hpp"
 #include "algorithms/kv/operations.hpp"
 
+namespace kv_store_test {
+
 using namespace orrery;
 using namespace orrery::kv;
 
@@ -135,3 +137,5 @@ TEST_CASE("the workload follows the mix and gives each write a value of its own"
   CHECK(command_text(spec.generate(last, shape, {7}, 3)) == "cas k0 7.2 7.3");
   CHECK(command_text(spec.generate(first, shape, {7}, 3)) == "cas k0 7.2 7.3");
 }
+
+}  // namespace kv_store_test

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-namespace orrery::kv {
+namespace orrery::kv::waiting_test {
 namespace {
 
 Asker asker(std::uint32_t client, std::uint64_t boot, std::uint64_t serial) { return {{{client}, boot}, {serial}}; }
@@ -43,4 +43,4 @@ TEST_CASE("a keepalive in one session does not cancel a wait for a lock in anoth
 }
 
 }  // namespace
-}  // namespace orrery::kv
+}  // namespace orrery::kv::waiting_test

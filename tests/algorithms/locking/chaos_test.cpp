@@ -13,6 +13,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace locking_chaos_test {
+
 using namespace orrery;
 
 namespace {
@@ -97,3 +99,5 @@ TEST_CASE("chaos finds every mutant of recipes") {
                               "lock.session_kept", "lock.taken_in_turn", "lock.told_again", "lock.tokens_grow",
                               "lock.waits_alive"});
 }
+
+}  // namespace locking_chaos_test

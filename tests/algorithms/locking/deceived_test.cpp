@@ -13,6 +13,8 @@
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_deceived_test {
+
 using namespace orrery;
 using namespace orrery::locking;
 using namespace orrery::locking::test;
@@ -151,3 +153,5 @@ TEST_CASE("a server that extends an expired lease without reporting the expiry")
     check_found(kind, "lock.never_resurrected", mutant, silent_on<Expired>(), late, short_leases);
   }
 }
+
+}  // namespace locking_deceived_test

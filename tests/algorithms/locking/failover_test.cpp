@@ -6,6 +6,8 @@
 #include "algorithms/locking/protocol/lease/lease_server.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_failover_test {
+
 using namespace orrery;
 using namespace orrery::locking;
 using namespace orrery::locking::test;
@@ -176,3 +178,5 @@ TEST_CASE("failover: a client that is sent on counts its lease from its first qu
   CHECK(result.operations.at("h") == "fail lost");
   CHECK(result.operations.at("b").starts_with("ok"));
 }
+
+}  // namespace locking_failover_test

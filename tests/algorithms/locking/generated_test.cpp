@@ -35,7 +35,7 @@ scenario::LoadOptions with(const std::string& path, const std::string& value) {
   return options;
 }
 
-TEST_CASE("locks pass in generated configurations") {
+TEST_CASE("locks pass in generated configurations" * tier::slow()) {
   for (const System* system : systems()) {
     CAPTURE(system->name);
     CHECK(generated::failures(*system, sanitized ? 3 : 30) == "");

@@ -10,6 +10,8 @@
 #include "algorithms/locking/commands.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_history_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -65,3 +67,5 @@ TEST_CASE("locking: what is a call on a lock, and what is none") {
   CHECK_FALSE(spec.call(Message::of(locking::WriteTo{"R", "v"})));
   CHECK(spec.result(Message::of(locking::Acquired{locking::Token{7}})) == HistoryValue(std::int64_t{7}));
 }
+
+}  // namespace locking_history_test

@@ -15,6 +15,8 @@
 #include "algorithms/locking/protocol/service/rules.hpp"
 #include "tests/algorithms/locking/table_story.hpp"
 
+namespace locking_key_table_test {
+
 using namespace orrery;
 using namespace orrery::locking;
 
@@ -174,3 +176,5 @@ TEST_CASE("recipes: whoever waited looks whether its own key is still there (etc
   const auto careless = make_key_recipe(RecipeKind::revision, service_rules_with({.of_recipe = ~std::uint64_t{0}}));
   CHECK(careless->next(two, Message::of(List{"L"}), Message::of(Children{})).kind == Turn::Kind::taken);
 }
+
+}  // namespace locking_key_table_test

@@ -7,6 +7,8 @@
 
 #include "algorithms/locking/commands.hpp"
 
+namespace locking_lease_table_test {
+
 using namespace orrery;
 using namespace orrery::locking;
 using namespace std::chrono_literals;
@@ -60,3 +62,5 @@ TEST_CASE("durations of commands: exact, and refused in words") {
     CHECK_THROWS_AS(static_cast<void>(parse_duration(wrong)), OperationError);
   }
 }
+
+}  // namespace locking_lease_table_test

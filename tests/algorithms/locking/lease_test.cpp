@@ -5,6 +5,8 @@
 
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_lease_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -90,3 +92,5 @@ TEST_CASE("the late refusal of a renewal says nothing of the lease that the clie
   CHECK(end_of(result) == "pass");
   CHECK(result.operations.at("h") == "ok");
 }
+
+}  // namespace locking_lease_test

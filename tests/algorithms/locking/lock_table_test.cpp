@@ -12,6 +12,8 @@
 #include "algorithms/locking/protocol/service/wait_graph.hpp"
 #include "tests/algorithms/locking/table_story.hpp"
 
+namespace locking_lock_table_test {
+
 using namespace orrery;
 using namespace orrery::locking;
 
@@ -199,3 +201,5 @@ TEST_CASE("without detection the cycle stands, and can be seen") {
   REQUIRE(cycle);
   CHECK(*cycle == std::vector{Story::session(1), Story::session(2)});
 }
+
+}  // namespace locking_lock_table_test

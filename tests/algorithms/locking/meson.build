@@ -1,4 +1,4 @@
-runners += {'locking': [files(
+algorithm_tests += files(
   'chaos_test.cpp',
   'deceived_test.cpp',
   'failover_test.cpp',
@@ -17,5 +17,5 @@ runners += {'locking': [files(
   'rules_test.cpp',
   'session_claims_test.cpp',
   'session_lock_test.cpp',
-), [test_support_dep]]}
+)
 test('false alarms of locks', python, args: [files('false_alarms_test.py'), orrery], suite: 'unit', timeout: 120)

@@ -11,6 +11,8 @@
 #include "sim/scenario/error.hpp"
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_options_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 using namespace std::chrono_literals;
@@ -97,3 +99,5 @@ TEST_CASE("sessions: a preset takes Consul's own values") {
   CHECK(locking::LockConfig{consul, nullptr, nullptr, {}, no_node}.believed() == 15s);
   CHECK(wrong_with("session-lock", R"("preset": "consul-1")").empty());
 }
+
+}  // namespace locking_options_test

@@ -5,6 +5,8 @@
 
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_raft_lock_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -107,3 +109,5 @@ TEST_CASE("raft-lock: who asks in vain for a lock that it has does not lose it u
   CHECK(cut.operations.at("again") == "fail timeout");
   CHECK(cut.operations.at("held") == "fail lost");
 }
+
+}  // namespace locking_raft_lock_test

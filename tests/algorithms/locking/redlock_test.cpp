@@ -5,6 +5,8 @@
 
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_redlock_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -113,3 +115,5 @@ TEST_CASE("redlock: node-redlock keeps a minority's locks through all its attemp
   CHECK(end_of(given_back) == "pass");
   CHECK(given_back.operations.at("b") == "ok");
 }
+
+}  // namespace locking_redlock_test

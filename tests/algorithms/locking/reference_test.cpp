@@ -14,6 +14,8 @@
 #include "tests/support/pins.hpp"
 #include "tests/support/swarm.hpp"
 
+namespace locking_reference_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -155,3 +157,5 @@ TEST_CASE("a safe service that never repeats a reply fails when messages are los
     CHECK(falls_first(claim.first, "good-sessions", judged_by(written, "good-sessions", options)));
   }
 }
+
+}  // namespace locking_reference_test

@@ -8,6 +8,8 @@
 
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_restart_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -119,3 +121,5 @@ TEST_CASE("clocks: a server that counts by its wall clock and writes it down kno
   // One goes on with what was left; the other, whose clock began anew, gives the lease its whole length again.
   CHECK(longest_wait(wall) + 900'000'000 < longest_wait(monotonic));
 }
+
+}  // namespace locking_restart_test

@@ -5,6 +5,8 @@
 
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_session_claims_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -68,3 +70,5 @@ TEST_CASE("sessions: a leftover key of an old session does not belong to the cli
     CHECK(end_with("session-lock", unheard, system, "lock.keeps_old_place") == "lock.belief_exclusion");
   }
 }
+
+}  // namespace locking_session_claims_test

@@ -5,6 +5,8 @@
 
 #include "tests/algorithms/locking/stories.hpp"
 
+namespace locking_session_lock_test {
+
 using namespace orrery;
 using namespace orrery::locking::test;
 
@@ -128,3 +130,5 @@ TEST_CASE("session-lock: a barrier counts clients, opens once, and refuses who c
   CHECK(result.operations.at("m2").substr(0, 2) == "ok");
   CHECK(result.operations.at("m3").substr(0, 2) == "ok");
 }
+
+}  // namespace locking_session_lock_test

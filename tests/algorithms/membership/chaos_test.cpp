@@ -13,6 +13,8 @@
 #include "tests/support/rules.hpp"
 #include "tests/support/swarm.hpp"
 
+namespace membership_chaos_test {
+
 using namespace orrery;
 
 namespace {
@@ -42,3 +44,5 @@ TEST_CASE("chaos finds every mutant of heartbeats, and every claim that can fall
                      rules::of_harm(membership::heartbeat_mutant_specs(), membership::heartbeat_rule_infos())) ==
         std::set<std::string>{"heartbeats.accuracy", "heartbeats.completeness", "heartbeats.outage_not_learned"});
 }
+
+}  // namespace membership_chaos_test

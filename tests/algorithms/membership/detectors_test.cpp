@@ -8,6 +8,8 @@
 
 #include <doctest/doctest.h>
 
+namespace membership_detectors_test {
+
 using namespace orrery;
 using namespace orrery::membership;
 using namespace std::chrono_literals;
@@ -157,3 +159,5 @@ TEST_CASE("no detector bears silence for longer than it says, whatever it has le
   CHECK(most(cassandra, {1'000'000, 4'000'000}) < 0.51);
   CHECK(akka.patience_most() < 160s);
 }
+
+}  // namespace membership_detectors_test

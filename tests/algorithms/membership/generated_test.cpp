@@ -10,6 +10,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace membership_generated_test {
+
 using namespace orrery;
 
 TEST_CASE("generated configurations of SWIM pass") { CHECK(generated::failures(membership::swim_system(), 30) == ""); }
@@ -38,3 +40,5 @@ TEST_CASE("unusual timers, clocks and delays cause no false alarm in a failure d
     CHECK(sim::run(swarm::load("tests/data/configurations/" + name + ".json").plan, 1).as_expected);
   }
 }
+
+}  // namespace membership_generated_test

@@ -8,6 +8,8 @@
 #include "algorithms/membership/protocol/heartbeat_options.hpp"
 #include "tests/algorithms/membership/stories.hpp"
 
+namespace membership_heartbeats_test {
+
 using namespace orrery;
 using namespace orrery::membership::test;
 
@@ -78,3 +80,5 @@ TEST_CASE("Cassandra does not grow patient by an outage; the plain detector does
     CHECK(sim::run(plan, 1).as_expected);
   }
 }
+
+}  // namespace membership_heartbeats_test

@@ -9,6 +9,8 @@
 #include "algorithms/membership/protocol/rumours.hpp"
 #include "algorithms/process/digest.hpp"
 
+namespace membership_lists_test {
+
 using namespace orrery;
 using namespace orrery::membership;
 
@@ -138,3 +140,5 @@ TEST_CASE("of two pieces of news the later incarnation counts, then the graver")
   CHECK(!is_news({{1}, {3}, Standing::suspect, {2}}, dead));
   CHECK(is_news({{1}, {4}, Standing::alive, {1}}, dead));
 }
+
+}  // namespace membership_lists_test

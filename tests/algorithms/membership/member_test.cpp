@@ -12,6 +12,8 @@
 #include "algorithms/membership/protocol/member_timers.hpp"
 #include "algorithms/process/digest.hpp"
 
+namespace membership_member_test {
+
 using namespace orrery;
 using namespace orrery::membership;
 using namespace std::chrono_literals;
@@ -212,3 +214,5 @@ TEST_CASE("news of a member replaces what was told of it before, but for what ot
   rumours.add({{3}, {2}, Standing::alive, {3}});
   CHECK(rumours.rumours.size() == 1);
 }
+
+}  // namespace membership_member_test

@@ -1,4 +1,4 @@
-runners += {'membership': [files(
+component_system_tests += files(
   'chaos_test.cpp',
   'detectors_test.cpp',
   'generated_test.cpp',
@@ -9,4 +9,4 @@ runners += {'membership': [files(
   'reference_test.cpp',
   'swim_test.cpp',
   'timers_test.cpp',
-), [test_support_dep]]}
+)

@@ -8,6 +8,8 @@
 #include "algorithms/membership/protocol/heartbeat_options.hpp"
 #include "algorithms/membership/protocol/swim_options.hpp"
 
+namespace membership_options_test {
+
 using namespace orrery;
 using namespace orrery::membership;
 using namespace std::chrono_literals;
@@ -83,3 +85,5 @@ TEST_CASE("a preset takes Cassandra's own values, and what is given besides is k
   CHECK(cassandra.threshold == Ratio{8'000'000'000});
   CHECK(cassandra.interval == 500ms);
 }
+
+}  // namespace membership_options_test

@@ -12,6 +12,8 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 
+namespace membership_reference_test {
+
 using namespace orrery;
 using namespace orrery::membership;
 using namespace orrery::membership::test;
@@ -59,3 +61,5 @@ TEST_CASE("above 32 members the reference model scales suspicions and exchanges 
   CHECK(end_of_members(result) == "pass");
   CHECK(reached(result, "swim.death"));
 }
+
+}  // namespace membership_reference_test

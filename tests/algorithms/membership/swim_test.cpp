@@ -6,6 +6,8 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace membership_swim_test {
+
 using namespace orrery;
 using namespace orrery::membership::test;
 
@@ -110,3 +112,5 @@ TEST_CASE("a thousand members, a crash and all claims" * tier::slow()) {
   CHECK(end_of_members(result) == "pass");
   CHECK(reached(result, "swim.completeness"));
 }
+
+}  // namespace membership_swim_test

@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+namespace membership_timers_test {
+
 using namespace orrery;
 using namespace orrery::membership;
 using namespace std::chrono_literals;
@@ -68,3 +70,5 @@ TEST_CASE("memberlist's timers by the size of the cluster, with the standard set
     CHECK(memberlist_retransmits(4, row.members) == row.retransmits);
   }
 }
+
+}  // namespace membership_timers_test

@@ -9,9 +9,13 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace placement_generated_test {
+
 using namespace orrery;
 
-TEST_CASE("generated configurations of placement pass") { CHECK(generated::failures(placement::system(), 30) == ""); }
+TEST_CASE("generated configurations of placement pass" * tier::slow()) {
+  CHECK(generated::failures(placement::system(), 30) == "");
+}
 
 TEST_CASE("the options of placement have the declared effects" * tier::nightly()) {
   // Only the checker looks up replicas, so their number changes no event.
@@ -28,3 +32,5 @@ TEST_CASE("the command of a restarted operator is not mistaken for a duplicate")
 TEST_CASE("the placement swarm passes, and exercises every property but the collision of points") {
   swarm::comes_through("scenarios/hashing/chaos-placement.json", "hashing.tie");
 }
+
+}  // namespace placement_generated_test

@@ -1,4 +1,4 @@
-runners += {'placement': [files(
+algorithm_tests += files(
   'generated_test.cpp',
   'placement_test.cpp',
-), [test_support_dep]]}
+)

@@ -21,6 +21,9 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "sim/world/observer.hpp"
+#include "tests/support/tiers.hpp"
+
+namespace placement_placement_test {
 
 using namespace orrery;
 using namespace orrery::placement;
@@ -204,7 +207,7 @@ TEST_CASE("a directory that was down finds every key where it was") {
   CHECK(placed.back().value == placed[placed.size() - 2].value);
 }
 
-TEST_CASE("each mutant breaks its claim, and the same story does a correct placement no harm") {
+TEST_CASE("each mutant breaks its claim, and the same story does a correct placement no harm" * tier::slow()) {
   struct Story {
     std::string system;
     std::string operations;
@@ -242,3 +245,5 @@ TEST_CASE("each mutant breaks its claim, and the same story does a correct place
     if (info.kind != ClaimKind::sometimes) CHECK(fallen.count(std::string(info.name)) == 1);
   }
 }
+
+}  // namespace placement_placement_test

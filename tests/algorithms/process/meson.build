@@ -1,4 +1,4 @@
-runners += {'process': [files(
+simulator_tests += files(
   'claim_test.cpp',
   'codec_test.cpp',
   'containers_test.cpp',
@@ -12,6 +12,7 @@ runners += {'process': [files(
   'retry_window_test.cpp',
   'shape_test.cpp',
   'shared_test.cpp',
+  'sorting_test.cpp',
   'spread_test.cpp',
   'visit_test.cpp',
-), [tools_dep]]}
+)

@@ -12,7 +12,7 @@
 #include "algorithms/process/digest.hpp"
 #include "algorithms/process/lasting_drop.hpp"
 
-namespace orrery {
+namespace orrery::recovery_test {
 namespace {
 
 using namespace std::chrono_literals;
@@ -167,4 +167,4 @@ TEST_CASE("recovery: probabilities are those of the beta-binomial distribution")
 }
 
 }  // namespace
-}  // namespace orrery
+}  // namespace orrery::recovery_test

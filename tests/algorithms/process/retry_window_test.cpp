@@ -5,6 +5,8 @@
 
 #include <doctest/doctest.h>
 
+namespace process_retry_window_test {
+
 using namespace orrery;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
@@ -37,3 +39,5 @@ TEST_CASE("without a budget any number of retries is allowed, and with one of no
   CHECK_FALSE(window.allows({}, Ratio{0}));
   CHECK(window.allows({}, Ratio{2'000'000'000}));
 }
+
+}  // namespace process_retry_window_test

@@ -14,6 +14,8 @@
 #include "tests/algorithms/raft/cluster.hpp"
 #include "tests/support/swarm.hpp"
 
+namespace raft_catching_up_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 using namespace orrery::raft::test;
@@ -95,3 +97,5 @@ TEST_CASE("no commit is required in a new term before a quorum has caught up") {
   CHECK(cluster.holds(Claim::progress));
   CHECK(cluster.broken() == "");
 }
+
+}  // namespace raft_catching_up_test

@@ -12,6 +12,8 @@
 #include "tests/algorithms/raft/cluster.hpp"
 #include "tests/support/swarm.hpp"
 
+namespace raft_chaos_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 using namespace orrery::raft::test;
@@ -189,3 +191,5 @@ TEST_CASE("whatever the network, the disks and the crashes do, no claim falls, a
 TEST_CASE("in the swarm half a minute without any leader is as good an answer as many leaders") {
   swarm::comes_through_late("scenarios/raft/chaos.json", {200'878});
 }
+
+}  // namespace raft_chaos_test

@@ -17,6 +17,8 @@
 #include "algorithms/raft/reference/rules.hpp"
 #include "algorithms/raft/system.hpp"
 
+namespace raft_codec_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 
@@ -158,3 +160,5 @@ TEST_CASE("the catalogue lists raft") {
   CHECK(found);
   CHECK(system().bundles.front().claims.size() == claim_infos().size() + rule_infos().size());
 }
+
+}  // namespace raft_codec_test

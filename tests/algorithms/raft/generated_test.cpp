@@ -22,7 +22,7 @@ std::array<const System*, 4> systems() {
 
 sim::Plan input(const std::string& name) { return swarm::load("tests/data/scenarios/raft/" + name + ".json").plan; }
 
-TEST_CASE("generated configurations pass") {
+TEST_CASE("generated configurations pass" * tier::components()) {
   for (const System* each : systems()) CHECK_MESSAGE(generated::failures(*each, 30) == "", each->name);
 }
 
@@ -54,7 +54,7 @@ TEST_CASE("unusual settings pass") {
     CHECK_MESSAGE(sim::run(input(name), 1).as_expected, name);
 }
 
-TEST_CASE("the keyspace checks Raft's invariants by default") {
+TEST_CASE("the keyspace checks Raft's invariants by default" * tier::components()) {
   CHECK(swarm::violates(input("keyspace-stale-read"), 1, "raft.answers_are_fresh"));
 }
 

@@ -1,4 +1,4 @@
-runners += {'raft': [files(
+algorithm_tests += files(
   'catching_up_test.cpp',
   'chaos_test.cpp',
   'cluster.cpp',
@@ -16,4 +16,4 @@ runners += {'raft': [files(
   'stories_features.cpp',
   'spoilt_memory_test.cpp',
   'tables_test.cpp',
-), [test_support_dep]]}
+)

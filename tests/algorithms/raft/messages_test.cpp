@@ -8,6 +8,8 @@
 #include "sim/scenario/load.hpp"
 #include "tests/algorithms/raft/stories.hpp"
 
+namespace raft_messages_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 using namespace orrery::raft::test;
@@ -133,3 +135,5 @@ TEST_CASE("a leader persists a command immediately") {
       "workload": [{"clients": "c1", "ops": [{"id": "w", "at": "2s", "op": "put x 1"}]}]})";
   CHECK(sim::run(scenario::load("alone.json", text, catalog()).front(), 1).operations.at("w") == "ok");
 }
+
+}  // namespace raft_messages_test

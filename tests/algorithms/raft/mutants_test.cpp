@@ -10,6 +10,8 @@
 #include "algorithms/raft/reference/rules.hpp"
 #include "tests/algorithms/raft/stories.hpp"
 
+namespace raft_mutants_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 using namespace orrery::raft::test;
@@ -122,3 +124,5 @@ TEST_CASE("every mutant has a story, and every claim that can fall a mutant") {
     CHECK(claims.count(info.name) == 1);
   }
 }
+
+}  // namespace raft_mutants_test

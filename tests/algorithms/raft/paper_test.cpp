@@ -10,6 +10,8 @@
 #include "algorithms/raft/commands.hpp"
 #include "tests/algorithms/raft/stories.hpp"
 
+namespace raft_paper_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 using namespace orrery::raft::test;
@@ -502,3 +504,5 @@ TEST_CASE("thesis §6.4.1: a lease is over before the most impatient server can 
   CHECK(cluster.holds(Claim::lease_missed));
   CHECK(cluster.broken() == "");
 }
+
+}  // namespace raft_paper_test

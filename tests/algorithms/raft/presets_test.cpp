@@ -9,6 +9,8 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 
+namespace raft_presets_test {
+
 using namespace orrery;
 
 namespace {
@@ -29,3 +31,5 @@ TEST_CASE("with etcd's preset, a follower that rejoins does not depose the leade
   CHECK(keeps_leader_when_follower_rejoins(R"("preset": "etcd-3.5")"));
   CHECK_FALSE(keeps_leader_when_follower_rejoins(R"("preset": "etcd-3.5", "pre_vote": false)"));
 }
+
+}  // namespace raft_presets_test

@@ -5,6 +5,8 @@
 #include "algorithms/raft/commands.hpp"
 #include "tests/algorithms/raft/stories.hpp"
 
+namespace raft_spoilt_memory_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 using namespace orrery::raft::test;
@@ -141,3 +143,5 @@ TEST_CASE("a state that differs from the installed snapshot is reported before i
   cluster.deliver(type<InstallSnapshot>());
   CHECK(cluster.broken() == "raft.snapshots_travel_whole");
 }
+
+}  // namespace raft_spoilt_memory_test

@@ -9,6 +9,8 @@
 #include "algorithms/raft/options.hpp"
 #include "algorithms/raft/quorum.hpp"
 
+namespace raft_tables_test {
+
 using namespace orrery;
 using namespace orrery::raft;
 
@@ -172,3 +174,5 @@ TEST_CASE("options that contradict each other are named") {
   options.election_timeout = {};
   CHECK_THROWS_AS(check_options(options), OptionError);
 }
+
+}  // namespace raft_tables_test

@@ -11,7 +11,7 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
-namespace orrery::spec::builtin {
+namespace orrery::spec::builtin::builtin_locks_and_rings_test {
 
 namespace {
 
@@ -87,4 +87,4 @@ TEST_CASE("mutants of built-in locks and rings violate the specifications") {
   }
 }
 
-}  // namespace orrery::spec::builtin
+}  // namespace orrery::spec::builtin::builtin_locks_and_rings_test

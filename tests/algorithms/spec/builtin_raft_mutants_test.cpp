@@ -11,7 +11,7 @@
 #include "tests/algorithms/spec/builtin_raft_records.hpp"
 #include "tests/support/tiers.hpp"
 
-namespace orrery::spec::builtin {
+namespace orrery::spec::builtin::builtin_raft_mutants_test {
 namespace {
 
 /// By mutant: why no record shows its bug.
@@ -73,7 +73,7 @@ const std::map<std::string_view, std::string_view>& mutants_hidden_from_records(
 
 }  // namespace
 
-TEST_CASE("a mutant of the built-in Raft violates each rule of the specification") {
+TEST_CASE("a mutant of the built-in Raft violates each rule of the specification" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   const std::map<std::string_view, std::string> mutants{
       {"raft.monotonic_term", "raft.proposed_term_regress"},
@@ -136,4 +136,4 @@ TEST_CASE("records show each mutant of the built-in Raft, or it is listed with t
   CHECK(listed == mutants_hidden_from_records().size());
 }
 
-}  // namespace orrery::spec::builtin
+}  // namespace orrery::spec::builtin::builtin_raft_mutants_test

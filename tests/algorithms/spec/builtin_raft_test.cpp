@@ -10,7 +10,7 @@
 #include "tests/algorithms/spec/builtin_raft_records.hpp"
 #include "tests/support/tiers.hpp"
 
-namespace orrery::spec::builtin {
+namespace orrery::spec::builtin::builtin_raft_test {
 namespace {
 
 void check_raft_without_alarms(std::uint64_t seeds) {
@@ -51,4 +51,4 @@ TEST_CASE("a rule has one meaning for the built-in Raft and for records") {
                                                        "raft.state_machines_agree", "raft.vote_up_to_date"});
 }
 
-}  // namespace orrery::spec::builtin
+}  // namespace orrery::spec::builtin::builtin_raft_test

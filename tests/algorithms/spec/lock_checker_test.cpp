@@ -7,7 +7,7 @@
 
 #include "tests/algorithms/spec/scripted_records.hpp"
 
-namespace orrery::spec::scripted {
+namespace orrery::spec::scripted::lock_checker_test {
 
 using namespace std::chrono_literals;
 
@@ -245,4 +245,4 @@ TEST_CASE("lock records: rules that lack their fields are listed") {
         R"(not checked, because no lock record has "granted": lock.belief_within_grant, lock.server_exclusion)");
 }
 
-}  // namespace orrery::spec::scripted
+}  // namespace orrery::spec::scripted::lock_checker_test

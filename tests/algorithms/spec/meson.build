@@ -1,4 +1,4 @@
-runners += {'spec': [files(
+component_system_tests += files(
   'builtin_locks_and_rings_test.cpp',
   'builtin_raft_mutants_test.cpp',
   'builtin_raft_test.cpp',
@@ -7,4 +7,4 @@ runners += {'spec': [files(
   'raft_liveness_test.cpp',
   'raft_steps_test.cpp',
   'ring_checker_test.cpp',
-), [test_support_dep]]}
+)

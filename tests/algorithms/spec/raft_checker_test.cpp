@@ -10,7 +10,7 @@
 #include "algorithms/spec/raft_voters.hpp"
 #include "tests/algorithms/spec/scripted_raft.hpp"
 
-namespace orrery::spec::scripted {
+namespace orrery::spec::scripted::raft_checker_test {
 namespace {
 
 ServerIds ids_in(unsigned bits) {
@@ -231,4 +231,4 @@ TEST_CASE("raft records: configurations overlap unless a plain search finds disj
     }
 }
 
-}  // namespace orrery::spec::scripted
+}  // namespace orrery::spec::scripted::raft_checker_test

@@ -5,7 +5,7 @@
 
 #include "tests/algorithms/spec/scripted_raft.hpp"
 
-namespace orrery::spec::scripted {
+namespace orrery::spec::scripted::raft_liveness_test {
 
 using namespace std::chrono_literals;
 
@@ -103,4 +103,4 @@ TEST_CASE("raft records: a leader may back off for as long as its follower was a
   }
 }
 
-}  // namespace orrery::spec::scripted
+}  // namespace orrery::spec::scripted::raft_liveness_test

@@ -4,7 +4,7 @@
 
 #include "tests/algorithms/spec/scripted_raft.hpp"
 
-namespace orrery::spec::scripted {
+namespace orrery::spec::scripted::raft_steps_test {
 
 TEST_CASE_FIXTURE(RaftScript, "raft records: a leader needs the votes of a quorum in its term") {
   const auto stood = report(n2, {.role = candidate, .term = 2, .vote = "n2"});
@@ -271,4 +271,4 @@ TEST_CASE_FIXTURE(RaftScript, "raft records: an entry without an ID matches any 
   check_violated("raft.log_matching", n3, {known});
 }
 
-}  // namespace orrery::spec::scripted
+}  // namespace orrery::spec::scripted::raft_steps_test

@@ -5,7 +5,7 @@
 
 #include "tests/algorithms/spec/scripted_records.hpp"
 
-namespace orrery::spec::scripted {
+namespace orrery::spec::scripted::ring_checker_test {
 
 namespace {
 
@@ -92,4 +92,4 @@ TEST_CASE("ring records: the stated balance applies by weight, and to later reco
   CHECK(run.evidence() == "n1 assigns 5 of 6 keys to a, more than 1.25 times its fair share of 3.0");
 }
 
-}  // namespace orrery::spec::scripted
+}  // namespace orrery::spec::scripted::ring_checker_test

@@ -15,6 +15,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace store_chaos_test {
+
 using namespace orrery;
 using namespace orrery::store;
 
@@ -28,7 +30,7 @@ TEST_CASE("chaos within the budget loses nothing, judges everything and reaches 
   swarm::comes_through(store_swarm);
 }
 
-TEST_CASE("chaos finds every mutant, and every claim that can fall falls") {
+TEST_CASE("chaos finds every mutant, and every claim that can fall falls" * tier::slow()) {
   NEEDS(need::no_sanitizer());
   std::set<std::string> fallen;
   for (const MutantSpec& mutant : rules::of_harm(mutant_specs(), rule_infos())) {
@@ -63,3 +65,5 @@ TEST_CASE("chaos finds every mutant, and every claim that can fall falls") {
     if (info.kind != ClaimKind::sometimes) CHECK(fallen.count(std::string(info.name)) == 1);
   }
 }
+
+}  // namespace store_chaos_test

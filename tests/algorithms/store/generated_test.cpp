@@ -9,6 +9,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace store_generated_test {
+
 using namespace orrery;
 
 TEST_CASE("generated configurations of the sharded store pass") {
@@ -23,3 +25,5 @@ TEST_CASE("the options of the sharded store have the declared effects" * tier::n
 TEST_CASE("a router serves a client that has restarted with an earlier wall clock") {
   CHECK(sim::run(swarm::load("tests/data/configurations/store-client-clock-back.json").plan, 1).as_expected);
 }
+
+}  // namespace store_generated_test

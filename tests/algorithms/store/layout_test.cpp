@@ -7,6 +7,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+namespace store_layout_test {
+
 using namespace orrery;
 using namespace orrery::store;
 
@@ -110,3 +112,5 @@ TEST_CASE("a zone that has all replicas of any one segment is found") {
   for (const Identity& each : layout.replicas(layout.newest(), other)) config.zones[each.node.value] = "together";
   CHECK(layout.replicas_in_one_zone(config) == 3);
 }
+
+}  // namespace store_layout_test

@@ -1,4 +1,4 @@
-runners += {'store': [files(
+algorithm_tests += files(
   'chaos_test.cpp',
   'fields_test.cpp',
   'generated_test.cpp',
@@ -6,4 +6,4 @@ runners += {'store': [files(
   'protocol_test.cpp',
   'reference_test.cpp',
   'rules_test.cpp',
-), [test_support_dep]]}
+)

@@ -11,6 +11,8 @@
 #include "sim/world/observer.hpp"
 #include "tests/algorithms/store/stories.hpp"
 
+namespace store_protocol_test {
+
 using namespace orrery;
 using namespace orrery::store;
 using namespace orrery::store::test;
@@ -316,3 +318,5 @@ TEST_CASE("a spare that has joined counts toward the nodes that the first ring n
   CHECK_FALSE(run_with("20s", R"({"at": "1s", "op": "leave spare1", "client": "admin"})").violation);
   CHECK_FALSE(run_with("20s", join + R"(, {"at": "1500ms", "crash": "spare1", "permanent": true})").violation);
 }
+
+}  // namespace store_protocol_test

@@ -11,6 +11,8 @@
 #include "tests/support/needs.hpp"
 #include "tests/support/rules.hpp"
 
+namespace store_reference_test {
+
 using namespace orrery;
 using namespace orrery::store;
 
@@ -72,3 +74,5 @@ TEST_CASE("the reference model does not blame the node for a disk that lies or i
     CHECK_FALSE((result.violation && rules::is_rule(result.violation->claim, rule_infos())));
   }
 }
+
+}  // namespace store_reference_test

@@ -1,3 +1,3 @@
-runners += {'transactions': [files(
+component_system_tests += files(
   'transactions_test.cpp',
-), [tools_dep]]}
+)

@@ -12,7 +12,7 @@
 #include "sim/scenario/load.hpp"
 #include "tests/support/pins.hpp"
 
-namespace orrery::transactions {
+namespace orrery::transactions::transactions_test {
 namespace {
 
 /// Taken from the first seed that violates the property; empty if none does.
@@ -69,4 +69,4 @@ TEST_CASE("a transaction is printed in textbook notation") {
 }
 
 }  // namespace
-}  // namespace orrery::transactions
+}  // namespace orrery::transactions::transactions_test

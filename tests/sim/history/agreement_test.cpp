@@ -13,6 +13,8 @@
 #include "sim/history/structure.hpp"
 #include "tests/sim/history/brute_force.hpp"
 
+namespace history_agreement_test {
+
 using namespace orrery::history;
 using namespace orrery::history::test;
 
@@ -140,3 +142,5 @@ TEST_CASE("with many unknown outcomes, the frontier finds the same first wrong r
   }
   CHECK(wrong > histories_of_each() / 100);
 }
+
+}  // namespace history_agreement_test

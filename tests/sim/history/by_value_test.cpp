@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace history_by_value_test {
+
 using namespace orrery::history;
 
 TEST_CASE("sparse and dense tables give the same results") {
@@ -19,3 +21,5 @@ TEST_CASE("sparse and dense tables give the same results") {
     CHECK(table[six] == 7);
   }
 }
+
+}  // namespace history_by_value_test

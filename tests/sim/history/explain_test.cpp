@@ -9,6 +9,8 @@
 
 #include "tests/sim/history/brute_force.hpp"
 
+namespace history_explain_test {
+
 using namespace orrery;
 using namespace orrery::history;
 using namespace orrery::history::test;
@@ -167,3 +169,5 @@ TEST_CASE("a value that came from nowhere is named, one that somebody may have m
     CHECK(why.substr(why.find(start) + start.size()).starts_with(each.nobody.empty() ? "while" : each.nobody));
   }
 }
+
+}  // namespace history_explain_test

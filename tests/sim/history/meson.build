@@ -1,4 +1,4 @@
-runners += {'history': [files(
+component_system_tests += files(
   'agreement_test.cpp',
   'beginning_test.cpp',
   'brute_force.cpp',
@@ -9,4 +9,4 @@ runners += {'history': [files(
   'structure_test.cpp',
   'weaker_test.cpp',
   'witness_test.cpp',
-), [tools_dep]]}
+)

@@ -6,6 +6,8 @@
 #include "sim/history/check.hpp"
 #include "tests/sim/history/brute_force.hpp"
 
+namespace history_models_test {
+
 using namespace orrery;
 using namespace orrery::history;
 
@@ -156,3 +158,5 @@ TEST_CASE("a call that the model does not know is an error of the history") {
     CHECK(std::string(error.what()) == "the model register has no operation enqueue");
   }
 }
+
+}  // namespace history_models_test

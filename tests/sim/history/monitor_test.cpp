@@ -10,6 +10,8 @@
 
 #include "tests/sim/history/brute_force.hpp"
 
+namespace history_monitor_test {
+
 using namespace orrery;
 using namespace orrery::history;
 using namespace orrery::history::test;
@@ -246,3 +248,5 @@ TEST_CASE("a fork goes its own way") {
   CHECK(monitor.verdict() == Verdict::no);
   CHECK(fork.verdict() == Verdict::yes);
 }
+
+}  // namespace history_monitor_test

@@ -11,6 +11,8 @@
 #include "sim/history/frontier.hpp"
 #include "tests/sim/history/brute_force.hpp"
 
+namespace history_structure_test {
+
 using namespace orrery;
 using namespace orrery::history;
 using namespace orrery::history::test;
@@ -220,3 +222,5 @@ TEST_CASE("on long histories the shortcuts agree with the search and the frontie
     CHECK(compared - wrong > compared / 10);
   }
 }
+
+}  // namespace history_structure_test

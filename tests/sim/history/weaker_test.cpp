@@ -7,6 +7,8 @@
 
 #include "tests/sim/history/brute_force.hpp"
 
+namespace history_weaker_test {
+
 using namespace orrery;
 using namespace orrery::history;
 using namespace orrery::history::test;
@@ -130,3 +132,5 @@ TEST_CASE("sequential consistency is what is left when only the order of each pr
     CHECK(wrong > 50);
   }
 }
+
+}  // namespace history_weaker_test

@@ -5,7 +5,7 @@
 
 #include <doctest/doctest.h>
 
-namespace orrery::sim {
+namespace orrery::sim::outages_test {
 namespace {
 
 using std::chrono::seconds;
@@ -55,4 +55,4 @@ TEST_CASE("the longest wait of a run is an outage, even if no fault explains it"
 }
 
 }  // namespace
-}  // namespace orrery::sim
+}  // namespace orrery::sim::outages_test

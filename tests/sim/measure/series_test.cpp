@@ -8,6 +8,8 @@
 
 #include <doctest/doctest.h>
 
+namespace measure_series_test {
+
 using namespace orrery;
 using namespace orrery::sim;
 
@@ -55,3 +57,5 @@ TEST_CASE("each node has a line of its own") {
   CHECK(lines[0].points == std::vector<SeriesPoint>{{Duration(2), 20}});
   CHECK(lines[1].points == std::vector<SeriesPoint>{{Duration(1), 10}, {Duration(3), 30}});
 }
+
+}  // namespace measure_series_test

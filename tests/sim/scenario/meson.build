@@ -1,7 +1,6 @@
-runners += {'scenario': [files(
+simulator_tests += files(
   'broken_test.cpp',
   'corpus_test.cpp',
-  'desk_system.cpp',
   'desk_test.cpp',
   'error_test.cpp',
   'fault_budget_test.cpp',
@@ -38,7 +37,8 @@ runners += {'scenario': [files(
   'swarm_words_test.cpp',
   'targets_test.cpp',
   'variable_length_test.cpp',
-), [tools_dep]]}
+)
+test_support_sources += files('desk_system.cpp')
 
 language_schema = executable('language_schema', ['language_schema.cpp', 'language_systems.cpp', 'lamp_system.cpp'],
   include_directories: root_include, override_options: quick, dependencies: [tools_dep])

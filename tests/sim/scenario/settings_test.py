@@ -13,7 +13,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "layout"))
-from unittest_summary import run_and_summarise, slow  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 RAFT = {"name": "x", "duration": "2s", "system": {"kind": "raft", "nodes": 3},
         "workload": [{"kind": "kv", "rate": "20/s"}]}
@@ -39,6 +39,7 @@ class Commands(unittest.TestCase):
 
 
 class WithoutEffect(Commands):
+    @components
     def test_a_setting_without_effect_is_noted_and_refused_if_strict(self):
         for patch, reason in (
                 ({"system.drift_bound": 0.1}, "`drift_bound` has no effect unless `reads` is lease"),
@@ -133,6 +134,7 @@ class Generator(Commands):
             self.assertTrue(scenario["faults"] and scenario["network"]["latency"])
             self.assertFalse({"workload", "disk", "clock"} & set(scenario))
 
+    @components
     def test_bad_input(self):
         self.assertIn('"raft"', self.call("fuzz", "generated:rafts", status=2).stderr)
         self.assertIn("expected a C++ system", self.call("fuzz", "generated:programs", status=2).stderr)

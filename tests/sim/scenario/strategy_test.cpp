@@ -19,6 +19,7 @@
 #include "sim/search/coverage.hpp"
 #include "sim/search/pct.hpp"
 #include "tests/support/sanitized.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::scenario::strategy_test {
 namespace {
@@ -123,7 +124,7 @@ TEST_CASE("pct passes nothing over for longer than its window") {
   CHECK(world.events() > 50);
 }
 
-TEST_CASE("under pct a node's timers fire as they are due, as an event loop takes them") {
+TEST_CASE("under pct a node's timers fire as they are due, as an event loop takes them" * tier::components()) {
   const System* const system = &membership::swim_system();
   const sim::Plan plan =
       load("strategy.json", R"json({"name": "timers", "duration": "5s", "calm": "1s", "budget": "none",
@@ -153,7 +154,7 @@ TEST_CASE("under pct a node's timers fire as they are due, as an event loop take
   CHECK(beside > 10);
 }
 
-TEST_CASE("under pct what waited during a pause is not overtaken by what was overdue at its end") {
+TEST_CASE("under pct what waited during a pause is not overtaken by what was overdue at its end" * tier::components()) {
   const System* const system = &membership::swim_system();
   const sim::Plan plan =
       load("strategy.json", R"json({"name": "pauses", "duration": "4s", "calm": "1s", "budget": "none",

@@ -8,10 +8,11 @@
 #include "algorithms/catalog.hpp"
 #include "algorithms/process/check_system.hpp"
 #include "sim/measure/statistic_names.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::scenario::titles_test {
 
-TEST_CASE("every property and measurement has a title that fits on an axis or in a heading") {
+TEST_CASE("every property and measurement has a title that fits on an axis or in a heading" * tier::components()) {
   for (const System* system : catalog()) {
     for (const ClaimInfo& claim : claims_of(*system)) {
       CAPTURE(claim.name);

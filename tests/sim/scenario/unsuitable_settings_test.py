@@ -15,7 +15,7 @@ import unittest
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TESTS / "layout"))
-from unittest_summary import run_and_summarise, slow  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = pathlib.Path(sys.argv[1]).resolve()
 MS = 1_000_000
@@ -103,6 +103,7 @@ class WithoutEffect(Commands):
         self.assert_noted("slow-fsync.json", {}, '"blocks" has no effect without the fault "disk_stall"')
         self.call("validate", "slow-fsync.json", '--fault={"at": "1s", "disk_stall": "n1", "for": "1s"}')
 
+    @components
     def test_options_of_a_balancer(self):
         self.assert_noted("weight.json", {}, "`weight` has no effect unless `balancer.policy` is not round_robin")
         self.call("validate", "weight.json", "--set=system.balancer.policy=weighted_round_robin")
@@ -113,6 +114,7 @@ class WithoutEffect(Commands):
             with self.subTest(option):
                 self.assert_noted("weight.json", {"per_node": None, **settings}, f"`{option}` has no effect")
 
+    @components
     def test_options_of_swim(self):
         system = {"kind": "swim", "nodes": 2, "indirect": 1}
         self.assert_noted("ring.json", {"system": system}, "`indirect` has no effect")
@@ -186,6 +188,7 @@ class LockJobs(Commands):
                             "workload.w.kind": kind}
                 self.assertEqual(self.results("lock-think.json", settings)[0]["verdict"], "passed")
 
+    @components
     def test_a_kind_without_jobs_refuses_the_key(self):
         ran = self.call("run", "lock-think.json", *changes({**self.JOB, "workload.w.kind": "lock-pairs"}), status=2)
         self.assertIn('"lock-pairs" has no jobs; expected the kind locks', ran.stderr)
@@ -201,6 +204,7 @@ class LockJobs(Commands):
 
 
 class SampleOfKeys(Commands):
+    @slow
     def test_the_default_sample_tells_numbers_of_virtual_nodes_apart(self):
         results = self.results("vnodes.json")
         few, some, many = (each["stats"]["hashing.load_max_over_mean.max_ppm"] / 1e6 for each in results)

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/swarm.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::scenario::variable_length_test {
 namespace {
@@ -120,7 +121,7 @@ TEST_CASE("a run goes on while further requests may clear a doubt about its reco
   }
 }
 
-TEST_CASE("a generated recovery period outlasts delays that add up") {
+TEST_CASE("a generated recovery period outlasts delays that add up" * tier::components()) {
   const std::string text = R"({"name": "delays", "generate": "all", "system": {"kind": "heartbeats"}})";
   const std::uint64_t seed = 26122314;
   const sim::Plan plan = plan_of(load_scenarios("a.json", text, catalog(), swarm::text_of, {}).at(0), seed);

@@ -26,6 +26,7 @@
 #include "sim/trace/fact_summary.hpp"
 #include "sim/trace/trace_reader.hpp"
 #include "sim/trace/trace_writer.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/render/events/key_events.hpp"
 #include "tools/render/events/old_traces.hpp"
 
@@ -64,7 +65,7 @@ std::set<std::string> cited_names(const TraceFile& trace, const ClaimViolated& v
   return names;
 }
 
-TEST_CASE("the facts of built-in systems say what happened") {
+TEST_CASE("the facts of built-in systems say what happened" * tier::components()) {
   struct Expected {
     std::string name;
     Significance significance;
@@ -150,7 +151,7 @@ TEST_CASE("an invariant cites its nodes, its lock and the earlier event that it 
   CHECK(all_of_kind<ClaimViolated>(trace_of_case("late-vote")).at(0).index == 1);
 }
 
-TEST_CASE("a violation cites the earlier events that its system declares to be its causes") {
+TEST_CASE("a violation cites the earlier events that its system declares to be its causes" * tier::components()) {
   const std::vector<std::pair<std::string, std::vector<std::string>>> cases{
       {"failover.old_epoch_taken", {"n3 is primary in epoch 1", "m1 coordinates the failover to epoch 2"}},
       {"failover.repeat_logged_again", {"n1 logs entry 2 in epoch 1", "n1 logs entry 3 in epoch 1"}},
@@ -171,7 +172,7 @@ TEST_CASE("a violation cites the earlier events that its system declares to be i
   }
 }
 
-TEST_CASE("causes are declared only for properties that exist, in a system that has their types") {
+TEST_CASE("causes are declared only for properties that exist, in a system that has their types" * tier::components()) {
   const std::vector<std::vector<PropertyCauses>> tables{
       balancing::BalancingCauses().causes(),  monitoring::MonitorCauses().causes(),
       failover::FailoverCauses().causes(),    locking::LockCauses().causes(),

@@ -8,6 +8,7 @@
 
 #include "algorithms/raft/system.hpp"
 #include "sim/world/world.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::sim::luck_test {
 namespace {
@@ -130,13 +131,13 @@ void check_change(const std::string& what, const Change& change) {
   }
 }
 
-TEST_CASE("after one message is dropped, later sends keep their time and luck") {
+TEST_CASE("after one message is dropped, later sends keep their time and luck" * tier::slow()) {
   check_change("drop one", {true, false, false});
 }
-TEST_CASE("after a partition of a follower heals, later sends keep their time and luck") {
+TEST_CASE("after a partition of a follower heals, later sends keep their time and luck" * tier::slow()) {
   check_change("heal one partition", {false, true, false});
 }
-TEST_CASE("without one client operation, the others keep their time and luck") {
+TEST_CASE("without one client operation, the others keep their time and luck" * tier::slow()) {
   check_change("leave out one operation", {false, false, true});
 }
 

@@ -10,6 +10,8 @@
 #include "tools/base/input/files.hpp"
 #include "tools/check/reader.hpp"
 
+namespace check_expected_test {
+
 using namespace orrery;
 using namespace orrery::tools;
 
@@ -35,3 +37,5 @@ TEST_CASE("every recorded history has its expected verdict, by every way of judg
   CHECK(expected.size() == 65);
   CHECK(seen.size() == 2);
 }
+
+}  // namespace check_expected_test

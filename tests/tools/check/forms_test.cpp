@@ -14,6 +14,8 @@
 #include "tools/check/reader.hpp"
 #include "tools/check/second_opinion.hpp"
 
+namespace check_forms_test {
+
 using namespace orrery;
 using namespace orrery::tools;
 
@@ -91,3 +93,5 @@ TEST_CASE("Knossos's histories get Knossos's verdicts, with its initial value an
       CHECK(history::check(read.history, *read.model).verdict == wanted);
     }
 }
+
+}  // namespace check_forms_test

@@ -1,5 +1,4 @@
-runners += {'histories': [files(
-  '../../sim/history/brute_force.cpp',
+component_system_tests += files(
   'cited_operations_test.cpp',
   'etcd_agreement_test.cpp',
   'etcd_cluster.cpp',
@@ -11,4 +10,7 @@ runners += {'histories': [files(
   'names_test.cpp',
   'reader_test.cpp',
   'transactions_test.cpp',
-) + (has_programs ? files('run_agreement_test.cpp') : []), [tools_dep]]}
+)
+if has_programs
+  component_system_tests += files('run_agreement_test.cpp')
+endif

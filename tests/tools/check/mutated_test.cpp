@@ -15,6 +15,8 @@
 #include "tools/base/input/files.hpp"
 #include "tools/check/reader.hpp"
 
+namespace check_mutated_test {
+
 using namespace orrery;
 using namespace orrery::history;
 using namespace orrery::history::test;
@@ -105,3 +107,5 @@ TEST_CASE("two ways of judging agree on real histories that were changed") {
   CHECK(wrong > 50);
   CHECK(tried_all > 50);
 }
+
+}  // namespace check_mutated_test

@@ -11,6 +11,8 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/check/second_opinion.hpp"
 
+namespace check_names_test {
+
 using namespace orrery;
 using namespace orrery::tools;
 
@@ -250,3 +252,5 @@ TEST_CASE("a release may have its token among its arguments") {
   CHECK(verdict_of(start + "1]}") == "linearizable");
   CHECK(verdict_of(start + "2]}") == "not linearizable");
 }
+
+}  // namespace check_names_test

@@ -7,6 +7,8 @@
 
 #include "tools/base/console/failure.hpp"
 
+namespace check_reader_test {
+
 using namespace orrery;
 using namespace orrery::tools;
 using history::Values;
@@ -186,3 +188,5 @@ TEST_CASE("what is no EDN, no JSON and no history is told with its place, and wh
         "h:1:1: the file contains a Markdown code fence: remove the lines that start with ```");
   CHECK(complaint("\n\n") == "h:3:1: the file is empty; expected a history");
 }
+
+}  // namespace check_reader_test

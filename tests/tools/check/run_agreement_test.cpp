@@ -13,6 +13,7 @@
 
 #include "sim/language/words.hpp"
 #include "tests/sim/history/brute_force.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/engine/verdict/tally.hpp"
 #include "tools/intercept/checks/printed_history.hpp"
@@ -179,7 +180,7 @@ TestVerdict verdict_of_check(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("a run and orrery check give the same verdict on 2,000 histories") {
+TEST_CASE("a run and orrery check give the same verdict on 2,000 histories" * tier::slow()) {
   std::array<int, 3> counts{};
   for (std::uint64_t seed = 1; counts[0] + counts[1] + counts[2] < 2'000; ++seed) {
     Dice dice(seed);

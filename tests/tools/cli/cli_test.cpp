@@ -7,10 +7,10 @@
 
 #include "algorithms/catalog.hpp"
 #include "algorithms/echo/echo.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/dev/bench/bench.hpp"
 
 namespace orrery::tools::cli_test {
 namespace {
@@ -43,7 +43,7 @@ TEST_CASE("without arguments it says what it can do") {
   CHECK(ran.err.empty());
 }
 
-TEST_CASE("every command has a help with two examples") {
+TEST_CASE("every command has a help with two examples" * tier::components()) {
   for (const char* verb : commands) {
     CAPTURE(verb);
     const Ran ran = orrery({verb, "--help"});
@@ -62,7 +62,7 @@ TEST_CASE("the version names commit, compiler and formats") {
     CHECK(has(ran.out, word));
 }
 
-TEST_CASE("bad arguments: status 2, nothing on stdout, and what was probably meant") {
+TEST_CASE("bad arguments: status 2, nothing on stdout, and what was probably meant" * tier::components()) {
   struct Case {
     std::vector<std::string> arguments;
     std::string says;
@@ -107,7 +107,7 @@ TEST_CASE("bad arguments: status 2, nothing on stdout, and what was probably mea
   }
 }
 
-TEST_CASE("scenarios are listed in spite of some that can't be used, which are named") {
+TEST_CASE("scenarios are listed in spite of some that can't be used, which are named" * tier::slow()) {
   const Folder folder;
   folder.write("good.json", echo_scenario);
   const std::string bad = folder.write("bad.json", R"({"name": "Bad", "duration": "1s", "system": {"kind": "ecko"}})");
@@ -133,7 +133,7 @@ TEST_CASE("a limitation of nodes with different options is described as such") {
   CHECK(has(orrery({"describe", "raft"}).out, "if `reads` is lease on some nodes but not on others:"));
 }
 
-TEST_CASE("a system's mutants have their sources, and its messages say who tells whom what") {
+TEST_CASE("a system's mutants have their sources, and its messages say who tells whom what" * tier::components()) {
   const std::string raft = orrery({"describe", "raft"}).out;
   CHECK(has(
       raft,
@@ -146,21 +146,6 @@ TEST_CASE("a system's mutants have their sources, and its messages say who tells
   for (const System* system : catalog())
     for (const MessageSpec& message : system->messages)
       CHECK_MESSAGE(!message.about.empty(), system->name, ": ", message.type->name);
-}
-
-TEST_CASE("a benchmark beside an earlier report") {
-  const auto earlier = bench::read_report(
-      R"({"schema": "orrery.bench/1", "build": "b", "figures": [{"benchmark": "loop", "name": "x", "value": 2.5}]})");
-  REQUIRE(earlier);
-  CHECK(earlier->build == "b");
-  CHECK(earlier->values.at("x") == 2.5);
-  CHECK(bench::compared(5, 2.5) == "was 2.5, now 2.00 times that");
-  for (const char* bad : {"", "[]", R"({"schema": "other"})", R"({"schema": "orrery.bench/1", "figures": [1]})"})
-    CHECK_FALSE(bench::read_report(bad));
-  const Folder folder;
-  const Ran ran = orrery({"bench", "loop", "--compare", folder.write("old.json", "{}")});
-  CHECK(ran.status == 2);
-  CHECK(has(ran.err, "expected a report of `orrery bench --json`"));
 }
 
 TEST_CASE("--help lists the everyday commands first") {
@@ -207,7 +192,7 @@ TEST_CASE("run and fuzz print the verdict first, and list what was not exercised
             "NOT CHECKED raft.commands_end, raft.config_safety"));
 }
 
-TEST_CASE("list and describe speak of what the systems declare") {
+TEST_CASE("list and describe speak of what the systems declare" * tier::components()) {
   CHECK(has(orrery({"list"}).out, "systems"));
   CHECK(has(orrery({"list", "systems"}).out, "echo"));
   const Ran claims = orrery({"list", "claims", "--system", "echo", "--json"});
@@ -253,7 +238,7 @@ TEST_CASE("a testbed has its own name, version and systems") {
   CHECK(orrery({"--version"}).out.starts_with("orrery "));
 }
 
-TEST_CASE("scenarios/scenario.schema.json is what `orrery schema` prints") {
+TEST_CASE("scenarios/scenario.schema.json is what `orrery schema` prints" * tier::components()) {
   const bool same = read_file("scenarios/scenario.schema.json") == orrery({"schema"}).out;
   CHECK_MESSAGE(same, "write it anew: build/tools/orrery schema > scenarios/scenario.schema.json");
 }

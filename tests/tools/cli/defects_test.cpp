@@ -25,7 +25,7 @@ std::vector<fs::path> runs(const char* folder) {
   return files;
 }
 
-TEST_CASE("regression scenarios give their expected results") {
+TEST_CASE("regression scenarios give their expected results" * tier::components()) {
   CHECK(runs("defects").size() >= 2);
   for (const fs::path& file : runs("defects")) {
     CAPTURE(file);
@@ -60,7 +60,7 @@ TEST_CASE("a campaign in which pct reordered nothing gives no probability") {
   CHECK(ran.out.find("pct reordered no events") != std::string::npos);
 }
 
-TEST_CASE("a workload checker warns of timestamps that contradict the lines") {
+TEST_CASE("a workload checker warns of timestamps that contradict the lines" * tier::components()) {
   const std::string text = R"({"process": 0, "type": "invoke", "f": "add", "value": 1, "time": 5}
 {"process": 0, "type": "ok", "f": "add", "value": 1, "time": 6}
 {"process": 1, "type": "invoke", "f": "read", "time": 1}

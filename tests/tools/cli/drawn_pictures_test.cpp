@@ -18,7 +18,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/targets.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
 
 namespace orrery::tools::drawn_pictures_test {
 namespace {
@@ -60,7 +60,7 @@ bool has(const std::string& text, std::string_view part) { return text.find(part
 
 }  // namespace
 
-TEST_CASE("a bundled scenario with another seed gives a diagram without layout defects") {
+TEST_CASE("a bundled scenario with another seed gives a diagram without layout defects" * tier::components()) {
   for (const char* target :
        {"scenarios/locking/gc-pause.json#fenced", "scenarios/locking/redlock-restart.json#at-once",
         "scenarios/raft/leader-crash.json", "scenarios/raft/figure-8.json#correct",
@@ -72,7 +72,7 @@ TEST_CASE("a bundled scenario with another seed gives a diagram without layout d
   }
 }
 
-TEST_CASE("where the failovers of two shards overlap, neither hides a label of the other") {
+TEST_CASE("where the failovers of two shards overlap, neither hides a label of the other" * tier::components()) {
   const Checked checked = check_run("scenarios/cluster/failover-chaos.json", 1021, 60'000);
   CHECK(checked.pages > 0);
   for (const std::string& fault : checked.faults) FAIL_CHECK(fault);
@@ -181,7 +181,8 @@ TEST_CASE("run --diagram matches draw: two variants, and the consequences of a v
   CHECK_FALSE(has(dot, "the whole run of"));
 }
 
-TEST_CASE("a run continues after a scenario property is violated, which is reported once by name") {
+TEST_CASE("a run continues after a scenario property is violated, which is reported once by name" *
+          tier::components()) {
   const Folder folder;
   CHECK(orrery({"draw", "scenarios/cluster/swim-suspicion-refute.json#at-once", "-o", folder.at("a.dot")}).status == 0);
   const std::string dot = read_file(folder.at("a.dot")).value_or("");
@@ -224,7 +225,7 @@ TEST_CASE("variants that sweep the same parameter share one chart") {
   }
 }
 
-TEST_CASE("the sheet of a scenario with variants uses the first variant") {
+TEST_CASE("the sheet of a scenario with variants uses the first variant" * tier::components()) {
   const Folder folder;
   const Ran ran =
       orrery({"draw", "scenarios/cluster/swim-suspicion-refute.json", "--sheet", "student", "-o", folder.at("s.html")});

@@ -12,7 +12,7 @@
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/files.hpp"
-#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
 
 namespace orrery::tools::drawn_views_test {
 namespace {
@@ -73,7 +73,8 @@ TEST_CASE("views: the headline of a ring is the run's count of moved keys, not t
   check_has(slide_text(file, "ring"), {fmt::format("|{} of 1,000 keys moved|", statistic(file, "hashing.moved"))});
 }
 
-TEST_CASE("views: two variants' performance fits on one slide, with the statistics of their runs") {
+TEST_CASE("views: two variants' performance fits on one slide, with the statistics of their runs" *
+          tier::components()) {
   const std::string text = slide_text(lesson("slow-backend.json"), "performance");
   check_has(text, {"b2 slows down", "|share of requests|b2|b1|b3|"});
   for (const char* variant : {"#round-robin", "#least-connections"}) {
@@ -84,7 +85,7 @@ TEST_CASE("views: two variants' performance fits on one slide, with the statisti
   }
 }
 
-TEST_CASE("views: performance needs operations, but no backends") {
+TEST_CASE("views: performance needs operations, but no backends" * tier::components()) {
   check_has(slide_text(lesson("old-leader.json"), "performance"), {"|1 ok|1 unknown (no reply)|"});
   DrawingWords empty;
   empty.to = "1ms";
@@ -105,18 +106,19 @@ TEST_CASE("views: names are whole and long notes wrap") {
     check_has(slide_text(lesson("long-note.json"), view), {"|Shanghai|", "|Shenzhen|", "election"});
 }
 
-TEST_CASE("views: the downtime of a partitioned primary begins with the partition") {
+TEST_CASE("views: the downtime of a partitioned primary begins with the partition" * tier::components()) {
   check_has(slide_text(lesson("downtime.json"), "failover"),
             {"1.357 s total", "1.04 s after step-down", "detect 424 ms", "retried"});
 }
 
-TEST_CASE("views: a fence that has not ended has no time") {
+TEST_CASE("views: a fence that has not ended has no time" * tier::components()) {
   DrawingWords words;
   words.to = "1600ms";
   check_has(slide_text(lesson("downtime.json"), "failover", words), {"|still fencing|"});
 }
 
-TEST_CASE("views: the default window is that of the faults and their effects, and a given end is kept") {
+TEST_CASE("views: the default window is that of the faults and their effects, and a given end is kept" *
+          tier::components()) {
   check_has(slide_text(lesson("late-crash.json"), "failover"), {"showing 9.", "|n1 crashes|", "ms total"});
   check_has(slide_text(lesson("lock-queue.json"), "lock"), {"showing 0.", "|L granted to bob|"});
   DrawingWords words;
@@ -155,7 +157,7 @@ TEST_CASE("views: without a deadlock, the wait-for graph shows the longest queue
   check_has(slide_text(lesson("lock-queue.json"), "waits"), {"|alice|", "|bob|", "|carol|"});
 }
 
-TEST_CASE("views: a slide of many observers keeps the nodes that failed") {
+TEST_CASE("views: a slide of many observers keeps the nodes that failed" * tier::components()) {
   check_has(slide_text(lesson("suspicion.json"), "membership"),
             {"|n3|", "|down|", "|paused|", "|suspected by 7 nodes|by 7 nodes|", "|declared dead|"});
 }
@@ -164,17 +166,17 @@ TEST_CASE("views: a slide of metrics keeps the one that crossed its thresholds, 
   check_has(slide_text("scenarios/cluster/memory-leak.json#watched", "metrics"), {"|memory|b2, max ", "|b2 state|"});
 }
 
-TEST_CASE("views: metrics have an axis, named thresholds and the monitor's actions") {
+TEST_CASE("views: metrics have an axis, named thresholds and the monitor's actions" * tier::components()) {
   check_has(slide_text(lesson("memory-restart.json"), ""),
             {"|pressure > 0.7|degraded > 0.6|healthy < 0.5|1|0|", "restarted by monitor"});
 }
 
-TEST_CASE("views: performance shows failed health checks, what the balancer did, and a key") {
+TEST_CASE("views: performance shows failed health checks, what the balancer did, and a key" * tier::components()) {
   check_has(slide_text(lesson("health-checks.json"), ""),
             {"|health check failed 3 times|", "|backend down|", "|one operation|no reply|ok: mean "});
 }
 
-TEST_CASE("views: two variants' performance has the same scales") {
+TEST_CASE("views: two variants' performance has the same scales" * tier::components()) {
   const std::string text = slide_text(lesson("slow-backend.json"), "performance");
   std::map<std::string, int> levels;
   std::istringstream parts(text);
@@ -184,7 +186,7 @@ TEST_CASE("views: two variants' performance has the same scales") {
   for (const auto& level : levels) CHECK_MESSAGE(level.second == 2, level.first);
 }
 
-TEST_CASE("views: a failback is labeled") {
+TEST_CASE("views: a failback is labeled" * tier::components()) {
   check_has(slide_text(lesson("failback.json"), ""), {"|steps down (handed over)|", "failback (n1)"});
 }
 
@@ -227,16 +229,17 @@ TEST_CASE("views: a lost request points at the servers that never got it") {
   check_has(slide.alt, {"Alice to r4, r5: acquire job"});
 }
 
-TEST_CASE("views: a failover without a majority shows the elections, the unanswered requests and the whole downtime") {
+TEST_CASE("views: a failover without a majority shows the elections, the unanswered requests and the whole downtime" *
+          tier::components()) {
   check_has(slide_text(reported_case("no-majority.json"), ""),
             {"|sentinel1|", "|redis2|", "7 elections", "first of 7", "no primary for 3 s", "|box 1 loses power|"});
 }
 
-TEST_CASE("views: a refutation is marked") {
+TEST_CASE("views: a refutation is marked" * tier::components()) {
   check_has(slide_text(reported_case("refutes.json"), ""), {"|suspected by n4|", "|refutes|"});
 }
 
-TEST_CASE("views: hiding a belief leaves a gap") {
+TEST_CASE("views: hiding a belief leaves a gap" * tier::components()) {
   DrawingWords words;
   words.hide = {"dead"};
   const Figure slide = slides_of(reported_case("crash.json"), "", words).front();
@@ -245,11 +248,11 @@ TEST_CASE("views: hiding a belief leaves a gap") {
   check_has(texts_of(slide), {"|suspect|"});
 }
 
-TEST_CASE("views: performance shows the return of a backend") {
+TEST_CASE("views: performance shows the return of a backend" * tier::components()) {
   check_has(slide_text(reported_case("slow-start.json#slow_start"), ""), {"|backend down|", "|backend up|"});
 }
 
-TEST_CASE("views: metrics show which spike raised the alarm") {
+TEST_CASE("views: metrics show which spike raised the alarm" * tier::components()) {
   check_has(slide_text(reported_case("alarm.json"), ""), {"|long spike|", "|its moving average|", "|degraded|"});
 }
 
@@ -258,7 +261,7 @@ TEST_CASE("views: a brief bar that matters has a label") {
   check_has(slide_text("scenarios/locking/barrier.json#all", "history"), {"|meet B 4 → 4|"});
 }
 
-TEST_CASE("views: failovers that overlap have a lane of downtime each") {
+TEST_CASE("views: failovers that overlap have a lane of downtime each" * tier::components()) {
   check_has(slide_text(lesson("two-shards-fail.json"), "failover"), {"|n1 downtime|", "|n3 downtime|"});
 }
 

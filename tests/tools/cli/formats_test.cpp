@@ -67,7 +67,7 @@ TEST_CASE("an old trace is drawn completely") {
   }
 }
 
-TEST_CASE("an old history gets the same verdict") {
+TEST_CASE("an old history gets the same verdict" * tier::components()) {
   const auto check_history = [](std::string_view version, int operations, int objects) {
     CAPTURE(version);
     const Ran ran = orrery({"check", file(version, "history.jsonl"), "--json"});

@@ -18,7 +18,7 @@ sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from kept_0640210_test import LIBRARY_TEST, RAFT_FAILURE, Kept0640210  # noqa: E402
 from kept_files_test import ORRERY  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 TOTALS = ("seeds_run", "events", "verdict", "as_expected", "sometimes", "shortfalls", "failures")
 UNDECIDED = 4
@@ -108,6 +108,7 @@ class Application(Kept303a1e0):
         (result,) = self.report_like("run.json", "run", "failure.json")["results"]
         self.assert_replayed(result, "programs.recovers")
 
+    @slow
     def test_recheck_finds_the_bug(self) -> None:
         ran = self.orrery("recheck", "failure.json", "--jobs", "1", "--json", statuses=(1,))
         self.assertEqual(json.loads(ran.stdout)["results"][0]["verdict"], "present")

@@ -14,7 +14,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 
 namespace orrery::tools::labels_test {
 namespace {

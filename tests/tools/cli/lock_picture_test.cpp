@@ -7,7 +7,7 @@
 
 #include "tests/tools/program.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::lock_picture_test {
 namespace {
 
 std::string picture(const Folder& folder, const std::string& target, const std::string& name,
@@ -64,4 +64,4 @@ TEST_CASE("the picture of a deadlock: the cycle, and beside it the queue of the 
   CHECK(echo.status == 2);
 }
 
-}  // namespace orrery::tools
+}  // namespace orrery::tools::lock_picture_test

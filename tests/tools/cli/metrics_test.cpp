@@ -33,7 +33,7 @@ Json series_of(const std::string& duration, const std::string& interval) {
   return Json::parse(ran.out).at("results").at(0).at("series");
 }
 
-TEST_CASE("the header of a trace names the metrics with the thresholds of this run, set or not") {
+TEST_CASE("the header of a trace names the metrics with the thresholds of this run, set or not" * tier::components()) {
   const Folder folder;
   const std::string file = folder.at("t.jsonl");
   REQUIRE(orrery({"run", watched, "--until", "1s", "--trace", file}).status == 0);
@@ -61,7 +61,7 @@ TEST_CASE("the picture of metrics has a line for each node and metric, its thres
     CHECK_MESSAGE(picture.find(words) != std::string::npos, words);
 }
 
-TEST_CASE("series: a line for each node, in the unit that is told") {
+TEST_CASE("series: a line for each node, in the unit that is told" * tier::components()) {
   const Json series = series_of("60s", "1s");
   CHECK(series.at("cluster.cpu").at("unit") == "share_millionths");
   CHECK(series.at("cluster.queue").at("unit") == "count");
@@ -76,7 +76,7 @@ TEST_CASE("series: a line for each node, in the unit that is told") {
   CHECK(std::is_sorted(lines.at("b2").begin(), lines.at("b2").end(), later));
 }
 
-TEST_CASE("series: a long line keeps at most 512 points, and its peak") {
+TEST_CASE("series: a long line keeps at most 512 points, and its peak" * tier::components()) {
   const Json series = series_of("100s", "20ms");
   const auto higher = [](const Json& a, const Json& b) { return a.at(1) < b.at(1); };
   for (const Json& points : series.at("cluster.memory").at("lines")) CHECK(points.size() <= sim::points_most);

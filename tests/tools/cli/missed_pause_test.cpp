@@ -6,7 +6,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::missed_pause_test {
 namespace {
 
 TEST_CASE("a pause of a node that is down is reported nowhere") {
@@ -23,4 +23,4 @@ TEST_CASE("a pause of a node that is down is reported nowhere") {
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::missed_pause_test

@@ -14,6 +14,7 @@
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/load.hpp"
 #include "sim/search/strategy.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/picks_file.hpp"
@@ -161,7 +162,7 @@ TEST_CASE("a mutant is tested in a scenario that inherits its system, unless the
   CHECK(files["lock.never_doubts"] == "scenarios/locking/lease-lock-chaos.json");
 }
 
-TEST_CASE("a mutant is tested in a scenario that has what it needs") {
+TEST_CASE("a mutant is tested in a scenario that has what it needs" * tier::slow()) {
   const Ran ran = orrery({"mutants", "lease-lock", "--mutant", "lock.follows_old_primary", "--mutant",
                           "lock.asks_one_server", "--strategy", "random", "--seeds", "20", "--no-shrink"});
   CHECK(has(ran.out, "2 of 2 mutants found"));
@@ -180,7 +181,7 @@ TEST_CASE_FIXTURE(PowerCut, "a mutant whose property no target checks is reporte
   CHECK_FALSE(has(both.err, "skipping"));
 }
 
-TEST_CASE("what there is no campaign for is bad input, with what was meant") {
+TEST_CASE("what there is no campaign for is bad input, with what was meant" * tier::components()) {
   CHECK(has(orrery({"mutants", "rafft"}).err, "did you mean \"raft\"?"));
   CHECK(orrery({"mutants", "rafft"}).status == 2);
   const Folder folder;

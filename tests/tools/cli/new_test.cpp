@@ -9,6 +9,7 @@
 #include "algorithms/catalog.hpp"
 #include "algorithms/guest/system.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
@@ -20,7 +21,7 @@ namespace {
 
 bool has(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
 
-TEST_CASE("a new scenario of any system passes, in the layout of fmt, and its fault fires") {
+TEST_CASE("a new scenario of any system passes, in the layout of fmt, and its fault fires" * tier::slow()) {
   for (const System* system : catalog()) {
     CAPTURE(system->name);
     const Folder folder;

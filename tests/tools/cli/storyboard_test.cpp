@@ -16,7 +16,7 @@
 #include "tests/tools/render/diagrams/traces.hpp"
 #include "tools/render/diagrams/default_view.hpp"
 #include "tools/render/diagrams/draw.hpp"
-#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
 
 namespace orrery::tools::storyboard_test {
 namespace {
@@ -135,7 +135,7 @@ TEST_CASE("a storyboard of a ring counts all keys, not the sample") {
   CHECK(written(frame_with(frames, "156 keys move"), "350 → 506") == 1);
 }
 
-TEST_CASE("a storyboard of a failover reaches the promotion") {
+TEST_CASE("a storyboard of a failover reaches the promotion" * tier::components()) {
   const Figure promotion = frame_with(lesson("failover.json"), "db2 is primary");
   CHECK(written(promotion, "crashed") == 1);
   CHECK(written(promotion, "db1: dead") == 3);
@@ -183,7 +183,7 @@ TEST_CASE("options choose the frames of a storyboard") {
   CHECK_THROWS_AS(draw(run, {.nodes = {"nobody"}}), std::invalid_argument);
 }
 
-TEST_CASE("storyboards of some shipped scenarios have no layout defects") {
+TEST_CASE("storyboards of some shipped scenarios have no layout defects" * tier::components()) {
   for (const char* name :
        {"raft/figure-8", "raft/joint-consensus-vs-one-shot", "locking/redlock-restart", "locking/deadlock-two-locks",
         "cluster/swim-suspicion-refute", "cluster/fence-fails", "hashing/ring-join-leave"})

@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -49,7 +50,7 @@ class NoMemory : public std::streambuf {
 
 }  // namespace
 
-TEST_CASE("a pipe is read by every command that reads a file") {
+TEST_CASE("a pipe is read by every command that reads a file" * tier::components()) {
   const std::string trace = text_of("tests/data/people/whole.jsonl");
   const Folder folder;
   const Pipe drawn(trace);
@@ -80,7 +81,7 @@ TEST_CASE("a pipe is read by every command that reads a file") {
   CHECK(has(orrery({"run", nothing.path()}).err, "is an empty pipe"));
 }
 
-TEST_CASE("a full disk is reported with the file name") {
+TEST_CASE("a full disk is reported with the file name" * tier::components()) {
   const Folder folder;
   const std::string scenario = folder.write("echo.json", echo_scenario);
   const auto full = [&](const std::string& name) {

@@ -14,7 +14,7 @@
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tests/tools/render/diagrams/space_time_marks.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
 
 namespace orrery::tools::subjects_test {
 namespace {
@@ -84,7 +84,7 @@ std::vector<std::string> scenarios_in(const std::string& directory) {
 
 }  // namespace
 
-TEST_CASE("the view is chosen from what happens in the run") {
+TEST_CASE("the view is chosen from what happens in the run" * tier::components()) {
   const std::map<std::string, std::string> views{
       {"ring-leave.json", "ring"},     {"failover.json", "failover"},        {"fencing.json", "lock"},
       {"log-repair.json", "sequence"}, {"slow-backend.json", "performance"}, {"split-vote.json", "sequence"},
@@ -105,7 +105,8 @@ TEST_CASE("a server votes for the candidate whose request arrives first") {
                  {"S4: candidate T1", "S4 to S3: RequestVote", "S3 to S4: vote", "S1 to S3", "S1: leader T2"});
 }
 
-TEST_CASE("a failure shows the operations that its evidence names, and what its last handler sent") {
+TEST_CASE("a failure shows the operations that its evidence names, and what its last handler sent" *
+          tier::components()) {
   DrawingWords past;
   past.view = "past";
   check_in_order(slides_of(lesson("lost-write.json"), past),
@@ -140,7 +141,7 @@ TEST_CASE("a failure shows the fields, syncs and lost state that its labels omit
     check_in_order(slides_of("tests/data/scenarios/minimized/" + mutant + ".json", as_sequence()), parts);
 }
 
-TEST_CASE("what follows from a fault is drawn even if no role changes") {
+TEST_CASE("what follows from a fault is drawn even if no role changes" * tier::components()) {
   const std::string directory = "tests/data/scenarios/views/";
   check_in_order(slides_of(directory + "follower-catches-up.json"), {"n3 restarts", "to n3: catches up", "ack 3"});
   check_in_order(slides_of(directory + "indirect-probe.json"), {"ping (lost)", "ping-req", "indirect ack"});
@@ -156,17 +157,17 @@ TEST_CASE("repeated elections are one mark, and the step-down and the catch-up f
   }
 }
 
-TEST_CASE("elections that nobody wins come with their unanswered requests") {
+TEST_CASE("elections that nobody wins come with their unanswered requests" * tier::components()) {
   check_in_order(slides_of(hard_case("no-majority"), as_sequence()),
                  {"7 elections", "sentinel2 to sentinel1: vote", "no primary"});
 }
 
-TEST_CASE("unrelated operations do not hide a lost write") {
+TEST_CASE("unrelated operations do not hide a lost write" * tier::components()) {
   for (const char* const name : {"lost-write", "lost-write-13"})
     check_in_order(slides_of(hard_case(name)), {"put balance 50: ok", "(put balance 50)", "get balance: 100"});
 }
 
-TEST_CASE("a lost write fits one slide") {
+TEST_CASE("a lost write fits one slide" * tier::components()) {
   for (const char* const name : {"unshipped-write", "lost-write-13"})
     CHECK(diagrams::tests::occurrences(slides_of(hard_case(name)), "Asynchronous replication") == 1);
 }
@@ -190,7 +191,7 @@ TEST_CASE("a late message starts when it was sent, and an undelivered one does n
   }
 }
 
-TEST_CASE("the point of a lesson has a label") {
+TEST_CASE("the point of a lesson has a label" * tier::components()) {
   check_in_order(slides_of(hard_case("refutes"), as_sequence()), {"suspects", "n3: refutes"});
   check_in_order(slides_of(hard_case("survives")), {"E lacks the entry", "C to E: no vote", "C: leader T3"});
   check_in_order(slides_of(hard_case("wrong-release"), as_sequence()), {"业务执行太慢", "by the wrong client"});

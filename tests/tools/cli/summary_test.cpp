@@ -9,9 +9,10 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/render/events/key_events.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 
 namespace orrery::tools::summary_test {
 namespace {
@@ -58,7 +59,8 @@ TEST_CASE("repeated elections are one line, followed by the step-down and the ca
   check_summary({cases + "rejoin-long.json"}, {"20 elections", "A steps down", "leader in term 22", "C catches up"});
 }
 
-TEST_CASE("only a node that missed entries catches up, and only with those that the message brings") {
+TEST_CASE("only a node that missed entries catches up, and only with those that the message brings" *
+          tier::components()) {
   check_summary({cases + "snapshot.json"}, {"installs a snapshot up to index 4", "n3 catches up with log entry 5"});
   for (const std::string& file :
        {cases + "unshipped-write.json", std::string("tests/data/scenarios/views/deaf-leader.json")})
@@ -102,7 +104,7 @@ TEST_CASE("renaming nodes and labels does not change the key events") {
   CHECK(records_of(other) == records_of(original));
 }
 
-TEST_CASE("a lost write stays in the summary, however many unrelated operations there are") {
+TEST_CASE("a lost write stays in the summary, however many unrelated operations there are" * tier::components()) {
   std::string operations = R"({"at": "100ms", "op": "get other"})";
   for (int i = 0; i < 30; ++i) operations += fmt::format(R"(, {{"op": "put k{} 1"}})", i);
   const std::string crowd =
@@ -120,14 +122,14 @@ TEST_CASE("a lost write stays in the summary, however many unrelated operations 
                               "(put balance 50), which is lost", "app invokes `get balance`"});
 }
 
-TEST_CASE("the summary says what is unresolved at the end") {
+TEST_CASE("the summary says what is unresolved at the end" * tier::components()) {
   check_summary({cases + "no-majority.json"},
                 {"box 1 loses power (redis1, sentinel1 crash)", "sentinel2 starts 7 elections, epochs 2 to 8",
                  "4s         there has been no primary since 1s"});
   check_summary({cases + "session.json", "--set", "duration=4s"}, {"Client2's `acquire L` has not returned"});
 }
 
-TEST_CASE("the summary has the facts that a system declares, once for all replicas") {
+TEST_CASE("the summary has the facts that a system declares, once for all replicas" * tier::components()) {
   const std::string session = check_summary(
       {cases + "session.json"},
       {"Client1's session expires", "L is granted to Client2, token 2", "Client1's `write file old` fails: fenced"});

@@ -13,7 +13,7 @@
 #include "tests/support/tiers.hpp"
 #include "tests/tools/intercept/printed.hpp"
 
-namespace orrery::tools::programs_test {
+namespace orrery::tools::programs_test::disks_test {
 namespace {
 
 /// Each of its two files gets three sectors, at 0, 2 and 5 s; at 7 s the power fails, with the usual random choices.
@@ -147,4 +147,4 @@ TEST_CASE("the same faults find file-handling bugs" * tier::slow()) {
 }
 
 }  // namespace
-}  // namespace orrery::tools::programs_test
+}  // namespace orrery::tools::programs_test::disks_test

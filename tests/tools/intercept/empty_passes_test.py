@@ -12,7 +12,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 PYTHON = "/usr/bin/python3"
 # Answers with status 200 until the time in its argument, and then as the second argument says.
@@ -200,6 +200,7 @@ server.handle_request()"""
             self.assertRegex(violation["evidence"], r"Error: job done twice \(.*a\.js:1")
         self.passes(self.system("console.error(new TypeError('fetch failed'))", "node a.js", "a.js"))
 
+    @slow
     def test_the_jvm(self) -> None:
         needs.program("javac")
         (self.directory / "A.java").write_text(

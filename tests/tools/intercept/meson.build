@@ -1,5 +1,5 @@
 if has_programs
-  runners += {'programs': [files(
+  component_tool_tests += files(
     'commands_test.cpp',
     'disks_test.cpp',
     'file_system_test.cpp',
@@ -12,5 +12,5 @@ if has_programs
     'servers_test.cpp',
     'tcp_test.cpp',
     'test_report_test.cpp',
-  ), [tools_dep]]}
+  )
 endif

@@ -112,6 +112,7 @@ class Suites(ScenarioRuns):
                 self.assertEqual({each.get("name"): each.find("failure").get("message") for each in cases
                                   if each.get("name").startswith("test ")}, expected, file)
 
+    @slow
     def test_only_a_failed_request_excuses_a_failed_test(self) -> None:
         rest = {**STRICT, "faults": [CRASH, LATER]}
         self.passes(service(1, suites={"s": ASK}, suite_pause="200ms"), **rest)

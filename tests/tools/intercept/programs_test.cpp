@@ -19,7 +19,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/input/needed_programs.hpp"
 
-namespace orrery::tools::programs_test {
+namespace orrery::tools::programs_test::programs_test {
 namespace {
 
 constexpr const char* store = "tests/data/programs/store.json";
@@ -277,7 +277,7 @@ TEST_CASE("a program in Go does the same in every run" * tier::slow()) {
   check_gossip_is_deterministic(program);
 }
 
-TEST_CASE("a program in C++ does the same in every run") {
+TEST_CASE("a program in C++ does the same in every run" * tier::slow()) {
   NEEDS(need::seccomp());
   NEEDS(need::mounts());
   NEEDS(need::program("c++"));
@@ -338,4 +338,4 @@ TEST_CASE("nodes are named, one by one or in a row, each with its command") {
 }
 
 }  // namespace
-}  // namespace orrery::tools::programs_test
+}  // namespace orrery::tools::programs_test::programs_test

@@ -13,7 +13,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import nightly, run_and_summarise  # noqa: E402
+from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
 
 ACTIVITIES = ["raft.leader_changed", "raft.log_truncated", "raft.snapshot_installed", "raft.membership_changed"]
 FOLLOWER = {"raft": "follower", "term": 1}
@@ -109,6 +109,7 @@ class Activity(ScenarioRuns):
 
 
 class HiddenFailures(ScenarioRuns):
+    @slow
     def test_a_campaign_goes_on_past_a_known_failure(self) -> None:
         self.write(scripted(n1=[{**FOLLOWER, "term": 2}, 0.1, FOLLOWER, 1, {**LEADER, "term": 3}],
                             n2=[2, {**LEADER, "term": 3}]), duration="3s")

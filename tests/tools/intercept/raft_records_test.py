@@ -14,7 +14,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 DATA = TESTS / "data/state_records"
 # The rule, and the server that its evidence names first.
@@ -73,6 +73,7 @@ class RaftRecords(ScenarioRuns):
         printed = self.call("run", str(target), "--json", status=status)
         return json.JSONDecoder().raw_decode(printed)[0]["results"][0]["violations"]
 
+    @slow
     def test_an_impossible_history_violates_a_rule_that_names_the_server(self) -> None:
         for target, (rule, server) in VIOLATIONS.items():
             with self.subTest(target):
@@ -85,6 +86,7 @@ class RaftRecords(ScenarioRuns):
             with self.subTest(name):
                 self.assertEqual(self.violations(DATA / f"libraries/{name}.json", 0), [])
 
+    @slow
     def test_other_designs_pass_with_the_advice_of_the_manual(self) -> None:
         needs.program("python3")
         for name, (rule, follow_advice) in ADVICE.items():

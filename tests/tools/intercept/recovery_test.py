@@ -100,9 +100,11 @@ class Recovery(ScenarioRuns):
         records = "; ".join(f"""/bin/echo '{{"lock": "{state}"}}'""" for state in states)
         self.passes({"nodes": {"n1": f"while sleep 1; do {records}; done"}}, duration="4s")
 
+    @slow
     def test_one_success_of_a_probe_is_no_recovery(self):
         self.assertEqual(self.violation("pool-mostly-dead.json")["claim"], "programs.recovers")
 
+    @slow
     def test_requests_that_wait_for_nothing_are_not_stuck(self):
         for name in ("stuck-at-start.json", "stuck-one-way.json"):
             self.run_file(name, 0)

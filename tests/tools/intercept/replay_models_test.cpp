@@ -6,7 +6,7 @@
 #include "tools/intercept/linux/net/flows.hpp"
 #include "tools/intercept/linux/proc/processor_model.hpp"
 
-namespace orrery::programs {
+namespace orrery::programs::replay_models_test {
 
 TEST_CASE("a processor with every feature is reported as x86-64-v3 with AES") {
   constexpr CpuidResult all{~0U, ~0U, ~0U, ~0U};
@@ -42,4 +42,4 @@ TEST_CASE("the seeds that confirm a fix are those of Fisher's exact test") {
   CHECK(tools::seeds_to_confirm_fix({}, 95) == 299);  // 0.99^299 < 0.05
 }
 
-}  // namespace orrery::programs
+}  // namespace orrery::programs::replay_models_test

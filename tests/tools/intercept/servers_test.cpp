@@ -8,7 +8,7 @@
 #include "tests/support/tiers.hpp"
 #include "tests/tools/intercept/printed.hpp"
 
-namespace orrery::tools::programs_test {
+namespace orrery::tools::programs_test::servers_test {
 namespace {
 
 void check_shipped(const std::string& target, bool twice = false) {
@@ -78,4 +78,4 @@ TEST_CASE("a run of ZooKeeper is deterministic" * tier::slow()) {
 }
 
 }  // namespace
-}  // namespace orrery::tools::programs_test
+}  // namespace orrery::tools::programs_test::servers_test

@@ -10,7 +10,7 @@
 #include "tools/intercept/jobs/printed_test_report.hpp"
 #include "tools/intercept/nodes/regex.hpp"
 
-namespace orrery::programs {
+namespace orrery::programs::test_report_test {
 namespace {
 
 std::string tests_in_brief(const std::optional<TestReport>& report) {
@@ -88,4 +88,4 @@ TEST_CASE("JUnit XML has failures, errors and skipped tests") {
 }
 
 }  // namespace
-}  // namespace orrery::programs
+}  // namespace orrery::programs::test_report_test

@@ -95,6 +95,7 @@ class Output(ScenarioRuns):
         guesses = ("crash_report", "exception", "logged_error", "invalid_assertion", "unchecked_history")
         self.assertLessEqual({f"suspicion.{name}" for name in guesses}, raised)
 
+    @slow
     def test_it_hides_no_violation(self) -> None:
         for seed in range(3):
             self.violates("assert: fine", self.noisy(seed, 10, ASSERT.replace("true", "false")), **STRICT)
@@ -138,6 +139,7 @@ class Evidence(ScenarioRuns):
             for change in changes + [{"system": each} for each in systems] + without_faults(fault, "web"):
                 self.campaign({**whole, **change}, 4)
 
+    @slow
     def test_built_in_systems_need_all_of_it(self) -> None:
         for seed, (kind, load) in enumerate([("raft", "kv"), ("redlock", "locks"), ("sharded-kv", "kv")] * 2):
             fault = random_fault(random.Random(seed), "n1")

@@ -58,6 +58,7 @@ class Inputs(ScenarioRuns):
 
 
 class Suspicions(ScenarioRuns):
+    @slow
     def test_one_line_promotes_or_dismisses_each(self) -> None:
         standby = "[ -e started ] && exec sleep 999; exec python3 -S server.py 0"
         final = {"final": {"f": ASSERT}, "drivers": {"d": repeated(ASK, 3)}}
@@ -90,6 +91,7 @@ class Suspicions(ScenarioRuns):
                                (["suspicion.exception", "!programs.no_report"], "cannot have")]:
             self.assertIn(message, self.refuses(service(), check=check))
 
+    @slow
     def test_a_campaign_saves_its_run_and_shards_add_up(self) -> None:
         self.write(service(drivers={"d": f"{PANIC}; {LOAD}"}), **STRICT)
         text, report = self.fuzz("3..4", "--summary", "summary.md", status=4)
@@ -132,6 +134,7 @@ class Campaigns(ScenarioRuns):
         text, _ = self.fuzz("3", "--strict", "--set", "faults=[]", "--set", 'check=["!evidence.faults"]', status=0)
         self.assertNotIn("confidence", text)
 
+    @slow
     def test_what_was_not_exercised_is_no_violation_in_strict_mode(self) -> None:
         for system, rest, name in [
             (service(drivers={"d": LOAD}, assertions={"other": "always"}), {}, "unchecked.assertion"),
@@ -143,6 +146,7 @@ class Campaigns(ScenarioRuns):
             self.assertEqual(doubts(self.fuzz("1", status=4)[1]["results"][0]), {name})
             self.fuzz("1", "--set", "strict=false", status=1)
 
+    @slow
     def test_it_first_runs_without_faults(self) -> None:
         self.write(service(drivers={"d": f"{LOAD}; false"}), **STRICT)
         text, report = self.fuzz("50", "--no-shrink", status=1)
@@ -158,6 +162,7 @@ class Campaigns(ScenarioRuns):
         self.assertAlmostEqual(self.times("* crash web")[0], 16, delta=0.1)
         self.assertAlmostEqual(result["simulated_ns"] / 1e9, 35, delta=0.1)
 
+    @slow
     def test_the_shrinker_counts_from_the_setup_too(self) -> None:
         self.write(service(99, setup={"s": "sleep 15"}, final={"f": ASK}, count_from_setup=True),
                    **{**STRICT, "faults": [{"every": "1s", "crash": "web", "lose": "nothing", "for": "100ms"}]})

@@ -64,7 +64,8 @@ std::optional<std::vector<std::string>> array_in(std::string_view text) {
   text = trimmed(text);
   if (!text.starts_with('[')) return std::nullopt;
   ArrayReader reader;
-  if (nlohmann::json::sax_parse(text.begin(), text.end(), &reader)) return std::move(reader.names);
+  nlohmann::json::json_sax_t* const events = &reader;  // so that one compiled parser serves every reader
+  if (nlohmann::json::sax_parse(text.begin(), text.end(), events)) return std::move(reader.names);
   if (!reader.other.empty())
     throw NoList(fmt::format("expected strings and numbers, but element {} of this array is {}",
                              reader.names.size() + 1, reader.other));

@@ -122,8 +122,8 @@ std::string missing_for(const nlohmann::json& json, const fs::path& file,
     const fs::path path = file.parent_path() / base.get<std::string>();
     const PlainText plain = read_plain(located(path.string()));
     if (!plain.why_not.empty() || scenario::is_nested_too_deep(plain.text)) continue;
-    if (std::string missing =
-            missing_for(nlohmann::json::parse(plain.text, nullptr, false), path, native_systems, depth + 1);
+    if (std::string missing = missing_for(nlohmann::json::parse(std::string_view(plain.text), nullptr, false), path,
+                                          native_systems, depth + 1);
         !missing.empty())
       return missing;
   }
@@ -139,7 +139,7 @@ std::string missing_for(const nlohmann::json& json, const fs::path& file,
 std::optional<PassedOver> reason_to_skip_file(const std::string& path, const std::vector<std::string>& native_systems) {
   const PlainText plain = read_plain(located(path));
   if (!plain.why_not.empty() || scenario::is_nested_too_deep(plain.text)) return std::nullopt;
-  const nlohmann::json json = nlohmann::json::parse(plain.text, nullptr, false);
+  const nlohmann::json json = nlohmann::json::parse(std::string_view(plain.text), nullptr, false);
   if (json.is_discarded()) return std::nullopt;
   if (const std::string missing = missing_for(json, path, native_systems); !missing.empty())
     return PassedOver{path, missing};

@@ -25,7 +25,6 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -162,9 +161,6 @@ int run_program(std::vector<std::string> arguments, Console& console, const OnMi
     complain("cannot write to standard output" + why_not_written(console.out));
     return bad_input;
   } catch (const BadInput& error) {
-    complain(error.what());
-    return bad_input;
-  } catch (const diagrams::RenderError& error) {
     complain(error.what());
     return bad_input;
   } catch (const scenario::BadScenario& error) {

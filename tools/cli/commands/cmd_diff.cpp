@@ -14,9 +14,9 @@
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/events/difference.hpp"
 #include "tools/render/events/text.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 #include "tools/report/results/report_json.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/tracing.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -18,11 +18,11 @@
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/exports/exports.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/drawing_names.hpp"
-#include "tools/report/runs/picture_runs.hpp"
-#include "tools/report/runs/sweeping.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/drawing_names.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
+#include "tools/report/diagrams/sweeping.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 
 namespace orrery::tools {
 namespace {

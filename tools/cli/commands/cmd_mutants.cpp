@@ -19,6 +19,7 @@
 #include "algorithms/process/needs.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/progress.hpp"
@@ -71,7 +72,7 @@ std::vector<sim::StrategyKind> strategies_of(const MutantsOptions& options) {
 
 /// The `system.kind` that a scenario sets, or inherits through up to `depth` levels of `extends`; empty if none.
 std::string kind_of(const std::filesystem::path& file, int depth = 8) {
-  const Json root = Json::parse(read_plain(located(file)).text, nullptr, false);
+  const Json root = scenario::guarded_json(read_plain(located(file)).text);
   if (!root.is_object()) return {};
   if (const auto system = root.find("system"); system != root.end() && system->is_object())
     if (const auto own = system->find("kind"); own != system->end() && own->is_string()) return own->get<std::string>();
@@ -340,7 +341,7 @@ MutantScore score_of(const JobResult& answer) {
     score.what = answer.death->how;
     return score;
   }
-  const Json json = Json::parse(answer.text);
+  const Json json = scenario::parse_json(answer.text);
   for_each_score_member(score, [&](const char* key, auto& into) { json.at(key).get_to(into); });
   score.attempt.mutations = campaign::read_mutations(json["mutations"]);
   return score;

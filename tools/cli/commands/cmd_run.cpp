@@ -33,10 +33,8 @@
 #include "tools/report/results/measurement_csv.hpp"
 #include "tools/report/results/report_text.hpp"
 #include "tools/report/results/story_output.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/picture_runs.hpp"
 #include "tools/report/runs/run_files.hpp"
-#include "tools/report/runs/sweeping.hpp"
+#include "tools/report/runs/show_entries.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -107,7 +105,6 @@ class StopAt final : public Output, private sim::Observer {
 struct RunSinks {
   RunFiles& files;
   campaign::Report& junit;
-  SweepCollector* sweep;  ///< null unless the diagram is a chart of results
   const std::vector<std::unique_ptr<Output>>& aids;
 };
 
@@ -124,15 +121,8 @@ std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, 
   std::optional<ScenarioRuns> made =
       run_scenario({scenario, spec, process_limits(options, console), batch, [&] { progress.advance(plan.name); }});
   if (!made) return std::nullopt;
-  const std::vector<SeededRun>& runs = made->runs;
-  sinks.files.add(scenario, spec, runs.front().result);
+  sinks.files.add(scenario, spec, made->runs);
   if (!options.junit.empty()) campaign::add_to_junit(sinks.junit, *made);
-  if (sinks.sweep != nullptr && sinks.sweep->takes(plan)) {
-    std::vector<const sim::RunResult*> all;
-    all.reserve(runs.size());
-    for (const SeededRun& run : runs) all.push_back(&run.result);
-    sinks.sweep->add(all);
-  }
   return std::move(made->result);
 }
 
@@ -236,35 +226,21 @@ int run_command(Console& console, RunOptions options) {
   check_strategy(strategy_of(options.strategy), scenarios);
   if (options.picks) static_cast<void>(the_one_run(scenarios, "--picks needs"));
   if (options.stop_at) static_cast<void>(the_one_run(scenarios, "--stop-at needs"));
-  std::optional<SweepCollector> sweep;
-  Drawing chart;
-  RunFiles::Paths paths = options.files;
-  if (!paths.diagram.empty()) chart = drawing_for_all(scenarios, {});
-  if (!paths.diagram.empty() && is_of_results(chart)) {
-    sweep.emplace(one_chart(scenarios, chart, console), chart, options.selection.overrides);
-    check_diagram_path(std::exchange(paths.diagram, {}));
-  }
-  RunFiles files(paths, scenarios, options.selection.overrides);
-  const auto aids = outputs_of(options.aids, scenarios, options.verify || !paths.diagram.empty(), options.json);
+  RunFiles files(options.files, scenarios, options.selection.overrides, console);
+  const auto aids = outputs_of(options.aids, scenarios, options.verify || files.may_repeat_runs(), options.json);
   const InterruptWatch watch;
   if (!options.junit.empty()) check_place(options.junit);
   check_csv_path(options.csv);
   campaign::Report junit;
   junit.build = build_name();
   const std::string when = campaign::time_text(std::time(nullptr));
-  const std::vector<Reported> results =
-      run_all(console, options, scenarios, {files, junit, sweep ? &*sweep : nullptr, aids});
+  const std::vector<Reported> results = run_all(console, options, scenarios, {files, junit, aids});
   for (const Reported& each : results) junit.wall_ns += each.result.wall_ns;
   junit.interrupted = InterruptWatch::interrupted();
   if (!options.junit.empty()) write_whole(options.junit, campaign::junit_of(junit, when));
   if (!options.csv.empty()) write_whole(options.csv, csv_of(rows_of(results)));
   const bool cut_short = InterruptWatch::interrupted();
-  const bool whole = !cut_short && results.size() == scenarios.size();
-  if (sweep && whole)
-    draw_results(options.files.diagram, chart, sweep->take(), label_of(scenarios.front().plan), &console);
-  if (sweep && !whole && !cut_short)
-    console.err << options.files.diagram << ": not drawn, because not every point of the sweep was run\n";
-  if (!cut_short) files.finish(whole, console);
+  if (!cut_short) files.finish(results.size() == scenarios.size(), console);
   if (options.json)
     console.out << run_report(results, cut_short).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   else

@@ -16,8 +16,8 @@
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/engine/executor/outlive.hpp"
 #include "tools/engine/executor/start_world.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 #include "tools/report/results/world_view.hpp"
-#include "tools/report/runs/tracing.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/error.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -64,7 +65,7 @@ Json json_of(const Checked& checked, const ValidateOptions& options) {
   for (const scenario::Scenario& each : checked.scenarios) {
     const sim::Plan& plan = each.plan;
     Json item{{"scenario", plan.name}, {"variant", plan.variant}, {"sweep", plan.sweep}, {"runs", plan.runs}};
-    if (options.resolve) item["resolved"] = Json::parse(formatted(scenario::resolved(each)));
+    if (options.resolve) item["resolved"] = scenario::parse_json(formatted(scenario::resolved(each)));
     plans.push_back(std::move(item));
   }
   Json errors = Json::array();

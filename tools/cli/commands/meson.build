@@ -2,8 +2,6 @@
 commands_sources = files(
   'cli.cpp',
   'cmd_describe.cpp',
-  'cmd_diff.cpp',
-  'cmd_draw.cpp',
   'cmd_fmt.cpp',
   'cmd_fuzz.cpp',
   'cmd_list.cpp',
@@ -17,7 +15,6 @@ commands_sources = files(
   'cmd_show.cpp',
   'cmd_shrink.cpp',
   'cmd_validate.cpp',
-  'cmd_why.cpp',
   'debug_options.cpp',
   'first_use.cpp',
   'fuzz_options.cpp',
@@ -30,4 +27,9 @@ hash_command_sources = files(
 )
 explore_command_sources = files(
   'cmd_explore.cpp',
+)
+diagram_command_sources = files(
+  'cmd_diff.cpp',
+  'cmd_draw.cpp',
+  'cmd_why.cpp',
 )

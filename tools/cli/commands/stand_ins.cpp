@@ -4,7 +4,9 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/engine/fuzz/explore_seeds.hpp"
+#include "tools/report/fuzz/failure_diagrams.hpp"
 #include "tools/report/runs/history_output.hpp"
+#include "tools/report/runs/run_diagram.hpp"
 
 namespace orrery::cluster {
 [[gnu::weak]] const System& system() { return tools::stand_in_system("cluster", "clusters"); }
@@ -74,9 +76,15 @@ Action stand_in_command(Program& program, const char* component, const char* nam
   return stand_in_command(program, "programs", "debug",
                           "replay a run of unmodified binaries, and attach gdb or print stacks");
 }
+[[gnu::weak]] Action add_diff(Program& program) {
+  return stand_in_command(program, "diagrams", "diff", "find the first event, node and field in which two runs differ");
+}
 [[gnu::weak]] Action add_doctor(Program& program) {
   return stand_in_command(program, "programs", "doctor",
                           "check that this machine can run unmodified binaries and images");
+}
+[[gnu::weak]] Action add_draw(Program& program) {
+  return stand_in_command(program, "diagrams", "draw", "draw a diagram of a run, from a trace or a scenario");
 }
 [[gnu::weak]] Action add_explore(Program& program) {
   return stand_in_command(program, "explore", "explore",
@@ -115,6 +123,9 @@ Action stand_in_command(Program& program, const char* component, const char* nam
   return stand_in_command(program, "programs", "shell",
                           "replay a run of unmodified binaries, and open a shell inside a node");
 }
+[[gnu::weak]] Action add_why(Program& program) {
+  return stand_in_command(program, "diagrams", "why", "find the decisive event of a failing run");
+}
 
 [[gnu::weak]] std::vector<const System*> programs_systems() {
   return {&stand_in_system("programs", "programs"), &stand_in_system("maelstrom", "programs")};
@@ -124,6 +135,11 @@ Action stand_in_command(Program& program, const char* component, const char* nam
           &stand_in_system("hashing-lab", "labs"), &stand_in_system("detector-lab", "labs")};
 }
 
+[[gnu::weak]] std::unique_ptr<RunDiagram> run_diagram(const std::string&, const std::vector<scenario::Scenario>&,
+                                                      const Overrides&, Console&) {
+  throw NotBuilt({"diagrams"});
+}
+[[gnu::weak]] const FailureDiagrams& failure_diagrams() { throw NotBuilt({"diagrams"}); }
 [[gnu::weak]] void look_from_rare_moments(std::uint64_t, const std::vector<scenario::Scenario>&,
                                           campaign::CampaignLimits&) {
   throw NotBuilt({"explore"});

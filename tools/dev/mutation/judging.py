@@ -16,6 +16,8 @@ from collections.abc import Sequence
 from concurrent.futures import Executor
 from dataclasses import asdict, dataclass, field
 
+from families import Tests
+
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from golden_digests import FIRST, golden_lines, lines_of, name_of, target_of  # noqa: E402
 
@@ -71,7 +73,7 @@ def run(command: Sequence[str], folder: pathlib.Path, seconds: float, **variable
 class Judge:
     """Tests the changes in the program that is built in `copy`."""
 
-    def __init__(self, copy: pathlib.Path, tests: Sequence[str], seeds: int, pool: Executor):
+    def __init__(self, copy: pathlib.Path, tests: Sequence[Tests], seeds: int, pool: Executor):
         self.copy, self.tests, self.seeds, self.pool = copy, tests, seeds, pool
         self.scenarios: list[Trial] = []
         self.cases: list[Trial] = []
@@ -85,7 +87,7 @@ class Judge:
         else:
             known = {"tests": ""}
             self.scenarios = self.learn_scenarios()
-        tests = " ".join(str(os.stat(self.copy / f"build/tests/{tests}_tests").st_mtime_ns) for tests in self.tests)
+        tests = " ".join(str(os.stat(self.copy / "build" / tests.program).st_mtime_ns) for tests in self.tests)
         self.cases = [Trial(**trial) for trial in known["cases"]] if known.get("tests") == tests else self.learn_cases()
         file.write_text(json.dumps({"scenarios": [asdict(trial) for trial in self.scenarios], "tests": tests,
                                     "cases": [asdict(trial) for trial in self.cases]}), encoding="utf-8")
@@ -133,12 +135,12 @@ class Judge:
     def learn_cases(self) -> list[Trial]:
         trials = []
         for tests in self.tests:
-            program = f"build/tests/{tests}_tests"
-            listed = run([program, "--list-test-cases", "--no-colors"], self.copy, 60).said
+            program = [f"build/{tests.program}", "--no-colors", f"--source-file=*tests/{tests.directory}/*"]
+            listed = run([*program, "--list-test-cases"], self.copy, 60).said
             for name in dict.fromkeys(line for line in listed.splitlines() if line and not line.startswith(("[", "="))):
                 pattern = re.sub(r"[,\\\"]", "?", name)
-                trials.append(Trial(f"{tests}: {name}",
-                                    [program, "--no-colors", "--abort-after=1", f"--test-case={pattern}"]))
+                trials.append(Trial(f"{tests.directory}: {name}",
+                                    [*program, "--abort-after=1", f"--test-case={pattern}"]))
         for trial, ran in zip(trials, self.pool.map(self.first_time, trials)):
             if ran.status != 0:
                 raise RuntimeError(f"{trial.name}: fails with no change switched on")
@@ -169,7 +171,7 @@ class Judge:
         together: dict[str, list[Trial]] = {}
         for trial in reached:
             if trial.seconds < QUICK and "mutant" not in trial.name:
-                together.setdefault(trial.command[0], []).append(trial)
+                together.setdefault(" ".join(trial.command[:-1]), []).append(trial)
         groups = list(together.values())
         # A test of seeded bugs also fails when one of them is no longer found, so such tests run last.
         groups += [[trial] for trial in sorted(reached, key=lambda trial: (

@@ -57,7 +57,7 @@ def state_of(family: Family, seed: int) -> str:
 def program(family: Family, options: argparse.Namespace, copy: pathlib.Path, record: Record) -> list[Place]:
     """Builds the program if needed and returns the changes in it, or none if all have been tested."""
     saved, state = record.file.with_suffix(".program"), state_of(family, options.seed)
-    targets = ["tools/orrery", *(f"tests/{tests}_tests" for tests in family.tests)]
+    targets = ["tools/orrery", *sorted({tests.program for tests in family.tests})]
     changes = load(saved, state)
     if changes and any(place.key not in record.known for place in changes):
         build(ROOT, copy, changes, len(changes), targets, targets, options.jobs, say)

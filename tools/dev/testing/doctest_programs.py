@@ -91,8 +91,12 @@ def filter_of(tiers: Sequence[str]) -> list[str]:
     return ["--test-suite-exclude=" + ",".join(others)] if others else []
 
 
-def run(command: process.Command, source: str, file: str, listed: Sequence[str], tiers: Sequence[str]) -> Result:
-    """Runs the cases of `file` in `tiers`. `file` and `listed` come from tiers_by_file(); reports name `source`."""
+def run(command: process.Command, source: str, file: str, listed: Sequence[str], tiers: Sequence[str],
+        unmarked: str = "quick") -> Result:
+    """Runs the cases of `file` in `tiers`. `file` and `listed` come from tiers_by_file(); reports name `source`.
+
+    The costs of cases without a mark are reported for the tier `unmarked`.
+    """
     cases = [tier for tier in listed if tier in tiers]
     result, done = Result(cases_left_out=len(listed) - len(cases)), 0
     only_this_file = ["--case-sensitive", "--source-file=" + re.sub(r"[,\\]", r"\\\g<0>", file)]
@@ -105,4 +109,5 @@ def run(command: process.Command, source: str, file: str, listed: Sequence[str],
         if done < len(cases) and (started == 0 or process.cancelled.is_set()):
             result.fail(f"{source}: {len(cases) - done} cases did not run", len(cases) - done)
             break
+    result.set_tier_of_unmarked(unmarked)
     return result

@@ -33,6 +33,9 @@ class Result:
         self.failed += count
         self.failures.append(message)
 
+    def set_tier_of_unmarked(self, tier: str) -> None:
+        self.costs = [cost._replace(tier=tier) if cost.tier == "quick" else cost for cost in self.costs]
+
     def has_run(self) -> bool:
         return bool(self.passed or self.failed or self.skips)
 

@@ -45,7 +45,7 @@ def run(command: process.Command, source: str, tier: str = "quick") -> Result:
     """`tier` is that of the cases that have none of their own."""
     started = time.monotonic()
     result = result_of(source, process.run(command))
-    result.costs = [cost._replace(tier=tier) if cost.tier == "quick" else cost for cost in result.costs]
+    result.set_tier_of_unmarked(tier)
     if not result.costs and not result.cases_left_out:
         result.costs = [Cost(source, tier, result.cpu_seconds, time.monotonic() - started)]
     return result

@@ -2,13 +2,23 @@
 
 import argparse
 import fnmatch
+import pathlib
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple, TypeVar
 
-TIERS = ("quick", "slow", "nightly")
+TIERS = ("quick", "components", "slow", "nightly")
+# The quick tier needs no others. The tier `components` has the quick cases that do.
+QUICK_COMPONENTS = ("diagrams", "hashing", "locking")
 
 Item = TypeVar("Item")
+
+
+def other_components() -> list[str]:
+    """Returns the components that the quick tier leaves out: those that the program's stand-ins can ask for."""
+    stand_ins = pathlib.Path(__file__).resolve().parents[3] / "tools/cli/commands/stand_ins.cpp"
+    found = re.findall(r'(?:program, |stand_in_system\("[\w-]+", )"(\w+)"', stand_ins.read_text(encoding="utf-8"))
+    return sorted(set(found) - set(QUICK_COMPONENTS))
 
 
 def tier_of(suites: Iterable[str]) -> str:

@@ -52,9 +52,17 @@ def is_in_suite(name: str, test: MesonTest) -> bool:
     return name in suites_of(test)
 
 
-def may_have_cases_in(tiers: Sequence[str], test: MesonTest) -> bool:
-    """A Meson suite with the name of a tier sets that of a whole script. Other tests mark their own cases."""
-    return all(suite in tiers for suite in suites_of(test) if suite in selection.TIERS)
+def marks_to_run(tiers: Sequence[str], test: MesonTest) -> Sequence[str]:
+    """Returns the tiers, as the test's own cases are marked, that belong to `tiers`; none if the test is left out.
+
+    The Meson suite `components` is the tier of a test's unmarked cases. That of another tier is the whole test's.
+    """
+    suite = next((each for each in suites_of(test) if each in selection.TIERS), None)
+    if suite == "components":
+        return [mark for mark in selection.TIERS if (suite if mark == "quick" else mark) in tiers]
+    if suite is None:
+        return tiers
+    return selection.TIERS if suite in tiers else []
 
 
 def plan(ready: Sequence[str], broken: Sequence[str],
@@ -94,13 +102,14 @@ def source_path(build: str, file: str) -> str:
 def shards_of(build: str, test: MesonTest, tiers: Sequence[str] = selection.TIERS) -> list[Shard]:
     """A program that can't list its cases becomes one shard that fails."""
     name, arguments, tier = test["name"], test["cmd"], selection.tier_of(suites_of(test))
-    environment = {**test.get("env", {}), "ORRERY_TIERS": ",".join(tiers if tier == "quick" else selection.TIERS)}
+    marks = marks_to_run(tiers, test)
+    environment = {**test.get("env", {}), "ORRERY_TIERS": ",".join(marks), "ORRERY_TESTED": os.path.realpath(build)}
     command = process.Command(arguments, test.get("workdir") or build, environment, test["timeout"] or 0)
+    script = next((source_path(build, each) for each in arguments if each.endswith(".py")), name)
+    if not marks:
+        return [Shard(build, name, script, lambda: Result(scripts_left_out=1))]
     if not doctest_programs.is_doctest_program(arguments[0]):
-        source = next((source_path(build, each) for each in arguments if each.endswith(".py")), name)
-        if not may_have_cases_in(tiers, test):
-            return [Shard(build, name, source, lambda: Result(scripts_left_out=1))]
-        return [Shard(build, name, source, functools.partial(scripts.run, command, source, tier))]
+        return [Shard(build, name, script, functools.partial(scripts.run, command, script, tier))]
     try:
         files = doctest_programs.tiers_by_file(command)
     except doctest_programs.ListingError as error:
@@ -109,7 +118,7 @@ def shards_of(build: str, test: MesonTest, tiers: Sequence[str] = selection.TIER
     shards = []
     for file, listed in files.items():
         source = source_path(build, file)
-        run = functools.partial(doctest_programs.run, command, source, file, listed, tiers)
+        run = functools.partial(doctest_programs.run, command, source, file, listed, marks, tier)
         shards.append(Shard(build, name, source, run))
     return shards
 

@@ -9,6 +9,7 @@
 
 #include "algorithms/process/check_system.hpp"
 #include "sim/run/expected_statistics.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/engine/campaign/deeds.hpp"
@@ -111,7 +112,7 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
   limits_.workers.rethrows_bad_input = true;
   tools::WorkerPool pool(limits_.workers, [this](std::string_view job) {
     const auto began = Clock::now();
-    const Json json = Json::parse(job);
+    const Json json = scenario::parse_json(job);
     const auto scenario = json.at(0).get<std::uint64_t>();
     SeedRecord record = run_seed(scenarios_[scenario], scenario, tools::spec_from_json(json.at(1)));
     if (limits_.look_further) limits_.look_further(scenarios_[scenario], record);

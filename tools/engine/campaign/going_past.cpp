@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "algorithms/spec/specifications.hpp"
+#include "algorithms/spec/lock_checker.hpp"
+#include "algorithms/spec/raft_rules.hpp"
+#include "algorithms/spec/ring_checker.hpp"
 
 namespace orrery::campaign {
 
@@ -19,9 +21,11 @@ void ignore_property(sim::Plan& plan, const std::string& property) {
 }
 
 bool can_go_past(std::string_view property) {
-  return std::ranges::any_of(spec::record_kinds({}), [&](const spec::RecordKind& kind) {
-    return std::ranges::count(kind.specification->properties(), property, &ClaimInfo::name) > 0;
-  });
+  const auto is_rule_of = [&](const spec::Specification& specification) {
+    return std::ranges::count(specification.properties(), property, &ClaimInfo::name) > 0;
+  };
+  return is_rule_of(spec::raft_specification()) || is_rule_of(spec::lock_specification()) ||
+         is_rule_of(spec::ring_specification());
 }
 
 std::string option_to_go_past(const std::set<std::string>& properties) {

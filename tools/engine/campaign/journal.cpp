@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -64,7 +65,7 @@ JournalHead read_head(const Json& json, bool& is_first_version) {
 }
 
 void read_line(std::string_view line, JournalContent& content) {
-  const Json json = Json::parse(line);
+  const Json json = scenario::parse_json(line);
   bool is_first_version = false;
   if (content.whole == 0 || json.contains("schema")) {
     content.head = read_head(json, is_first_version);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/campaign/old_reports.hpp"
 #include "tools/engine/campaign/packed_numbers.hpp"
 
@@ -143,7 +144,7 @@ std::string line_of(const SeedRecord& record) {
 }
 
 SeedRecord read_record(std::string_view line) {
-  const Json json = Json::parse(line);
+  const Json json = scenario::parse_json(line);
   SeedRecord record;
   record.scenario = json.at("scenario").get<std::uint64_t>();
   record.seed = json.at("seed").get<std::uint64_t>();

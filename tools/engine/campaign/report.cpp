@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/assertion_names.hpp"
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/campaign/cause.hpp"
@@ -67,7 +68,7 @@ std::string telling_id(const Group& group) {
 /// are_alike(), this does not link two groups that both explain a third.
 void join_explained(std::vector<Group>& groups) {
   const auto order = [](const Group& each) { return std::tuple(kinds_of_fault(each), ~each.seeds, telling_id(each)); };
-  std::ranges::sort(groups, {}, order);
+  sort_stably(groups, {}, order);
   std::vector<Group> kept;
   for (Group& group : groups) {
     const auto bug = std::ranges::find_if(kept, [&](const Group& each) {
@@ -353,7 +354,7 @@ Report merged(const std::vector<std::pair<std::string, Report>>& named) {
     whole.second_chances += other.second_chances;
   }
   whole.join_groups();
-  std::ranges::stable_sort(whole.failures, comes_before);
+  sort_stably(whole.failures, comes_before);
   whole.shard = {};
   return whole;
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "sim/plan/doubts.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/json_trouble.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
@@ -353,7 +354,7 @@ std::string text_of(const Report& report) {
 }
 
 Report read_report(const std::string& file, std::string_view text) {
-  const Json json = Json::parse(text, nullptr, false);
+  const Json json = scenario::guarded_json(text);
   if (json.is_discarded()) throw tools::BadInput(fmt::format("{}: {}", file, scenario::why_no_json(text)));
   const auto bad = [&](std::string_view why) {
     throw tools::BadInput(

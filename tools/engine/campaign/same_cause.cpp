@@ -8,7 +8,9 @@
 #include <string_view>
 #include <utility>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/run/run.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/campaign/going_past.hpp"
 #include "tools/engine/campaign/likeness.hpp"
 #include "tools/engine/campaign/run_seed.hpp"
@@ -65,7 +67,7 @@ std::vector<sim::Attempt> attempts_of(const Report& report, const Group& group) 
   std::ranges::copy_if(report.failures, std::back_inserter(own), [&](const FailedSeed& each) {
     return each.group == group.id && each.scenario == group.scenario;
   });
-  std::ranges::stable_sort(own, [](const auto& a, const auto& b) { return a.events < b.events; });
+  sort_stably(own, [](const auto& a, const auto& b) { return a.events < b.events; });
   own.resize(std::min(own.size(), std::clamp(own.size() / 3, usual_runs, most_runs)));
   std::vector<sim::Attempt> attempts;
   attempts.reserve(own.size());
@@ -85,7 +87,7 @@ std::string followed_text(const scenario::Scenario& scenario, const CampaignLimi
 
 Followed read_followed(const std::string& text) {
   Followed runs;
-  for (const Json& run : Json::parse(text)) {
+  for (const Json& run : scenario::parse_json(text)) {
     runs.emplace_back();
     for (const Json& failure : run) runs.back().push_back(read_failure(failure));
   }
@@ -134,7 +136,7 @@ void join_same_cause(const std::vector<scenario::Scenario>& scenarios, const Cam
     if (group.outcome == sim::RunOutcome::violation && can_be_repeated(group) && !quotes_output(group.failure.trail))
       ids.push_back(id);
   if (ids.size() < 2) return;
-  std::ranges::stable_sort(ids, [&](const std::string& a, const std::string& b) {
+  sort_stably(ids, [&](const std::string& a, const std::string& b) {
     return report.groups.at(a).seeds > report.groups.at(b).seeds;
   });
   if (ids.size() > most_groups) ids.resize(most_groups);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 
@@ -104,7 +105,7 @@ Seeds Seeds::parse(std::string_view text, std::uint64_t base) {
     seeds.text_ += fmt::format("{}{}", seeds.text_.empty() ? "" : ",", item);
   }
   std::vector<Range> sorted = seeds.ranges_;
-  std::ranges::sort(sorted, [](const Range& a, const Range& b) { return a.first < b.first; });
+  sort_stably(sorted, [](const Range& a, const Range& b) { return a.first < b.first; });
   for (std::size_t i = 1; i < sorted.size(); ++i)
     if (sorted[i].first - sorted[i - 1].first < sorted[i - 1].count)
       bad_seeds(text, fmt::format("seed {} is listed twice", sorted[i].first));

@@ -14,7 +14,6 @@
 #include "sim/trace/own_bytes.hpp"
 #include "sim/world/whereabouts.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -45,8 +44,6 @@ ExceptionRecord current_exception_record() {
   try {
     throw;
   } catch (const BadInput& error) {
-    return {Type::input, error.what()};
-  } catch (const diagrams::RenderError& error) {
     return {Type::input, error.what()};
   } catch (const scenario::BadScenario& error) {
     return {Type::scenario_file, error.what(), false, {}, error.errors()};

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
@@ -40,7 +41,7 @@ class RareSearcher {
       : scenario_(std::move(scenario)),
         words_(words),
         limits_(limits),
-        file_(Json::parse(formatted(scenario::resolved(scenario_)))),
+        file_(scenario::parse_json(formatted(scenario::resolved(scenario_)))),
         given_(file_.value("explore", Json::object())) {
     given_.update(words.budget);
     names_operations_ = words.operations || !given_.value("ops", Json()).is_null();

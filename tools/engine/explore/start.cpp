@@ -15,6 +15,7 @@
 #include "sim/plan/backend.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -202,7 +203,7 @@ void draw_operations(SearchStart& start, std::uint64_t count, std::uint64_t luck
 SearchStart start_of(const scenario::Scenario& scenario, const StartWords& words) {
   refuse_programs(scenario);
   const std::string label = label_of(scenario.plan);
-  const Json original = Json::parse(formatted(scenario::resolved(scenario)));
+  const Json original = scenario::parse_json(formatted(scenario::resolved(scenario)));
   Json given = original.value("explore", Json::object());
   given.update(words.budget);
   const std::vector<ClientAsk> asked = operations_of(scenario.plan, given, words);

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/error.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/executor.hpp"
 #include "tools/engine/executor/lost_run.hpp"
@@ -132,7 +133,7 @@ campaign::Failure as_nondeterminism(const scenario::Scenario& scenario, const ca
   failure.trail = {"no event that differs was found"};
   std::string where;
   if (!parted[0].text.empty()) {
-    failure = campaign::read_failure(campaign::Json::parse(parted[0].text));
+    failure = campaign::read_failure(scenario::parse_json(parted[0].text));
     where = failure.evidence + "\n";
   }
   failure.claim = campaign::nondeterminism;

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/text_values.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/engine/executor/run_here.hpp"
@@ -115,7 +116,7 @@ void scale_to_election_time(FuzzRequest& request, FuzzListener& listener) {
   request.selection.overrides.set.push_back(setting);
   for (scenario::Scenario& each : request.scenarios) {
     trace::Json file = scenario_json(each);
-    file["duration"]["scale"] = trace::Json::parse(scale);
+    file["duration"]["scale"] = scenario::parse_json(scale);
     scenario::Scenario scaled = scenario_from(file, each);
     scaled.plan.variant = scaled.document.variant = each.plan.variant;
     scaled.plan.sweep = scaled.document.sweep = each.plan.sweep;

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
@@ -38,7 +39,8 @@ void explore_seed(const scenario::Scenario& scenario, std::uint64_t states, cons
   record.explored = {rare.moments, rare.states};
   record.events += rare.events;
   if (!rare.found) return;
-  Json file = Json::parse(found_run(rare.found->start, rare.found->exploration.acts, label_of(scenario.plan)).text);
+  Json file =
+      scenario::parse_json(found_run(rare.found->start, rare.found->exploration.acts, label_of(scenario.plan)).text);
   file.erase("expect");
   record.found = file.dump();
   RunSpec spec{.seed = record.seed};

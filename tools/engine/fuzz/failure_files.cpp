@@ -10,6 +10,7 @@
 
 #include "sim/plan/backend.hpp"
 #include "sim/plan/simulator_limit.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/engine/campaign/earlier.hpp"
@@ -136,7 +137,7 @@ std::optional<std::string> FailureFiles::minimized_text(const scenario::Scenario
     group.reproduction.shrinking = "the shrinker's process died: " + answer->death->how;
     return std::nullopt;
   }
-  const trace::Json made = trace::Json::parse(answer->text);
+  const trace::Json made = scenario::parse_json(answer->text);
   group.reproduction.shrinking = made.at("shrinking").get<std::string>();
   group.reproduction.shrunk = made.at("text").is_string();
   if (!group.reproduction.shrunk) return std::nullopt;

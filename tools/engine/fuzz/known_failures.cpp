@@ -10,6 +10,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
@@ -51,7 +53,7 @@ std::vector<KnownFailures::Kept> KnownFailures::kept_below(const std::string& fo
     if (entry.is_directory() && entry.path().filename().string().starts_with('.')) it.disable_recursion_pending();
     if (!entry.is_regular_file() || entry.path().extension() != ".json") continue;
     Kept& saved = kept.emplace_back(Kept{entry.path().string(), {entry.path().stem().string()}});
-    const trace::Json json = trace::Json::parse(read_plain(entry.path()).text, nullptr, false);
+    const trace::Json json = scenario::guarded_json(read_plain(entry.path()).text);
     if (!json.is_object() || !json.contains("origin") || !json["origin"].is_object()) continue;
     const auto text_of = [&origin = json["origin"]](const char* key) {
       const auto found = origin.find(key);
@@ -61,7 +63,7 @@ std::vector<KnownFailures::Kept> KnownFailures::kept_below(const std::string& fo
     saved.claim = text_of("claim");
     saved.cause = campaign::cause_in_text(text_of("signature"));
   }
-  std::ranges::sort(kept, [](const Kept& a, const Kept& b) { return a.file < b.file; });
+  sort_stably(kept, [](const Kept& a, const Kept& b) { return a.file < b.file; });
   return kept;
 }
 

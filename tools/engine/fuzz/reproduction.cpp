@@ -10,6 +10,7 @@
 #include "sim/plan/backend.hpp"
 #include "sim/plan/simulator_limit.hpp"
 #include "sim/run/run.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
@@ -23,7 +24,6 @@
 #include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/shrink/shrink.hpp"
-#include "tools/render/diagrams/views/all_views.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -53,11 +53,12 @@ trace::Json origin_of(const scenario::Scenario& scenario, const campaign::Group&
 /// Whether the diagram needs more than the single run of a pinned scenario.
 bool is_of_many_runs(const JsonValue* draw) {
   const JsonValue* name = draw == nullptr ? nullptr : draw->find("view");
-  const diagrams::View* view = name == nullptr ? nullptr : diagrams::find_view(name->text);
-  return view != nullptr && view->plot != nullptr;
+  return name != nullptr && is_view_of_many_runs(name->text);
 }
 
 }  // namespace
+
+bool is_view_of_many_runs(std::string_view view) { return view == "sweep" || view == "cdf"; }
 
 std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::Group& group) {
   scenario::Scenario own = scenario;
@@ -74,7 +75,7 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
   trace::Json origin = origin_of(scenario, group);
   if (sim::backend_of(*scenario.plan.system).runs_binaries) origin["programs"] = program_versions(scenario.plan);
   if (scenario.plan.is_minimized)  // this key marks it as such
-    origin["actions"] = trace::Json::parse(scenario::canonical_text(*root.find("origin")))["actions"];
+    origin["actions"] = scenario::parse_json(scenario::canonical_text(*root.find("origin")))["actions"];
   set_member(root, "origin", origin);
   if (claim_broke) set_member(root, "expect", {{"violates", group.failure.claim}});
   return formatted(root);

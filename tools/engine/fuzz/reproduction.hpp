@@ -14,6 +14,9 @@
 
 namespace orrery::tools {
 
+/// Such a view cannot draw a saved failure. A test compares this with the table of views.
+[[nodiscard]] bool is_view_of_many_runs(std::string_view view);
+
 /// A standalone, formatted scenario pinned to one seed. It expects the violation. For a crash, a hang or an unmet
 /// expectation it keeps the original expectations, so it fails.
 [[nodiscard]] std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::Group& group);

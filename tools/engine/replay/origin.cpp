@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/host.hpp"
@@ -52,7 +53,7 @@ OriginalScenario read_original(const trace::Json& origin) {
 }
 
 void read_manifest(const std::string& text, SavedOrigin& origin) {
-  const trace::Json json = trace::Json::parse(text);
+  const trace::Json json = scenario::parse_json(text);
   if (json.at("schema") != manifest_schema) throw BadInput(fmt::format("expected the schema {}", manifest_schema));
   if (json.at("digest") != origin.digest) return;
   origin.original.copy = json.at("original");
@@ -84,7 +85,7 @@ InputStates project_sources(InputStates files) {
 }  // namespace
 
 trace::Json scenario_json(const scenario::Scenario& scenario) {
-  return trace::Json::parse(formatted(scenario.document.root));
+  return scenario::parse_json(formatted(scenario.document.root));
 }
 
 scenario::Scenario scenario_from(const trace::Json& json, const scenario::Scenario& like,
@@ -97,7 +98,7 @@ SavedOrigin read_origin(const scenario::Scenario& saved) {
   const scenario::JsonValue* const value = saved.document.root.find("origin");
   if (value == nullptr || value->find("build") == nullptr) return origin;
   read_or_report(saved.file + R"(: "origin")", [&] {
-    const trace::Json json = trace::Json::parse(scenario::canonical_text(*value));
+    const trace::Json json = scenario::parse_json(scenario::canonical_text(*value));
     origin = {.original = read_original(json),
               .claim = json.value("claim", ""),
               .signature = json.value("signature", ""),
@@ -113,7 +114,7 @@ SavedOrigin read_origin(const scenario::Scenario& saved) {
 }
 
 SavedTexts with_origin(const std::string& text, const SavedOrigin& origin) {
-  trace::Json file = trace::Json::parse(text);
+  trace::Json file = scenario::parse_json(text);
   trace::Json& json = file["origin"];
   json.update(
       {{"format", scenario::origin_format}, {"build", origin.build}, {"original", original_json(origin.original)}});

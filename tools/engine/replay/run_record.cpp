@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/plan/backend.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
@@ -75,7 +76,7 @@ sim::RunResult record_run(const sim::Plan& plan, RunRecord& record, SavedOrigin&
 
 void save_failure(const std::filesystem::path& path, const std::string& text, const scenario::Scenario& like,
                   OriginalScenario original) {
-  const trace::Json json = trace::Json::parse(text);
+  const trace::Json json = scenario::parse_json(text);
   const sim::Plan plan = scenario_from(json, like).plan;
   SavedOrigin origin{.original = std::move(original), .build = build_name()};
   note_own_output(path);

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/search/branching.hpp"
 #include "sim/shrink/act_replay.hpp"
 #include "sim/world/fatal_milestone.hpp"
@@ -110,7 +111,7 @@ BranchedSeed branch_from_seed(const scenario::Scenario& scenario, std::uint64_t 
     const Json file = found.failure ? file_of_failure(empty, plan, space.rules, *found.failure) : Json();
     return trace::line_of(Json::array({found.events, found.evidence, file}));
   };
-  const Json result = Json::parse(supervised_search(search, event_limits()));
+  const Json result = scenario::parse_json(supervised_search(search, event_limits()));
   return {result[0].get<std::uint64_t>(), result[1].get<std::string>(),
           result[2].is_null() ? "" : formatted("found.json", result[2].dump())};
 }

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "sim/plan/backend.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
 
@@ -151,7 +152,7 @@ void Budget::run_in_parallel(const Jobs& jobs) {
     }
     Json result;
     if (!answer->second.death) {
-      Json reply = Json::parse(answer->second.text);
+      Json reply = scenario::parse_json(answer->second.text);
       spent_.events += reply.at("events").get<std::uint64_t>();
       spent_.attempts += reply.at("attempts").get<std::uint64_t>();
       spent_.timed_out = spent_.timed_out || reply.at("timed_out").get<bool>();

@@ -9,6 +9,7 @@
 
 #include "algorithms/process/assertion_names.hpp"
 #include "sim/plan/simulator_limit.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/engine/executor/observer_list.hpp"
@@ -46,7 +47,7 @@ Json document_of(const scenario::Scenario& scenario, std::uint64_t seed) {
   scenario::JsonValue number = scenario::read_json("seed", fmt::format("{}", seed));
   own.document.root.members.erase("seed");
   own.document.root.members.push_back({"seed", {}, std::move(number)});
-  return Json::parse(formatted(scenario::resolved(own)));
+  return scenario::parse_json(formatted(scenario::resolved(own)));
 }
 
 bool has_buggify_points(const sim::Plan& plan) { return plan.system_setup.rare_paths != 0; }

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -25,12 +26,29 @@
 namespace orrery::tools {
 
 // For passing the result between processes. Both run the same program, so this format need not be stable.
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Shrunk::Size, actions, events)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Shrunk, outcome, why, claim, crash, text, seed, before, after, has_steps, nodes,
-                                   depends, rare, without_mutants, fewer_faults, changed_options, minimal, timed_out,
-                                   tries)
-
 namespace {
+
+/// Visits the members in a fixed order, in which the minimizing process sends them to its parent.
+void visit_shrunk(Shrunk& shrunk, const auto& visit) {
+  auto& [outcome, why, claim, crash, text, seed, before, after, has_steps, nodes, depends, rare, without_mutants,
+         fewer_faults, changed_options, minimal, timed_out, tries] = shrunk;
+  visit(outcome, why, claim, crash, text, seed, before.actions, before.events, after.actions, after.events, has_steps,
+        nodes, depends, rare, without_mutants, fewer_faults, changed_options, minimal, timed_out, tries);
+}
+
+std::string encode_shrunk(Shrunk shrunk) {
+  Json values = Json::array();
+  visit_shrunk(shrunk, [&](const auto&... members) { (values.emplace_back(members), ...); });
+  return trace::line_of(values);
+}
+
+Shrunk decode_shrunk(std::string_view text) {
+  const Json values = scenario::parse_json(text);
+  Shrunk shrunk;
+  std::size_t next = 0;
+  visit_shrunk(shrunk, [&](auto&... members) { (values.at(next++).get_to(members), ...); });
+  return shrunk;
+}
 
 using std::chrono::nanoseconds;
 
@@ -288,9 +306,8 @@ Shrunk shrink(const ShrinkRequest& request) {
     if (!what.starts_with(found_mark) && request.progress) request.progress(what);
   };
   ProcessPair pair(limits);
-  const ProcessPair::Answer answer =
-      pair.play([&] { return trace::line_of(Json(nlohmann::json(shrink_within(request, pair)))); });
-  if (answer.death.empty()) return nlohmann::json::parse(answer.text).get<Shrunk>();
+  const ProcessPair::Answer answer = pair.play([&] { return encode_shrunk(shrink_within(request, pair)); });
+  if (answer.death.empty()) return decode_shrunk(answer.text);
   Shrunk report;
   report.seed = request.seed;
   report.outcome = Shrunk::Outcome::not_shrunk;

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/plan/doubts.hpp"
 #include "tools/base/console/text.hpp"
 
@@ -85,7 +86,7 @@ void add_tally_json(const Tally& tally, trace::Json& object) {
                         {"passing_runs", tally.passing_runs},
                         {"runs_with_evidence", tally.runs_with_evidence}};
   std::vector<ListedObligation> open = tally.listed(ObligationState::open);
-  std::ranges::stable_sort(open, {}, [](const ListedObligation& each) { return each.doubt.name; });
+  sort_stably(open, {}, [](const ListedObligation& each) { return each.doubt.name; });
   object["doubts"] = trace::Json::array();
   for (const ListedObligation& each : open) object["doubts"].push_back(doubt_json(each));
   object["obligations"] = trace::Json::array();

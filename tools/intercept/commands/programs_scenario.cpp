@@ -13,6 +13,7 @@
 #include "algorithms/process/enum_names.hpp"
 #include "algorithms/spec/raft_activity.hpp"
 #include "sim/scenario/binding.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/needed_programs.hpp"
@@ -117,7 +118,7 @@ Json programs_system(const ProgramsPlan& plan) {
 /// timeout before the shortest run's faults do.
 Json raft_workloads(const ProgramsPlan& plan, std::uint32_t start) {
   const auto after = [start](std::uint32_t more) { return fmt::format("{}s", start + more); };
-  Json all = Json::parse(R"([
+  Json all = scenario::parse_json(R"([
     {"id": "load", "kind": "kv", "clients": 3, "think": "300ms", "keys": 1},
     {"id": "writers", "chance": 0.6, "kind": "kv", "clients": ["writer1", "writer2"],
      "think": {"pick": ["100ms", "400ms"]}, "mix": {"put": 1}, "timeout": {"pick": ["50ms", "50ms", "500ms"]},

@@ -59,7 +59,7 @@ std::vector<std::uint32_t> neighbours_in_tree(std::uint32_t node, std::uint32_t 
 
 }  // namespace
 
-const std::vector<OptionSpec>& option_specs() {
+[[gnu::cold]] const std::vector<OptionSpec>& option_specs() {
   static const std::vector<OptionSpec> specs{
       option("command", &Options::command,
              "the command line of each node, run in the directory where orrery was started; it reads messages from "

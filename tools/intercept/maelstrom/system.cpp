@@ -71,7 +71,7 @@ BundleSpec standard_bundle() {
   return bundle;
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   static constexpr std::array<std::string_view, 7> taken_over{"leader", "candidate",   "follower", "facts",
                                                               "needs",  "file_system", "threads"};
   const System& plain = programs::system();

@@ -8,6 +8,7 @@
 
 #include "algorithms/process/options.hpp"
 #include "sim/language/words.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_text.hpp"
 
 namespace orrery::programs {
@@ -20,7 +21,7 @@ std::optional<std::uint64_t> whole_number(std::string_view text) {
 
 trace::Json field_value(std::string_view text) {
   if (const std::optional<std::uint64_t> number = whole_number(text)) return *number;
-  const trace::Json value = trace::Json::parse(text, nullptr, false);
+  const trace::Json value = scenario::guarded_json(text);
   return value.is_number() || value.is_boolean() ? value : trace::Json(trace::as_utf8(text));
 }
 

@@ -32,7 +32,7 @@
 namespace orrery::programs {
 namespace {
 
-std::vector<OptionSpec> option_specs() {
+[[gnu::cold]] std::vector<OptionSpec> option_specs() {
   return {
       option("run", &Options::run,
              "the command line of each node; {node} and {ip} expand to its name and address, {ip:n2} to another node's "
@@ -311,7 +311,7 @@ FactMeaning meaning_of_labeled(const Message& fact) {
   return is_healthy ? FactMeaning::decision() : FactMeaning::harm();
 }
 
-System make_system() {
+[[gnu::cold]] System make_system() {
   System system;
   system.name = "programs";
   system.about = "unmodified binaries in any language: each node is a command line";

@@ -10,8 +10,8 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/render/diagrams/output/render.hpp"
-#include "tools/report/runs/drawn_run.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/drawn_run.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 
 namespace orrery::live {
 

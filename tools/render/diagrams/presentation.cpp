@@ -11,6 +11,7 @@
 #include <utility>
 #include <variant>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/asked.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 
@@ -82,7 +83,7 @@ void erase_hidden(TraceFile& trace, const NamePatterns& hide) {
 std::vector<std::size_t> node_positions(const std::vector<TraceNode>& nodes, const std::vector<std::string>& order) {
   std::vector<std::size_t> sorted(nodes.size());
   std::iota(sorted.begin(), sorted.end(), std::size_t{0});
-  std::ranges::stable_sort(sorted, {}, [&](std::size_t node) { return std::ranges::find(order, nodes[node].name); });
+  sort_stably(sorted, {}, [&](std::size_t node) { return std::ranges::find(order, nodes[node].name); });
   std::vector<std::size_t> positions(nodes.size());
   for (std::size_t position = 0; position < sorted.size(); ++position) positions[sorted[position]] = position;
   return positions;
@@ -147,7 +148,7 @@ void order_lanes_as_nodes(LanePanel& panel) {
   for (Index lane = 0; lane < panel.lanes.size(); ++lane)
     if (panel.lane_of(panel.lanes[lane].name.node) == lane) slots.push_back(lane);
   std::vector<Index> sorted = slots;
-  std::ranges::sort(sorted, {}, [&](Index lane) { return panel.lanes[lane].name.node; });
+  sort_stably(sorted, {}, [&](Index lane) { return panel.lanes[lane].name.node; });
   std::vector<Index> lanes(panel.lanes.size());
   std::iota(lanes.begin(), lanes.end(), Index{0});
   for (std::size_t i = 0; i < slots.size(); ++i) lanes[slots[i]] = sorted[i];

@@ -190,7 +190,7 @@ void take_apart(const Json& a, const Json& b, std::string& name, std::string& va
 }
 
 // The order of keys means nothing in JSON, and another program may have changed it.
-bool is_same_json(const std::string& a, const std::string& b) {
+bool is_same_json(std::string_view a, std::string_view b) {
   return nlohmann::json::parse(a, nullptr, false) == nlohmann::json::parse(b, nullptr, false);
 }
 

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
 #include "sim/language/words.hpp"
@@ -240,7 +241,7 @@ std::vector<Index> events_of_term(const EventGraph& graph, const PatternTerm& te
     collect(true, [&](Index event) { return is_atom(graph, event, *term.atom); });
     const auto* const message = std::get_if<sim::MessageAtom>(&*term.atom);
     if (message != nullptr && message->moment != sim::MessageAtom::Moment::sent)
-      std::ranges::sort(found, {}, [&](Index event) { return graph.events[event].record; });
+      sort_stably(found, {}, [&](Index event) { return graph.events[event].record; });
     return found;
   }
   for (const bool is_whole : {true, false})

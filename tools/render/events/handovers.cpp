@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/text_values.hpp"
 #include "tools/render/events/intervals.hpp"
 
@@ -197,7 +198,7 @@ std::vector<TimeSpan> split_brains(const Recording& recording) {
     }
     open.push_back(later);
   }
-  std::ranges::sort(overlaps, {}, &TimeSpan::from);
+  sort_stably(overlaps, {}, &TimeSpan::from);
   return overlaps;
 }
 
@@ -219,7 +220,7 @@ std::vector<RoleSpan> role_spans(const RunModel& model) {
       if (change->second != nullptr && change->first.time < to)
         spans.push_back({change->second, change->first.time, to});
     }
-  std::ranges::stable_sort(spans, {}, &RoleSpan::from);
+  sort_stably(spans, {}, &RoleSpan::from);
   return spans;
 }
 

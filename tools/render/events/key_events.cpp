@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/events/key_event_list.hpp"
 #include "tools/render/events/wording.hpp"
 
@@ -86,8 +87,8 @@ std::vector<KeyEvent> key_events_of(const EventGraph& graph, TimeSpan window) {
   for (KeyEvent& key : events) key.end_sentence = end_sentence_of(graph, key);
   const auto is_unresolved = [](const KeyEvent& key) { return key.kind == KeyEvent::Kind::unresolved; };
   if (is_stopped_early(*graph.recording)) std::erase_if(events, is_unresolved);
-  std::ranges::stable_sort(
-      events, {}, [&](const KeyEvent& key) { return std::tuple(key.at.time, is_unresolved(key), key.at.record); });
+  sort_stably(events, {},
+              [&](const KeyEvent& key) { return std::tuple(key.at.time, is_unresolved(key), key.at.record); });
   return events;
 }
 
@@ -133,7 +134,7 @@ std::vector<KeyEvent> leading_events(std::vector<KeyEvent> events, std::size_t c
   const auto cited =
       static_cast<std::size_t>(std::ranges::count(ranks, 0, [](const auto& rank) { return std::get<0>(rank); }));
   ranks.resize(std::min(ranks.size(), std::max(count, cited + count / 2)));
-  std::ranges::sort(ranks, {}, [](const auto& rank) { return std::get<2>(rank); });
+  sort_stably(ranks, {}, [](const auto& rank) { return std::get<2>(rank); });
   std::vector<KeyEvent> leading;
   leading.reserve(ranks.size());
   for (const auto& rank : ranks) leading.push_back(std::move(events[std::get<2>(rank)]));

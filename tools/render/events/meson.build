@@ -1,18 +1,13 @@
 # What happened in a run: its model, the graph of causes, and the key events.
 events_sources = files(
-  'causality.cpp',
-  'causes.cpp',
   'cited_events.cpp',
   'difference.cpp',
   'event_graph.cpp',
   'event_pattern.cpp',
-  'explanations.cpp',
   'fact_events.cpp',
   'fault_events.cpp',
   'fault_wording.cpp',
-  'handovers.cpp',
   'identifier_words.cpp',
-  'intervals.cpp',
   'key_events.cpp',
   'log_events.cpp',
   'log_losses.cpp',
@@ -28,4 +23,12 @@ events_sources = files(
   'state_records.cpp',
   'text.cpp',
   'wording.cpp',
+)
+# Only diagrams use these.
+drawn_events_sources = files(
+  'causality.cpp',
+  'causes.cpp',
+  'explanations.cpp',
+  'handovers.cpp',
+  'intervals.cpp',
 )

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "tools/render/events/text.hpp"
@@ -107,7 +108,7 @@ std::vector<KeyEvent> shown_events(const EventGraph& graph, std::span<const std:
     else if (!graph.model().violations.empty() && !entry.key_event(graph, {0, kNever}))
       return {};
   }
-  std::ranges::stable_sort(keys, {}, &KeyEvent::at);
+  sort_stably(keys, {}, &KeyEvent::at);
   for (std::size_t i = 0; i < keys.size(); ++i) keys[i].number = i + 1;
   return keys;
 }
@@ -122,7 +123,7 @@ std::vector<KeyEvent> with_entries(std::vector<KeyEvent> keys, const std::vector
   for (KeyEvent& key : keys) key.is_cited = false;
   keys = leading_events(std::move(keys), others_max);
   keys.insert(keys.end(), entries.begin(), entries.end());
-  std::ranges::stable_sort(keys, {}, &KeyEvent::at);
+  sort_stably(keys, {}, &KeyEvent::at);
   return keys;
 }
 

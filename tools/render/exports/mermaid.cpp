@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
@@ -74,7 +75,7 @@ class MermaidText {
     for (const PointMark& point : panel_.points) add_point(point);
     for (const ArrowMark& arrow : panel_.arrows) add_arrow(arrow);
     add_partitions();
-    std::ranges::stable_sort(lines_, {}, &Line::at);
+    sort_stably(lines_, {}, &Line::at);
   }
 
   [[nodiscard]] std::string text(const TraceHeader& header) const {

@@ -30,7 +30,7 @@ constexpr int kRoleTrack = 1;
 constexpr int kMessageTrack = 2;
 
 std::string json_text(std::string_view text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return nlohmann::ordered_json(text).dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
 std::string micros(TraceTime time) { return fmt::format("{}.{:03}", time / 1000, time % 1000); }

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "tools/base/console/failure.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/html/html.hpp"
 
@@ -12,12 +11,9 @@ namespace orrery::tools {
 PlaceFigures figures_within(const std::string& page) {
   return [page](const std::string& name, const std::vector<diagrams::Figure>& figures) {
     std::vector<std::string> addresses;
-    try {
-      for (const diagrams::Figure& figure : figures)
-        addresses.push_back(data_uri("image/svg+xml", diagrams::drawn(figure, fmt::format("{}.{}.svg", page, name))));
-    } catch (const diagrams::RenderError& error) {
-      throw BadInput(error.what());
-    }
+    addresses.reserve(figures.size());
+    for (const diagrams::Figure& figure : figures)
+      addresses.push_back(data_uri("image/svg+xml", diagrams::drawn(figure, fmt::format("{}.{}.svg", page, name))));
     return addresses;
   };
 }

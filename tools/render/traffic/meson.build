@@ -5,11 +5,14 @@ traffic_sources = files(
   'http1.cpp',
   'http2.cpp',
   'messages.cpp',
-  'packets.cpp',
-  'payload_text.cpp',
-  'pcap.cpp',
   'postgres.cpp',
   'redis.cpp',
   'stream_reader.cpp',
 )
 traffic_args = nghttp2_dep.found() ? ['-DORRERY_NGHTTP2'] : []
+# What `orrery run --pcap` needs.
+pcap_sources = files(
+  'packets.cpp',
+  'payload_text.cpp',
+  'pcap.cpp',
+)

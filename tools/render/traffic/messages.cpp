@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/traffic/payload_text.hpp"
 #include "tools/render/traffic/stream_reader.hpp"
 
@@ -22,7 +23,7 @@ class SentStream {
   /// REQUIRES: `packets` are in the order in which they were sent, and outlive the stream.
   explicit SentStream(std::vector<const Packet*> packets) : packets_(std::move(packets)) {
     std::vector<const Packet*> arrivals = packets_;
-    std::ranges::stable_sort(arrivals, {}, &Packet::arrived);
+    sort_stably(arrivals, {}, &Packet::arrived);
     std::multimap<std::uint64_t, std::uint64_t> out_of_order;
     std::uint64_t received = 0;
     for (const Packet* const packet : arrivals) {

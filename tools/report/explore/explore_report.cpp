@@ -16,8 +16,8 @@
 #include "tools/engine/executor/supervised_search.hpp"
 #include "tools/engine/explore/search_verdict.hpp"
 #include "tools/engine/verdict/tally_json.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 #include "tools/report/verdict/tally_text.hpp"
 
 namespace orrery::tools {

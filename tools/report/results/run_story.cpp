@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/trace/fact_summary.hpp"
 #include "sim/trace/reading.hpp"
@@ -86,7 +87,7 @@ void RunStory::on_face(const sim::World& world, NodeId node) {
   const std::string term = trace::rank_value(system_, changed.face);
   if (now.role != nullptr && !has_room_for(world, now.role->name, !term.empty())) return;
   trace::FaceChanged face{now.role == nullptr ? "" : now.role->name, trace::JsonText("{}")};
-  if (!term.empty()) face.face.text() = nlohmann::json{{system_.rank_field, trace::as_utf8(term)}}.dump();
+  if (!term.empty()) face.face.text() = nlohmann::ordered_json{{system_.rank_field, trace::as_utf8(term)}}.dump();
   take({world.events(), world.now().count(), node.value, {}, std::move(face)});
 }
 
@@ -130,7 +131,7 @@ std::vector<RunStory::Line> RunStory::lines() const {
     if (key.kind != diagrams::KeyEvent::Kind::violation)
       lines.push_back({Duration(key.at.time), key.sentence, leading.contains({key.at, key.sentence})});
   lines.insert(lines.end(), omissions_.begin(), omissions_.end());
-  std::ranges::stable_sort(lines, {}, &Line::at);
+  sort_stably(lines, {}, &Line::at);
   return lines;
 }
 

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/plain_text.hpp"
 
@@ -33,7 +34,7 @@ void add_action_lines(std::vector<std::string>& lines, const nlohmann::ordered_j
 }  // namespace
 
 std::vector<std::string> saved_steps(const std::filesystem::path& file) {
-  const auto saved = nlohmann::ordered_json::parse(read_plain(file).text, nullptr, false);
+  const auto saved = scenario::guarded_json(read_plain(file).text);
   std::vector<std::string> lines;
   if (const auto workloads = saved.find("workload"); workloads != saved.end())
     for (const auto& workload : *workloads) add_action_lines(lines, workload, "ops");
@@ -47,10 +48,10 @@ std::vector<std::string> saved_steps(const std::filesystem::path& file) {
 }
 
 std::vector<std::string> saved_key_events(std::string_view scenario_text) {
-  const auto saved = nlohmann::json::parse(scenario_text, nullptr, false);
+  const auto saved = scenario::guarded_json(scenario_text);
   std::vector<std::string> lines;
-  if (const nlohmann::json::json_pointer key("/origin/key_events"); saved.contains(key))
-    for (const nlohmann::json& line : saved[key])
+  if (saved.contains("origin") && saved["origin"].contains("key_events"))
+    for (const auto& line : saved["origin"]["key_events"])
       if (line.is_string()) lines.push_back(line.get<std::string>());
   return lines;
 }

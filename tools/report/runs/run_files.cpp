@@ -1,7 +1,6 @@
 // All arguments are checked before any file is opened.
 #include "tools/report/runs/run_files.hpp"
 
-#include <algorithm>
 #include <ostream>
 #include <utility>
 
@@ -10,7 +9,6 @@
 #include "sim/plan/backend.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/executor/outputs.hpp"
-#include "tools/render/diagrams/output/render.hpp"
 #include "tools/report/results/program_log.hpp"
 #include "tools/report/runs/history_output.hpp"
 
@@ -18,14 +16,10 @@ namespace orrery::tools {
 namespace {
 
 void check_run_files(const RunFiles::Paths& paths, const std::vector<scenario::Scenario>& scenarios) {
-  const auto is_of_other_file = [&](const scenario::Scenario& each) { return each.file != scenarios.front().file; };
-  if (!paths.diagram.empty() && std::ranges::any_of(scenarios, is_of_other_file))
-    static_cast<void>(the_one_run(scenarios, "--diagram needs"));
   if (!paths.trace.empty()) {
     static_cast<void>(the_one_run(scenarios, "--trace needs"));
     check_place(paths.trace);
   }
-  if (!paths.diagram.empty()) check_diagram_path(paths.diagram);
   if (!paths.history.empty()) {
     if (const System& system = *the_one_run(scenarios, "--history needs").system; system.history.model.empty())
       throw BadInput(fmt::format("--history: the system {} declares no model for its operations", system.name));
@@ -54,19 +48,15 @@ LineSink sink_into(PendingFile& file) {
 
 }  // namespace
 
-void check_diagram_path(const std::string& path) {
-  diagrams::check_ending(path);
-  check_place(path);
-}
-
-RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides)
+RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides,
+                   Console& console)
     : paths_(std::move(paths)) {
+  if (!paths_.diagram.empty()) diagram_ = run_diagram(paths_.diagram, scenarios, overrides, console);
   check_run_files(paths_, scenarios);
   if (!paths_.history.empty()) {
     outputs_.push_back(history_output([this](std::string_view line) { history_->write(line); }));
     history_.emplace(paths_.history);
   }
-  if (!paths_.diagram.empty()) picture_.emplace(scenarios, DrawingWords{}, overrides);
   if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap)));
   if (!paths_.trace.empty())
     outputs_.push_back(std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace))));
@@ -82,12 +72,12 @@ Outputs RunFiles::outputs_for(const scenario::Scenario& scenario) {
   Outputs outputs;
   for (const std::unique_ptr<Output>& each : outputs_) outputs.push_back(each.get());
   if (capture_) outputs.push_back(&capture_->output());
-  if (Output* const records = picture_ ? picture_->output_for(scenario) : nullptr) outputs.push_back(records);
+  if (Output* const records = diagram_ ? diagram_->output_for(scenario) : nullptr) outputs.push_back(records);
   return outputs;
 }
 
-void RunFiles::add(const scenario::Scenario& scenario, const RunSpec& spec, const sim::RunResult& result) {
-  if (picture_) picture_->add(scenario, spec, result);
+void RunFiles::add(const scenario::Scenario& scenario, const RunSpec& first, std::span<const SeededRun> runs) {
+  if (diagram_) diagram_->add(scenario, first, runs);
 }
 
 void RunFiles::finish(bool all_ran, Console& console) {
@@ -99,13 +89,7 @@ void RunFiles::finish(bool all_ran, Console& console) {
   if (pcap_) commit(*pcap_, paths_.pcap);
   if (history_) commit(*history_, paths_.history);
   if (!paths_.log.empty()) commit(log_file(), paths_.log);
-  if (!picture_) return;
-  if (all_ran) {
-    const PictureRuns runs = picture_->finish(console);
-    draw_to(paths_.diagram, runs.drawing, runs.subjects, &console);
-  } else {
-    console.err << paths_.diagram << ": not drawn, because not every run completed\n";
-  }
+  if (diagram_) diagram_->finish(all_ran, console);
 }
 
 }  // namespace orrery::tools

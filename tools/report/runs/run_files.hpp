@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -12,12 +13,9 @@
 #include "tools/base/input/files.hpp"
 #include "tools/engine/executor/executor.hpp"
 #include "tools/report/runs/pcap_capture.hpp"
-#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/runs/run_diagram.hpp"
 
 namespace orrery::tools {
-
-/// Throws BadInput if no diagram can be written there.
-void check_diagram_path(const std::string& path);
 
 class RunFiles {
  public:
@@ -31,14 +29,16 @@ class RunFiles {
   };
 
   /// Throws BadInput for what would otherwise fail after the run. `scenarios` outlive this object.
-  RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides);
+  RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides, Console& console);
   RunFiles(const RunFiles&) = delete;
   RunFiles& operator=(const RunFiles&) = delete;
 
   /// The outputs for the first run of a scenario.
   [[nodiscard]] Outputs outputs_for(const scenario::Scenario& scenario);
-  /// Notes the spec and the result of that run.
-  void add(const scenario::Scenario& scenario, const RunSpec& spec, const sim::RunResult& result);
+  /// Notes the scenario's runs. `first` is the spec of the first.
+  void add(const scenario::Scenario& scenario, const RunSpec& first, std::span<const SeededRun> runs);
+  /// Whether finish() may repeat a run, to draw what follows its violation.
+  [[nodiscard]] bool may_repeat_runs() const { return diagram_ && diagram_->records_runs(); }
   /// Writes the files. Until then only the log exists: it grows while the run goes on. The diagram needs `all_ran`.
   void finish(bool all_ran, Console& console);
 
@@ -51,7 +51,7 @@ class RunFiles {
   std::optional<PendingFile> log_;
   std::optional<PendingFile> pcap_;
   std::optional<PcapCapture> capture_;
-  std::optional<PictureRecorder> picture_;
+  std::unique_ptr<RunDiagram> diagram_;
   std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the capture and the diagram
 };
 

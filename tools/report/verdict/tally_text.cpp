@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/base/console/text.hpp"
 
 namespace orrery::tools {
@@ -54,7 +55,7 @@ std::vector<DoubtText> doubt_texts(const Tally& tally, sim::Audience audience) {
     for (const ListedObligation& other : open)
       if (other.root_cause == each.id) text.effects.push_back(other.doubt.reason);
   }
-  std::ranges::stable_sort(texts, {}, [](const DoubtText& each) { return each.obligation.doubt.name; });
+  sort_stably(texts, {}, [](const DoubtText& each) { return each.obligation.doubt.name; });
   return texts;
 }
 

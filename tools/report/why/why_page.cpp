@@ -18,7 +18,7 @@
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/html/html.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 #include "tools/report/why/decision_figure.hpp"
 #include "tools/report/why/decision_words.hpp"
 #include "tools/report/why/request_words.hpp"

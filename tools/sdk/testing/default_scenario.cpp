@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/language/words.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/json_document.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
@@ -89,14 +90,14 @@ Json faults_of_test(const TestDefinition& test, const Json& groups) {
     const bool is_unsplit = fault.group == "restarting" && kinds.crash_stop.empty();
     const std::string group(is_unsplit ? "unreliable" : fault.group);
     if (kinds.*fault.kind && (group == "all" || groups.contains(group)))
-      faults.push_back(Json::parse(sim::replaced(std::string(fault.json), fault.group, group)));
+      faults.push_back(scenario::parse_json(sim::replaced(std::string(fault.json), fault.group, group)));
   }
   return faults;
 }
 
 /// RFC 7396, and `"key+"` appends to a list as it does in scenario files.
 void apply_patch(Json& scenario, const std::string& text) {
-  const Json patch = Json::parse(tools::formatted("scenario()", text));
+  const Json patch = scenario::parse_json(tools::formatted("scenario()", text));
   if (!patch.is_object()) throw tools::BadInput("scenario(): expected a JSON object");
   for (const auto& [key, value] : patch.items()) {
     const std::string list = key.substr(0, key.size() - 1);
@@ -137,7 +138,8 @@ std::string scenario_of(const TestDefinition& definition) {
 bool is_default_fault(std::string_view id) {
   static const auto ids = [] {
     std::set<std::string, std::less<>> all;
-    for (const DefaultFault& each : default_faults) all.insert(Json::parse(each.json).at("id").get<std::string>());
+    for (const DefaultFault& each : default_faults)
+      all.insert(scenario::parse_json(each.json).at("id").get<std::string>());
     return all;
   }();
   return ids.contains(id);
@@ -147,7 +149,7 @@ std::optional<FaultRules> fault_rules_of(const TestDefinition& definition) {
   constexpr std::array<std::string_view, 8> harmless{"about",   "check",   "check+", "draw",
                                                      "explore", "faults+", "name",   "strict"};
   for (const std::string& text : definition.patches) {
-    const Json patch = Json::parse(tools::formatted("scenario()", text));
+    const Json patch = scenario::parse_json(tools::formatted("scenario()", text));
     for (const auto& entry : patch.items())
       if (std::ranges::count(harmless, entry.key()) == 0) return std::nullopt;
   }

@@ -12,4 +12,3 @@ testing_sources = files(
   'test_report.cpp',
   'unsimulated_calls.cpp',
 )
-no_commands_source = files('no_commands.cpp')

@@ -33,10 +33,10 @@
 #include "tools/engine/fuzz/minimize.hpp"
 #include "tools/engine/fuzz/regressions.hpp"
 #include "tools/engine/shrink/branched_seed.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
 #include "tools/report/explore/explore_report.hpp"
 #include "tools/report/fuzz/campaign_files.hpp"
 #include "tools/report/results/recheck_report.hpp"
-#include "tools/report/runs/picture_runs.hpp"
 #include "tools/sdk/testing/event_list.hpp"
 #include "tools/sdk/testing/interposition.hpp"
 #include "tools/sdk/testing/test_obligations.hpp"
@@ -141,7 +141,7 @@ TestRunner::TestRunner(const detail::TestDefinition& test)
       scenario_(directory_ / "scenario.json") {
   detail::require_interposition();
   const std::string text = detail::scenario_of(test);
-  const bool is_strict = trace::Json::parse(text)["strict"] == true;
+  const bool is_strict = scenario::parse_json(text)["strict"] == true;
   if (is_strict) system_ = detail::system_of(test, was_abandoned_);
   std::filesystem::create_directories(directory_);
   if (read_file(scenario_) != text) write_whole(scenario_, text);
@@ -341,7 +341,7 @@ Report TestRunner::counterexample(const ModelCheck& result, const std::string& o
     is_minimized = !minimized.file.empty();
   }
   if (is_minimized) {
-    trace::Json saved = trace::Json::parse(read_file(file).value());
+    trace::Json saved = scenario::parse_json(read_file(file).value());
     saved["origin"]["strategy"] = "explore";  // see limits_that_found()
     write_whole(file, formatted(file, saved.dump()));
   }

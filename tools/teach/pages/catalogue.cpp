@@ -25,7 +25,7 @@
 #include "tools/base/input/shipped.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
 #include "tools/render/html/web_page.hpp"
-#include "tools/report/runs/drawing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
 #include "tools/teach/pages/lesson.hpp"
 #include "tools/teach/pages/site_folder.hpp"
 #include "tools/teach/pages/site_pages.hpp"

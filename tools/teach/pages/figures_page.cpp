@@ -23,8 +23,8 @@
 #include "tools/render/diagrams/scene/statistics.hpp"
 #include "tools/render/exports/formats.hpp"
 #include "tools/render/html/html.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/sweeping.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/sweeping.hpp"
 
 namespace orrery::tools {
 namespace {

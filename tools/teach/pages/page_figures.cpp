@@ -62,8 +62,6 @@ std::string PageFigures::draw(const std::string& dot, const std::string& alt, co
   } catch (const diagrams::RefusedDiagram& refused) {
     undrawn_.push_back(fmt::format("{}: {}", path.generic_string(), refused.reason()));
     return "";
-  } catch (const diagrams::RenderError& error) {
-    throw BadInput(error.what());
   }
   files_.push_back(path.generic_string());
   return path.lexically_relative(folder_).generic_string();
@@ -75,8 +73,6 @@ bool PageFigures::finish() {
     for (std::size_t i = 0; i < svgs.size(); ++i) write_whole(waiting_[i].path, light_svg(svgs[i], hover_words_[i]));
   } catch (const diagrams::RefusedDiagram&) {
     return false;
-  } catch (const diagrams::RenderError& error) {
-    throw BadInput(error.what());
   }
   waiting_.clear();
   hover_words_.clear();

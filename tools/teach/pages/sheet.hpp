@@ -10,7 +10,7 @@
 #include "sim/scenario/load.hpp"
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/html/placed_figures.hpp"
-#include "tools/report/runs/drawing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
 
 namespace orrery::tools {
 

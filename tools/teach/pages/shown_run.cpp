@@ -1,6 +1,7 @@
 // The format is JSON with one key for each field. An unreadable entry counts as missing, and the run is repeated.
 #include "tools/teach/pages/shown_run.hpp"
 
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 
 namespace orrery::tools {
@@ -65,7 +66,7 @@ std::string text_of(const ShownRun& run) {
 
 std::optional<ShownRun> shown_run(std::string_view text) {
   try {
-    const Json json = Json::parse(text);
+    const Json json = scenario::parse_json(text);
     ShownRun run;
     each_run_field(run, [&](const char* name, auto& value) { json.at(name).get_to(value); });
     for (const Json& picture : json.at("pictures")) run.pictures.push_back(picture_of_json(picture));

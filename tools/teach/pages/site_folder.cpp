@@ -13,6 +13,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
@@ -33,7 +34,7 @@ std::string line_of_part(const SitePart& part) {
 
 /// Returns nullopt if the line is truncated.
 std::optional<SitePart> part_of_line(std::string_view line) {
-  const Json json = Json::parse(line, nullptr, false);
+  const Json json = scenario::guarded_json(line);
   if (!json.is_object() || !json.contains("key") || !json.contains("files") || !json.contains("words"))
     return std::nullopt;
   return SitePart{json.at("key").get<std::string>(), json.at("words").get<std::string>(),
@@ -55,7 +56,7 @@ std::map<std::string, SitePart> parts_of_journal(const fs::path& folder) {
 std::string readers_of_journal(const fs::path& folder) {
   std::istringstream lines(read_file(folder / kJournalName).value_or(""));
   for (std::string line; std::getline(lines, line);)
-    if (const Json json = Json::parse(line, nullptr, false); json.is_object() && json.contains("readers"))
+    if (const Json json = scenario::guarded_json(line); json.is_object() && json.contains("readers"))
       return json.at("readers").get<std::string>();
   return "";
 }

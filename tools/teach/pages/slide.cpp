@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/render/diagrams/output/figure.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
@@ -75,7 +76,7 @@ std::string text_of(const RunSlides& slides) {
 
 std::optional<RunSlides> run_slides(std::string_view text) {
   try {
-    const trace::Json json = trace::Json::parse(text);
+    const trace::Json json = scenario::parse_json(text);
     return RunSlides{slides_of_json(json.at("asked")), slides_of_json(json.at("told"))};
   } catch (const trace::Json::exception&) {
     return std::nullopt;

@@ -3,7 +3,7 @@
 
 namespace orrery::balancing {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   return {
       replacing("Rules::counter_after_choice",
                 {"cluster.wrr_total_kept",

@@ -85,7 +85,7 @@ FactMeaning meaning_of_panic(const Message& m) {
 
 }  // namespace
 
-std::vector<MessageSpec> message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> message_specs() {
   return {
       {&type_of<Request>(), 0, false, label_request, "a client's request to a balancer, for a key or a command"},
       {&type_of<Response>(), 0, true, label_response, "the result, and the backend that produced it",
@@ -97,7 +97,7 @@ std::vector<MessageSpec> message_specs() {
   };
 }
 
-std::vector<FactSpec> fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> fact_specs() {
   return {
       {&type_of<Dispatched>(), "a balancer forwards a request to a backend (one attempt)", no_label,
        FactMeaning{.summary = "{@} forwards a request to {backend} ({active} active)"}},

@@ -19,7 +19,7 @@ OptionValues with_plain_retries(OptionValues own) {
 
 /// Sources: nginx's ngx_http_upstream_round_robin.c and ngx_http_proxy_module.c; HAProxy's defaults.h, check.c and
 /// backend.c. HAProxy has no default timeouts, so that one is `timeout connect` of Debian's configuration file.
-OptionSpec product_option() {
+[[gnu::cold]] OptionSpec product_option() {
   using namespace std::chrono_literals;
   std::vector<OptionValue> mostly_none(18, std::string("none"));
   mostly_none.insert(mostly_none.end(), {std::string("nginx-1"), std::string("haproxy-2")});
@@ -42,7 +42,7 @@ OptionSpec product_option() {
                                                {"health.wait_after_timeout", true}}));
 }
 
-std::vector<OptionSpec> make_specs() {
+[[gnu::cold]] std::vector<OptionSpec> make_specs() {
   using namespace std::chrono_literals;
   using B = BalancerOptions;
   using H = HealthOptions;
@@ -316,7 +316,7 @@ void check_at_most(const char* name, Duration value, Duration most, const char* 
 
 }  // namespace
 
-std::span<const OptionSpec> option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> option_specs() {
   static const std::vector<OptionSpec> specs = make_specs();
   return specs;
 }

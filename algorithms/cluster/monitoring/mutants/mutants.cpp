@@ -3,7 +3,7 @@
 
 namespace orrery::monitoring {
 
-std::vector<MutantSpec> mutant_specs() {
+[[gnu::cold]] std::vector<MutantSpec> mutant_specs() {
   return {
       replacing("Rules::change_state",
                 {"cluster.hold_forgotten",

@@ -60,13 +60,13 @@ FactMeaning meaning_of_restart(const Message& m) {
 
 }  // namespace
 
-std::vector<MessageSpec> message_specs() {
+[[gnu::cold]] std::vector<MessageSpec> message_specs() {
   return {{&type_of<Report>(), 3, false, label_report, "a node reports its metrics to a monitor"},
           {&type_of<Standing>(), 4, false, label_standing, "a monitor sends a node's status to a balancer"},
           {&type_of<Recycle>(), 4, false, label_recycle, "a monitor tells a node that is low on memory to restart"}};
 }
 
-std::vector<FactSpec> fact_specs() {
+[[gnu::cold]] std::vector<FactSpec> fact_specs() {
   return {
       {&type_of<Sampled>(), "a node samples its own metrics", label_nothing},
       {&type_of<Smoothed>(), "a monitor has processed a report and updated its moving averages", label_nothing,
@@ -85,7 +85,7 @@ std::vector<FactSpec> fact_specs() {
   };
 }
 
-std::vector<IntervalSpec> interval_specs() {
+[[gnu::cold]] std::vector<IntervalSpec> interval_specs() {
   return {{"suppressed", true, &type_of<Suppressed>(), {&type_of<Reused>()}, "", "node"}};
 }
 

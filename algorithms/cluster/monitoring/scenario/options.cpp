@@ -33,7 +33,7 @@ std::vector<OptionSpec> thresholds_within(std::string_view name, Thresholds Opti
   return options_within(name, member, std::move(specs));
 }
 
-std::vector<OptionSpec> make_specs() {
+[[gnu::cold]] std::vector<OptionSpec> make_specs() {
   using namespace std::chrono_literals;
   using M = MonitorOptions;
   using D = DampingOptions;
@@ -161,7 +161,7 @@ void check_period(const char* name, Duration value, Duration least, Duration mos
 
 }  // namespace
 
-std::span<const OptionSpec> option_specs() {
+[[gnu::cold]] std::span<const OptionSpec> option_specs() {
   static const std::vector<OptionSpec> specs = make_specs();
   return specs;
 }

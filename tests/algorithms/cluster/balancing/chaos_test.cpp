@@ -12,6 +12,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace balancing_chaos_test {
+
 using namespace orrery;
 
 namespace {
@@ -35,3 +37,5 @@ TEST_CASE("chaos finds every mutant of load balancing, and every claim falls") {
     if (info.kind != ClaimKind::sometimes) CHECK(fallen.count(std::string(info.name)) == 1);
   }
 }
+
+}  // namespace balancing_chaos_test

@@ -15,6 +15,8 @@
 #include "algorithms/hashing/bounded_loads.hpp"
 #include "tests/algorithms/cluster/balancing/stories.hpp"
 
+namespace balancing_judge_test {
+
 using namespace orrery;
 using namespace orrery::balancing;
 using std::chrono::seconds;
@@ -81,3 +83,5 @@ TEST_CASE("smooth weighted round robin is judged again when a slow start is over
   CHECK(while_it_grows > 100);
   CHECK(checks_until("10s") > while_it_grows + 3 * 100);  // 400 picks more, 133 periods of three backends each
 }
+
+}  // namespace balancing_judge_test

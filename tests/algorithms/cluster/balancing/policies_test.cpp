@@ -12,6 +12,8 @@
 #include "algorithms/hashing/bounded_loads.hpp"
 #include "algorithms/process/digest.hpp"
 
+namespace balancing_policies_test {
+
 using namespace orrery;
 using namespace orrery::balancing;
 
@@ -330,3 +332,5 @@ TEST_CASE("consistent hashing with bounded loads keeps a key at its backend, and
     CHECK((slot == 0 || slot == 3));
   }
 }
+
+}  // namespace balancing_policies_test

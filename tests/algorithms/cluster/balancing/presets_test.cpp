@@ -6,6 +6,8 @@
 
 #include "tests/algorithms/cluster/balancing/stories.hpp"
 
+namespace balancing_presets_test {
+
 using namespace orrery;
 
 namespace {
@@ -52,3 +54,5 @@ TEST_CASE("HAProxy waits a whole interval after each health check that times out
   CHECK(detects("12.1s", R"("wait_after_timeout": false)"));
   CHECK(detects("10.1s", R"("interval": "1s")"));  // the timeout follows the interval
 }
+
+}  // namespace balancing_presets_test

@@ -9,6 +9,8 @@
 #include "algorithms/cluster/balancing/protocol/health.hpp"
 #include "algorithms/cluster/balancing/protocol/outlier.hpp"
 
+namespace balancing_protection_test {
+
 using namespace orrery;
 using namespace orrery::balancing;
 using std::chrono::seconds;
@@ -184,3 +186,5 @@ TEST_CASE("panic: below half, not at half") {
   CHECK(balancing::Rules().panics(0, 1, half));
   CHECK_FALSE(balancing::Rules().panics(0, 10, Ratio{0}));
 }
+
+}  // namespace balancing_protection_test

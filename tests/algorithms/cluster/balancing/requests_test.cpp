@@ -15,6 +15,8 @@
 #include "algorithms/cluster/balancing/protocol/client.hpp"
 #include "algorithms/process/digest.hpp"
 
+namespace balancing_requests_test {
+
 using namespace orrery;
 using namespace orrery::balancing;
 using std::chrono::milliseconds;
@@ -391,3 +393,5 @@ TEST_CASE("a cold backend takes longer by what it lacks, and never so long that 
   const Duration longest = while_cold(Spread::kLongest * 22, Duration(0), warm_up);
   CHECK(longest == Spread::kLongest * 23);
 }
+
+}  // namespace balancing_requests_test

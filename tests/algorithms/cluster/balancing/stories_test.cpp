@@ -9,6 +9,8 @@
 
 #include "algorithms/cluster/balancing/protocol/policy.hpp"
 
+namespace balancing_stories_test {
+
 using namespace orrery;
 using balancing::test::actual;
 using balancing::test::story;
@@ -129,3 +131,5 @@ TEST_CASE("options that contradict each other are refused") {
   CHECK(trouble_of(R"("balancer": {"timeout": "0s"})").find("above 0s") != std::string::npos);
   CHECK(trouble_of(R"("backends": 0)") != "loaded");
 }
+
+}  // namespace balancing_stories_test

@@ -13,6 +13,8 @@
 #include "tests/support/swarm.hpp"
 #include "tests/support/tiers.hpp"
 
+namespace monitoring_chaos_test {
+
 using namespace orrery;
 
 namespace {
@@ -42,3 +44,5 @@ TEST_CASE("chaos finds every mutant of monitoring, and every claim falls") {
   check_fallen(monitoring::claim_infos(), fallen);
   check_fallen(balancing::metrics_claim_infos(), fallen);
 }
+
+}  // namespace monitoring_chaos_test

@@ -8,6 +8,8 @@
 
 #include "algorithms/cluster/monitoring/protocol/rules.hpp"
 
+namespace monitoring_damping_test {
+
 using namespace orrery;
 using namespace orrery::monitoring;
 using std::chrono::seconds;
@@ -58,3 +60,5 @@ TEST_CASE("without a threshold nobody is suppressed") {
   Damping damping;
   for (int i = 0; i < 100; ++i) CHECK_FALSE(damping.flap(Monotonic{}, options));
 }
+
+}  // namespace monitoring_damping_test

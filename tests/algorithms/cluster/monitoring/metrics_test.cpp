@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+namespace monitoring_metrics_test {
+
 using namespace orrery;
 using namespace orrery::monitoring;
 using std::chrono::milliseconds;
@@ -54,3 +56,5 @@ TEST_CASE("a disk is full when the next request has no room") {
   disk.per_request = 0;
   CHECK_FALSE(metrics.disk_full(disk));
 }
+
+}  // namespace monitoring_metrics_test

@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+namespace monitoring_newest_test {
+
 using orrery::monitoring::Newest;
 
 TEST_CASE("numbers of a boot count as they rise, and what was overtaken does not") {
@@ -24,3 +26,5 @@ TEST_CASE("a new boot begins again, whatever its id, and the one before is over"
   CHECK_FALSE(newest.note(3, 3));
   CHECK(newest.over.size() == 2);
 }
+
+}  // namespace monitoring_newest_test

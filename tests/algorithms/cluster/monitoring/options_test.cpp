@@ -7,6 +7,8 @@
 
 #include <doctest/doctest.h>
 
+namespace monitoring_options_test {
+
 using namespace orrery;
 using namespace orrery::monitoring;
 using std::chrono::seconds;
@@ -74,3 +76,5 @@ TEST_CASE("what is told as the default is the default, of each metric") {
     CHECK(told.of(metric).leave == standard.of(metric).leave);
   }
 }
+
+}  // namespace monitoring_options_test

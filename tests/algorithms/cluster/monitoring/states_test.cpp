@@ -6,6 +6,8 @@
 
 #include "algorithms/cluster/monitoring/protocol/rules.hpp"
 
+namespace monitoring_states_test {
+
 using namespace orrery;
 using namespace orrery::monitoring;
 using std::chrono::seconds;
@@ -89,3 +91,5 @@ TEST_CASE("a state lasts for its hold time, and silence does not wait for it") {
   CHECK_FALSE(monitoring::Rules().change_state(condition, NodeState::healthy, Monotonic{seconds(11)}, seconds(5)));
   CHECK(monitoring::Rules().change_state(condition, NodeState::healthy, Monotonic{seconds(12)}, seconds(5)));
 }
+
+}  // namespace monitoring_states_test

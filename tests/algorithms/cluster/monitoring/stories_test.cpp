@@ -12,6 +12,8 @@
 #include "sim/measure/series.hpp"
 #include "sim/world/observer.hpp"
 
+namespace monitoring_stories_test {
+
 using namespace orrery;
 using balancing::test::actual;
 using balancing::test::story;
@@ -116,3 +118,5 @@ TEST_CASE("each run has a line over time for each backend and metric") {
   REQUIRE(states[1].points.size() == 2);
   CHECK(states[1].points[1].value == 3);
 }
+
+}  // namespace monitoring_stories_test

@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
@@ -40,7 +41,7 @@ TEST_CASE("nodes and their weights can be read from a file") {
   CHECK(has(orrery({"hash", "--nodes", "@" + folder.at("server.txt"), "k"}).err, "did you mean"));
 }
 
-TEST_CASE("a history with a byte order mark is checked") {
+TEST_CASE("a history with a byte order mark is checked" * tier::components()) {
   const Ran ran = orrery({"check", file("bom.edn"), "--json"});
   CHECK(ran.status == 0);
   const nlohmann::json result = nlohmann::json::parse(ran.out).at("results").at(0);
@@ -110,7 +111,7 @@ TEST_CASE("scenarios that were typed from memory") {
   CHECK(has(trouble("folder"), R"(skipped: it has no "system"; is "systm" a misspelling of it?)"));
 }
 
-TEST_CASE("deeply nested brackets do not crash the program") {
+TEST_CASE("deeply nested brackets do not crash the program" * tier::components()) {
   const Folder folder;
   const std::string deep = std::string(200'000, '[') + std::string(200'000, ']');
   const auto said = [&](std::vector<std::string> words, const std::string& text) {

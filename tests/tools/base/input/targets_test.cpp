@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <sys/stat.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
@@ -147,7 +148,7 @@ TEST_CASE("figures for people") {
   CHECK(shell_word("a\n\x1b['\\") == "$'a\\012\\033[\\'\\\\'");
 }
 
-TEST_CASE("what can't be read is refused at once, whoever names it") {
+TEST_CASE("what can't be read is refused at once, whoever names it" * tier::components()) {
   const Folder folder;
   const std::string pipe = folder.at("pipe.json");
   REQUIRE(mkfifo(pipe.c_str(), 0600) == 0);

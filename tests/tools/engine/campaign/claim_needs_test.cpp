@@ -9,6 +9,7 @@
 #include "algorithms/catalog.hpp"
 #include "algorithms/process/check_system.hpp"
 #include "sim/plan/needs.hpp"
+#include "tests/support/tiers.hpp"
 
 namespace orrery::campaign::claim_needs_test {
 namespace {
@@ -61,7 +62,7 @@ TEST_CASE("prerequisites: an operation that some script requests") {
   CHECK_FALSE(sim::has_what_it_needs(plan, "operation=le"));
 }
 
-TEST_CASE("every bundled reachability property has a hint, and its prerequisites exist") {
+TEST_CASE("every bundled reachability property has a hint, and its prerequisites exist" * tier::components()) {
   for (const System* system : catalog())
     for (const ClaimInfo& claim : claims_of(*system)) {
       CAPTURE(claim.name);

@@ -1,4 +1,4 @@
-runners += {'campaign': [files(
+tool_tests += files(
   'claim_needs_test.cpp',
   'determinism_test.cpp',
   'fuzz_progress_test.cpp',
@@ -9,4 +9,4 @@ runners += {'campaign': [files(
   'resume_test.cpp',
   'same_cause_test.cpp',
   'seeds_test.cpp',
-), [tools_dep]]}
+)

@@ -12,7 +12,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "layout"))
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import components, run_and_summarise  # noqa: E402
 
 # A correct system, and a question that has no true option with any seed.
 BROKEN_LESSON = {
@@ -48,6 +48,7 @@ class QuestionsTest(unittest.TestCase):
             result = json.loads(self.expect(1, "run", self.lesson(), *seed, "--json"))["results"][0]
             self.assertEqual([each["what"] for each in result["expectations"] if not each["ok"]], ["question 1"])
 
+    @components
     def test_validate_reports_the_question(self):
         done = orrery("validate", self.lesson(), "--sheets")
         self.assertEqual(done.returncode, 1)

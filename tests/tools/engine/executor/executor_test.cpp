@@ -13,7 +13,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/executor/outputs.hpp"
-#include "tools/report/runs/drawn_run.hpp"
+#include "tools/report/diagrams/drawn_run.hpp"
 
 namespace orrery::tools::executor_test {
 namespace {

@@ -11,7 +11,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::campaign_test {
 namespace {
 
 /// No message of its runs is late enough to be counted in another term.
@@ -102,4 +102,4 @@ TEST_CASE("a campaign that can't explore is refused") {
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::campaign_test

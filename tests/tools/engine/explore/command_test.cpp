@@ -12,7 +12,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::command_test {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -306,4 +306,4 @@ TEST_CASE("input that cannot be explored is rejected with what was expected") {
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::command_test

@@ -16,7 +16,7 @@
 #include "tools/engine/explore/exploration.hpp"
 #include "tools/engine/explore/found_run.hpp"
 
-namespace orrery::generated {
+namespace orrery::generated::generated_test {
 namespace {
 
 using End = tools::Exploration::End;
@@ -102,4 +102,4 @@ TEST_CASE("a static variable, or a checker that sees nothing, gives neither a pr
 }
 
 }  // namespace
-}  // namespace orrery::generated
+}  // namespace orrery::generated::generated_test

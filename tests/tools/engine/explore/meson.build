@@ -1,4 +1,4 @@
-runners += {'explore': [files(
+component_tool_tests += files(
   'campaign_test.cpp',
   'command_test.cpp',
   'generated_test.cpp',
@@ -6,4 +6,4 @@ runners += {'explore': [files(
   'reduction_test.cpp',
   'sharing_test.cpp',
   'steps_test.cpp',
-), [tools_dep]]}
+)

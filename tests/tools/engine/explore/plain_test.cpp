@@ -21,7 +21,7 @@
 #include "tools/engine/explore/start.hpp"
 #include "tools/engine/shrink/act_steps.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::plain_test {
 namespace {
 
 SearchStart start_for(const std::string& system, const std::string& budget, const std::string& more = "") {
@@ -205,4 +205,4 @@ TEST_CASE("a checker's own state distinguishes otherwise equal states") {
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::plain_test

@@ -18,7 +18,7 @@
 #include "tests/support/tiers.hpp"
 #include "tools/engine/explore/start.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::reduction_test {
 namespace {
 
 struct Compared {
@@ -135,4 +135,4 @@ TEST_CASE("two transitions are independent only if both orders were seen, and a 
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::reduction_test

@@ -7,7 +7,7 @@
 
 #include "tests/tools/program.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::steps_test {
 namespace {
 
 Ran run_steps(const std::string& steps, const std::string& surroundings = R"("pace": "steps")") {
@@ -58,4 +58,4 @@ TEST_CASE("a freeze ends active faults and cancels scheduled ones") {
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::steps_test

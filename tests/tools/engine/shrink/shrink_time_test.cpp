@@ -16,7 +16,8 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-TEST_CASE("a promotion before fencing needs only a silent primary and no other fault of the swarm test") {
+TEST_CASE("a promotion before fencing needs only a silent primary and no other fault of the swarm test" *
+          tier::components()) {
   const Folder folder;
   const std::string small = folder.at("small.json");
   const Ran shrunk = orrery({"shrink", "scenarios/cluster/failover-chaos.json", "--mutant",
@@ -122,7 +123,7 @@ TEST_CASE("a random search finds few steps where removing steps leaves dozens" *
   CHECK(orrery({"run", small}).status == 0);
 }
 
-TEST_CASE("random changes shorten a run in which several times must change together") {
+TEST_CASE("random changes shorten a run in which several times must change together" * tier::components()) {
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string file = folder.write("long.json", R"({"name": "A second failover", "duration": "1.1s",

@@ -18,7 +18,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
+from unittest_summary import components, nightly, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SYSTEMS = ("cluster echo failover heartbeats keyspace lease-lock placement raft raft-lock redlock session-lock "
@@ -91,6 +91,7 @@ class BuiltInSystems(Commands):
             self.assertIn(", ".join(zones["east"]) + " are out of service", done.stdout)
             self.assertEqual(self.junit("junit.xml")["raft.leader_elected"], "skipped")
 
+    @components
     def test_other_systems_that_lose_their_majority(self):
         for system, load, target in (({"kind": "failover"}, "kv", "majority of monitors"),
                                      ({"kind": "session-lock"}, "locks", "majority of servers"),
@@ -195,6 +196,7 @@ class UnmodifiedBinaries(Commands):
         doubts = self.result(4, "fuzz", "misspelled-field.json", "--seeds=1..10")["doubts"]
         self.assertEqual({each["cause"] or each["id"] for each in doubts}, {"field:epok"})
 
+    @components
     def test_a_pattern_that_never_matches_is_one_doubt(self):
         scenario = {"name": "silent", "duration": "3s", "recovery": "1s",
                     "system": {"kind": "programs", "nodes": {"n1": "sleep 99"}, "leader": r"leads (?<term>\d+)"},
@@ -203,6 +205,7 @@ class UnmodifiedBinaries(Commands):
         doubts = self.result(4, "run", self.write(scenario), "--strict")["doubts"]
         self.assertEqual({each["cause"] or each["id"] for each in doubts}, {"pattern:leader"})
 
+    @components
     def test_a_violation_still_warns_of_a_missing_image(self):
         self.assertIn("container image", " ".join(self.result(1, "run", "missing-image.json")["warnings"]))
 
@@ -210,6 +213,7 @@ class UnmodifiedBinaries(Commands):
     def test_the_time_limit_ends_a_running_seed(self):
         self.assertIn("unchecked.seeds:stalled", self.open_ids(4, "fuzz", "spin.json", "--time=1s", "--jobs=1"))
 
+    @components
     def test_a_template_s_faults_need_no_leader(self):
         scenario = json.loads((self.directory / "misspelled-field.json").read_text())
         scenario["check"] = ["ring"]

@@ -16,7 +16,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/real/host/journal_files.hpp"
 
-namespace orrery::host {
+namespace orrery::host::journal_test {
 namespace {
 
 using Files = std::map<std::string, std::string>;
@@ -207,4 +207,4 @@ TEST_CASE_FIXTURE(Recorded, "a checkpoint takes the place of segments, whichever
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::host::journal_test

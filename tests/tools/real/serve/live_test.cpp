@@ -6,7 +6,7 @@
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::live_test {
 namespace {
 
 using nlohmann::json;
@@ -108,4 +108,4 @@ TEST_CASE("features unavailable outside the simulator are rejected before anythi
 }
 
 }  // namespace
-}  // namespace orrery::tools
+}  // namespace orrery::tools::live_test

@@ -5,7 +5,7 @@
 
 #include "tools/real/serve/server_log.hpp"
 
-namespace orrery::serving {
+namespace orrery::serving::resp_test {
 namespace {
 
 TEST_CASE("a request is accepted exactly when it is complete") {
@@ -41,4 +41,4 @@ TEST_CASE("client input cannot inject line breaks into a reply or the log") {
 }
 
 }  // namespace
-}  // namespace orrery::serving
+}  // namespace orrery::serving::resp_test

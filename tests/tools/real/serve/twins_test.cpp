@@ -11,7 +11,7 @@
 #include "sim/scenario/load.hpp"
 #include "tools/real/host/hosted.hpp"
 
-namespace orrery::host {
+namespace orrery::host::twins_test {
 namespace {
 
 using sim::RealEvent;
@@ -106,4 +106,4 @@ TEST_CASE_FIXTURE(Told, "twins notice a journal that has lost what was synced") 
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::host::twins_test

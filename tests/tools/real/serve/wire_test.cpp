@@ -12,7 +12,7 @@
 #include "tests/support/tiers.hpp"
 #include "tools/base/input/loading.hpp"
 
-namespace orrery::host {
+namespace orrery::host::wire_test {
 namespace {
 
 class RoundTrips final : public sim::Observer {
@@ -78,4 +78,4 @@ TEST_CASE("a frame with a corrupted byte is rejected") {
 }
 
 }  // namespace
-}  // namespace orrery::host
+}  // namespace orrery::host::wire_test

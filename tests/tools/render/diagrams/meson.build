@@ -1,4 +1,4 @@
-runners += {'diagrams': [files(
+tool_tests += files(
   'causality_test.cpp',
   'cdf_test.cpp',
   'crowded_labels_test.cpp',
@@ -24,4 +24,4 @@ runners += {'diagrams': [files(
   'trace_reader_test.cpp',
   'views_test.cpp',
   'waits_test.cpp',
-), [tools_dep]]}
+)

@@ -10,12 +10,13 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/render/traffic/wire.hpp"
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/requests/identifiers.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 
-namespace orrery::diagrams::requests {
+namespace orrery::diagrams::requests::requests_test {
 namespace {
 
 using traffic::tests::HandmadeRun;
@@ -182,7 +183,7 @@ TEST_CASE("a window, a set of nodes and a limit on messages override the choice"
   CHECK_THROWS_AS((void)requests_figure(run, {.nodes = {"dv"}}), std::invalid_argument);
 }
 
-TEST_CASE("the space-time view shows requests, unless packets are asked for") {
+TEST_CASE("the space-time view shows requests, unless packets are asked for" * tier::slow()) {
   const HandmadeRun run = deposits("d-17");
   CHECK(texts_with(requests_figure(run, {.to = 10 * ms}, "space-time"), "RPUSH ledger d-0") == 1);
   CHECK(texts_with(requests_figure(run, {.to = 10 * ms, .packets = true}, "space-time"), "RPUSH") == 0);
@@ -213,4 +214,4 @@ TEST_CASE("a part of a version, an address or a fraction is not an identifier") 
   CHECK(candidates_in("the balance is 12.50").back() == Words{"12.50"});
 }
 
-}  // namespace orrery::diagrams::requests
+}  // namespace orrery::diagrams::requests::requests_test

@@ -18,7 +18,7 @@ import xml.etree.ElementTree as ElementTree
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TESTS / "layout"))
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 UPDATE = "--update" in sys.argv
@@ -157,6 +157,7 @@ class Show(unittest.TestCase):
                 self.assertIn("show", self.orrery("draw", CASES / "minority.json", "--show", entry, "-o",
                                                   self.directory / "d.svg", statuses=(2,)))
 
+    @slow
     def test_every_view_of_a_run_has_every_entry(self):
         for view in ("sequence", "space-time", "timeline", "lock", "history", "states", "links", "performance",
                      "storyboard"):
@@ -185,6 +186,7 @@ class Show(unittest.TestCase):
     def test_the_note_is_drawn(self):
         self.assertIn("One sentence.", self.slide("watchdog.json", "--set", "draw.note=One sentence.").texts)
 
+    @components
     def test_another_failure_gets_its_own_diagram(self):
         slide = self.slide("two-primaries.json#no-fencing", "--set", 'draw.show=["FencingEnded: Fenced"]')
         self.assertIn("VIOLATED", slide.text)
@@ -211,6 +213,7 @@ class Show(unittest.TestCase):
     def test_logs_stand_beside_the_refusals(self):
         self.assertRegex(self.slide("backtrack.json").text, "rejected.*1 1 2 2 3 3|1 1 2 2 3 3.*rejected")
 
+    @components
     def test_each_failed_check_before_the_decision_is_drawn(self):
         self.assertIn("health check failed 2 times", self.slide("probe-gap.json").texts)
 
@@ -228,6 +231,7 @@ class Show(unittest.TestCase):
         self.assertEqual([re.search(r"\d (Zero|One|Two|Three)", each.text)[0] for each in frames],
                          ["1 Zero", "2 One", "3 Two", "4 Three"])
 
+    @components
     def test_two_primaries(self):
         text = self.slides("two-primaries.json")[0].text
         self.assertIn("both primary", text)
@@ -245,6 +249,7 @@ class Show(unittest.TestCase):
         self.assertNotIn("disk_rot", text)
         self.assertRegex(self.slide("scenarios/raft/lost-fsync.json#lying").text, "1 fsync lies on.*n1, n2, n3 crash")
 
+    @components
     def test_shipped_lessons(self):
         names = set()
         for target, show in lessons():

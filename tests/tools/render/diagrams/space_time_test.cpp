@@ -8,6 +8,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/render/diagrams/space_time_marks.hpp"
 #include "tools/render/events/run_model.hpp"
 
@@ -47,7 +48,7 @@ TEST_CASE("equal arguments give equal bytes") {
   }
 }
 
-TEST_CASE("no two labels overlap, and none leaves the page") {
+TEST_CASE("no two labels overlap, and none leaves the page" * tier::slow()) {
   std::vector<TraceFile> traces{tests::trace("work_queue.jsonl"), tests::trace("election.jsonl")};
   for (const std::size_t nodes : {2U, 3U, 5U, 7U, 12U})
     traces.push_back(tests::heartbeats(nodes, 2'000 * kMs, true, 500 * kMs));

@@ -17,7 +17,7 @@ import xml.etree.ElementTree as ElementTree
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TESTS / "layout"))
-from unittest_summary import nightly, run_and_summarise  # noqa: E402
+from unittest_summary import components, nightly, run_and_summarise  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SVG = "{http://www.w3.org/2000/svg}"
@@ -90,6 +90,7 @@ class SummaryAgainstSvg(unittest.TestCase):
         self.assertEqual(diagram.lines_without_text([*lines, (10**15, "n1 is rebuilt")]), ["n1 is rebuilt"])
         self.assertNotEqual(diagram.lines_without_text([(lines[-1][0], "n1 is rebuilt")] * 50), [])
 
+    @components
     def test_a_failure_has_the_same_events_in_both(self):
         lines, diagram = self.run_and_draw(TESTS / "data/scenarios/minimized/cluster.ejection_cut_short.json")
         self.assertIn("n1 ejects b1 as an outlier", [text for _, text in lines])
@@ -97,6 +98,7 @@ class SummaryAgainstSvg(unittest.TestCase):
         for words in ("backend ejected", "readmitted"):
             self.assertIn(words, diagram.words)
 
+    @components
     def test_a_failure_shows_the_count_that_is_wrong(self):
         _, diagram = self.run_and_draw(TESTS / "data/scenarios/minimized/cluster.active_kept_on_error.json")
         self.assertIn("ends timeout 1 active", diagram.words)

@@ -155,6 +155,7 @@ class SvgAgainstTrace(unittest.TestCase):
         trace.records.append({"k": "violation", "events": [10**9]})
         self.assertEqual(missing_citations(page, trace), ["the cited event 1000000000 is not drawn"])
 
+    @slow
     def test_late_and_lost_messages(self):
         for name in ("late-vote", "rejoin", "redlock"):
             self.check(TESTS / f"data/diagrams/cases/{name}.json",

@@ -9,6 +9,7 @@
 
 #include "tests/tools/render/diagrams/lane_scenes.hpp"
 #include "tests/tools/render/diagrams/traces.hpp"
+#include "tools/engine/fuzz/reproduction.hpp"
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/scene/asked.hpp"
 #include "tools/render/events/intervals.hpp"
@@ -21,6 +22,10 @@ using tests::has;
 using tests::occurrences;
 
 constexpr TraceTime kMs = 1'000'000;
+
+TEST_CASE("saved failures know which views need many runs") {
+  for (const View& view : views()) CHECK(tools::is_view_of_many_runs(view.name) == (view.plot != nullptr));
+}
 
 TEST_CASE("each view gives the same bytes twice, and no text overlaps another") {
   for (const char* view : {"timeline", "history", "load", "links", "lock"}) {

@@ -1,6 +1,6 @@
-runners += {'exports': [files(
+tool_tests += files(
   'gnuplot_test.cpp',
   'mermaid_test.cpp',
   'perfetto_test.cpp',
   'shiviz_test.cpp',
-), [tools_dep]]}
+)

@@ -14,7 +14,7 @@
 #include "tools/render/traffic/payload_text.hpp"
 #include "tools/render/traffic/stream_reader.hpp"
 
-namespace orrery::traffic::tests {
+namespace orrery::traffic::tests::decoders_test {
 namespace {
 
 using namespace std::string_literals;
@@ -173,4 +173,4 @@ TEST_CASE("a dialogue with any one byte changed still gives printable text") {
   CHECK(checked > 1000);
 }
 
-}  // namespace orrery::traffic::tests
+}  // namespace orrery::traffic::tests::decoders_test

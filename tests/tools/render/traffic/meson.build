@@ -1,4 +1,4 @@
-runners += {'decoders': [files(
+tool_tests += files(
   'decoders_test.cpp',
   'messages_test.cpp',
-), [tools_dep]]}
+)

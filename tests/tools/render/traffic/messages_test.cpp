@@ -8,7 +8,7 @@
 
 #include "tests/tools/render/traffic/wire.hpp"
 
-namespace orrery::traffic::tests {
+namespace orrery::traffic::tests::messages_test {
 namespace {
 
 constexpr HandmadeRun::Connection to_db{HandmadeRun::api, HandmadeRun::db, 1};
@@ -79,4 +79,4 @@ TEST_CASE("a binary payload is read from its hexadecimal copy, and fields of the
   CHECK(messages_of(packets).size() == 1);
 }
 
-}  // namespace orrery::traffic::tests
+}  // namespace orrery::traffic::tests::messages_test

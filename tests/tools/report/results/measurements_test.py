@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise, slow  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SECOND = 10**9
@@ -124,6 +124,7 @@ class AgainstTheTrace(ScenarioTest):
         self.check("raft.leader_changes", [len(trace.facts("BecameLeader"))])
         self.assertEqual(self.unchecked, {})
 
+    @slow
     def test_every_kind_of_lock_whose_holder_crashes_is_isolated_and_pauses(self):
         faults = [{"from": f"{at}s", "when": "fact HoldBegan", verb: "trigger", "for": "6s"}
                   for at, verb in ((3, "crash"), (13, "isolate"), (23, "pause"))]
@@ -146,6 +147,7 @@ class AgainstTheTrace(ScenarioTest):
             "faults": [{"when": "fact HoldBegan", "pause": "trigger", "for": "1s"}]})
         self.assertEqual(result["stats"]["lock.takeover.count"], 0)
 
+    @components
     def test_a_cluster_with_lossy_health_checks(self):
         trace = self.run_traced({
             "name": "t", "duration": "90s", "network": {"loss": 0.02}, "expect": "any",
@@ -160,6 +162,7 @@ class AgainstTheTrace(ScenarioTest):
         self.check("cluster.false_suspicions", [sum(r not in true for r in down)])
         self.assertEqual(self.unchecked, {})
 
+    @components
     def test_a_failover_of_a_partitioned_primary(self):
         trace = self.run_traced({
             "name": "t", "duration": "40s", "system": {"kind": "failover", "replication": "async", "fencing": "none"},
@@ -185,6 +188,7 @@ class AgainstTheTrace(ScenarioTest):
         self.check("hashing.load_max_over_fair", [millionths(r["body"]["max_over_fair"])
                                                   for r in trace.facts("KeysPlaced")])
 
+    @components
     def test_heartbeats(self):
         trace = self.run_traced({"name": "t", "duration": "60s", "system": {"kind": "heartbeats"}, "expect": "any",
                                  "network": {"loss": 0.3}, "faults": [{"at": "20s", "crash": "n1", "for": "20s"}]})
@@ -195,6 +199,7 @@ class AgainstTheTrace(ScenarioTest):
         self.check("heartbeats.mistakes", [len(suspicions) - len(true)])
         self.check("heartbeats.suspicion_duration", trace.spans("Suspected", "Trusted", "subject"))
 
+    @components
     def test_swim(self):
         trace = self.run_traced({"name": "t", "duration": "60s", "system": {"kind": "swim"}, "expect": "any",
                                  "network": {"loss": 0.2}, "faults": [{"at": "20s", "crash": "n1", "permanent": True}]})
@@ -280,6 +285,7 @@ class BadSystemsDoNotLookGood(ScenarioTest):
         self.assertEqual(result["limits"][0]["state"], "unchecked")
         self.assertIn("limit:lock.takeover.max", [each["id"] for each in result["doubts"]])
 
+    @components
     def test_a_failure_that_nobody_detects_misses_the_limit_on_detection(self):
         scenario = {"name": "t", "duration": "60s", "system": {"kind": "heartbeats", "timeout": "20s"}, "runs": 2,
                     "faults": [{"at": "10s", "crash": "n1", "for": "15s"}],
@@ -287,6 +293,7 @@ class BadSystemsDoNotLookGood(ScenarioTest):
         for command in (("run",), ("fuzz", "--seeds", "2")):
             self.assertRegex(self.orrery(command[0], scenario, *command[1:], statuses=(1,)), r"violated .* >15s .* NO")
 
+    @components
     def test_a_backend_that_is_marked_down_already_does_not_fail_unnoticed(self):
         result, = self.results("run", {
             "name": "t", "duration": "20s", "system": {"kind": "cluster", "health": {"unhealthy": 1}},

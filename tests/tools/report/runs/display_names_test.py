@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 PASSED, BAD_INPUT = 0, 2
@@ -58,6 +58,7 @@ class NamesTest(ScenarioTest):
         self.assertRegex(self.orrery("run", "test.json"), "the link between 北京 and 上海 is cut")
         self.assertIn("Zoë", self.draw("--as", "shiviz"))
 
+    @components
     def test_the_loader_and_the_schema_agree_on_names(self):
         pattern = json.loads(self.orrery("schema"))["definitions"]["name"]["pattern"]
         valid = ["Москва_1", "दिल्ली", "サーバー", "𠮷", "_a"]
@@ -67,6 +68,7 @@ class NamesTest(ScenarioTest):
                 self.orrery("validate", "test.json", status=PASSED if name in valid else BAD_INPUT)
                 self.assertEqual(bool(re.match(pattern, name)), name in valid)
 
+    @components
     def test_no_enum_of_the_schema_has_duplicates(self):
         def check(schema):
             values = schema.get("enum", [])
@@ -94,6 +96,7 @@ class PresentationTest(ScenarioTest):
                 self.assertIn("X9", text)
                 self.assertNotRegex(text, r"\b(S1|RequestVote|leader T2)\b")
 
+    @components
     def test_views_still_find_the_nodes_that_facts_name(self):
         self.use("ring-leave")
         self.assertIn("leave 10.0.0.3:6379", self.draw("--view", "ring", "--rename", "C=10.0.0.3:6379"))
@@ -116,6 +119,7 @@ class PresentationTest(ScenarioTest):
     def test_a_shiviz_host_has_no_spaces(self):
         self.assertRegex(self.draw("--as", "shiviz", "--rename", "S1=Node 1"), r'\nNode_1 \d+ \w+ \{"Node_1":')
 
+    @slow
     def test_hide(self):
         for word, text in (("S3", "S3"), ("RequestVote*", "vote T1"), ("heartbeat", "heartbeat T"),
                            ("Committed", "commit 1")):
@@ -155,6 +159,7 @@ class PresentationTest(ScenarioTest):
 
 
 class WordingTest(ScenarioTest):
+    @components
     def test_a_balanced_request_shows_its_command(self):
         self.use("ejected-backend")
         self.assertIn("put k10 12.0", self.labels("BalancedRequest") & self.labels("Serve"))

@@ -15,7 +15,7 @@ import unittest
 sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TESTS / "layout"))
-from unittest_summary import run_and_summarise, slow  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 LESSONS = TESTS / "data/scenarios/views"
@@ -58,6 +58,7 @@ class DiagramTest(unittest.TestCase):
 
 
 class Lessons(DiagramTest):
+    @components
     def test_a_new_primary_shows_the_write_that_it_lacks(self):
         text = self.assert_shows(LESSONS / "lost-async-write.json", "lacks n1's log entry 3 (put x 2)", "get x: 1")
         self.assertNotIn("vote", text)
@@ -81,29 +82,36 @@ class Lessons(DiagramTest):
     def test_grants_of_different_modes_say_so(self):
         self.assert_shows(LESSONS / "shared-lock.json", "ann, shared", "bob, exclusive")
 
+    @components
     def test_thresholds_come_with_the_average_that_they_apply_to(self):
         self.assert_shows(LESSONS / "memory-restart.json", "its moving average")
 
+    @components
     def test_a_backend_that_fails_without_a_fault_is_named(self):
         file = LESSONS / "failing-backend.json"
         self.assert_shows(file, "|b2|", f'|replies "error" {self.statistic(file, "web.ops.fail")} times|')
 
+    @components
     def test_a_retry_storm_shows_the_load(self):
         self.assert_shows(LESSONS / "retry-storm.json", "load web 250/s", "load with retries")
 
+    @components
     def test_the_phases_of_a_failover_are_the_statistics_of_the_run(self):
         file = LESSONS / "failover-phases.json"
         phases = {"detect": "detection_of_crash", "elect": "election", "fence": "fencing", "catch up": "catch_up"}
         self.assert_shows(file, *(f'{phase} {self.statistic(file, f"failover.{name}.max_ns") / 1e6:.0f} ms'
                                   for phase, name in phases.items()))
 
+    @components
     def test_failed_attempts_are_no_part_of_a_later_phase(self):
         text = self.assert_shows(LESSONS / "fencing-retries.json", "failed attempts 2.", "fence failed")
         self.assertRegex(text, r"agree \d+ ms")
 
+    @components
     def test_each_of_two_failovers_has_its_rows(self):
         self.assert_shows(LESSONS / "two-failovers.json", " n1 as|", " n2 as|")
 
+    @components
     def test_two_primaries_are_no_downtime(self):
         file = LESSONS / "split-brain.json"
         lost = self.statistic(file, "failover.lost_writes")
@@ -111,6 +119,7 @@ class Lessons(DiagramTest):
                                  f"discards {lost} acknowledged writes")
         self.assertNotIn("downtime", text)
 
+    @components
     def test_a_crash_of_monitors_is_no_downtime(self):
         file = LESSONS / "late-quorum.json"
         self.assert_shows(file, "detect 3.4 s", "|n1 crashes|",
@@ -126,9 +135,11 @@ class Lessons(DiagramTest):
         self.assert_shows(LESSONS / "lock-server-restart.json", "grants nothing")
         self.assertEqual(self.description().count("L granted to ann"), 1)
 
+    @components
     def test_a_rare_decision_is_not_crowded_out(self):
         self.assert_shows(LESSONS / "flapping-backend.json", "|suppressed|", "share of requests")
 
+    @components
     def test_an_operator_s_commands_are_marked_and_not_counted(self):
         file = LESSONS / "drained-backend.json"
         self.assert_shows(file, "leave b2", "join b2", f'|{self.statistic(file, "w.ops.ok")} ok|')
@@ -136,12 +147,15 @@ class Lessons(DiagramTest):
     def test_the_grants_of_a_semaphore_do_not_cover_each_other(self):
         self.assert_shows(LESSONS / "semaphore.json", "granted to ann", "granted to bob", "granted to cat")
 
+    @components
     def test_single_lost_heartbeats_are_marked(self):
         self.assert_shows(LESSONS / "lost-heartbeats.json", "its message is lost")
 
+    @components
     def test_a_member_that_left_does_not_look_like_one(self):
         self.assert_shows(LESSONS / "leave-and-crash.json", "(no member)")
 
+    @components
     def test_redirected_requests_are_no_share_of_the_work(self):
         self.assertNotIn("share", self.assert_shows(LESSONS / "stalled-by-replica.json", "in-sync set is now 2"))
 
@@ -155,9 +169,11 @@ class Lessons(DiagramTest):
         self.slides(TESTS.parent / "scenarios/locking/lease-failover.json#waits-for-the-replica")
         self.assertEqual(self.description().count("L granted to c1"), 2)
 
+    @components
     def test_a_failover_has_only_the_phases_of_its_own_shard(self):
         self.assert_shows(LESSONS / "two-shards-fail.json", "fence 404 ms")
 
+    @components
     def test_a_failback_is_downtime_too(self):
         self.assert_shows(LESSONS / "failback.json", "|853 ms total|", "|14 ms|")
 
@@ -180,6 +196,7 @@ class Lessons(DiagramTest):
     def test_the_summary_spells_an_operation_as_the_scenario_does(self):
         self.assertIn("`weight ash 2`", self.orrery("run", LESSONS / "weight-change.json"))
 
+    @components
     def test_a_count_is_not_taken_for_a_log_index(self):
         file = LESSONS / "two-writes-lost.json"
         self.assert_shows(file, "entries 2 to 3 (put x 1, put x 2)")
@@ -187,21 +204,26 @@ class Lessons(DiagramTest):
 
 
 class Failures(DiagramTest):
+    @components
     def test_a_liveness_failure_shows_where_the_system_is_stuck(self):
         text = self.assert_shows(FAILURES / "cluster.refusal_leaks_server.json", "rejected: overloaded")
         self.assertRegex(text, r"busy \d{3} →")
 
+    @components
     def test_conflicting_transactions_show_all_their_requests(self):
         self.assert_shows(FAILURES / "transactions.reads_not_validated.json", "commit T2", "|read k2", "commit T1")
 
+    @components
     def test_both_of_two_conflicting_facts_are_shown(self):
         self.orrery("draw", FAILURES / "failover.epoch_reused.json", "--size", "slide", "-o", "a.svg")
         description = (self.directory / "a.svg").read_text(encoding="utf-8")
         self.assertRegex(description, r"(?s)m1 votes for m2 in epoch 1.*m1 votes for m1 in epoch 1")
 
+    @components
     def test_a_checker_names_an_event_by_its_time(self):
         self.assert_shows(FAILURES / "failover.one_round_shipped.json", "at 203ms", "|0.203|", "beat timer")
 
+    @components
     def test_a_checker_names_an_event_by_its_number(self):
         self.orrery("run", FAILURES / "cluster.refusal_leaks_server.json", "--trace", "t.jsonl")
         trace = self.directory / "t.jsonl"
@@ -213,6 +235,7 @@ class Failures(DiagramTest):
         trace.write_text("".join(json.dumps(each) + "\n" for each in records), encoding="utf-8")
         self.assertIn(time, self.slides(trace))
 
+    @components
     def test_printed_messages_have_the_names_of_nodes(self):
         self.assertNotRegex(self.assert_shows(FAILURES / "failover.votes_before_disk.json", "voted_for"), r": #\d")
 
@@ -248,6 +271,7 @@ class IgnoredOptions(DiagramTest):
         file.write_text(json.dumps({"name": "Raft", "duration": "1s", "system": {"kind": "raft", "nodes": 3}, **keys}))
         return file
 
+    @slow
     def test_a_message_limit_applies_even_if_it_equals_the_default(self):
         file = self.raft(duration="500ms")
         self.assertLess(self.statistic(file, "messages.sent"), 60)
@@ -260,6 +284,7 @@ class IgnoredOptions(DiagramTest):
                 self.assertIn(file.name, self.slides(file))
                 self.assertNotIn(file.name, self.slides(file, "--footer", "off"))
 
+    @components
     def test_a_lesson_says_why_its_view_is_missing(self):
         self.orrery("catalogue", self.raft(draw={"view": "ring"}), "-o", "site")
         self.assertIn("needs a hash ring", (self.directory / "site/three.html").read_text(encoding="utf-8"))
@@ -298,6 +323,7 @@ class UnexpectedRuns(DiagramTest):
 
 
 class Exercises(DiagramTest):
+    @slow
     def test_a_ring_can_be_drawn_for_an_answer_that_follows_a_violation(self):
         scenario = TESTS.parent / "scenarios/hashing/rebalance-during-writes.json#lets-go-too-soon"
         self.orrery("catalogue", scenario, "--for", "lecturers", "-o", "site")

@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from unittest_summary import run_and_summarise, slow  # noqa: E402
+from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 PASSED, FAILED, BAD_INPUT, NONDETERMINISM = 0, 1, 2, 3
@@ -71,6 +71,7 @@ class RunFilesTest(unittest.TestCase):
                 done = next(each for each in tries if each.returncode == NONDETERMINISM)
                 self.assertRegex(done.stderr, r"two runs differ.*\nfirst difference: .* of n1 in event \d+")
 
+    @components
     def test_the_log_grows_while_the_run_goes_on(self):
         self.write_scenario("echo started; while sleep 1; do :; done", duration="1000h")
         with subprocess.Popen([ORRERY, "run", "test.json", "--log", self.log, "--trace", "run.jsonl"],
@@ -89,6 +90,7 @@ class RunFilesTest(unittest.TestCase):
         self.assertEqual(self.run_scenario("--log", self.log).returncode, BAD_INPUT)
         self.assertEqual(self.log.read_text(), "earlier")
 
+    @components
     def test_a_pattern_matches_late_in_a_long_line(self):
         self.write_scenario("printf '%5000s became leader at term 7\\n' x; sleep 5", leader=r"leader at term (\d+)")
         self.assertIn("n1 is leader", self.run_scenario().stdout)

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/sdk/testing/support.hpp"
 #include "tools/sdk/built_in/replica.hpp"
 
@@ -71,7 +72,7 @@ TEST_CASE_FIXTURE(Fixture, "a property can read the servers' state machines") {
   CHECK(test.fuzz({.seeds = 5, .shrink_time = 0s}).violated == "small");
 }
 
-TEST_CASE_FIXTURE(Fixture, "a state machine that is not deterministic is caught") {
+TEST_CASE_FIXTURE(Fixture, "a state machine that is not deterministic is caught" * tier::slow()) {
   const Report report = replicate<Salted>(test).fuzz({.seeds = 5, .shrink_time = 2s});
   CHECK(report.violated == "state_machine.deterministic");
   CHECK(text_of(report) == Contains("in another state"));

@@ -2,6 +2,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/sdk/testing/support.hpp"
 
 namespace orrery::testing::callbacks {
@@ -92,7 +93,7 @@ TEST_CASE_FIXTURE(Fixture, "bytes are shown in hexadecimal, or with their type's
   CHECK(text_of(report) == Contains("`a packet of 3`"));
 }
 
-TEST_CASE_FIXTURE(Fixture, "a report folds repeated steps") {
+TEST_CASE_FIXTURE(Fixture, "a report folds repeated steps" * tier::slow()) {
   test.always("none", [](Seen) { return false; }).node("a", [](Node& node) -> Task<> {
     for (int i = 0; i < 50; ++i) co_await node.sleep(1ms);
     node.observe(Seen{});

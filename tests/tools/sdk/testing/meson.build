@@ -1,4 +1,4 @@
-runners += {'testing': [files(
+library_tests += files(
   'agreement_test.cpp',
   'built_in_test.cpp',
   'c_library_test.cpp',
@@ -11,7 +11,7 @@ runners += {'testing': [files(
   'records_test.cpp',
   'user_code_test.cpp',
   'variation_test.cpp',
-), [tools_dep]]}
+)
 
 # Whole programs, as users write them. gdb needs the sample's debug information.
 as_users_build = {'include_directories': [root_include, include_directories('../../../../tools/sdk/include')],

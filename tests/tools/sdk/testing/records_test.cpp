@@ -6,7 +6,7 @@
 #include "tests/tools/sdk/testing/support.hpp"
 #include "tools/base/input/files.hpp"
 
-namespace orrery::testing {
+namespace orrery::testing::records_test {
 namespace {
 
 struct SavedVote {
@@ -88,4 +88,4 @@ TEST_CASE_FIXTURE(Fixture, "a specification that is unknown, or that gets no rec
   CHECK(test.conforms_to("paxos").run().text.find("expected one of raft, lock, ring") != std::string::npos);
 }
 
-}  // namespace orrery::testing
+}  // namespace orrery::testing::records_test

@@ -109,7 +109,7 @@ TEST_CASE("labs: the Python solution gets full points and the starter code none"
 
 TEST_CASE("labs: the same holds for the first seed of each stage" * tier::slow()) { check_python_solutions("1"); }
 
-TEST_CASE("labs: the Python solution passes the first seed of the first stage") {
+TEST_CASE("labs: the Python solution passes the first seed of the first stage" * tier::slow()) {
   NEEDS(need::seccomp());
   for (const std::string& lab : labs::lab_names()) {
     const Json grade = Course(lab).grades({"solutions/python"}, {"--stage", "1", "--seeds", "1"}).at(0);

@@ -1,3 +1,6 @@
 if has_programs
-  runners += {'grader': [files('grader_test.cpp'), [tools_dep]], 'labs': [files('labs_test.cpp'), [tools_dep]]}
+  component_tool_tests += files(
+    'grader_test.cpp',
+    'labs_test.cpp',
+  )
 endif

@@ -12,6 +12,7 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/support/tiers.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/input/files.hpp"
@@ -388,7 +389,7 @@ TEST_CASE("a rebuild draws only what changed and leaves the other files untouche
         before.at("figures/plain-run-history.svg"));
 }
 
-TEST_CASE("an interrupted catalog build writes no partial site and resumes where it stopped") {
+TEST_CASE("an interrupted catalog build writes no partial site and resumes where it stopped" * tier::slow()) {
   const Folder folder;
   for (const char* name : {"a", "b", "c", "d"}) folder.write(fmt::format("lessons/{}.json", name), echo_scenario);
   const auto make = [&] { return orrery({"catalogue", folder.at("lessons"), "-o", folder.at("site"), "--jobs", "1"}); };
@@ -539,7 +540,7 @@ TEST_CASE("files that the catalog did not create are left alone") {
   CHECK_FALSE(folder.has("site.part"));
 }
 
-TEST_CASE("a diagram that ends before the violation is not taken for nondeterminism") {
+TEST_CASE("a diagram that ends before the violation is not taken for nondeterminism" * tier::slow()) {
   const Folder folder;
   const Ran ran = orrery({"catalogue", "scenarios/locking/redlock-wall-clocks-chaos.json", "-o", folder.at("site")});
   CHECK_MESSAGE(ran.status == 0, ran.err);

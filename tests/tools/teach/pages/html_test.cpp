@@ -5,6 +5,8 @@
 
 #include <doctest/doctest.h>
 
+namespace pages_html_test {
+
 using orrery::tools::alt_html;
 
 TEST_CASE("a diagram's description is short enough for a screen reader") {
@@ -20,3 +22,5 @@ TEST_CASE("a diagram's description is short enough for a screen reader") {
   for (int i = 0; i < 1000; ++i) unbroken += "é";
   CHECK(alt_html(unbroken) == std::string(999, 'x') + " ...");
 }
+
+}  // namespace pages_html_test

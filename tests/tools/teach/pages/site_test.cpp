@@ -9,12 +9,13 @@
 
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/load.hpp"
+#include "tests/support/tiers.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/render/diagrams/draw.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/report/runs/load_sieve.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/load_sieve.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 #include "tools/teach/pages/light_svg.hpp"
 #include "tools/teach/pages/told_text.hpp"
 
@@ -85,7 +86,7 @@ std::vector<double> loads_in(const trace::TraceFile& trace) {
   return loads;
 }
 
-TEST_CASE("a filtered run shows the same load in a fraction of the lines") {
+TEST_CASE("a filtered run shows the same load in a fraction of the lines" * tier::slow()) {
   const std::string file = "scenarios/cluster/slow-not-dead.json";
   scenario::LoadOptions options;
   options.variant = "checks-only";

@@ -11,7 +11,7 @@
 #include "tests/tools/program.hpp"
 #include "tests/tools/render/diagrams/page_check.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/report/runs/drawn_run.hpp"
+#include "tools/report/diagrams/drawn_run.hpp"
 #include "tools/teach/pages/courses.hpp"
 #include "tools/teach/pages/lesson_slides.hpp"
 #include "tools/teach/pages/sheet_pictures.hpp"

@@ -1,5 +1,4 @@
-runners += {'web': [files(
-  '../../../sim/scenario/desk_system.cpp',
+component_tool_tests += files(
   'play_test.cpp',
   'session_test.cpp',
-), [tools_dep, web_core_dep]]}
+)

@@ -12,7 +12,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/render/html/web_page.hpp"
 
-namespace orrery::tools {
+namespace orrery::tools::play_test {
 
 constexpr const char* built_page = "build-web/orrery.html";
 
@@ -110,4 +110,4 @@ TEST_CASE("a site and a failing campaign's directory hold one copy of the page a
   CHECK(failing.out.find("  page        " + folder.at("out") + "/raft.never_commit") != std::string::npos);
 }
 
-}  // namespace orrery::tools
+}  // namespace orrery::tools::play_test

@@ -14,7 +14,7 @@
 #include "sim/scenario/load.hpp"
 #include "tests/sim/scenario/desk_system.hpp"
 
-namespace orrery::web {
+namespace orrery::web::session_test {
 namespace {
 
 std::string text_of(const char* path) {
@@ -316,4 +316,4 @@ TEST_CASE("a request that cannot be answered gets an explanation") {
   CHECK(wrong["error"].get<std::string>().find("did you mean \"raft\"") != std::string::npos);
 }
 
-}  // namespace orrery::web
+}  // namespace orrery::web::session_test

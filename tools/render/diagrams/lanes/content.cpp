@@ -8,6 +8,8 @@
 #include <tuple>
 #include <utility>
 
+#include "algorithms/process/sorting.hpp"
+
 namespace orrery::diagrams::lane_engine {
 
 namespace {
@@ -126,7 +128,7 @@ std::vector<std::vector<LaneEvent>> events_by_lane(const LanePanel& panel) {
     events[arrow.from].push_back({arrow.sent, none, true});
     if (arrow.fate == Fate::delivered) events[arrow.to].push_back({arrow.ended, index});
   }
-  for (std::vector<LaneEvent>& lane : events) std::ranges::stable_sort(lane, {}, &LaneEvent::at);
+  for (std::vector<LaneEvent>& lane : events) sort_stably(lane, {}, &LaneEvent::at);
   return events;
 }
 
@@ -145,7 +147,7 @@ std::vector<Bundle> bundles_of(const LanePanel& panel) {
   };
   std::vector<Index> order(arrows.size());
   std::iota(order.begin(), order.end(), Index{0});
-  std::ranges::stable_sort(order, {}, [&](Index arrow) { return arrows[arrow].sent; });
+  sort_stably(order, {}, [&](Index arrow) { return arrows[arrow].sent; });
   constexpr std::size_t bundle_size_max = 64;  // each member is compared with all others
   using Latest = std::map<std::tuple<std::string_view, Style, Index>, std::size_t>;  // by label and lane
   Latest by_sender;

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <set>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/lanes/labels.hpp"
 #include "tools/render/diagrams/lanes/lane_places.hpp"
 #include "tools/render/diagrams/lanes/time_places.hpp"
@@ -42,9 +43,9 @@ std::string alt_text(const Sheet& sheet) {
          arrow.fate == Fate::lost && sheet.is_revealed(arrow.ended.time)},
         times.arrows[i]);
   }
-  std::ranges::stable_sort(sentences, {}, [](const Sentence& each) { return each.mark->detail; });
+  sort_stably(sentences, {}, [](const Sentence& each) { return each.mark->detail; });
   if (sentences.size() > sentences_max) sentences.erase(sentences.begin() + sentences_max, sentences.end());
-  std::ranges::stable_sort(sentences, {}, &Sentence::at);
+  sort_stably(sentences, {}, &Sentence::at);
   std::vector<std::string> texts;
   for (const Sentence& each : sentences) {
     std::string& text = texts.emplace_back(each.lane == none ? "" : panel.lanes[each.lane].name.text);
@@ -110,8 +111,8 @@ std::vector<Index> lanes_that_fit(const LanePanel& panel, const std::vector<doub
   const std::vector<std::size_t> details = lane_details(panel);
   std::vector<Index> lanes(panel.lanes.size());
   std::iota(lanes.begin(), lanes.end(), Index{0});
-  std::ranges::stable_sort(
-      lanes, {}, [&](Index lane) { return details[lane] == required ? required : panel.lanes[lane].name.detail; });
+  sort_stably(lanes, {},
+              [&](Index lane) { return details[lane] == required ? required : panel.lanes[lane].name.detail; });
   const auto is_optional = [&](Index lane) {
     return details[lane] != required && panel.lanes[lane].name.detail != required;
   };

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 #include "tools/render/events/text.hpp"
 
@@ -30,9 +31,9 @@ std::vector<TextBlock> shapes_of(const Label& label) {
   // still, because a tall label reaches the next lane.
   constexpr double bar_length_min = 30;
   if (!label.mark.short_text.empty())
-    std::ranges::stable_sort(shapes, {}, [](const TextBlock& shape) { return shape.lines.size(); });
+    sort_stably(shapes, {}, [](const TextBlock& shape) { return shape.lines.size(); });
   else if (const double length = label.targets.front().width(); length >= bar_length_min)
-    std::ranges::stable_sort(shapes, {}, [&](const TextBlock& shape) { return shape.width > 2 * length; });
+    sort_stably(shapes, {}, [&](const TextBlock& shape) { return shape.width > 2 * length; });
   return shapes;
 }
 
@@ -144,7 +145,7 @@ void write_cells(Canvas& canvas, const std::string& terms, const Rect& rect, con
 
 LabelOutcome place_labels(Sheet& sheet) {
   std::erase_if(sheet.labels, [](const Label& label) { return label.mark.text.empty() && !label.mark.is_numbered; });
-  std::ranges::stable_sort(sheet.labels, {}, [](const Label& label) {
+  sort_stably(sheet.labels, {}, [](const Label& label) {
     return std::tuple(label.mark.detail, !label.mark.is_numbered, !label.mark.is_highlighted);
   });
   LabelOutcome outcome;

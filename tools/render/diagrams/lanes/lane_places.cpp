@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 
 namespace orrery::diagrams::lane_engine {
@@ -23,7 +24,7 @@ double sum_of(const std::vector<double>& sizes) { return std::accumulate(sizes.b
 std::vector<std::size_t> levels_of(const std::vector<Range>& intervals) {
   std::vector<std::size_t> order(intervals.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_sort(order, {}, [&](std::size_t each) { return intervals[each].low; });
+  sort_stably(order, {}, [&](std::size_t each) { return intervals[each].low; });
   std::vector<std::size_t> levels(intervals.size());
   std::vector<double> ends;
   for (const std::size_t each : order) {
@@ -195,7 +196,7 @@ double place_header(const LanePanel& panel, const TimeAxis* axis, double space, 
   std::vector<Index> points;
   for (Index index = 0; index < panel.points.size(); ++index)
     if (panel.points[index].lane == none) points.push_back(index);
-  std::ranges::stable_sort(points, {}, [&](Index index) { return panel.points[index].at; });
+  sort_stably(points, {}, [&](Index index) { return panel.points[index].at; });
   std::vector<Range> labels(points.size());
   for (std::size_t i = 0; i < points.size() && axis != nullptr; ++i) {
     const PointMark& point = panel.points[points[i]];

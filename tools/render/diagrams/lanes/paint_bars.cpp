@@ -1,5 +1,6 @@
 // Paints bars and overlays. A bar holds its text in its widest part that nothing covers; if that is too short, the text
 // becomes a label like any other.
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/lanes/labels.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 
@@ -56,8 +57,7 @@ std::vector<std::vector<Cover>> covers_by_lane(const Sheet& sheet) {
   for (Index i = 0; i < sheet.panel.points.size(); ++i)
     if (const PointMark& point = sheet.panel.points[i]; point.lane != none && point.symbol != Symbol::text)
       covers[point.lane].push_back({Range::around(sheet.times.points[i], symbol_size(point.symbol))});
-  for (std::vector<Cover>& lane : covers)
-    std::ranges::stable_sort(lane, {}, [](const Cover& each) { return each.along.low; });
+  for (std::vector<Cover>& lane : covers) sort_stably(lane, {}, [](const Cover& each) { return each.along.low; });
   return covers;
 }
 

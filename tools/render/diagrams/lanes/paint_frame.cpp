@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/lanes/labels.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 #include "tools/render/events/text.hpp"
@@ -33,7 +34,7 @@ void paint_tints(Sheet& sheet) {
     else
       tints.push_back({&span.mark, across, along, span.lane == none});
   }
-  std::ranges::stable_sort(tints, {}, &Tint::is_strip);
+  sort_stably(tints, {}, &Tint::is_strip);
   for (const Tint& tint : tints) {
     const Theme& look = sheet.area.theme;
     const Color color = mixed_with_page(paint_of(tint.mark->style, look).line, tint.is_strip ? 40 : 15, look);

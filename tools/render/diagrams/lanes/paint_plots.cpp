@@ -1,5 +1,6 @@
 // Paints the lanes that have a value axis: the name and the key in a line above, the levels at the left, and the
 // series.
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/lanes/labels.hpp"
 
 namespace orrery::diagrams::lane_engine {
@@ -21,7 +22,7 @@ void paint_levels(Sheet& sheet, const ValueAxis& axis, Range plot) {
   const Theme& theme = sheet.area.theme;
   const Range along = sheet.times.along;
   std::vector<ValueAxis::Level> levels = axis.levels;
-  std::ranges::stable_sort(levels, {}, [](const auto& level) { return std::pair(!level.is_threshold, -level.value); });
+  sort_stably(levels, {}, [](const auto& level) { return std::pair(!level.is_threshold, -level.value); });
   std::vector<double> taken;
   sheet.shapes.set_classes("axis");
   for (const ValueAxis::Level& level : levels) {

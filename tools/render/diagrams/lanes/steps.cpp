@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "algorithms/process/sorting.hpp"
+
 namespace orrery::diagrams::lane_engine {
 
 namespace {
@@ -35,13 +37,13 @@ std::vector<Step> steps_of(const LanePanel& panel) {
   for (Index point = 0; point < panel.points.size(); ++point) steps.push_back({panel.points[point].at, point});
 
   std::vector<Bundle> bundles = bundles_of(panel);
-  std::ranges::stable_sort(bundles, {}, [&](const Bundle& bundle) { return arrows[bundle.back()].sent; });
+  sort_stably(bundles, {}, [&](const Bundle& bundle) { return arrows[bundle.back()].sent; });
   std::vector<bool> is_level(arrows.size());
   std::vector<Step> ends;
   for (Bundle& bundle : bundles) {
     Step shared{arrows[bundle.back()].sent};
     const bool is_broadcast = arrows[bundle.front()].from == arrows[bundle.back()].from;
-    std::ranges::stable_sort(bundle, {}, [&](Index arrow) { return arrows[arrow].ended; });
+    sort_stably(bundle, {}, [&](Index arrow) { return arrows[arrow].ended; });
     for (const Index index : bundle) {
       const ArrowMark& arrow = arrows[index];
       is_level[index] = can_be_level(arrow, shared.at, events, is_level);
@@ -57,7 +59,7 @@ std::vector<Step> steps_of(const LanePanel& panel) {
     if (!shared.sent.empty()) steps.push_back(std::move(shared));
   }
   steps.insert(steps.end(), ends.begin(), ends.end());
-  std::ranges::stable_sort(steps, {}, &Step::at);
+  sort_stably(steps, {}, &Step::at);
   return steps;
 }
 

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/lanes/lane_places.hpp"
 #include "tools/render/diagrams/lanes/row_packing.hpp"
 
@@ -77,7 +78,7 @@ class Strip {
     marks_.points.resize(panel.points.size());
     marks_.arrows.resize(panel.arrows.size());
     for (std::size_t i = 0; i < steps.size(); ++i) place_marks(panel, steps[i], positions_[i]);
-    for (std::vector<Stop>& lane : by_lane_) std::ranges::stable_sort(lane, {}, &Stop::at);
+    for (std::vector<Stop>& lane : by_lane_) sort_stably(lane, {}, &Stop::at);
     for (const SpanMark& span : panel.spans) {
       const Index lane = is_bar(span) ? span.lane : none;
       marks_.spans.push_back({position_on(lane, span.from), position_on(lane, span.to)});

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <utility>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {
@@ -29,8 +30,8 @@ std::vector<TimeSpan> merged(TimeSpan window, std::vector<TimeSpan> spans) {
     span.from = std::clamp(span.from, window.from, window.to);
     span.to = std::clamp(span.to, span.from, window.to);
   }
-  std::sort(spans.begin(), spans.end(),
-            [](const TimeSpan& a, const TimeSpan& b) { return a.from != b.from ? a.from < b.from : a.to < b.to; });
+  sort_stably(spans,
+              [](const TimeSpan& a, const TimeSpan& b) { return a.from != b.from ? a.from < b.from : a.to < b.to; });
   std::vector<TimeSpan> out{spans.front()};
   for (const TimeSpan& span : spans) {
     if (span.from <= out.back().to) {
@@ -67,7 +68,7 @@ Breaks break_gaps(const std::vector<TimeSpan>& busy, const AxisLimits& limits) {
   const auto gap_before = [&](std::size_t i) { return static_cast<double>(busy[i].from - busy[i - 1].to); };
   std::vector<std::size_t> longest(busy.size() - 1);
   std::iota(longest.begin(), longest.end(), std::size_t{1});
-  std::ranges::stable_sort(longest, std::greater{}, gap_before);
+  sort_stably(longest, std::greater{}, gap_before);
   auto scaled_ns = static_cast<double>(busy.back().to - busy.front().from);
   double length = limits.length_max;
   const auto scale = [&] { return std::min(limits.points_per_ns_max, length / std::max(scaled_ns, 1.0)); };

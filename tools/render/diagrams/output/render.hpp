@@ -4,18 +4,18 @@
 
 #include <cstddef>
 #include <functional>
-#include <stdexcept>
 #include <string>
 #include <vector>
 
+#include "tools/base/console/failure.hpp"
 #include "tools/render/diagrams/output/figure.hpp"
 
 namespace orrery::diagrams {
 
 // The diagram could not be written; what() says why and, if a program is missing, which package has it.
-class RenderError : public std::runtime_error {
+class RenderError : public tools::BadInput {
  public:
-  using std::runtime_error::runtime_error;
+  using BadInput::BadInput;
 };
 
 // Graphviz ran but rejected this diagram. Other diagrams can still be drawn.

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/requests/suspicion.hpp"
 #include "tools/render/diagrams/scene/asked.hpp"
 
@@ -189,7 +190,7 @@ class FocusChooser {
     constexpr double share_of_best = 0.75;
     const auto score = [&](std::size_t call) { return suspicion_.calls[call].score; };
     Indices ranked = calls_where([&](std::size_t i) { return score(i) > 0 && i != suspicion_.final_call; });
-    std::ranges::stable_sort(ranked, std::greater(), score);
+    sort_stably(ranked, std::greater(), score);
     const Indices all = calls_where([](std::size_t) { return true; });
     const bool has_violation = !model_.violations.empty();
     if (!ranked.empty()) add_cause(ranked.front());

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
 #include "tools/render/diagrams/requests/connections.hpp"
 #include "tools/render/diagrams/requests/suspicion.hpp"
@@ -299,7 +300,7 @@ class RequestMarks {
     }
     for (const PointMark& point : panel_.points)
       add(point.lane, point.symbol == Symbol::stop ? 0 : panel_.lanes.size());
-    std::ranges::stable_sort(lanes, {}, [&](Index lane) { return depths.at(lane); });
+    sort_stably(lanes, {}, [&](Index lane) { return depths.at(lane); });
     // The client that comes first in time is drawn next to the servers, and a final check on the outside.
     std::reverse(lanes.begin(), std::ranges::find_if(lanes, [&](Index lane) { return depths.at(lane) > 0; }));
     return lanes;

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/lane_marks.hpp"
 #include "tools/render/diagrams/scene/wait_graph.hpp"
 #include "tools/render/events/intervals.hpp"
@@ -238,8 +239,7 @@ NodeList group_into_blocks(const ViewInput& input, NodeList& nodes, const std::v
     for (std::size_t i = 0; i < sides.size(); ++i) side[nodes[i]] = sides[i];
     if (!side.empty()) break;
   }
-  std::ranges::sort(nodes, {},
-                    [&](std::size_t node) { return std::tuple(side[node], input.model.is_client(node), node); });
+  sort_stably(nodes, {}, [&](std::size_t node) { return std::tuple(side[node], input.model.is_client(node), node); });
   NodeList blocks(nodes.size());
   for (std::size_t i = 1; i < nodes.size(); ++i)
     blocks[i] = blocks[i - 1] + (side[nodes[i]] != side[nodes[i - 1]] ? 1 : 0);

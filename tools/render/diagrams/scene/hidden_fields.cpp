@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/events/causes.hpp"
 #include "tools/render/events/text.hpp"
 #include "tools/render/events/wording.hpp"
@@ -121,8 +122,7 @@ std::set<std::string> fields_to_show(const EventGraph& graph, const std::vector<
   }
   const bool is_request =
       graph.is(events.front(), Event::Kind::message) && graph.events[events.front()].request == none;
-  std::ranges::stable_sort(all, std::greater{},
-                           [&](const FieldValues& field) { return field.weight(is_close, is_request); });
+  sort_stably(all, std::greater{}, [&](const FieldValues& field) { return field.weight(is_close, is_request); });
   std::set<std::string> names;
   for (const FieldValues& field : all)
     if (field.weight(is_close, is_request) > 0 && names.size() < hidden_fields_max) names.insert(field.first.name);

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/lane_marks.hpp"
 #include "tools/render/events/text.hpp"
 
@@ -24,7 +25,7 @@ void group_by_side(const RunModel& model, TimeSpan window, std::vector<std::size
   const auto has_side = [&](std::size_t node) { return model.is_client(node) || cut->groups_with(node).size() == 1; };
   if (!std::ranges::all_of(nodes, has_side)) return;
   const std::vector<std::size_t> first_side = cut->groups_with(nodes.front());
-  std::ranges::stable_sort(nodes, {}, [&](std::size_t node) {
+  sort_stably(nodes, {}, [&](std::size_t node) {
     const std::vector<std::size_t> side = cut->groups_with(node);
     const bool is_first = side == first_side;
     return std::tuple(!is_first, side.empty(), side, model.is_client(node) != is_first);

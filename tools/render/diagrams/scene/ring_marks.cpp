@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/render/events/text.hpp"
 
@@ -59,9 +60,8 @@ class RingMarks {
 
   [[nodiscard]] GridPanel key_table() const {
     std::vector<RingState::Key> keys = after_.keys;
-    std::ranges::stable_sort(keys, std::greater(), [&](const RingState::Key& key) {
-      return std::pair(is_cited(key), moved_.contains(key.name));
-    });
+    sort_stably(keys, std::greater(),
+                [&](const RingState::Key& key) { return std::pair(is_cited(key), moved_.contains(key.name)); });
     std::size_t name_size = 6;
     for (const RingState::Key& key : keys) name_size = std::max(name_size, key.name.size());
     const std::size_t columns = std::max<std::size_t>(1, 30 / name_size);
@@ -158,7 +158,7 @@ class RingMarks {
                           !std::ranges::binary_search(change_.before->tokens, token.at, {}, &RingState::Token::at);
       panel_.tokens.push_back({owned(token.owner, token.label + (is_new ? " (new)" : "")), turns_of(token.at)});
     }
-    std::ranges::stable_sort(panel_.tokens, {}, &RingPanel::Position::at);
+    sort_stably(panel_.tokens, {}, &RingPanel::Position::at);
     const bool circles_cited = has_cited_key();
     for (const RingState::Key& key : after_.keys)
       if (key.has_position)
@@ -298,7 +298,7 @@ class RingMarks {
     std::vector<RingPanel::Load*> loads;
     loads.reserve(panel_.loads.size());
     for (RingPanel::Load& load : panel_.loads) loads.push_back(&load);
-    std::ranges::stable_sort(loads, std::greater(), [](const RingPanel::Load* load) {
+    sort_stably(loads, std::greater(), [](const RingPanel::Load* load) {
       const std::uint64_t now = load->bar.front().keys;
       const std::uint64_t then = load->before.empty() ? now : load->before.front().keys;
       return std::pair(std::max(now, then) - std::min(now, then), now);

@@ -11,6 +11,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/process/sorting.hpp"
+#include "sim/scenario/guarded_json.hpp"
+
 namespace orrery::diagrams {
 
 namespace {
@@ -40,7 +43,7 @@ RingState parse_ring_state(const TraceFile& trace, Index record, const std::vect
     if (const auto copies = key.find("copies"); copies != key.end())
       for (const auto& copy : *copies) state.keys.back().replicas.push_back(ring_owner_in(names, copy));
   }
-  std::ranges::stable_sort(state.keys, {}, &RingState::Key::at);
+  sort_stably(state.keys, {}, &RingState::Key::at);
   for (const auto& load : body.at("loads"))
     if (const Index node = ring_owner_in(names, load.at("node")); node != none)
       state.loads[node] = load.at("keys").get<std::uint64_t>();
@@ -51,7 +54,7 @@ RingState parse_ring_state(const TraceFile& trace, Index record, const std::vect
 std::optional<std::uint64_t> keys_moved_until(const TraceFile& trace, Index after, Index record) {
   for (Index i = record; i != after && trace.records[i].event == trace.records[record].event; --i)
     if (const auto* const fact = std::get_if<FactObserved>(&trace.records[i].what))
-      if (const auto moved = nlohmann::ordered_json::parse(fact->body.member("moved").value_or("null"), nullptr, false);
+      if (const auto moved = scenario::guarded_json(fact->body.member("moved").value_or("null"));
           moved.is_number_unsigned())
         return moved.get<std::uint64_t>();
   return std::nullopt;
@@ -164,7 +167,7 @@ RingHistory::RingHistory(const TraceFile& trace) : trace_(trace) {
     const auto* const fact = std::get_if<FactObserved>(&trace.records[i].what);
     if (fact == nullptr || fact->type != trace.header.ring->shown) continue;
     records_.push_back(i);
-    for (const auto& load : nlohmann::ordered_json::parse(fact->body.member("loads").value_or("[]"), nullptr, false)) {
+    for (const auto& load : scenario::guarded_json(fact->body.member("loads").value_or("[]"))) {
       if (!load.contains("node") || !load.at("node").is_string()) continue;
       if (std::ranges::count(names_, load.at("node").get<std::string>()) == 0) names_.push_back(load.at("node"));
       members_.insert(ring_owner_in(names_, load.at("node")));
@@ -184,7 +187,7 @@ void RingHistory::read_assignments() {
       operation = step->label;
     const auto* const sent = std::get_if<Sent>(&what);
     if (sent == nullptr || last_fact == none || sent->body.member("member") != "true") continue;
-    const auto keys = nlohmann::ordered_json::parse(sent->body.member("keys").value_or("null"), nullptr, false);
+    const auto keys = scenario::guarded_json(sent->body.member("keys").value_or("null"));
     if (!keys.is_number_unsigned()) continue;
     const auto [state, is_new] = assignments_.try_emplace(last_fact, RingState{last_fact, operation});
     if (is_new) records_.push_back(last_fact);

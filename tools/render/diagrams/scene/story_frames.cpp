@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/events/causes.hpp"
 #include "tools/render/events/text.hpp"
 #include "tools/render/events/wording.hpp"
@@ -125,7 +126,7 @@ std::vector<StoryFrame> key_frames(const ViewInput& input, const std::vector<Key
                                                : frame_at(input, key.at, key.sentence, key.event));
     if (key.end != none && !key.end_sentence.empty()) add(frame_at(input, {}, key.end_sentence, key.end));
   }
-  std::ranges::stable_sort(frames, {}, [](const StoryFrame& frame) { return frame.moment.at; });
+  sort_stably(frames, {}, [](const StoryFrame& frame) { return frame.moment.at; });
   return frames;
 }
 

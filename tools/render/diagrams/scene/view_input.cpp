@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/asked.hpp"
 #include "tools/render/events/show.hpp"
 #include "tools/render/events/text.hpp"
@@ -63,7 +64,7 @@ void number_causes(std::vector<KeyEvent>& keys, std::size_t count) {
         (!key.is_implied && key.at <= violation->at && (tier(&key) == 1 || key.kind == KeyEvent::Kind::harm)))
       causes.push_back(&key);
   std::ranges::reverse(causes);
-  std::ranges::stable_sort(causes, {}, tier);
+  sort_stably(causes, {}, tier);
   causes.resize(std::min(causes.size(), count));
   std::ranges::sort(causes);
   for (std::size_t i = 0; i < causes.size(); ++i) causes[i]->number = i + 1;

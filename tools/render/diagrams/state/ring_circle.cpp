@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 #include "tools/render/diagrams/state/circle.hpp"
 
@@ -39,7 +40,7 @@ RingLabels owner_labels(const RingPanel& panel) {
         best = &arc;
   RingLabels labels;
   for (const auto& [style, arc] : longest) labels.push_back({arc->mark, std::fmod(arc->from + arc->turns / 2, 1.0)});
-  std::ranges::stable_sort(labels, {}, &RingPanel::Position::at);
+  sort_stably(labels, {}, &RingPanel::Position::at);
   return labels;
 }
 
@@ -102,7 +103,7 @@ class RingCircle {
         draw_walk(walk, inner + ring_stop / 2);
         named.push_back(walk.key);
       }
-    std::ranges::stable_sort(named, {}, &RingPanel::Position::at);
+    sort_stably(named, {}, &RingPanel::Position::at);
     const bool has_walks = !named.empty();
     if (!has_walks) named = visible_labels(panel_.moved_keys);
     if (const auto inside = ring_label_rects(named, inner - (has_walks ? 4 : 10), -1))

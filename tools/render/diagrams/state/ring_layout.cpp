@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 #include "tools/render/diagrams/state/mark_paint.hpp"
 #include "tools/render/diagrams/state/ring_circle.hpp"
@@ -95,7 +96,7 @@ class RingNumbers {
 
     const auto rows = static_cast<std::size_t>(std::max(2.0, (height - drawn_.height) / label_line));
     const std::size_t omitted = loads.size() > rows ? loads.size() + 1 - rows : 0;
-    std::ranges::stable_sort(loads, {}, [](const RingPanel::Load* load) { return load->name.detail; });
+    sort_stably(loads, {}, [](const RingPanel::Load* load) { return load->name.detail; });
     loads.resize(loads.size() - omitted);
     std::ranges::sort(loads);  // pointers into `all`, so this restores its order
     const double row = (height - drawn_.height) / static_cast<double>(loads.size() + (omitted > 0 ? 1 : 0));

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/views/bars.hpp"
 #include "tools/render/events/text.hpp"
 
@@ -47,7 +48,7 @@ std::map<std::size_t, std::vector<LoadChange>> load_changes_by_node(const RunMod
 
 NodeLoad load_of_node(std::size_t node, std::vector<LoadChange> changes, const TimeBins& bins) {
   // At equal times replies sort last, so that the count never goes negative.
-  std::ranges::sort(changes, {}, [](const LoadChange& change) { return std::pair(change.time, -change.by); });
+  sort_stably(changes, {}, [](const LoadChange& change) { return std::pair(change.time, -change.by); });
   changes.push_back({kNever, 0});
   NodeLoad load{node, std::vector<double>(bins.count)};
   int open = 0;
@@ -100,9 +101,9 @@ std::vector<Scene> load_scenes(const ViewInput& input) {
   std::vector<std::string> omitted;
   if (const std::size_t lanes_max = input.options.size == PageSize::slide ? 11 : 40; loads.size() > lanes_max) {
     omitted.push_back(counted(loads.size() - lanes_max, "node") + " with less load");
-    std::ranges::stable_sort(loads, std::greater(), &NodeLoad::peak);
+    sort_stably(loads, std::greater(), &NodeLoad::peak);
     loads.resize(lanes_max);
-    std::ranges::sort(loads, {}, &NodeLoad::node);
+    sort_stably(loads, {}, &NodeLoad::node);
   }
 
   LanePanel panel{.window = input.window};
@@ -111,7 +112,7 @@ std::vector<Scene> load_scenes(const ViewInput& input) {
     add_heat_cells(panel, lane, load, bins);
     add_status_overlays(panel, input.model, lane);
   }
-  std::ranges::stable_sort(panel.spans, {}, [](const SpanMark& span) { return span.mark.style; });  // for the legend
+  sort_stably(panel.spans, {}, [](const SpanMark& span) { return span.mark.style; });  // for the legend
   for (const Interval& interval : intervals_of(input.run.trace)) {
     const TraceInterval& kind = input.header.intervals[interval.kind];
     const Index lane = panel.lane_of(interval.node);

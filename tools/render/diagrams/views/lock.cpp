@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/views/bars.hpp"
 #include "tools/render/events/handovers.hpp"
 #include "tools/render/events/text.hpp"
@@ -140,7 +141,7 @@ class LockLanes {
           for (const std::size_t node : {input_.graph.flight(event).from, input_.graph.flight(event).to})
             messages[node] = 1;
     std::vector<std::size_t> sorted = clients;
-    std::ranges::stable_sort(sorted, std::greater(), [&](std::size_t node) { return messages[node]; });
+    sort_stably(sorted, std::greater(), [&](std::size_t node) { return messages[node]; });
     const std::size_t above = (clients.size() + 1) / 2;
     for (std::size_t i = 0; i < sorted.size(); ++i) clients[i % 2 == 0 ? above - 1 - i / 2 : above + i / 2] = sorted[i];
   }

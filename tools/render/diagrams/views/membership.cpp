@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/views/bars.hpp"
 #include "tools/render/events/handovers.hpp"
 #include "tools/render/events/text.hpp"
@@ -126,14 +127,13 @@ std::vector<WatchedMember> watched_members(const ViewInput& input, TimeSpan wind
 
 /// Keeps the members that failed, and then those with most suspicions. Returns how many were dropped.
 std::size_t keep_affected_members(std::vector<WatchedMember>& members, std::size_t rows) {
-  std::ranges::stable_sort(members, std::greater(), [](const WatchedMember& member) {
-    return std::pair(member.has_failed, member.suspicions.size());
-  });
+  sort_stably(members, std::greater(),
+              [](const WatchedMember& member) { return std::pair(member.has_failed, member.suspicions.size()); });
   const auto is_affected = [](const WatchedMember& member) { return member.has_failed || !member.suspicions.empty(); };
   const auto affected = static_cast<std::size_t>(std::ranges::count_if(members, is_affected));
   const std::size_t all = members.size();
   members.resize(affected == 0 ? std::min(all, rows) : std::min(affected, rows / 3));
-  std::ranges::sort(members, {}, &WatchedMember::node);
+  sort_stably(members, {}, &WatchedMember::node);
   return all - members.size();
 }
 

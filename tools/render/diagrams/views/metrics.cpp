@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/views/bars.hpp"
 #include "tools/render/events/text.hpp"
 
@@ -118,7 +119,7 @@ MetricLine drawable_line(const MetricLine& line, const ViewInput& input, std::si
   }
   for (const StatusSpan& status : input.model.statuses)
     if (status.node == node) kept.push_back({{status.from, status.from}, std::nullopt});
-  std::ranges::stable_sort(kept, {}, [](const SeriesMark::Sample& sample) { return sample.time.from; });
+  sort_stably(kept, {}, [](const SeriesMark::Sample& sample) { return sample.time.from; });
   return kept;
 }
 
@@ -185,7 +186,7 @@ std::vector<std::size_t> plotted_metrics(const ViewInput& input, const std::vect
     else
       zeros.push_back(gauges.lines[metric].field);
   }
-  std::ranges::stable_sort(metrics, std::greater(), interest);
+  sort_stably(metrics, std::greater(), interest);
   while (input.options.size == PageSize::slide && metrics.size() > 1 &&
          (metrics.size() > 2 || interest(metrics.back()) <= 1)) {
     omitted.push_back(gauges.lines[metrics.back()].field);
@@ -203,10 +204,10 @@ std::vector<Scene> metrics_scenes(const ViewInput& input) {
   if (input.options.is_view_automatic && input.model.operations.size() >= distribution_min &&
       !reaches_threshold(*input.header.gauges, nodes))
     throw std::invalid_argument("no metric reaches a threshold, so the workload says more");
-  std::ranges::stable_sort(nodes, std::greater(), &MonitoredNode::was_unhealthy);
+  sort_stably(nodes, std::greater(), &MonitoredNode::was_unhealthy);
   std::vector<std::string> omitted;
   const std::vector<std::size_t> metrics = plotted_metrics(input, nodes, omitted);
-  std::ranges::stable_sort(nodes, std::greater(), [&](const MonitoredNode& node) {
+  sort_stably(nodes, std::greater(), [&](const MonitoredNode& node) {
     return std::pair(node.was_unhealthy, metrics.empty() ? 0 : peak_of_line(node.values[metrics.front()]));
   });
 

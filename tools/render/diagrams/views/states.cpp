@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/asked.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/events/text.hpp"
@@ -44,7 +45,7 @@ std::vector<std::vector<StateEntry>> state_entries(const ViewInput& input) {
     entries[span.node].push_back({{span.from, span.record}, static_cast<Index>(roles.size())});
     if (span.to != kNever) entries[span.node].push_back({{span.to, span.end_record}, none, true});
   }
-  for (std::vector<StateEntry>& own : entries) std::ranges::stable_sort(own, {}, &StateEntry::at);
+  for (std::vector<StateEntry>& own : entries) sort_stably(own, {}, &StateEntry::at);
   return entries;
 }
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/log_marks.hpp"
 #include "tools/render/diagrams/scene/ring_marks.hpp"
 #include "tools/render/diagrams/scene/story_frames.hpp"
@@ -34,7 +35,7 @@ std::vector<std::size_t> story_nodes(const ViewInput& input, const std::vector<S
           for (const std::size_t node : group) weights[node] += key_weight / static_cast<double>(group.size());
   }
   std::vector<std::size_t> nodes = input.nodes;
-  std::ranges::stable_sort(nodes, std::greater{}, [&](std::size_t node) { return weights[node]; });
+  sort_stably(nodes, std::greater{}, [&](std::size_t node) { return weights[node]; });
   constexpr std::size_t small_cluster = 6;
   if (nodes.size() > small_cluster && input.options.nodes.empty())
     std::erase_if(nodes, [&](std::size_t node) {

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/statistics.hpp"
 #include "tools/render/diagrams/scene/view.hpp"
 #include "tools/render/events/text.hpp"
@@ -37,7 +38,7 @@ ChartAxis swept_axis(std::vector<std::string> values, const std::string& path) {
   const auto steps = static_cast<double>(values.size() - 1);
   bool is_to_scale =
       std::ranges::all_of(values, [](const std::string& each) { return plain_number(each).has_value(); });
-  if (is_to_scale) std::ranges::stable_sort(values, {}, number);
+  if (is_to_scale) sort_stably(values, {}, number);
   const double range = number(values.back()) - number(values.front());
   for (std::size_t i = 1; i < values.size(); ++i)
     is_to_scale &= (number(values[i]) - number(values[i - 1])) * steps > range / 2;

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/scene/wait_graph.hpp"
 #include "tools/render/events/text.hpp"
@@ -117,7 +118,7 @@ std::vector<std::vector<WaitGraph::Edge>> edges_by_lock(const WaitGraph& graph) 
   std::vector<std::vector<WaitGraph::Edge>> locks;
   locks.reserve(by_name.size());
   for (auto& [name, edges] : by_name) locks.push_back(std::move(edges));
-  std::ranges::stable_sort(locks, std::greater{}, [](const std::vector<WaitGraph::Edge>& edges) {
+  sort_stably(locks, std::greater{}, [](const std::vector<WaitGraph::Edge>& edges) {
     return std::pair(std::ranges::any_of(edges, &WaitGraph::Edge::is_in_cycle), edges.size());
   });
   return locks;

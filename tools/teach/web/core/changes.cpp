@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "algorithms/process/visit.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/input/formatting.hpp"
 
 namespace orrery::web {
@@ -12,7 +13,7 @@ namespace orrery::web {
 std::string text_with(const scenario::Scenario& scenario, std::span<const Change> changes) {
   std::string text = tools::formatted(scenario::resolved(scenario));
   if (changes.empty()) return text;
-  Json document = Json::parse(text);
+  Json document = scenario::parse_json(text);
   Json steps = Json::array();
   std::size_t own = 0;
   const Json written = document.value("steps", Json::array());

@@ -8,6 +8,7 @@
 
 #include "sim/explore/expander.hpp"
 #include "sim/explore/search.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/load.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/engine/explore/frozen.hpp"
@@ -18,7 +19,7 @@ namespace orrery::web {
 nlohmann::ordered_json futures_json(const sim::Plan& plan, const std::string& text, std::uint32_t steps, Duration at,
                                     std::uint64_t most_states) {
   constexpr std::uint64_t memory = std::uint64_t{256} << 20U;
-  const auto original = nlohmann::ordered_json::parse(text);
+  const auto original = scenario::parse_json(text);
   nlohmann::ordered_json file = tools::frozen_at(original, plan, steps, at);
   const std::vector<const System*> systems{plan.system};
   const sim::Plan frozen = scenario::load(plan.file, file.dump(), systems).front();

@@ -14,6 +14,7 @@
 #include "algorithms/process/options.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/error.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/run_header.hpp"
 #include "sim/trace/trace_header.hpp"
 #include "tools/teach/web/core/changes.hpp"
@@ -172,7 +173,7 @@ Session::Run::Run(scenario::Scenario from, std::string plain, const std::shared_
 std::string Session::ask(std::string_view request) {
   Json result;
   try {
-    result = answer(Json::parse(request));
+    result = answer(scenario::parse_json(request));
   } catch (const std::exception& error) {
     result = {{"error", error.what()}};
   }

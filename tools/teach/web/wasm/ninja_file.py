@@ -18,8 +18,8 @@ def below(directory: str, names: str) -> list[str]:
 
 
 # Unit -> its optimization, and its directories and files without `.cpp`. A unit costs seconds for its headers alone, so
-# it is as large as its library in tools/meson.build, where private names do not collide. The linker keeps the first
-# copy of an inline function, so the units where runs spend their time come first. It leaves out what is not called.
+# it is large. Private names must not collide within it. The linker keeps the first copy of an inline function, so the
+# units where runs spend their time come first. It leaves out what is not called.
 UNITS = {
     "sim": ("-O2", ["algorithms/process", *below("sim", "faults plan run world")]),
     "sim_checks": ("-O2", ["algorithms/spec", *below("sim", "history language measure search")]),
@@ -33,7 +33,7 @@ UNITS = {
     "base": ("-Oz", ["sim/scenario", *below("tools/base", "console input")]),
     "render": ("-Oz", ["tools/render"]),
     "engine": ("-Oz", below("tools/engine", "executor verdict campaign run replay shrink/act_steps")),
-    "cli": ("-Oz", ["algorithms/catalog", *below("tools/report", "verdict results runs"),
+    "cli": ("-Oz", ["algorithms/catalog", *below("tools/report", "verdict results runs diagrams"),
                     *below("tools/cli/commands", "cli cmd_describe cmd_draw cmd_list cmd_run cmd_validate"),
                     "tools/cli/commands/debug_options"]),
     "check": ("-Oz", ["tools/check"]),

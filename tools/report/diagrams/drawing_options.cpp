@@ -15,8 +15,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/drawing_names.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/drawing_names.hpp"
+#include "tools/report/runs/show_entries.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -249,22 +250,6 @@ void refuse_unless(const DrawingWords& words, const std::string& what,
   for (const ListOption& option : list_options()) check(option.key, !(words.*option.words).empty());
 }
 
-std::string single_word(const OptionName& place, const JsonValue& value) {
-  if (value.is(JsonValue::Kind::string) || value.is(JsonValue::Kind::number)) return value.text;
-  throw BadInput(fmt::format("{}: expected a string or a number, found {}", place, scenario::name_of(value.kind)));
-}
-
-/// A single value, the items of a list, or the members of an object as KEY=VALUE.
-std::vector<std::string> listed_words(const OptionName& place, const JsonValue& value) {
-  if (!value.is(JsonValue::Kind::array) && !value.is(JsonValue::Kind::object)) return {single_word(place, value)};
-  std::vector<std::string> words;
-  words.reserve(value.items.size() + value.members.size());
-  for (const JsonValue& item : value.items) words.push_back(single_word(place, item));
-  for (const scenario::JsonMember& member : value.members)
-    if (!member.value.is(JsonValue::Kind::null)) words.push_back(member.key + "=" + single_word(place, member.value));
-  return words;
-}
-
 /// The key `draw` of a scenario, in words.
 DrawingWords words_of(const JsonValue& draw, const std::string& prefix) {
   DrawingWords words;
@@ -347,15 +332,6 @@ Drawing drawing_of(const scenario::Scenario* scenario, const DrawingWords& words
   if (!drawing.is_view_named && (drawing.options.direction || !drawing.options.highlight.empty()))
     drawing.view = diagrams::find_view("sequence");
   return drawing;
-}
-
-std::vector<std::string> entries_of(const scenario::Scenario& scenario) {
-  const JsonValue* draw = scenario.document.root.find("draw");
-  const JsonValue* show = draw == nullptr ? nullptr : scenario::given(*draw, "show");
-  if (show == nullptr) return {};
-  std::vector<std::string> entries = listed_words(scenario.file + ": draw.show", *show);
-  check_entries(entries, scenario.file + ": draw.");
-  return entries;
 }
 
 std::vector<std::string> unused_keys(const scenario::Scenario& scenario, const DrawingWords& words) {

@@ -1,5 +1,5 @@
 // A response cancels any request from the same time slice, because load counts requests without identifying them.
-#include "tools/report/runs/load_sieve.hpp"
+#include "tools/report/diagrams/load_sieve.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 // The consequences of a violation come from a second run of the same plan with the checkers turned off. Both runs are
 // identical up to the violation.
-#include "tools/report/runs/drawn_run.hpp"
+#include "tools/report/diagrams/drawn_run.hpp"
 
 #include <algorithm>
 #include <array>

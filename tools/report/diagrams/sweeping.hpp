@@ -12,7 +12,7 @@
 #include "tools/base/console/progress.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/render/diagrams/scene/sweep.hpp"
-#include "tools/report/runs/drawing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
 
 namespace orrery::tools {
 

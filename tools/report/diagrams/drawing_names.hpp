@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/runs/drawing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
 
 namespace orrery::tools {
 
@@ -17,9 +17,6 @@ void drop_absent_nodes(const scenario::Scenario& scenario, std::vector<std::stri
 
 /// Throws BadInput for a word of `--rename`, `--hide` or `--order` that matches nothing in any of the runs.
 void check_presentation(const DrawingWords& words, const std::vector<Subject>& subjects);
-
-/// Throws BadInput for an entry of `show` that is not well formed. `prefix` is as for read_presentation().
-void check_entries(const std::vector<std::string>& entries, const std::string& prefix);
 
 /// Throws BadInput for an entry of `show` that matches nothing in any of the runs. If the entry is the scenario's and a
 /// run ended early, such as at a violation, that is only worth a warning. `console` may be null.

@@ -1,5 +1,5 @@
 // The syntax is checked before anything runs. Whether a word matches is known only from the recorded run.
-#include "tools/report/runs/drawing_names.hpp"
+#include "tools/report/diagrams/drawing_names.hpp"
 
 #include <algorithm>
 #include <map>
@@ -11,24 +11,13 @@
 
 #include <fmt/format.h>
 
-#include "sim/language/identifiers.hpp"
-#include "sim/language/value_error.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/render/events/show.hpp"
+#include "tools/report/runs/show_entries.hpp"
 
 namespace orrery::tools {
 namespace {
-
-bool is_one_line_of_utf8(std::string_view text) {
-  while (!text.empty()) {
-    const auto [code, bytes] = sim::first_character(text);
-    if (code < U' ' || code == sim::replacement_character) return false;
-    text.remove_prefix(bytes.size());
-  }
-  return true;
-}
 
 std::pair<std::string, std::string> parse_renaming(const std::string& place, std::string_view text) {
   const std::size_t sign = text.find('=');
@@ -123,18 +112,6 @@ void check_presentation(const DrawingWords& words, const std::vector<Subject>& s
   read_presentation(words, "--", presentation);
   const std::vector<std::string> mismatches = mismatches_of(presentation, subjects);
   if (!mismatches.empty()) throw BadInput("--" + mismatches.front());
-}
-
-void check_entries(const std::vector<std::string>& entries, const std::string& prefix) {
-  for (const std::string& entry : entries) try {
-      if (!is_one_line_of_utf8(entry)) throw sim::ValueError("expected one line of text", entry, 0);
-      static_cast<void>(diagrams::ShowEntry(entry));
-    } catch (const sim::ValueError& error) {
-      throw BadInput(fmt::format(
-          "{}show \"{}\": {}\nAn entry is EVENTS or \"EVENTS: caption\". EVENTS is the name of a message, fact, "
-          "operation, role or fault, such as \"crash n1\", or an event of a condition, such as \"lost Ping n1->*\".",
-          prefix, visible(entry), error.message()));
-    }
 }
 
 void check_entries_match(const Drawing& drawing, const std::vector<Subject>& subjects, Console* console) {

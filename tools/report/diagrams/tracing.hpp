@@ -12,8 +12,8 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/engine/executor/executor.hpp"
 #include "tools/engine/executor/outputs.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/record_filter.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/record_filter.hpp"
 
 namespace orrery::tools {
 

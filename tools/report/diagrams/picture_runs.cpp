@@ -1,5 +1,5 @@
 // drawn_run.hpp chooses the runs. This file prints notes about that choice, and cuts off runs too long to record.
-#include "tools/report/runs/picture_runs.hpp"
+#include "tools/report/diagrams/picture_runs.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,5 +1,5 @@
 // Records are filtered in batches, once they have left the tail, because a later event can make them matter.
-#include "tools/report/runs/routine_traffic.hpp"
+#include "tools/report/diagrams/routine_traffic.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,5 +1,5 @@
 // Whenever more has to be omitted, the records that were kept pass through the filter again.
-#include "tools/report/runs/record_filter.hpp"
+#include "tools/report/diagrams/record_filter.hpp"
 
 #include <utility>
 #include <variant>

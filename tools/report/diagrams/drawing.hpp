@@ -38,9 +38,6 @@ struct Drawing {
 /// Throws BadInput that names the option or the key of the file, what was expected and the nearest right thing.
 [[nodiscard]] Drawing drawing_of(const scenario::Scenario* scenario, const DrawingWords& words);
 
-/// The scenario's `draw.show`. Throws BadInput as drawing_of() does.
-[[nodiscard]] std::vector<std::string> entries_of(const scenario::Scenario& scenario);
-
 /// The view of this name. `place`: where it was given, for the BadInput that it throws if there is none.
 [[nodiscard]] const diagrams::View* view_called(const std::string& place, const std::string& name);
 

@@ -1,5 +1,5 @@
 // The executor makes the runs; this file only keeps their records.
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 
 #include <ostream>
 #include <utility>

@@ -1,5 +1,5 @@
 // Draws runs and writes the files. The options are read in drawing_options.cpp.
-#include "tools/report/runs/drawing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
 
 #include <filesystem>
 #include <ostream>
@@ -16,7 +16,7 @@
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/events/text.hpp"
-#include "tools/report/runs/drawing_names.hpp"
+#include "tools/report/diagrams/drawing_names.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -66,8 +66,6 @@ void write_figures(const std::string& path, const std::string& name, Console* co
     if (console == nullptr) return;
     warn_of_missing_fonts(figures, path, *console);
     warn_of_further_page(figures.size(), path, *console);
-  } catch (const diagrams::RenderError& error) {
-    throw BadInput(error.what());
   } catch (const std::invalid_argument& error) {
     throw BadInput(fmt::format("{}: {}", name, error.what()));
   }

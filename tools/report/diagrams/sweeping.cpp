@@ -1,5 +1,5 @@
 // Figures are taken from the runs themselves, not from the report, which rounds.
-#include "tools/report/runs/sweeping.hpp"
+#include "tools/report/diagrams/sweeping.hpp"
 
 #include <algorithm>
 #include <array>

@@ -10,8 +10,8 @@
 #include "sim/scenario/load.hpp"
 #include "tools/base/console/console.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/drawn_run.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/drawn_run.hpp"
 
 namespace orrery::tools {
 

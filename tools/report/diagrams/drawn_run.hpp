@@ -10,8 +10,8 @@
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/report/runs/drawing.hpp"
-#include "tools/report/runs/tracing.hpp"
+#include "tools/report/diagrams/drawing.hpp"
+#include "tools/report/diagrams/tracing.hpp"
 
 namespace orrery::tools {
 

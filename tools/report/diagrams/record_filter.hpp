@@ -8,8 +8,8 @@
 
 #include "sim/trace/record.hpp"
 #include "sim/trace/recorder.hpp"
-#include "tools/report/runs/load_sieve.hpp"
-#include "tools/report/runs/routine_traffic.hpp"
+#include "tools/report/diagrams/load_sieve.hpp"
+#include "tools/report/diagrams/routine_traffic.hpp"
 
 namespace orrery::tools {
 
