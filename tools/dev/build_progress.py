@@ -22,12 +22,16 @@ def steps_in(output: str) -> list[str]:
     return re.findall(rf"^{STATUS}(?:.* )?(\S+)$", output, re.MULTILINE)
 
 
+def sources_of(unit: pathlib.Path) -> list[pathlib.Path]:
+    """Returns the file, and the source files that it includes."""
+    included = re.findall(r'^#include ?[<"](.+\.cpp)[>"]', unit.read_text(errors="replace"), re.MULTILINE)
+    return [file for file in [unit, *(unit.parent / each for each in included)] if file.is_file()]
+
+
 def expected_seconds(step: str, source: pathlib.Path) -> float:
     if source.suffix != ".cpp" or not source.is_file():
         return WASM_LINK_SECONDS if step.endswith(".js") else OTHER_SECONDS
-    included = re.findall(r'^#include ?[<"](.+\.cpp)[>"]', source.read_text(errors="replace"), re.MULTILINE)
-    files = [source, *(source.parent / each for each in included)]
-    size: int = sum(file.stat().st_size for file in files if file.is_file())
+    size: int = sum(file.stat().st_size for file in sources_of(source))
     return UNIT_SECONDS + BYTE_SECONDS * size
 
 
