@@ -24,7 +24,8 @@ from testing.selection import Part
 # The static analyzer follows only calls of small functions. Its deep mode takes hours on this tree.
 SHALLOW_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 # Even so it takes twice as long as all other checks together, so the check of each change leaves it out.
-NO_ANALYSIS = ["--checks=-clang-analyzer-*"]
+# The analyzer turns off -Werror, and without it Clang would stop at its own warnings about doctest.
+NO_ANALYSIS = ["--checks=-clang-analyzer-*", "--extra-arg=-Wno-error"]
 # The analyzer follows pointers through gigabytes of small objects, which is faster in transparent huge pages.
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=268435456"}
 CPP = (".cpp", ".hpp")
