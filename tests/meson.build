@@ -281,6 +281,9 @@ endforeach
 
 # What a node sees of the host, and can change on it.
 test('isolation', python, args: [files('tools/intercept/isolation_test.py'), orrery], suite: 'unit', timeout: test_time)
+foreach name : ['without_namespaces']
+  test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
+endforeach
 
 # The debugging shell, gdb, core files, the terminal of a node and its kept files.
 test('debugging', python, args: [files('tools/intercept/debugging_test.py'), orrery], suite: 'unit', timeout: test_time)

@@ -98,8 +98,8 @@ int check_namespaces(std::vector<Check>& checks) {
     return each;
   }
   Check check{"namespaces", Verdict::no_images,
-              fmt::format("cannot create and use PID and mount namespaces ({}); without them nodes share the host's "
-                          "files and PIDs",
+              fmt::format("cannot create and use PID and mount namespaces ({}); without them nodes see the host's "
+                          "processes, and can write only to their own and temporary directories",
                           failure)};
   suggest_sysctl(check, "kernel.apparmor_restrict_unprivileged_userns", "1", "0");
   suggest_sysctl(check, "kernel.unprivileged_userns_clone", "0", "1");

@@ -13,18 +13,21 @@
 #include <unistd.h>
 
 #include "tools/intercept/linux/fs/seen_paths.hpp"
+#include "tools/intercept/linux/fs/without_mounts.hpp"
 #include "tools/intercept/linux/net/addresses.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
 
-bool is_host_unix_address(const Thread& thread, std::uint64_t at, std::uint64_t size) {
+bool is_host_unix_address(const Kernel& kernel, const Thread& thread, std::uint64_t at, std::uint64_t size) {
   std::string address;
   if (load_address(thread.memory(), at, size, address) != 0 || family_of(address) != AF_UNIX) return false;
   const std::string path = address.c_str() + offsetof(sockaddr_un, sun_path);
   if (path.empty()) return false;
   const Descriptor socket = open_as_seen_by(thread, path);
+  if (!kernel.sandbox.has_own_root())
+    return socket.is_open() && !is_in_own_directory(kernel.sandbox.places(), path_in_node(socket.get()));
   struct statvfs mount {};
   return fstatvfs(socket.get(), &mount) == 0 && (mount.f_flag & ST_RDONLY) != 0;
 }

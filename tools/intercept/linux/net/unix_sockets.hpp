@@ -10,7 +10,8 @@
 namespace orrery::programs {
 
 /// Whether the sockaddr in the thread's memory is the path of a socket that the node cannot have created.
-[[nodiscard]] bool is_host_unix_address(const Thread& thread, std::uint64_t at, std::uint64_t size);
+[[nodiscard]] bool is_host_unix_address(const Kernel& kernel, const Thread& thread, std::uint64_t at,
+                                        std::uint64_t size);
 
 /// Gives a Unix socket an abstract name of five hexadecimal digits, chosen by the seed, unless it has a name.
 void autobind(Kernel& kernel, Thread& thread, const HostFile& socket);

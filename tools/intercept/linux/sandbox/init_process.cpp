@@ -23,6 +23,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tools/intercept/linux/fs/without_mounts.hpp"
+#include "tools/intercept/linux/sandbox/host_guard.hpp"
 #include "tools/intercept/linux/sandbox/image_mounts.hpp"
 #include "tools/intercept/linux/sandbox/node_mounts.hpp"
 #include "tools/intercept/linux/sandbox/sdk_files.hpp"
@@ -60,15 +62,16 @@ void limit_container_capabilities() {
 }
 
 /// In the child of the init process. Any failure is reported as the exit status.
-[[noreturn]] void become_command(const Command& command, const std::string& directory,
+[[noreturn]] void become_command(const Sandbox& sandbox, const std::string& directory,
                                  std::vector<std::string> environment, int channel) {
+  const Command& command = sandbox.command();
   setsid();
   for (int each = 1; each < NSIG; ++each) signal(each, SIG_DFL);
   sigset_t none{};
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   umask(022);
-  const SeccompFilter filter;
+  const SeccompFilter filter(sandbox.is_isolated() ? std::span<const int>() : guarded_passed_calls());
   if (command.container) limit_container_capabilities();
   send_byte(channel, spawn_request);
   const std::string line = receive_line(channel, command);  // from here on it is traced
@@ -101,24 +104,24 @@ bool begin_pid_namespace() {
 }
 
 /// Returns the path of the node's own directory.
-std::string enter_root(const Command& command, int namespaces, int channel) {
-  const bool has_mounts = (namespaces & CLONE_NEWNS) != 0;
-  const bool in_user_namespace = (namespaces & CLONE_NEWUSER) != 0;
-  if (!command.container) return has_mounts ? mount_node_root(command, in_user_namespace) : command.places.home.kept;
-  if (!has_mounts)
+std::string enter_root(const Sandbox& sandbox, int channel) {
+  const Command& command = sandbox.command();
+  if (!sandbox.has_own_root() && !command.container) return command.places.home.kept;
+  if (!sandbox.has_own_root())
     report_failure_and_exit(channel,
                             "container images need mount and PID namespaces, which this user may not create. `orrery "
                             "doctor` says what to change");
   try {
-    mount_image_root(command, in_user_namespace);
+    (command.container ? mount_image_root : mount_node_root)(command, sandbox.has(CLONE_NEWUSER));
   } catch (const NotAllowed& error) {
     report_failure_and_exit(channel, error.what());
   }
   return command.places.home.seen;
 }
 
-void serve_requests(const Command& command, const std::string& directory, const std::vector<std::string>& environment,
+void serve_requests(const Sandbox& sandbox, const std::string& directory, const std::vector<std::string>& environment,
                     int requests, int channel) {
+  const Command& command = sandbox.command();
   const bool nests = command.container && !command.container->has_init;
   // A nested PID 1 cannot exit until the commands beside it are reaped, so the kernel does that at once.
   signal(SIGCHLD, nests ? SIG_IGN : SIG_DFL);
@@ -136,7 +139,7 @@ void serve_requests(const Command& command, const std::string& directory, const 
     const pid_t child = fork();
     if (child < 0) return;
     if (child == 0 && is_first) remount_proc();
-    if (child == 0) become_command(command, directory, environment, channel);
+    if (child == 0) become_command(sandbox, directory, environment, channel);
     if (is_first) nested_init = child;
   }
 }
@@ -156,13 +159,19 @@ std::vector<std::string> arguments_in_container(const Command& command, const st
   return line.empty() ? command.container->arguments : arguments_for_line(*command.container, line);
 }
 
-void run_init(const Command& command, int namespaces, const Sandbox::Pipes& pipes, int requests, int channel) {
-  const std::string home = enter_root(command, namespaces, channel);
+void run_init(const Sandbox& sandbox, int requests, int channel) {
+  const Command& command = sandbox.command();
+  const Sandbox::Pipes& pipes = sandbox.pipes();
+  const std::string home = enter_root(sandbox, channel);
   std::vector<std::string> environment = command.environment;
-  if (std::ranges::none_of(environment, [](const std::string& each) { return each.starts_with("HOME="); }))
-    environment.push_back("HOME=" + home);
+  const auto add_default = [&environment](const std::string& assignment, const std::string& value) {
+    if (std::ranges::none_of(environment, [&](const std::string& each) { return each.starts_with(assignment); }))
+      environment.push_back(assignment + value);
+  };
+  add_default("HOME=", home);
   umask(022);
-  for (std::string& each : create_sdk_files(home == command.places.home.seen ? "/run" : command.places.scratch()))
+  if (!sandbox.has_own_root()) add_default("TMPDIR=", create_private_directories(command.places));
+  for (std::string& each : create_sdk_files(sandbox.has_own_root() ? "/run" : command.places.scratch()))
     environment.push_back(std::move(each));
   // Descriptors 0 to 4 become the standard streams and the two channels. All others belong to the simulator.
   std::array kept{command.talks ? pipes.input.read_end.get() : open("/dev/null", O_RDWR),
@@ -176,7 +185,7 @@ void run_init(const Command& command, int namespaces, const Sandbox::Pipes& pipe
   sigprocmask(SIG_SETMASK, &all, nullptr);
   prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);  // in case it is not PID 1
   prctl(PR_SET_NAME, "init", 0, 0, 0);
-  serve_requests(command, command.container ? command.container->working_directory : home, environment, 3, 4);
+  serve_requests(sandbox, command.container ? command.container->working_directory : home, environment, 3, 4);
   _exit(0);
 }
 

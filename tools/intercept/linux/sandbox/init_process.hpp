@@ -30,7 +30,6 @@ char receive_byte(int socket);
 [[nodiscard]] std::vector<std::string> arguments_in_container(const Command& command, const std::string& line);
 
 /// `requests` carries the simulator's requests. On `channel` each child greets the simulator and receives its line.
-[[noreturn]] void run_init(const Command& command, int namespaces, const Sandbox::Pipes& pipes, int requests,
-                           int channel);
+[[noreturn]] void run_init(const Sandbox& sandbox, int requests, int channel);
 
 }  // namespace orrery::programs

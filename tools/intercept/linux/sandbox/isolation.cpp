@@ -71,9 +71,11 @@ bool make_mounts_private() { return mount("none", "/", nullptr, MS_REC | MS_PRIV
 
 bool make_read_only_except(const std::vector<std::string>& writable, const std::string& top) {
   bool done = set_read_only(top, true, AT_RECURSIVE);
-  for (const std::string& path : writable) done = set_read_only(path, false, 0) && done;
+  for (const std::string& path : writable) done = make_writable(path) && done;
   return done;
 }
+
+bool make_writable(const std::string& path) { return set_read_only(path, false, 0); }
 
 void mount_proc(unsigned long flags) {
   mount("proc", "/proc", "proc", flags | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr);

@@ -29,6 +29,8 @@ struct UserIds {
 [[nodiscard]] bool make_mounts_private();
 /// Makes every mount at and below `top` read-only, except those at `writable`.
 bool make_read_only_except(const std::vector<std::string>& writable, const std::string& top = "/");
+/// Only the mount at `path`, not those below it.
+bool make_writable(const std::string& path);
 /// Mounts a /proc that shows this PID namespace.
 void mount_proc(unsigned long flags = 0);
 /// Hides a directory under an empty one. A directory that does not exist counts as hidden.

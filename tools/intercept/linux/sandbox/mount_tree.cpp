@@ -63,8 +63,8 @@ bool MountTree::become_root() const {
 }
 
 bool MountTree::enter() const {
-  if (!become_root()) return false;
-  make_read_only_except(writable_);
+  if (!become_root() || !make_read_only_except({})) return false;
+  for (const std::string& path : writable_) make_writable(path);  // a later mount may have covered it
   return true;
 }
 

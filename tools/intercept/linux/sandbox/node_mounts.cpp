@@ -3,7 +3,10 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -65,15 +68,19 @@ void add_run(MountTree& tree) {
   }
 }
 
+[[noreturn]] void refuse_node_root(const Command& command) {
+  throw NotAllowed(fmt::format("{}: cannot mount its file system: {}", command.host_name, std::strerror(errno)));
+}
+
 }  // namespace
 
-std::string mount_node_root(const Command& command, bool in_user_namespace) {
+void mount_node_root(const Command& command, bool in_user_namespace) {
   const Places& places = command.places;
   const std::string root = places.scratch() + "/root";
   umask(022);
   mkdir(root.c_str(), 0755);
   if (!make_mounts_private() || mount("tmpfs", root.c_str(), "tmpfs", MS_NOSUID, "size=1g,nr_inodes=64k,mode=755") != 0)
-    return places.home.kept;
+    refuse_node_root(command);
   MountTree tree(root);
   mount("none", root.c_str(), nullptr, MS_UNBINDABLE, nullptr);  // it may lie below one of the host's directories
   add_host_directories(tree, places);
@@ -84,9 +91,9 @@ std::string mount_node_root(const Command& command, bool in_user_namespace) {
   hide_host_identity(tree, command.host_name);
   add_run(tree);
   add_writable_layers(tree, places, in_user_namespace);
-  const bool is_entered = tree.bind(places.home.kept, places.home.seen, MountTree::Access::writable) && tree.enter();
-  if (is_entered) places.fixed_paths.mount();
-  return is_entered ? places.home.seen : places.home.kept;
+  if (!tree.bind(places.home.kept, places.home.seen, MountTree::Access::writable) || !tree.enter())
+    refuse_node_root(command);
+  places.fixed_paths.mount();
 }
 
 }  // namespace orrery::programs

@@ -2,14 +2,12 @@
 // directory where Orrery was started; the node's own directory; and its own /dev, /proc, /run and /sys.
 #pragma once
 
-#include <string>
-
 namespace orrery::programs {
 
 struct Command;
 
-/// Builds that file system and makes it the root. REQUIRES: this process is alone in a new mount namespace. Returns the
-/// path of the node's directory, which is the host's path if mounting is not allowed.
-[[nodiscard]] std::string mount_node_root(const Command& command, bool in_user_namespace);
+/// Builds that file system and makes it the root. REQUIRES: this process is alone in a new mount namespace. Throws
+/// NotAllowed.
+void mount_node_root(const Command& command, bool in_user_namespace);
 
 }  // namespace orrery::programs

@@ -115,7 +115,7 @@ Sandbox::Sandbox(Command command) : command_(std::move(command)) {
   init_ = fork_sandboxed(
       namespaces_, command_.container ? UserIds{} : command_.user.value_or(UserIds{default_user_id, default_user_id}));
   if (init_ < 0) fail_to_start();
-  if (init_ == 0) run_init(command_, namespaces_, pipes_, requests.get(), channel.get());
+  if (init_ == 0) run_init(*this, requests.get(), channel.get());
   to_init_ = std::move(to_init);
   to_child_ = std::move(to_child);
 }

@@ -16,6 +16,7 @@
 #include "tools/intercept/linux/containers/container.hpp"
 #include "tools/intercept/linux/fs/folders.hpp"
 #include "tools/intercept/linux/io/descriptor.hpp"
+#include "tools/intercept/linux/sandbox/ipc_objects.hpp"
 #include "tools/intercept/linux/sandbox/isolation.hpp"
 
 namespace orrery::programs {
@@ -91,6 +92,11 @@ class Sandbox {
   [[nodiscard]] pid_t init_process() const { return init_; }
   /// Whether it has a namespace, such as CLONE_NEWPID. Where they are restricted it has only those it can get.
   [[nodiscard]] bool has(int name_space) const { return (namespaces_ & name_space) != 0; }
+  /// Whether it has the mounts of node_mounts.hpp or image_mounts.hpp. Otherwise it sees the host's.
+  [[nodiscard]] bool has_own_root() const { return may_mount_ && has(CLONE_NEWNS); }
+  /// Whether its namespaces keep it from changing the host. Otherwise the simulator must: see host_guard.hpp.
+  [[nodiscard]] bool is_isolated() const { return may_mount_ && (namespaces_ & all_namespaces) == all_namespaces; }
+  [[nodiscard]] IpcObjects& ipc_objects() { return ipc_objects_; }
 
  private:
   /// Returns a traced child of the init process that waits to be told what to execute.
@@ -103,6 +109,8 @@ class Sandbox {
   std::string last_program_;  // for messages; only in a container
   pid_t init_ = 0;
   int namespaces_ = 0;
+  bool may_mount_ = has_fixed_paths();
+  IpcObjects ipc_objects_;
 };
 
 }  // namespace orrery::programs

@@ -104,7 +104,7 @@ Answer sys_write(Kernel& kernel, Thread& thread) {
   if (!file) return fails(EBADF);
   const Transfer transfer = transfer_of(thread);
   if (transfer.error != 0) return fails(transfer.error);
-  if (transfer.peer_at != 0 && is_host_unix_address(thread, transfer.peer_at, transfer.peer_size))
+  if (transfer.peer_at != 0 && is_host_unix_address(kernel, thread, transfer.peer_at, transfer.peer_size))
     return fails(ECONNREFUSED);
   if (const HostFile* const host = transfer.peer_at != 0 ? file->as<HostFile>() : nullptr)
     autobind_for_credentials(kernel, thread, *host);

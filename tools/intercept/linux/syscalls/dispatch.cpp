@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "tools/intercept/linux/fs/lookups.hpp"
+#include "tools/intercept/linux/sandbox/host_guard.hpp"
 #include "tools/intercept/linux/scheduler/kernel.hpp"
 #include "tools/intercept/linux/syscalls/table.hpp"
 
@@ -26,7 +27,9 @@ std::string name_of_syscall(int number) {
   return call.number == number ? std::string(call.name) : fmt::format("number {}", number);
 }
 
-Answer handle_syscall(Kernel& kernel, Thread& thread) {
+namespace {
+
+Answer apply_treatment(Kernel& kernel, Thread& thread) {
   const Syscall& call = syscall_numbered(thread.number());
   switch (call.treatment) {
     case Treatment::modeled:
@@ -39,6 +42,13 @@ Answer handle_syscall(Kernel& kernel, Thread& thread) {
       break;
   }
   return kernel.unsupported(thread, name_of_syscall(thread.number()), ENOSYS);
+}
+
+}  // namespace
+
+Answer handle_syscall(Kernel& kernel, Thread& thread) {
+  return kernel.sandbox.is_isolated() ? apply_treatment(kernel, thread)
+                                      : handle_guarded(kernel, thread, apply_treatment);
 }
 
 }  // namespace orrery::programs

@@ -43,11 +43,12 @@ void add_argument_rule(std::vector<sock_filter>& code, const Syscall& call) {
 
 }  // namespace
 
-SeccompFilter::SeccompFilter()
+SeccompFilter::SeccompFilter(std::span<const int> also_stopped)
     : code_{bpf_load(offsetof(seccomp_data, arch)), bpf_jump(BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0),
             bpf_return(SECCOMP_RET_KILL_PROCESS), bpf_load(offsetof(seccomp_data, nr))} {
-  const auto action_for = [](int number) {
-    return syscall_numbered(number).treatment == Treatment::passed ? SECCOMP_RET_ALLOW : SECCOMP_RET_TRACE;
+  const auto action_for = [also_stopped](int number) {
+    const bool is_passed = syscall_numbered(number).treatment == Treatment::passed;
+    return is_passed && !std::ranges::contains(also_stopped, number) ? SECCOMP_RET_ALLOW : SECCOMP_RET_TRACE;
   };
   for (const Syscall& call : syscall_table())
     if (call.filter.index >= 0) add_argument_rule(code_, call);

@@ -41,7 +41,7 @@ int load_address_argument(const Thread& thread, std::string& address) {
 }
 
 Answer connect_unix(Kernel& kernel, Thread& thread, const HostFile& socket) {
-  if (is_host_unix_address(thread, thread.argument(1), static_cast<std::uint32_t>(thread.argument(2))))
+  if (is_host_unix_address(kernel, thread, thread.argument(1), static_cast<std::uint32_t>(thread.argument(2))))
     return fails(ECONNREFUSED);
   autobind_for_credentials(kernel, thread, socket);
   const std::int64_t result = thread.tracee.execute_without_blocking(thread.call.request);
@@ -205,7 +205,7 @@ Answer sys_sendmmsg(Kernel& kernel, Thread& thread) {
   if (!socket.file) return fails(EBADF);
   return transfer_messages(thread, [&](const Transfer& transfer) {
     if (socket.host == nullptr) return socket.file->write(kernel, thread, transfer);
-    if (transfer.peer_at != 0 && is_host_unix_address(thread, transfer.peer_at, transfer.peer_size))
+    if (transfer.peer_at != 0 && is_host_unix_address(kernel, thread, transfer.peer_at, transfer.peer_size))
       return fails(ECONNREFUSED);
     if (transfer.peer_at != 0) autobind_for_credentials(kernel, thread, *socket.host);
     const auto flags = static_cast<unsigned>(transfer.message_flags);
