@@ -284,6 +284,7 @@ test('isolation', python, args: [files('tools/intercept/isolation_test.py'), orr
 foreach name : ['without_namespaces']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
+test('lab sandbox', python, args: [files('tools/teach/labs/sandbox_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 # The debugging shell, gdb, core files, the terminal of a node and its kept files.
 test('debugging', python, args: [files('tools/intercept/debugging_test.py'), orrery], suite: 'unit', timeout: test_time)

@@ -122,7 +122,7 @@ labs::Grading grading_of(const LabOptions& options, const std::vector<std::strin
   if (!options.seeds.empty()) grading.seeds = campaign::Seeds::parse(options.seeds, 1);
   if (grading.seeds && !grading.seeds->size()) throw BadInput("--seeds: expected a bounded range, such as 1..300");
   grading.jobs = jobs_of(options.jobs);
-  grading.may_be_unconfined = options.unconfined || all.size() == 1;
+  grading.may_be_unconfined = options.unconfined;
   return grading;
 }
 
@@ -135,6 +135,10 @@ int grade_labs(Console& console, const LabOptions& options) {
   if (is_class && (form == labs::ReportForm::gradescope || form == labs::ReportForm::classroom))
     throw BadInput(fmt::format("--as {}: expected one submission, found {}; only json and junit accept several",
                                word_of(form), folders.size()));
+  if (options.tests.empty() && (is_class || form == labs::ReportForm::gradescope))
+    throw BadInput(fmt::format(
+        "lab grade: expected --tests with your own copy of the lab, because students can edit the tests in {}",
+        is_class ? "their submissions" : folders.front()));
   if (form == labs::ReportForm::table && !options.output.empty())
     throw BadInput("-o needs --as json, junit, gradescope or classroom");
   if (!options.output.empty()) check_place(options.output);
@@ -203,7 +207,9 @@ Action add_lab(Program& program) {
                      "grade only this stage, by number or name; separate several with commas");
   command.option("--seeds SEEDS", options->seeds,
                  "the seeds for each stage: N, A..B or A,B,C (default: those in lab.json)");
-  command.option("--tests DIR", options->tests, "use the tests in this lab directory instead of each submission's own");
+  command.option("--tests DIR", options->tests,
+                 "the lab directory whose tests are used; without it, `lab grade` checks one directory of your own "
+                 "against its tests");
   command.choice("--as", options->form,
                  {{"table", ReportForm::table},
                   {"json", ReportForm::json},
@@ -217,8 +223,7 @@ Action add_lab(Program& program) {
   command.option("--shrink-time TIME", options->shrink_time,
                  "the time limit for minimizing the first failing run (default: 15s)");
   command.flag("--no-shrink", options->no_shrink, "draw the failing run without minimizing it");
-  command.flag("--unconfined", options->unconfined,
-               "grade other people's submissions even if they cannot be sandboxed");
+  command.flag("--unconfined", options->unconfined, "grade even if this machine cannot sandbox the submission");
   return [options](Console& console) { return lab_command(console, *options); };
 }
 

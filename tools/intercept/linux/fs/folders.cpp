@@ -57,7 +57,9 @@ fs::path base_directory(bool has_images) {
   constexpr const char* on_disk = "/var/tmp";
   if (has_images && geteuid() != 0 && !has_user_attributes(in_memory) && has_user_attributes(on_disk)) return on_disk;
   std::error_code failed;
-  return access(in_memory, W_OK) == 0 ? in_memory : fs::temp_directory_path(failed);
+  // access() does not know what Landlock forbids.
+  const bool is_usable = access(in_memory, W_OK) == 0 && Descriptor(open(in_memory, O_RDONLY | O_CLOEXEC)).is_open();
+  return is_usable ? in_memory : fs::temp_directory_path(failed);
 }
 
 }  // namespace
@@ -111,7 +113,7 @@ Folders::~Folders() {
 const fs::path& Folders::create() {
   std::error_code failed;
   if (all_.empty()) {
-    const fs::path base = base_directory(has_images_);
+    const fs::path base = !base_.empty() ? base_ : base_directory(has_images_);
     remove_abandoned(base);
     std::string name = (fs::canonical(base, failed) / world_prefix).string() + "XXXXXX";
     if (mkdtemp(name.data()) == nullptr)

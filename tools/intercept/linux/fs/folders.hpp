@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <sys/types.h>
@@ -59,6 +60,8 @@ struct Places {
 class Folders {
  public:
   Folders() = default;
+  /// `base`: where to create it, instead of /dev/shm.
+  explicit Folders(std::filesystem::path base) : base_(std::move(base)) {}
   Folders(const Folders&) = delete;
   Folders& operator=(const Folders&) = delete;
   ~Folders();
@@ -76,6 +79,7 @@ class Folders {
   void expect_images() { has_images_ = true; }
 
  private:
+  std::filesystem::path base_;
   std::filesystem::path all_;
   Descriptor in_use_;
   pid_t creator_ = 0;

@@ -34,7 +34,6 @@ using tools::BadInput;
 constexpr const char* results = "results";
 
 /// Tags for the messages that the grading process sends.
-constexpr char room_piece = 'r';  // why it is not confined
 constexpr char trouble_piece = 't';
 constexpr char stage_piece = 's';
 
@@ -112,10 +111,43 @@ std::string digest_of(const std::vector<Task>& tasks) {
 /// A submission that has only source files is built and run with the lab's commands.
 Recipe recipe_of(const fs::path& submission, const fs::path& lab) {
   std::error_code unknown;
-  Recipe recipe = recipe_in(fs::exists(submission / recipe_name, unknown) ? submission : lab);
+  const fs::path own = fs::canonical(submission / recipe_name, unknown);
+  // It is read outside the sandbox, and its errors quote it.
+  if (!own.empty() && !programs::is_within(own.native(), fs::canonical(submission).native()))
+    throw BadInput(fmt::format("{}: expected a file of the submission, found a link that leads out of it",
+                               (submission / recipe_name).string()));
+  Recipe recipe = recipe_in(own.empty() ? lab : submission);
   for (const auto& [name, package] : recipe.needs)
     if (const std::string missing = tools::missing_program({name, package}); !missing.empty()) throw BadInput(missing);
   return recipe;
+}
+
+/// Only the lab's recipe can add to the toolchains: a submission's could name any file.
+programs::VisiblePaths visible_paths_of(const Grading& grading, const Recipe& recipe) {
+  std::error_code unknown;
+  std::vector<std::string> commands;
+  if (!grading.tests) {
+    for (const auto& [name, package] : recipe.needs)
+      if (!name.contains('/')) commands.push_back(name);
+  } else if (fs::exists(*grading.tests / recipe_name, unknown)) {
+    for (const auto& [name, package] : recipe_in(*grading.tests).needs) commands.push_back(name);
+  }
+  return programs::paths_visible_to_submission(commands, grading.hidden);
+}
+
+/// Landlock is enough for the user's own program, but not for one that may be hostile.
+void check_confinement(const Grading& grading, tools::Console& console) {
+  using enum programs::Confinement::Kind;
+  const programs::Confinement::Kind kind = programs::Confinement::available();
+  if (kind == namespaces || (kind == landlock && !grading.tests)) return;
+  const char* const lack = kind == landlock ? "no mount namespaces" : "neither mount namespaces nor Landlock";
+  if (!grading.may_be_unconfined)
+    throw BadInput(
+        fmt::format("cannot sandbox submissions, because this machine allows {}; `orrery doctor` says what to change, "
+                    "and --unconfined grades them anyway",
+                    lack));
+  console.err << fmt::format("note: not {}sandboxed, because this machine allows {}\n",
+                             kind == landlock ? "fully " : "", lack);
 }
 
 /// Checks that this machine can run programs, so that a broken machine is not mistaken for a failing submission.
@@ -149,26 +181,18 @@ std::vector<std::string> explanation_of(const Task& task, const Failure& failure
 }
 
 /// Runs in the grading process.
-void work_on(const fs::path& submission, const Recipe& recipe, const std::vector<Task>& tasks, const Grading& grading,
-             tools::Channel& done) {
+void work_on(const programs::Confinement& sandbox, const Recipe& recipe, const std::vector<Task>& tasks,
+             const Grading& grading, tools::Channel& done) {
   const auto put = [&done](char piece, std::string_view text) {
     done.send(piece, text);
     done.flush();
   };
-  const std::string refused = programs::confine(submission, grading.hidden);
-  if (!refused.empty() && !grading.may_be_unconfined)
-    throw BadInput(
-        fmt::format("cannot sandbox submissions on this machine ({}), so they could read and change the tests; use "
-                    "--unconfined to grade them anyway",
-                    refused));
-  if (!refused.empty()) fs::current_path(submission);
+  sandbox.enter();
   try_machine();
-  put(room_piece, refused);
   std::error_code kept;
   for (const Task& task : tasks)
     if (grading.explain) fs::remove_all(fs::path(results) / task.stage.name, kept);  // of an earlier grading
-  if (const std::string trouble = recipe.build.empty() ? "" : programs::run_build(recipe.build, refused.empty());
-      !trouble.empty())
+  if (const std::string trouble = recipe.build.empty() ? "" : sandbox.run_build(recipe.build); !trouble.empty())
     return put(trouble_piece, trouble);
   std::vector<StageGrade> stages;
   for (const Task& task : tasks) {
@@ -201,10 +225,11 @@ std::optional<Grade> grade(const std::string& submission, const Grading& grading
   grade.tests = digest_of(tasks);
   const std::vector<std::uint64_t> wanted = numbers_of(manifest, grading.stages);
   std::erase_if(tasks, [&](const Task& task) { return std::ranges::find(wanted, task.number) == wanted.end(); });
+  check_confinement(grading, console);
+  const programs::Confinement sandbox(submission, visible_paths_of(grading, recipe));
+  grade.is_confined = programs::Confinement::available() == programs::Confinement::Kind::namespaces;
   grading.listen(grade);
   const auto take = [&](char piece, std::string_view text) {
-    if (piece == room_piece) grade.is_confined = text.empty();
-    if (piece == room_piece && !text.empty()) console.err << fmt::format("note: not sandboxed ({})\n", text);
     if (piece == trouble_piece) grade.trouble = text;
     if (piece != stage_piece) return;
     StageGrade stage = stage_from(text);
@@ -221,7 +246,7 @@ std::optional<Grade> grade(const std::string& submission, const Grading& grading
   limits.interrupted = tools::InterruptWatch::interrupted;
   if (grade.trouble.empty())
     if (const auto death = tools::supervise(
-            [&](tools::Channel& done) { work_on(submission, recipe, tasks, grading, done); }, take, limits))
+            [&](tools::Channel& done) { work_on(sandbox, recipe, tasks, grading, done); }, take, limits))
       throw tools::Defect(
           fmt::format("the process that grades {} died: {}\n{}", submission, death->how, death->output));
   if (tools::InterruptWatch::interrupted()) return std::nullopt;

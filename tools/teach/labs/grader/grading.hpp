@@ -15,13 +15,13 @@
 namespace orrery::labs {
 
 struct Grading {
-  /// The directory whose lab.json is used. If unset, the submission's is used, and the submission is the user's own.
+  /// The directory whose lab.json is used. If unset, the submission is the user's own, and so are its tests.
   std::optional<std::filesystem::path> tests;
   std::vector<std::filesystem::path> hidden;  ///< paths that the submission must not see
   std::vector<std::string> stages;            ///< by name or number; empty: all
   std::optional<campaign::Seeds> seeds;       ///< a bounded range for each stage; if unset, from lab.json
   unsigned jobs = 1;
-  bool may_be_unconfined = false;
+  bool may_be_unconfined = false;  ///< grade even if this machine cannot confine the submission well enough
   /// Produces further files from `run.json` in this directory, which is relative to the working directory. It is called
   /// for the first failing stage, in the submission's process. If unset, no file is written.
   std::function<void(const std::filesystem::path& folder, const Failure& failure)> explain;
