@@ -31,6 +31,7 @@ class RespReader {
     const std::int64_t count = length_in(resp::parse_header(line()));
     for (std::int64_t i = 0; i < count && is_ok(); ++i) words.push_back(value(1));
     if (words.size() > 1) shorten_script(words);
+    hide_credentials(words);
     std::string text;
     for (const std::string& word : words) append_part(text, " ", word);
     return result(std::move(text));
@@ -45,6 +46,14 @@ class RespReader {
   }
   [[nodiscard]] Decoded result(std::string text) const {
     return {.status = status_, .size = size_ - rest_.size(), .text = std::move(text), .is_error = has_error_};
+  }
+
+  /// Of AUTH, and of HELLO with AUTH.
+  static void hide_credentials(std::vector<std::string>& words) {
+    const auto is_auth = [](const std::string& word) { return word == "AUTH" || word == "auth"; };
+    const bool is_hello = words.size() > 2 && (words.front() == "HELLO" || words.front() == "hello");
+    if (is_hello && is_auth(words[2])) words.resize(3);
+    if (!words.empty() && is_auth(words.front())) words.resize(1);
   }
 
   static void shorten_script(std::vector<std::string>& words) {
