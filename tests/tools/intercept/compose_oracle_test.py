@@ -4,6 +4,7 @@
 Usage: compose_oracle_test.py ORRERY
 """
 
+import base64
 import json
 import pathlib
 import re
@@ -82,7 +83,19 @@ class AgainstCompose(ImageRuns):
         shutil.rmtree(self.directory / "x", ignore_errors=True)
         self.call("new", "x", "--programs", f"shop/{file}", f"--image=x={self.archive}", "--driver", "idle=true",
                   status=status)
-        return None if status else json.loads((self.directory / "x/scenario.json").read_bytes())
+        return None if status else self.with_values((self.directory / "x/scenario.json").read_text(encoding="utf-8"))
+
+    def with_values(self, text):
+        """The scenario with the values that a node gets for its variables."""
+        variables = json.loads(text)["system"].get("variables", {})
+        if variables:
+            script = "".join(f"printf %s {{var:{name}}} | base64 -w 0; echo; " for name in variables)
+            self.passes({"nodes": {"n1": script + "sleep 99"}, "variables": variables})
+            for name, value in zip(variables, self.printed(), strict=True):
+                text = text.replace(f"{{var:{name}}}", json.dumps(base64.b64decode(value).decode())[1:-1])
+        scenario = json.loads(text)
+        scenario["system"].pop("variables", None)
+        return scenario
 
     @slow
     def test_a_project_means_what_compose_resolves_it_to(self):

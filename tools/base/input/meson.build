@@ -16,9 +16,11 @@ input_sources = files(
   'plain_text.cpp',
   'program_versions.cpp',
   'run_inputs.cpp',
+  'scenario_variables.cpp',
   'shell_words.cpp',
   'shipped.cpp',
   'strategy_words.cpp',
   'targets.cpp',
   'trace_file.cpp',
+  'variables.cpp',
 )

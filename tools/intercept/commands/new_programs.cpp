@@ -118,7 +118,7 @@ std::string origin_of_programs(const ProgramNodes& programs) {
 
 ServersProject servers_project(const ServersPlace& place, const ProgramNodes& programs,
                                std::optional<RecordKind> records) {
-  const ProgramsPlan plan = plan_for_programs(programs.nodes, records);
+  const ProgramsPlan plan = plan_for_programs(programs, records);
   if (!place.source.empty() && !records && plan.is_idle())
     throw BadInput(
         fmt::format("nothing would send requests to {}, so a run would test nothing; add a client, such as --driver "
@@ -128,6 +128,11 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
   project.scope = scope_of_test(plan);
   for (const std::vector<LeftOut>* all : {&programs.left_out, &plan.clients.left_out})
     for (const LeftOut& each : with_equal_reasons_merged(*all)) project.notes.push_back(text_of(each));
+  const ProgramsScenario scenario = programs_scenario(place.name, plan);
+  if (!scenario.variables.empty())
+    project.notes.push_back(text_of(
+        LeftOut{"variables", scenario.variables,
+                "each run reads their values from where `variables` in `scenario.json` says, so CI needs them too"}));
   for (const std::string& remark : remarks_on(plan)) project.notes.push_back(remark);
   const auto part = [](std::string_view heading, const std::string& text) {
     return text.empty() ? "" : fmt::format("\n{}{}\n", heading, text);
@@ -164,7 +169,7 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
       {"NOTES", part("## Notes\n\n- ", fmt::format("{}", fmt::join(project.notes, "\n- ")))},
       {"TOP", shell_word(top + ".github/workflows")}};
   marks.merge(marks_of(job));
-  project.files = {{"scenario.json", programs_scenario(place.name, plan)},
+  project.files = {{"scenario.json", scenario.text},
                    {"README.md", filled_template("programs/README.md", marks)},
                    {"ci.yml", filled_template("programs/ci.yml", marks)},
                    {"gitlab-ci.yml", filled_template("programs/gitlab-ci.yml", marks)},

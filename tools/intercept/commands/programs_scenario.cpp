@@ -172,6 +172,24 @@ Json checks_of_plan(const ProgramsPlan& plan) {
   return check;
 }
 
+/// The password was inferred from the values of variables. If it is only part of one, no reference can stand for it.
+void conceal_store_password(Clients& clients, const ScenarioVariables& variables) {
+  std::string& password = clients.store.password;
+  const auto has_it = [&](const auto& each) {
+    return each.second.contains("requirepass") && each.second.contains(password);
+  };
+  if (password.empty()) return;
+  if (const auto same = std::ranges::find(variables.values(), password, &ScenarioVariables::ByName::value_type::second);
+      same != variables.values().end()) {
+    password = reference_to_variable(same->first);
+  } else if (std::ranges::any_of(variables.values(), has_it)) {
+    clients.left_out.push_back({"clients", clients.store.nodes, "Orrery's clients do not have its password"});
+    clients.store = {};
+  } else {
+    password = variables.masked(password);
+  }
+}
+
 }  // namespace
 
 bool ProgramsPlan::has(ProgramNode::Role role) const { return std::ranges::count(nodes, role, &ProgramNode::role) > 0; }
@@ -193,11 +211,14 @@ bool ProgramsPlan::is_idle() const {
   });
 }
 
-ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes, std::optional<RecordKind> records) {
+ProgramsPlan plan_for_programs(const ProgramNodes& programs, std::optional<RecordKind> records) {
+  const std::vector<ProgramNode>& nodes = programs.nodes;
   ProgramsPlan plan;
+  plan.references = programs.references;
   plan.records = records;
   plan.nodes = with_equal_nodes_merged(nodes);
   plan.clients = clients_for(nodes);
+  conceal_store_password(plan.clients, programs.references->variables());
   std::vector<std::string> taken;
   for (const ProgramNode& node : nodes)
     for (const std::string& name : scenario::names_in(node.names)) {
@@ -224,7 +245,7 @@ ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes, std::optio
   return plan;
 }
 
-std::string programs_scenario(const std::string& name, const ProgramsPlan& plan) {
+ProgramsScenario programs_scenario(const std::string& name, const ProgramsPlan& plan) {
   Json json;
   json["$schema"] = schema_name("programs");
   json["orrery"] = 1;
@@ -244,7 +265,12 @@ std::string programs_scenario(const std::string& name, const ProgramsPlan& plan)
   // Faults overlap. Sentinels that lose their majority may start a failover, so they keep the default of a minority.
   if (!plan.spares_primary || plan.servers.size() < 3) json["budget"] = {{"nodes", plan.servers.size()}};
   json["check"] = checks_of_plan(plan);
-  return formatted(name, trace::line_of(json));
+  std::vector<std::string> variables;
+  for (const auto& [variable, source] : plan.references->sources_for(trace::line_of(json))) {
+    json["system"]["variables"][variable] = source;
+    variables.push_back(variable);
+  }
+  return {formatted(name, trace::line_of(json)), std::move(variables)};
 }
 
 }  // namespace orrery::tools

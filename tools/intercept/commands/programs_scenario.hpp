@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,6 +25,7 @@ struct ProgramsPlan {
   bool spares_primary = false;          ///< and a failover would violate linearizability
   std::string visitor;                  ///< the driver that stands in for the user's own; empty if there is none
   std::optional<RecordKind> records;
+  std::shared_ptr<const VariableReferences> references;
 
   [[nodiscard]] bool has(ProgramNode::Role role) const;
   [[nodiscard]] bool has_load() const { return has(ProgramNode::Role::driver) || has(ProgramNode::Role::suite); }
@@ -35,9 +37,13 @@ struct ProgramsPlan {
   [[nodiscard]] bool is_idle() const;
 };
 
-[[nodiscard]] ProgramsPlan plan_for_programs(const std::vector<ProgramNode>& nodes, std::optional<RecordKind> records);
+[[nodiscard]] ProgramsPlan plan_for_programs(const ProgramNodes& programs, std::optional<RecordKind> records);
 
-/// The text of `scenario.json`.
-[[nodiscard]] std::string programs_scenario(const std::string& name, const ProgramsPlan& plan);
+struct ProgramsScenario {
+  std::string text;                    ///< of `scenario.json`
+  std::vector<std::string> variables;  ///< those that it refers to
+};
+
+[[nodiscard]] ProgramsScenario programs_scenario(const std::string& name, const ProgramsPlan& plan);
 
 }  // namespace orrery::tools

@@ -137,6 +137,7 @@ Compose read_compose(const ComposeInput& input, const ServiceSelection& selectio
   check_selection(services, selection);
   const std::set<std::string> enabled = enabled_services(model, selection);
   Compose compose;
+  compose.references = model.scope.references;
   for (const JsonMember& member : services.members) {
     if (sim::contains(selection.without, member.key))
       leave_out(compose.left_out, "`--without`", member.key, "skipped");
@@ -159,8 +160,8 @@ Compose read_compose(const ComposeInput& input, const ServiceSelection& selectio
   add_address_obstacles(compose);
   note_variables(model.unset_variables, "these variables are not set, so they expand to empty strings",
                  compose.left_out);
-  note_variables(model.used_variables, "their values are written to `scenario.json`: keep secrets out of it",
-                 compose.left_out);
+  note_variables(model.used_variables,
+                 "the images, ports, paths and names that they give are written to `scenario.json`", compose.left_out);
   return compose;
 }
 

@@ -1,6 +1,7 @@
 // Reads Compose files: the services that `docker compose up` would start.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,7 @@ struct ServiceSelection {
 struct Compose {
   std::vector<Service> services;  ///< in the order of the files; they depend only on each other
   std::vector<LeftOut> left_out;
+  std::shared_ptr<VariableReferences> references;
 
   /// Null if there is no such service.
   [[nodiscard]] const Service* find(const std::string& name) const;

@@ -56,7 +56,8 @@ std::string volume_source(const Mount& mount, const fs::path& here) {
 }
 
 /// The ports that an image exposes are those of its own program, not of a client or a job that uses the same image.
-bool runs_program_of_image(const Service& service, const programs::ImageConfig& image) {
+bool runs_program_of_image(const Service& written, const programs::ImageConfig& image) {
+  const Service service = written.resolved();
   if (!service.entrypoint && !service.command) return true;
   if (service.entrypoint.value_or(image.entrypoint) != image.entrypoint) return false;
   if (!service.command || service.command->empty()) return true;

@@ -158,9 +158,10 @@ void declare_build_argument(const std::string& text, const ImageBuild& build, Va
     if (argument == name) variables.add({{name, value}});
 }
 
-void take(const Instruction& instruction, const ImageBuild& build, Stage& stage) {
+/// Build arguments may be references, which only ENV passes on.
+void take(const Instruction& instruction, const ImageBuild& build, const ScenarioVariables& values, Stage& stage) {
   const auto& [name, written] = instruction;
-  const auto text = [&stage, &written = written] { return stage.variables.filled_in(written); };
+  const auto text = [&] { return values.in_text(stage.variables.filled_in(written)); };
   if (name == "CMD") {
     stage.says.command = command_of(written);
   } else if (name == "ENTRYPOINT") {
@@ -169,9 +170,9 @@ void take(const Instruction& instruction, const ImageBuild& build, Stage& stage)
     stage.says.working_dir = inside(stage, text()).string();
     stage.add_directory(stage.says.working_dir);
   } else if (name == "ENV") {
-    set_variables(text(), stage);
+    set_variables(stage.variables.filled_in(written), stage);
   } else if (name == "ARG") {
-    declare_build_argument(text(), build, stage.variables);
+    declare_build_argument(stage.variables.filled_in(written), build, stage.variables);
   } else if (name == "RUN") {
     for (const Words& call : calls_in(written))
       if (!only_installs(call)) stage.build_steps.push_back(fmt::format("RUN {}", fmt::join(call, " ")));
@@ -199,18 +200,18 @@ Stage stage_from(const std::string& text, const std::vector<Stage>& earlier) {
 }
 
 /// The stages up to the build's target.
-std::vector<Stage> stages_of(const ImageBuild& build) {
+std::vector<Stage> stages_of(const ImageBuild& build, const ScenarioVariables& values) {
   const std::string text =
       build.inline_dockerfile.empty() ? read_plain(build.dockerfile).text : build.inline_dockerfile;
   std::vector<Stage> stages;
   Stage preamble;
   for (const Instruction& instruction : instructions_in(text)) try {
       if (instruction.name != "FROM")
-        take(instruction, build, stages.empty() ? preamble : stages.back());
+        take(instruction, build, values, stages.empty() ? preamble : stages.back());
       else if (!stages.empty() && stages.back().name == build.target)
         break;
       else
-        stages.push_back(stage_from(preamble.variables.filled_in(instruction.arguments), stages));
+        stages.push_back(stage_from(values.in_text(preamble.variables.filled_in(instruction.arguments)), stages));
     } catch (const BadText&) {
       if (!stages.empty()) stages.back().build_steps.push_back(instruction.name + " " + instruction.arguments);
     }
@@ -220,7 +221,8 @@ std::vector<Stage> stages_of(const ImageBuild& build) {
 }  // namespace
 
 std::vector<std::string> add_dockerfile(Service& service) {
-  std::vector<Stage> stages = service.build ? stages_of(*service.build) : std::vector<Stage>();
+  std::vector<Stage> stages =
+      service.build ? stages_of(*service.build, service.references->variables()) : std::vector<Stage>();
   if (stages.empty()) return {};
   Service& says = stages.back().says;
   service.image = says.image;

@@ -72,6 +72,17 @@ bool is_mounted_path(const std::string& path, const Service& service) {
   return quoted_word(path, surroundings_of(service, "/").replacements) != quoted_word(path);
 }
 
+/// A variable whose value is nothing but a path in a mount, or its URL, must be rewritten like any such path.
+void write_out_mounted_paths(Service& service) {
+  ScenarioVariables paths;
+  for (const auto& [name, value] : service.references->variables().values())
+    if (value.find_first_of("@?= \n") == std::string::npos && is_mounted_path(value, service)) paths.set(name, value);
+  for (auto* const words : {&service.entrypoint, &service.command, &service.health_check})
+    if (*words)
+      for (std::string& word : **words) word = paths.in_text(word);
+  for (auto& [name, value] : service.environment) value = paths.in_text(value);
+}
+
 /// The well-known server that the service starts; null if it runs another program.
 const Image* started_server(const HostService& host) {
   const Image* const image = known_image(host.service.image);
@@ -133,6 +144,7 @@ HostService host_service(const Service& service, const std::vector<Service>& all
   HostService host{service};
   for (const std::string& step : add_dockerfile(host.service))
     host.differences.push_back(fmt::format("the result of `{}` in its Dockerfile would be missing", step));
+  write_out_mounted_paths(host.service);
   host.words = words_of(host.service);
   host.obstacle = host_obstacle(host);
   if (std::string need = need_for_entry_point(host.service); !need.empty()) host.differences.push_back(std::move(need));
@@ -161,7 +173,7 @@ void configure_on_host(const HostService& host, const fs::path& here, ProgramNod
   note_container_settings(service, project.left_out);
 
   if (!service.health_check || service.health_check->empty()) return;
-  node.has_health_check = can_run_check_on_host(*service.health_check, service);
+  node.has_health_check = can_run_check_on_host(service.references->resolved(*service.health_check), service);
   if (node.has_health_check)
     node.ready = host_call(service, *service.health_check, around);
   else

@@ -69,7 +69,8 @@ std::vector<std::string> words_of(const Service& service) {
   if (!words.empty() && is_entry_point(words.front()) && !is_own_script) words.erase(words.begin());
   const bool has_program = !words.empty();
   if (service.command) words.insert(words.end(), service.command->begin(), service.command->end());
-  const bool are_options = !words.empty() && (words.front().starts_with('-') || words.front().ends_with(".conf"));
+  const std::string first = words.empty() ? "" : service.references->variables().in_text(words.front());
+  const bool are_options = first.starts_with('-') || first.ends_with(".conf");
   if (image != nullptr && !has_program && (are_options || (words.empty() && !image->is_interpreter)))
     words.insert(words.begin(), usual.begin(), usual.end());
   if (words.empty() || words.front().starts_with('-')) return {};  // options for an entry point that is not known

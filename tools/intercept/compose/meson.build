@@ -16,10 +16,10 @@ compose_sources = files(
   'mounts.cpp',
   'nodes.cpp',
   'outline.cpp',
+  'references.cpp',
   'service.cpp',
   'service_keys.cpp',
   'values.cpp',
-  'variables.cpp',
   has_programs ? 'service_images.cpp' : 'no_service_images.cpp',
   yaml_dep.found() ? 'yaml.cpp' : 'no_yaml.cpp',
 )

@@ -1,6 +1,7 @@
 // Each file goes through the same steps before it is merged: variables, tags, long syntax, `extends`, `include`.
 #include "tools/intercept/compose/model.hpp"
 
+#include <cstdlib>
 #include <optional>
 #include <span>
 #include <utility>
@@ -27,14 +28,53 @@ using scenario::JsonValue;
 
 constexpr unsigned reference_depth_max = 32;
 
-void fill_in(JsonValue& value, Variables& variables) {
+/// The importer needs the values of a project's structure, such as images, ports and paths. What it only passes on to
+/// the programs can have references instead.
+bool is_passed_to_programs(std::string_view section, std::string_view key) {
+  if (section == "services") return sim::has_word("args command entrypoint environment test", key);
+  return key == "content";
+}
+
+void fill_in(JsonValue& value, Variables& variables, const Variables::StandIn& stand_in = {}) {
   if (value.is(JsonValue::Kind::string)) try {
-      value.text = variables.filled_in(value.text);
+      value.text = variables.filled_in(value.text, stand_in);
     } catch (const BadText& error) {
       throw BadScenario(value.error(error.what()));
     }
-  for (JsonValue& item : value.items) fill_in(item, variables);
-  for (JsonMember& member : value.members) fill_in(member.value, variables);
+  for (JsonValue& item : value.items) fill_in(item, variables, stand_in);
+  for (JsonMember& member : value.members) fill_in(member.value, variables, stand_in);
+}
+
+void fill_in_with_references(JsonValue& value, ProjectScope& scope) {
+  fill_in(value, scope.variables, [&scope](const std::string& name) { return scope.reference_to(name).value_or(""); });
+}
+
+/// Fills in one setting of a service, config or the like.
+void fill_in_setting(std::string_view section, JsonMember& setting, ProjectScope& scope) {
+  if (setting.key.starts_with("x-") || is_passed_to_programs(section, setting.key)) {
+    fill_in_with_references(setting.value, scope);
+    if (setting.key != "environment" && setting.key != "args") return;
+    for (JsonValue& item : setting.value.items) {  // NAME=VALUE, whose name is structure
+      const std::size_t name_size = item.text.find('=');
+      item.text.replace(0, name_size, scope.references->variables().in_text(item.text.substr(0, name_size)));
+    }
+  } else if (sim::has_word("build healthcheck", setting.key) && setting.value.is(JsonValue::Kind::object)) {
+    for (JsonMember& member : setting.value.members) fill_in_setting(section, member, scope);
+  } else {
+    fill_in(setting.value, scope.variables);
+  }
+}
+
+void fill_in_document(JsonValue& document, ProjectScope& scope) {
+  for (JsonMember& section : document.members) {
+    if (section.key.starts_with("x-"))
+      fill_in_with_references(section.value, scope);
+    else if (!sim::has_word("configs secrets services", section.key))
+      fill_in(section.value, scope.variables);
+    else
+      for (JsonMember& entry : section.value.members)
+        for (JsonMember& setting : entry.value.members) fill_in_setting(section.key, setting, scope);
+  }
 }
 
 std::vector<JsonValue> read_documents(const ComposeFile& file, YamlReader read_yaml) {
@@ -56,16 +96,21 @@ ComposeFile referenced_file(const JsonValue& reference, const fs::path& folder) 
 }
 
 /// The variables of `outer` take precedence over those of the project's files.
-Variables project_variables(const ComposeInput& input, const Variables& outer) {
-  Variables variables = outer;
-  variables.seal();
+ProjectScope project_scope(const ComposeInput& input, const ProjectScope& outer) {
+  ProjectScope scope = outer;
+  scope.folder = input.folder;
+  scope.variables.seal();
+  scope.sources.seal();
   const bool is_default = input.env_files.empty();
-  for (const std::string& file : is_default ? std::vector{(input.folder / ".env").string()} : input.env_files) {
-    const PlainText plain = read_plain(file);
-    if (!plain.why_not.empty() && !is_default) throw BadInput(fmt::format("{}: {}", file, plain.why_not));
-    variables.add(read_env(file, plain.text, variables));
+  for (const std::string& path : is_default ? std::vector{(input.folder / ".env").string()} : input.env_files) {
+    PlainText plain = read_plain(path);
+    if (!plain.why_not.empty() && !is_default) throw BadInput(fmt::format("{}: {}", path, plain.why_not));
+    const EnvFile file{path, std::move(plain.text), false, scope.variables,
+                       [&scope](const std::string& name) { return scope.reference_to(name).value_or(""); }};
+    scope.sources.add(scope.references->sources_in(file));
+    scope.variables.add(file.variables());
   }
-  return variables;
+  return scope;
 }
 
 /// Compose keeps only the characters that the name of an image may have.
@@ -79,8 +124,8 @@ std::string normalized_project_name(const std::string& written) {
 class ModelLoader {
  public:
   /// `depth`: how many projects include this one.
-  ModelLoader(const ComposeInput& input, const Variables& outer, unsigned depth) : input_(input), depth_(depth) {
-    model_.scope = {input.folder, project_variables(input, outer)};
+  ModelLoader(const ComposeInput& input, const ProjectScope& outer, unsigned depth) : input_(input), depth_(depth) {
+    model_.scope = project_scope(input, outer);
   }
 
   ComposeModel load() {
@@ -120,7 +165,7 @@ class ModelLoader {
       throw BadScenario(document.error("this is not a Compose file", "\"services\""));
     check_mapping(document, "a Compose file", "configs include models name networks secrets services version volumes");
     std::vector<KeyPath> tagged = take_merge_tags(document);
-    fill_in(document, model_.scope.variables);
+    fill_in_document(document, model_.scope);
     to_long_syntax(document, folder);
     return {std::move(document), std::move(tagged), folder};
   }
@@ -189,7 +234,7 @@ class ModelLoader {
   void include(const JsonValue& entry, JsonValue& document) {
     if (depth_ == reference_depth_max) throw BadScenario(entry.error("files include each other in a cycle"));
     const ComposeInput input = included_input(entry);
-    ComposeModel other = ModelLoader(input, model_.scope.variables, depth_ + 1).load();
+    ComposeModel other = ModelLoader(input, model_.scope, depth_ + 1).load();
     for (const JsonMember& service : members_in(other.document, "services")) {
       model_.included.emplace(service.key, other.scope_of(service.key));
       const JsonMember* const own = members_in(document, "services").find(service.key);
@@ -209,11 +254,19 @@ class ModelLoader {
 
 }  // namespace
 
+std::optional<std::string> ProjectScope::reference_to(const std::string& name) const {
+  std::optional<std::string> value = variables.find(name);
+  const std::optional<std::string> in_file = sources.find(name);
+  if (!in_file && std::getenv(name.c_str()) == nullptr) return value;  // Compose itself has set it, if anyone
+  return references->declare(name, fmt::format("${}{}", quoted_word(name), in_file ? " " + *in_file : ""),
+                             value.value_or(""));
+}
+
 const ProjectScope& ComposeModel::scope_of(const std::string& service) const {
   const auto found = included.find(service);
   return found == included.end() ? scope : found->second;
 }
 
-ComposeModel load_compose_model(const ComposeInput& input) { return ModelLoader(input, Variables(), 0).load(); }
+ComposeModel load_compose_model(const ComposeInput& input) { return ModelLoader(input, ProjectScope(), 0).load(); }
 
 }  // namespace orrery::tools

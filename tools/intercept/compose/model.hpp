@@ -3,12 +3,14 @@
 
 #include <filesystem>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "sim/scenario/json_document.hpp"
-#include "tools/intercept/compose/variables.hpp"
+#include "tools/intercept/compose/references.hpp"
 #include "tools/intercept/compose/yaml.hpp"
 
 namespace orrery::tools {
@@ -29,6 +31,12 @@ struct ComposeInput {
 struct ProjectScope {
   std::filesystem::path folder;
   Variables variables{true};
+  Variables sources{false};  ///< for those that a .env file defines, in the syntax of scenario_variables.hpp
+  /// Shared with the projects that it includes.
+  std::shared_ptr<VariableReferences> references = std::make_shared<VariableReferences>();
+
+  /// What a scenario has in place of a variable's value. Nothing if it is not set.
+  [[nodiscard]] std::optional<std::string> reference_to(const std::string& name) const;
 };
 
 struct ComposeModel {
@@ -36,7 +44,7 @@ struct ComposeModel {
   scenario::JsonValue document;  ///< in the long syntax, without `extends` and `include`
   ProjectScope scope;
   std::map<std::string, ProjectScope> included;  ///< keyed by the services that come from other projects
-  std::set<std::string> used_variables;
+  std::set<std::string> used_variables;          ///< those whose values are in the document; it refers to the others
   std::set<std::string> unset_variables;
 
   [[nodiscard]] const ProjectScope& scope_of(const std::string& service) const;

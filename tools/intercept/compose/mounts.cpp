@@ -71,11 +71,9 @@ class MountReader {
       mount.source = file->text;
     } else if (const JsonValue* const variable = scenario::given(declared, "environment")) {
       const std::optional<std::string> value =
-          model_.scope_of(service_.name).variables.find(scalar_of(*variable, "the name of a variable"));
+          model_.scope_of(service_.name).reference_to(scalar_of(*variable, "the name of a variable"));
       if (!value) throw scenario::BadScenario(variable->error(fmt::format("{} is not set", variable->text)));
       mount.source = *value;
-      leave_out(left_out_, fmt::format("`{}s`", kind), service_.name,
-                "values from your environment are written to `scenario.json`; use `file` to avoid that");
     } else if (scenario::given(declared, "content") == nullptr) {
       service_.obstacles.push_back(fmt::format("the {} {} is external; give it a `file`", kind, name));
     }

@@ -51,6 +51,7 @@ class Nodes {
   Nodes(Compose compose, const NodeRequest& request)
       : request_(request), services_(std::move(compose.services)), names_(node_names_of(services_)) {
     result_.left_out = std::move(compose.left_out);
+    result_.references = std::move(compose.references);
     for (const Service& service : services_) {
       const std::string& name = names_.at(service.name).front();
       host_names_.push_back({service.name, name});

@@ -16,12 +16,19 @@
 namespace orrery::tools {
 namespace {
 
-/// Empty unless the file is mounted in the container.
-std::string mounted_text(const Service& service, const std::string& path) {
+/// Empty unless the file is mounted in the container. The text of a secret or private file is declared as a variable,
+/// which keeps it out of the scenario.
+std::string mounted_text(const Service& service, const std::string& path, bool is_secret = false) {
+  namespace fs = std::filesystem;
   for (const Mount& mount : service.mounts) {
     if (mount.type == Mount::Type::content && mount.inside == path) return mount.source;
-    if (mount.type == Mount::Type::bind && (path + "/").starts_with(mount.inside + "/"))
-      return read_plain(mount.source + path.substr(mount.inside.size())).text;
+    if (mount.type != Mount::Type::bind || !(path + "/").starts_with(mount.inside + "/")) continue;
+    const fs::path file = mount.source + path.substr(mount.inside.size());
+    std::string text = read_plain(file).text;
+    if (std::error_code failed;
+        is_secret || (status(file, failed).permissions() & fs::perms::others_read) == fs::perms::none)
+      service.references->declare_file(file, text);
+    return text;
   }
   return "";
 }
@@ -46,7 +53,7 @@ std::vector<std::string> options_in_redis_variables(const Service& service, cons
   for (const std::string_view word : sim::words_in(flags)) options.emplace_back(word);
   if (!service.image.contains("bitnami")) return options;
   add("--requirepass", variable("PASSWORD"));
-  add("--requirepass", std::string(trimmed(mounted_text(service, variable("PASSWORD_FILE")))));
+  add("--requirepass", std::string(trimmed(mounted_text(service, variable("PASSWORD_FILE"), true))));
   add("--port", variable("PORT_NUMBER"));
   if (variable("REPLICATION_MODE") == "slave" || variable("REPLICATION_MODE") == "replica")
     add("--replicaof", variable("MASTER_HOST") + variable("PRIMARY_HOST"));
@@ -100,9 +107,10 @@ std::vector<std::string> equivalent_call(const Service& service, std::vector<std
 
 }  // namespace
 
-std::string outline_of(const Service& service, std::vector<std::string> words,
+std::string outline_of(const Service& written, std::vector<std::string> words,
                        std::span<const Replacement> host_names) {
-  words = equivalent_call(service, std::move(words));
+  const Service service = written.resolved();
+  words = equivalent_call(service, service.references->resolved(words));
   std::string line = "env";
   for (const auto& [name, value] : service.environment) line += " " + quoted_word(fmt::format("{}={}", name, value));
   std::string call;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -44,6 +45,7 @@ struct ProgramNodes {
   std::vector<LeftOut> left_out;
   std::set<std::filesystem::path> sources{};  ///< the directories of the services that run without an image
   std::set<std::string> build_commands{};     ///< shell commands that rebuild the nodes' images
+  std::shared_ptr<VariableReferences> references = std::make_shared<VariableReferences>();
 };
 
 }  // namespace orrery::tools

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
 #include "sim/scenario/reader.hpp"
-#include "tools/base/input/cells.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/compose/long_syntax.hpp"
@@ -30,11 +30,11 @@ constexpr std::uint32_t most_ports = 65'535;
 
 [[noreturn]] void fail(const scenario::ScenarioError& error) { throw scenario::BadScenario(error); }
 
-std::optional<std::vector<std::string>> command_of(const JsonValue* value) {
+std::optional<std::vector<std::string>> command_of(const JsonValue* value, const ScenarioVariables& variables) {
   if (value == nullptr) return std::nullopt;
   std::vector<std::string> words;
   try {
-    if (!value->is(Kind::array)) return words_in(scalar_of(*value, "a command"));
+    if (!value->is(Kind::array)) return words_in(variables.with_word_splitting(scalar_of(*value, "a command")));
   } catch (const BadText& error) {
     fail(value->error(error.what(), "[\"sh\", \"-c\", \"...\"] for a command that needs a shell"));
   }
@@ -73,24 +73,12 @@ std::uint16_t port_of(const JsonValue& value) {
   return static_cast<std::uint16_t>(number_of(value, inside.substr(0, inside.find('-')), 1, most_ports));
 }
 
-/// An `env_file` with `format: raw`, in which quotes and dollar signs mean nothing.
-EnvVariables read_raw_env(std::string_view text) {
-  EnvVariables variables;
-  for (const std::string_view line : lines_of(text)) {
-    const std::size_t equals = line.find('=');
-    const std::string_view name = trimmed(line.substr(0, equals));
-    if (name.empty() || name.starts_with('#')) continue;
-    variables.emplace_back(name, std::nullopt);
-    if (equals != std::string_view::npos) variables.back().second = line.substr(equals + 1);
-  }
-  return variables;
-}
-
 class ServiceReader {
  public:
   ServiceReader(const JsonMember& member, const ComposeModel& model, std::vector<LeftOut>& left_out)
       : value_(member.value), model_(model), scope_(model.scope_of(member.key)), left_out_(left_out) {
     service_.name = member.key;
+    service_.references = scope_.references;
     service_.container_prefix = fmt::format("{}-{}", model.name, member.key);
   }
 
@@ -108,6 +96,8 @@ class ServiceReader {
   }
 
  private:
+  [[nodiscard]] const ScenarioVariables& variables() const { return scope_.references->variables(); }
+
   void read_build(const JsonValue& value) {
     ImageBuild& build = service_.build.emplace();
     if (service_.image.empty()) service_.image = sim::lower_case(service_.container_prefix);
@@ -125,8 +115,8 @@ class ServiceReader {
   }
 
   void read_process() {
-    service_.entrypoint = command_of(given(value_, "entrypoint"));
-    service_.command = command_of(given(value_, "command"));
+    service_.entrypoint = command_of(given(value_, "entrypoint"), variables());
+    service_.command = command_of(given(value_, "command"), variables());
     service_.working_dir = scalar_in(value_, "working_dir", "a directory");
     service_.user = scalar_in(value_, "user", "a user");
     service_.has_init = boolean_in(value_, "init");
@@ -141,11 +131,8 @@ class ServiceReader {
   /// The last assignment wins. A variable without a value takes it from the environment, if it is set there.
   void assign(Assignments& all, const std::string& name, const std::optional<std::string>& value) {
     std::erase_if(all, [&](const auto& each) { return each.first == name; });
-    const std::optional<std::string> known = value ? value : scope_.variables.find(name);
-    if (known) all.emplace_back(name, *known);
-    if (known && !value && &all == &service_.environment)
-      leave_out(left_out_, "`environment`", service_.name,
-                "values from your environment are written to `scenario.json`: keep secrets out of it");
+    if (const std::optional<std::string> known = value ? value : scope_.reference_to(name))
+      all.emplace_back(name, *known);
   }
 
   void assign_all(Assignments& all, const scenario::JsonMembers& members) {
@@ -155,27 +142,34 @@ class ServiceReader {
   }
 
   /// In order of precedence: the project's variables, the service's `environment`, and its earlier files.
-  [[nodiscard]] Variables variables_for_env_file() const {
-    Variables known = scope_.variables;
+  [[nodiscard]] Variables with_service_variables(Variables known,
+                                                 const std::function<std::string(const std::string&)>& convert) const {
     known.seal();
     for (const JsonMember& member : members_in(value_, "environment"))
-      if (!member.value.is(Kind::null)) known.add({{member.key, scalar_of(member.value, "a string")}});
+      if (!member.value.is(Kind::null)) known.add({{member.key, convert(scalar_of(member.value, "a string"))}});
     known.seal();
-    for (const auto& [name, text] : service_.environment) known.add({{name, text}});
+    for (const auto& [name, text] : service_.environment) known.add({{name, convert(text)}});
     return known;
   }
 
   void read_env_file(const JsonValue& value) {
-    const std::string file = scalar_in(value, "path", "the path of a file");
-    const PlainText plain = read_plain(file);
+    const std::string path = scalar_in(value, "path", "the path of a file");
+    PlainText plain = read_plain(path);
     if (plain.why_not == "no such file" && !boolean_in(value, "required", true)) return;
-    if (!plain.why_not.empty()) fail(value.error(fmt::format("{}: {}", file, plain.why_not)));
-    const Variables known = variables_for_env_file();
-    const bool is_raw = choice_in(value, "format", "raw") == "raw";
-    for (const auto& [name, text] : is_raw ? read_raw_env(plain.text) : read_env(file, plain.text, known))
-      assign(service_.environment, name, text);
-    leave_out(left_out_, "`env_file`", service_.name,
-              "its values are written to `scenario.json`: keep secrets out of it");
+    if (!plain.why_not.empty()) fail(value.error(fmt::format("{}: {}", path, plain.why_not)));
+    const Variables written = with_service_variables(Variables(false), std::identity());
+    const EnvFile file{
+        path, std::move(plain.text), choice_in(value, "format", "raw") == "raw",
+        with_service_variables(scope_.variables, [this](const std::string& text) { return variables().in_text(text); }),
+        [&](const std::string& name) { return scope_.reference_to(name).value_or(written.find(name).value_or("")); }};
+    const EnvVariables defined = file.variables();
+    Variables values(false);
+    values.add(defined);
+    Variables sources(false);
+    sources.add(scope_.references->sources_in(file));
+    for (const auto& [name, text] : defined)
+      assign(service_.environment, name,
+             text ? scope_.references->declare(name, *sources.find(name), *values.find(name)) : text);
   }
 
   void read_network() {
@@ -267,13 +261,24 @@ class ServiceReader {
 
 }  // namespace
 
+Service Service::resolved() const {
+  Service copy = *this;
+  for (auto* const words : {&copy.entrypoint, &copy.command, &copy.health_check})
+    if (*words) *words = references->resolved(**words);
+  const auto resolve = [this](std::string& text) { text = references->variables().in_text(text); };
+  std::ranges::for_each(copy.environment, resolve, &Assignments::value_type::second);
+  std::ranges::for_each(copy.mounts, resolve, &Mount::source);
+  if (copy.build) std::ranges::for_each(copy.build->arguments, resolve, &Assignments::value_type::second);
+  return copy;
+}
+
 std::string Service::variable(std::string_view variable_name) const {
   const auto found = std::ranges::find(environment, variable_name, &Assignments::value_type::first);
-  return found == environment.end() ? "" : found->second;
+  return found == environment.end() ? "" : references->variables().in_text(found->second);
 }
 
 bool Service::mentions(std::string_view word) const {
-  const auto has_it = [word](const std::string& text) { return has_name(text, word); };
+  const auto has_it = [&](const std::string& text) { return has_name(references->variables().in_text(text), word); };
   return (entrypoint && std::ranges::any_of(*entrypoint, has_it)) ||
          (command && std::ranges::any_of(*command, has_it)) ||
          std::ranges::any_of(environment, has_it, &Assignments::value_type::second);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -43,6 +44,7 @@ struct ImageBuild {
   std::vector<std::string> other_keys;  ///< those that only `docker compose build` can apply
 };
 
+/// Its commands, variables, build arguments and the contents of its mounts may have references in place of values.
 struct Service {
   std::string name;
   std::string image;  ///< as it is written, or the name that Compose gives to what it builds
@@ -74,8 +76,11 @@ struct Service {
   std::string ready_timeout;
 
   std::vector<std::string> obstacles;  ///< why it cannot be simulated, even with its image
+  std::shared_ptr<VariableReferences> references = std::make_shared<VariableReferences>();
 
-  /// Empty if the variable is not set.
+  /// A copy with values in place of references. It is for drawing conclusions, and must not reach the scenario.
+  [[nodiscard]] Service resolved() const;
+  /// The value of a variable; empty if it is not set.
   [[nodiscard]] std::string variable(std::string_view variable_name) const;
   /// Whether its command or its environment has this host name, address or path.
   [[nodiscard]] bool mentions(std::string_view word) const;

@@ -65,6 +65,13 @@ std::string why_not_buildable(const ImageBuild& build) {
   return programs::container_engine().empty() ? "neither Docker nor Podman works here" : "";
 }
 
+void build_image_of(const Service& service) try {
+  const ImageBuild build = service.resolved().build.value();
+  programs::build_image(service.image, build.context, build.dockerfile, build.arguments, build.target);
+} catch (const BadInput& error) {
+  throw BadInput(service.references->variables().masked(error.what()));  // it quotes the command
+}
+
 class ImageFinder {
  public:
   ImageFinder(const std::vector<Service>& services, const ImageRequest& request, std::vector<LeftOut>& left_out)
@@ -93,7 +100,7 @@ class ImageFinder {
     const ImageBuild& build = *service.build;
     std::string why_not = why_not_buildable(build);
     if (why_not.empty())
-      programs::build_image(service.image, build.context, build.dockerfile, build.arguments, build.target);
+      build_image_of(service);
     else if (programs::is_image_local(service.image))
       leave_out(left_out_, "`build`", service.name, "an existing image is used, because " + why_not);
     else

@@ -20,7 +20,7 @@ namespace {
 std::vector<std::string> words_of_option(const Config& config, NodeId node, const char* option,
                                          const std::string& text) {
   try {
-    std::vector<std::string> words = tools::words_in(filled_in(text, config, node));
+    std::vector<std::string> words = tools::words_in(config.variables.in_command(filled_in(text, config, node)));
     if (words.size() == 1 && words.front().empty()) words.clear();
     return words;
   } catch (const tools::BadText& bad) {

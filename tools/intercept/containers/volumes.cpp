@@ -155,7 +155,7 @@ Places container_places(const Config& config, NodeId node, Folders& folders, con
   };
   for (const auto& [file, text] : config.own.at(node).files) {
     if (!file.starts_with('/') || !is_free(canonical_in_image(image, file))) continue;
-    std::ofstream(next_path()) << filled_in(text, config, node);
+    std::ofstream(next_path()) << config.variables.in_text(filled_in(text, config, node));
     // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): perms is a bitmask
     fs::permissions(next_path(), fs::perms(text.starts_with("#!") ? 0755 : 0644));
     places.over.push_back({canonical_in_image(image, file), next_path()});

@@ -55,7 +55,7 @@ void run_preparation(const Config& config, NodeId node, const Places& places) {
     program.network().advance_to(now);
     program.run(now, wall + start_time_of(config, node), choices);
     static_cast<void>(program.network().take_packets());
-    for (const std::string& each : program.streams().log().take_texts()) output.add(each);
+    for (const std::string& each : program.streams().log().take_texts()) output.add(config.variables.masked(each));
     now = program.network().take_activity()
               ? now + Duration(1)
               : std::max(now + Duration(1), std::min(program.next_time(), program.network().next_time()));

@@ -11,6 +11,7 @@
 #include "algorithms/process/doubt.hpp"
 #include "algorithms/process/node_machine.hpp"
 #include "algorithms/process/options.hpp"
+#include "tools/base/input/scenario_variables.hpp"
 #include "tools/intercept/jobs/node_plan.hpp"
 #include "tools/intercept/linux/fs/survival.hpp"
 #include "tools/intercept/linux/net/addresses.hpp"
@@ -91,6 +92,7 @@ struct Options {
   Texts images, aliases;      ///< keyed by lists of nodes
   std::string missing_image;  ///< the command that gets the image which this machine's programs stand in for
   Texts environment;
+  Texts variables;       ///< sources, keyed by name; see ScenarioVariables
   std::string hostname;  ///< empty: the node's name
   RestartPolicy restart = RestartPolicy::no;
   std::string expected_ends;  ///< a regular expression
@@ -114,6 +116,7 @@ struct Config {
   std::map<NodeId, NodePlan> plans{};  ///< for each server and job
   /// For each node with an image, from the time when its machine is created.
   std::map<NodeId, std::shared_ptr<const Container>> containers{};
+  tools::ScenarioVariables variables{};  ///< expanded only as a text reaches a program, so that no message has a value
   Stances stances{};
   Ratio loss{};                        ///< of the network without faults
   std::vector<MachineFault> faults{};  ///< those that the scenario may inject

@@ -34,8 +34,8 @@ void Node::obey_orders(Context& context) {
       if (is_test) context.observe(JobStarted{order.name});
       if (sim::contains(coordinator_.tests().final_checks_of(context.self()), order.name))
         context.observe(final_check_runs(order.name, true));
-      const CommandId id =
-          machine_.program().start_command(order.line, is_test ? CommandOutput::log : CommandOutput::discard);
+      const CommandId id = machine_.program().start_command(config_.variables.in_command(order.line),
+                                                            is_test ? CommandOutput::log : CommandOutput::discard);
       commands_[id] = std::move(order);
     }
   }
@@ -44,7 +44,7 @@ void Node::obey_orders(Context& context) {
 void Node::start_execs(NodeId self) {
   for (const MachineFault& fault : machine_.take_execs()) {
     Order order{.kind = Order::Kind::run_fault, .line = filled_in(fault.command, config_, self), .name = fault.id};
-    const CommandId id = machine_.program().start_command(order.line, CommandOutput::log);
+    const CommandId id = machine_.program().start_command(config_.variables.in_command(order.line), CommandOutput::log);
     commands_[id] = std::move(order);
   }
 }
@@ -63,7 +63,8 @@ void Node::report_ended_commands(Context& context) {
     if (!command) continue;
     const Order& order = command.mapped();
     OutputTail output;
-    for (const std::string_view line : sim::parts_of(ended.output, '\n')) output.add(line);
+    for (const std::string_view line : sim::parts_of(ended.output, '\n'))
+      output.add(config_.variables.masked(std::string(line)));
     refuse_missing_program(config_.names[context.self().value], ended.status, output);
     if (order.kind == Order::Kind::run_test)
       context.observe(JobEnded{order.name, ended.status, output.joined(), output.last_message()});

@@ -67,7 +67,8 @@ void NodeOutput::read(Context& context, Program& program, Face& face) {
   for (const WrittenLine& line : streams.sdk().take()) {
     if (config_.talks) break;
     const RecordReader::Records records = reader_.read(line);
-    if (std::ranges::all_of(records, completes_setup)) context.observe(Printed{line.text});  // the SDKs' events too
+    if (std::ranges::all_of(records, completes_setup))
+      context.observe(Printed{config_.variables.masked(line.text)});  // the SDKs' events too
     add_records(context, records, {program, line.writer.process}, face);
   }
   if (!program.exit_code()) return;
@@ -95,7 +96,7 @@ std::optional<TestReport> NodeOutput::take_test_report(NodeId node, const std::s
   const std::string xml = is_regular_file(symlink_status(path, failed)) ? content_of(path) : "";
   if (xml.empty()) return tests_.result();
   resize_file(path, 0, failed);
-  std::optional<TestReport> report = read_junit(xml);
+  std::optional<TestReport> report = read_junit(config_.variables.masked(xml));
   if (!report)
     notes_.warn(fmt::format("{} wrote no valid JUnit XML to {{junit}}, so only its exit status counts",
                             config_.names[node.value]));
@@ -110,7 +111,10 @@ void NodeOutput::add_records(Context& context, const RecordReader::Records& reco
         state_.set_holding(context, change->lock, change->process, change->holds, face);
     if (config_.talks) continue;
     if (record.kind == PrintedRecord::Kind::state) add_state_record(context, record, printer, face);
-    if (std::optional<Asserted> assertion = assertion_in(record)) context.observe(*std::move(assertion));
+    if (std::optional<Asserted> assertion = assertion_in(record)) {
+      assertion->details = config_.variables.masked(std::move(assertion->details));
+      context.observe(*std::move(assertion));
+    }
     has_completed_setup_ = has_completed_setup_ || completes_setup(record);
   }
 }
@@ -137,7 +141,7 @@ void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed
     state_.add_record(context, record, face);
   } catch (const InvalidRecord& error) {
     throw tools::BadInput(fmt::format("{} printed an invalid state record: {}. The record: {}", name, error.what(),
-                                      excerpt_of(printed.text, 300)));
+                                      excerpt_of(config_.variables.masked(printed.text), 300)));
   }
 }
 
@@ -157,7 +161,10 @@ void NodeOutput::identify_lock_client(Context& context, StateRecord& record, con
 }
 
 void NodeOutput::add_line(Context& context, const WrittenLine& written, const Program& program, Face& face) {
-  const std::string& line = written.text;
+  // Records and patterns are read from the line as it was printed. Reports get it without secrets.
+  WrittenLine shown = written;
+  shown.text = config_.variables.masked(std::move(shown.text));
+  const std::string& line = shown.text;
   context.observe(Printed{line});
   // A server such as gunicorn opens its port, and so ends the setup, before it loads the application.
   if (line.starts_with("ModuleNotFoundError: ") || line.starts_with("Error: Cannot find module "))
@@ -171,7 +178,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, const Pr
   const NodePlan& plan = config_.plans.at(context.self());
   if (plan.kind != NodeKind::server) tests_.add_line(without_colors(line));
   // A probe is expected to fail, with whatever output.
-  if (!plan.is_probe() && (records.empty() || !line.starts_with('{'))) ends_.add_line(written, context.now());
+  if (!plan.is_probe() && (records.empty() || !line.starts_with('{'))) ends_.add_line(shown, context.now());
   if (const std::string missing = program_not_found(line); !missing.empty() && !config_.talks)
     notes_.add_clue(fmt::format("{} tried to run {}, which is not installed", config_.names[context.self().value],
                                 excerpt_of(missing, 100)));
@@ -181,7 +188,7 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, const Pr
     notes_.hint(context.self(), advice);
   }
   for (const LinePattern& pattern : patterns_) {
-    std::optional<LinePattern::Match> match = pattern.match(line);
+    std::optional<LinePattern::Match> match = pattern.match(written.text);
     if (!match) continue;
     notes_.add_match(match->fact.what);
     if (match->has_bad_term)

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "tools/base/input/host.hpp"
+#include "tools/base/input/shell_words.hpp"
 #include "tools/intercept/clients/operations.hpp"
 #include "tools/intercept/containers/container.hpp"
 #include "tools/intercept/containers/image_users.hpp"
@@ -77,12 +78,32 @@ UserIds ids_of_user(const std::string& user) {
   return ids;
 }
 
+tools::ScenarioVariables variables_of(const Options& options) try {
+  return tools::ScenarioVariables::read(options.variables);
+} catch (const tools::BadText& error) {
+  throw OptionError("variables", error.what());
+}
+
+/// Throws OptionError if a command would fail to expand when the node starts.
+void check_variables_of_node(const Config& config, NodeId node) try {
+  if (config.own.at(node).variables != config.options.variables)
+    throw OptionError("variables", "expected it in \"system\", because it applies to all nodes");
+  const NodePlan& plan = config.plans.at(node);
+  for (const std::string* const line : {&config.own.at(node).run, &plan.ready, &plan.prepare})
+    static_cast<void>(config.variables.in_command(*line));
+} catch (const tools::BadText& error) {
+  throw OptionError("variables",
+                    fmt::format("{}: a value cannot be split into words: {}", config.names[node.value], error.what()));
+}
+
 Config config_of(const SystemSetup& setup) {
   const std::vector<OptionSpec>& specs = system().options;
   Config config{read_options<Options>(specs, setup.options), setup.servers, {}, {}, setup.pct_depth};
   config.faults = setup.machine_faults;
   config.stances = setup.stances;
   config.loss = setup.delays.loss;
+  config.variables = variables_of(config.options);
+  config.options.password = config.variables.in_text(config.options.password);
   check_requests(config.options);
   for (std::uint32_t i = 0; i < setup.node_count(); ++i) config.names.push_back(setup.name_of({i}));
   std::vector<NodeId> programs = setup.servers;
@@ -105,6 +126,7 @@ Config config_of(const SystemSetup& setup) {
       if (time <= Duration(0) || time > std::chrono::years(50))
         throw OptionError(option, "expected a time above 0s and below 50 years");
     check_files(own, has_image);
+    check_variables_of_node(config, node);
     check_service_options(config, node);
     static_cast<void>(optional_pattern("expected_ends", own.expected_ends));
     check_container_options(config, node);

@@ -41,8 +41,10 @@ std::vector<std::string> environment_of(const Config& config, NodeId self, const
   if (container != nullptr)
     for (const std::string& variable : container->environment) set_variable(variables, variable);
   for (const auto& [name, value] : config.own.at(self).environment)
-    set_variable(variables,
-                 fmt::format("{}={}", name, container != nullptr ? value : filled_in_variable(value, config, self)));
+    set_variable(
+        variables,
+        fmt::format("{}={}", name,
+                    config.variables.in_text(container != nullptr ? value : filled_in_variable(value, config, self))));
   for (std::string& variable : variables)  // no signals between threads
     if (variable.starts_with("GODEBUG="))
       variable += variable.ends_with('=') ? "asyncpreemptoff=1" : ",asyncpreemptoff=1";
@@ -113,11 +115,11 @@ Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t se
           .draws = config.draws()};
 }
 
-Command command_of(const Config& config, NodeId self, std::string line, const Places& places) {
+Command command_of(const Config& config, NodeId self, const std::string& line, const Places& places) {
   const auto user = config.users.find(self);
   const auto found = config.containers.find(self);
   const std::shared_ptr<const Container> container = found == config.containers.end() ? nullptr : found->second;
-  return {std::move(line),
+  return {config.variables.in_command(line),
           places,
           environment_of(config, self, container.get()),
           config.talks,
@@ -133,9 +135,9 @@ void create_initial_files(const Config& config, NodeId self, const std::string& 
     if (file.starts_with('/')) continue;  // it is mounted in the node's image
     const std::filesystem::path path = std::filesystem::path(home) / file;
     std::error_code failed;
-    if (std::filesystem::exists(path, failed)) continue;  // the node may have modified it
+    if (exists(symlink_status(path, failed))) continue;  // the node may have modified it
     std::filesystem::create_directories(path.parent_path(), failed);
-    std::ofstream(path) << filled_in(text, config, self);
+    std::ofstream(path) << config.variables.in_text(filled_in(text, config, self));
   }
 }
 

@@ -28,8 +28,8 @@ void set_variable(std::vector<std::string>& environment, const std::string& vari
 [[nodiscard]] Hosts hosts_of(const Config& config);
 [[nodiscard]] Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t seed);
 
-/// `line` with the node's environment, user and limits.
-[[nodiscard]] Command command_of(const Config& config, NodeId self, std::string line, const Places& places);
+/// `line`, with the values of its variables, and the node's environment, user and limits.
+[[nodiscard]] Command command_of(const Config& config, NodeId self, const std::string& line, const Places& places);
 
 /// Creates the scenario's files in the node's directory `home`, unless they exist.
 void create_initial_files(const Config& config, NodeId self, const std::string& home);

@@ -51,6 +51,9 @@ std::vector<OptionSpec> option_specs() {
              "makes it read-only"),
       option("init", &Options::init, "PID 1 is an init process, not the command of the node's image"),
       option("environment", &Options::environment, "environment variables of the node's commands"),
+      option("variables", &Options::variables,
+             "values that stay out of the scenario, such as secrets: maps each name to a source such as $TOKEN or "
+             ".env#TOKEN; {var:NAME} expands to the value"),
       option("start_date", &Options::start_date,
              "the date at which the run begins, at midnight UTC, such as 2027-01-31; by default 2023-11-14 22:13:20"),
       option("hostname", &Options::hostname, "the node's host name; by default its name"),

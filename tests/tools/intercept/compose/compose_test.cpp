@@ -48,8 +48,7 @@ TEST_CASE("a service becomes a command with its directory, environment and names
   REQUIRE(programs.nodes.size() == 4);
   CHECK(command_of(programs, "web") ==
         "exec env -C '{cwd}/tests/data/compose/shop' PORT=8000 STORE=redis://cache-db:6379 'GREETING=it'\\''s "
-        "the "
-        "shop: {''node} costs $5' python3 web.py");
+        "{var:WHO}: {''node} costs $5' python3 web.py");
   CHECK(command_of(programs, "worker, worker_2") ==
         "exec env -C '{cwd}/tests/data/compose/shop' GREETING=worker STORE=redis://cache-db:6379 python3 "
         "worker.py "
@@ -59,7 +58,8 @@ TEST_CASE("a service becomes a command with its directory, environment and names
   CHECK(programs.nodes.front().options.at("restart") == "always");
   CHECK(programs.nodes.back().aliases == Assignments{{"cache_db", "cache-db, shop-cache-db-1"}});
   CHECK(is_told(programs.left_out, "paths (web, worker): "));
-  CHECK(is_told(programs.left_out, "variables (WHO): "));
+  CHECK(programs.references->variables().in_text("{var:WHO}") == "the shop");
+  CHECK(programs.references->sources_for("{var:WHO}").at("WHO") == "$WHO tests/data/compose/shop/.env#WHO");
   CHECK_FALSE(is_told(programs.left_out, "`environment`"));
 }
 

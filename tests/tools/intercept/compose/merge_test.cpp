@@ -76,7 +76,8 @@ TEST_CASE("a service inherits from another, whose paths are relative to its own 
       "services: {a: {extends: {file: common/base.yml, service: base}, environment: [B=2], ports: !reset []}}";
   const Compose compose = read_compose({{{"x", text}}, folder.str()});
   REQUIRE(compose.services.size() == 1);
-  CHECK(compose.services[0].environment == Assignments{{"A", "1"}, {"B", "2"}});
+  CHECK(compose.services[0].environment == Assignments{{"A", "{var:A}"}, {"B", "2"}});
+  CHECK(compose.services[0].variable("A") == "1");
   CHECK(mounts_of(compose.services[0]) == Words{folder.at("common/c") + ":/c"});
   CHECK(compose.services[0].ports.empty());
 }

@@ -1,5 +1,5 @@
 // Variables, by the rules of https://github.com/compose-spec/compose-spec/blob/main/12-interpolation.md.
-#include "tools/intercept/compose/variables.hpp"
+#include "tools/base/input/variables.hpp"
 
 #include <cstdlib>
 #include <optional>

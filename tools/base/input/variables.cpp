@@ -1,5 +1,5 @@
 // A default is expanded only when it is used, so errors in an unused default are not reported.
-#include "tools/intercept/compose/variables.hpp"
+#include "tools/base/input/variables.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,14 +16,8 @@ namespace {
 
 constexpr std::string_view variable_letters = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
 
-/// The variable name at the start of the text, or empty.
-std::string_view name_in(std::string_view text) {
-  const std::string_view name = text.substr(0, text.find_first_not_of(variable_letters));
-  return name.find_first_of("0123456789") == 0 ? std::string_view() : name;
-}
-
 /// The position of the brace that closes one opened just before the text, or npos.
-std::size_t closing_brace(std::string_view text) {
+std::size_t closing_brace_of_reference(std::string_view text) {
   std::size_t open = 1;
   for (std::size_t at = 0; at < text.size(); ++at) {
     if (text[at] == '{') ++open;
@@ -33,13 +27,13 @@ std::size_t closing_brace(std::string_view text) {
 }
 
 /// The number of the line on which a suffix of the text begins.
-std::size_t line_of(std::string_view text, std::string_view rest) {
+std::size_t line_number_of_rest(std::string_view text, std::string_view rest) {
   const std::string_view before = text.substr(0, text.size() - rest.size());
   return 1 + static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n'));
 }
 
 /// Consumes a quoted value and expands its backslash escapes. Returns nothing if the closing quote is missing.
-std::optional<std::string> take_quoted(std::string_view& rest) {
+std::optional<std::string> take_quoted_env_value(std::string_view& rest) {
   constexpr std::array<std::pair<char, char>, 3> escapes{{{'n', '\n'}, {'r', '\r'}, {'t', '\t'}}};
   const char quote = rest.front();
   std::string value;
@@ -69,6 +63,11 @@ std::optional<std::string> take_quoted(std::string_view& rest) {
 
 }  // namespace
 
+std::string_view variable_name_in(std::string_view text) {
+  const std::string_view name = text.substr(0, text.find_first_not_of(variable_letters));
+  return name.find_first_of("0123456789") == 0 ? std::string_view() : name;
+}
+
 void Variables::add(const EnvVariables& variables) {
   for (const auto& [name, value] : variables)
     if (value) own_[name] = *value;
@@ -82,7 +81,7 @@ std::optional<std::string> Variables::find(const std::string& name) const {
   return own == own_.end() ? std::nullopt : std::optional(own->second);
 }
 
-std::string Variables::filled_in(std::string_view text) {
+std::string Variables::filled_in(std::string_view text, const StandIn& stand_in) {
   std::string filled;
   while (true) {
     const std::size_t dollar = std::min(text.find('$'), text.size());
@@ -94,12 +93,12 @@ std::string Variables::filled_in(std::string_view text) {
       filled += '$';
       text.remove_prefix(1);
     } else if (text.starts_with('{')) {
-      const std::size_t end = closing_brace(text.substr(1));
+      const std::size_t end = closing_brace_of_reference(text.substr(1));
       if (end == std::string_view::npos) throw BadText("${ has no closing brace; write $$ for a literal $");
-      filled += value_of(text.substr(1, end));
+      filled += value_of(text.substr(1, end), stand_in);
       text.remove_prefix(end + 2);
-    } else if (const std::string_view name = name_in(text); !name.empty()) {
-      filled += value_of(name);
+    } else if (const std::string_view name = variable_name_in(text); !name.empty()) {
+      filled += value_of(name, stand_in);
       text.remove_prefix(name.size());
     } else {
       filled += '$';
@@ -107,8 +106,8 @@ std::string Variables::filled_in(std::string_view text) {
   }
 }
 
-std::string Variables::value_of(std::string_view inside) {
-  const std::string name(name_in(inside));
+std::string Variables::value_of(std::string_view inside, const StandIn& stand_in) {
+  const std::string name(variable_name_in(inside));
   std::string_view rest = inside.substr(name.size());
   const bool or_empty = rest.starts_with(':');
   if (or_empty) rest.remove_prefix(1);
@@ -122,12 +121,13 @@ std::string Variables::value_of(std::string_view inside) {
   const std::string_view other = rest.empty() ? rest : rest.substr(1);
   const std::optional<std::string> value = find(name);
   const bool is_set = value && !(or_empty && value->empty());
-  if (wanted == '+') return is_set ? filled_in(other) : "";
+  if (wanted == '+') return is_set ? filled_in(other, stand_in) : "";
+  if (is_set && stand_in) return stand_in(name);
   if (is_set) {
     used_.insert(name);
     return *value;
   }
-  if (wanted == '-') return filled_in(other);
+  if (wanted == '-') return filled_in(other, stand_in);
   if (wanted == '?') throw BadText(fmt::format("{} is not set{}{}", name, other.empty() ? "" : ": ", filled_in(other)));
   if (!value) unset_.insert(name);
   return "";
@@ -136,7 +136,7 @@ std::string Variables::value_of(std::string_view inside) {
 EnvVariables read_env(const std::string& name, std::string_view text, Variables known) {
   EnvVariables variables;
   const auto fail = [&](std::string_view at, std::string_view why) {
-    throw BadInput(fmt::format("{}:{}: {}", name, line_of(text, at), why));
+    throw BadInput(fmt::format("{}:{}: {}", name, line_number_of_rest(text, at), why));
   };
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view begin = rest;
@@ -158,7 +158,7 @@ EnvVariables read_env(const std::string& name, std::string_view text, Variables 
         const char quote = value.front();
         // A quoted value may span several lines.
         rest = begin.substr(begin.find(quote, begin.find_first_of("=:")));
-        const std::optional<std::string> quoted = take_quoted(rest);
+        const std::optional<std::string> quoted = take_quoted_env_value(rest);
         if (!quoted) fail(begin, fmt::format("the {} of this value is not closed", quote));
         value = quote == '"' ? known.filled_in(*quoted) : *quoted;
         const std::string_view behind = trimmed(rest.substr(0, rest.find('\n')));
@@ -173,6 +173,18 @@ EnvVariables read_env(const std::string& name, std::string_view text, Variables 
     }
     known.add({{key, value}});
     variables.emplace_back(key, value);
+  }
+  return variables;
+}
+
+EnvVariables read_raw_env(std::string_view text) {
+  EnvVariables variables;
+  for (const std::string_view line : lines_of(text)) {
+    const std::size_t equals = line.find('=');
+    const std::string_view name = trimmed(line.substr(0, equals));
+    if (name.empty() || name.starts_with('#')) continue;
+    variables.emplace_back(name, std::nullopt);
+    if (equals != std::string_view::npos) variables.back().second = line.substr(equals + 1);
   }
   return variables;
 }
