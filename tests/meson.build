@@ -281,7 +281,7 @@ endforeach
 
 # What a node sees of the host, and can change on it.
 test('isolation', python, args: [files('tools/intercept/isolation_test.py'), orrery], suite: 'unit', timeout: test_time)
-foreach name : ['without_namespaces']
+foreach name : ['secrets', 'without_namespaces']
   test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: 'unit', timeout: test_time)
 endforeach
 test('lab sandbox', python, args: [files('tools/teach/labs/sandbox_test.py'), orrery], suite: 'unit', timeout: test_time)

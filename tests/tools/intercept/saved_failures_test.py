@@ -159,7 +159,7 @@ class SavedFailures(ScenarioRuns):
         (self.directory / "unread.txt").write_text("private\n")
         self.edit("once.py", "import time", "import time; open(__file__[:-7] + '.env')")
         self.save()
-        report = self.report("pack", "saved.json", "-o", "../a.pack", status=0)
+        report = self.report("pack", "saved.json", "-o", "../a.pack", "--include", ".env", status=0)
         self.assertEqual(list(report["secrets"]), [str(self.directory / ".env")])
         with tarfile.open(self.directory / "../a.pack") as archive:
             self.assertEqual(archive.getmember(f"host{self.directory}/unread.txt").size, 0)

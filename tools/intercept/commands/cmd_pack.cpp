@@ -1,9 +1,12 @@
 // orrery pack: runs a scenario once, and archives it with the host's files that the run has used.
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <ostream>
+#include <set>
 
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
@@ -21,6 +24,7 @@
 #ifdef ORRERY_PROGRAMS
 #include "tools/intercept/images/pack.hpp"
 #include "tools/intercept/linux/fs/fixed_paths.hpp"
+#include "tools/intercept/linux/fs/folders.hpp"
 #endif
 
 namespace orrery::tools {
@@ -29,6 +33,7 @@ namespace {
 struct PackOptions {
   Selection selection;
   std::string output;
+  std::vector<std::string> included;
   bool json = false;
 };
 
@@ -78,23 +83,48 @@ PackContents collect_pack(const scenario::Scenario& scenario, const Overrides& o
 }
 
 struct PackListing {
-  std::map<std::string, std::uint64_t> files;  ///< sizes, by path
-  std::map<std::string, std::string> images;   ///< digests, by source
-  std::map<std::string, std::string> secrets;  ///< reasons, by path
+  std::map<std::string, std::uint64_t> files;   ///< sizes, by path
+  std::map<std::string, std::string> images;    ///< digests, by source
+  std::map<std::string, std::string> secrets;   ///< reasons, by path
+  std::map<std::string, std::string> left_out;  ///< likewise, for the files that are stored empty
 };
 
-PackListing list_pack(const PackContents& contents, const std::string& scenario_file) {
+std::set<std::string> files_named_for_pack(const std::vector<std::string>& included) {
+  std::set<std::string> files;
+  for (const std::string& path : included) {
+    if (std::error_code failed; !std::filesystem::is_regular_file(path, failed))
+      throw BadInput(fmt::format("--include {}: expected a file; name each one", path));
+    files.insert(std::filesystem::canonical(path));
+  }
+  return files;
+}
+
+/// Why a regular file may be a secret; empty if nothing suggests it.
+std::string reason_to_keep_private(const std::string& path) {
+  using std::filesystem::perms;
   constexpr std::size_t searched_bytes = 1U << 20U;
+  const std::string text = read_beginning(path, searched_bytes);
+  if (std::string sign = sign_of_secret(path, text); !sign.empty() || text.empty()) return sign;
+  const perms readers = std::filesystem::status(path).permissions() & (perms::group_read | perms::others_read);
+  return readers == perms::none ? "only its owner can read it" : "";
+}
+
+/// Adds the `named` files, and leaves out the other ones that may be secrets.
+PackListing screen_pack(PackContents& contents, const std::set<std::string>& named, const std::string& scenario_file) {
   PackListing listing;
-  const auto search = [&](const std::string& path, std::string_view text) {
-    if (std::string sign = sign_of_secret(path, text); !sign.empty()) listing.secrets[path] = std::move(sign);
-  };
-  search(scenario_file, contents.scenario);
-  for (const std::string& path : contents.files)
-    if (std::error_code failed; is_regular_file(std::filesystem::symlink_status(path, failed))) {
-      listing.files[path] = std::filesystem::file_size(path);
-      search(path, read_beginning(path, searched_bytes));
-    }
+  if (std::string sign = sign_of_secret(scenario_file, contents.scenario); !sign.empty())
+    listing.secrets[scenario_file] = std::move(sign);
+  for (const std::string& path : paths_used_by({named, {}, {}})) {
+    contents.files.insert(path);
+    contents.names_only.erase(path);
+  }
+  for (const std::string& path : contents.files) {
+    if (std::error_code failed; !is_regular_file(std::filesystem::symlink_status(path, failed))) continue;
+    const std::string reason = reason_to_keep_private(path);
+    if (!reason.empty()) (named.contains(path) ? listing.secrets : listing.left_out)[path] = reason;
+    if (!listing.left_out.contains(path)) listing.files[path] = std::filesystem::file_size(path);
+  }
+  for (const auto& [path, reason] : listing.left_out) contents.names_only.insert(contents.files.extract(path));
   for (const auto& [source, image] : contents.images) listing.images[source] = image->digest;
   return listing;
 }
@@ -130,6 +160,34 @@ bool replays_from_pack(const std::string& path, const sim::RunResult& packed, Co
   return result.outcome == packed.outcome && (!packed.violation || origin.claim == packed.violation->claim);
 }
 
+/// Throws BadInput unless the run has the same result without the files that were left out.
+void check_without_private_files(const PackContents& contents, const PackListing& listing, const sim::RunResult& packed,
+                                 Console& console) {
+  programs::Folders trial(std::filesystem::temp_directory_path());
+  const std::string path = trial.create() / "trial.pack";
+  write_pack(path, contents);
+  try {
+    if (replays_from_pack(path, packed, console) || InterruptWatch::interrupted()) return;
+  } catch (const BadInput&) {  // such as a program that cannot be executed
+  }
+  std::string files;
+  for (const auto& [file, reason] : listing.left_out)
+    files += fmt::format("\n  --include {}  # {}", shell_word(file), reason);
+  throw BadInput("the run has another result without these files, which may be secrets; name each that may be shared:" +
+                 files);
+}
+
+/// A pack with secrets is as private as they are.
+void write_screened_pack(const std::string& path, const PackContents& contents, const PackListing& listing) {
+  using std::filesystem::perms;
+  if (listing.secrets.empty()) return write_pack(path, contents);
+  if (std::error_code failed; std::filesystem::is_regular_file(path, failed))  // it would pass its permissions on
+    std::filesystem::permissions(path, perms::owner_read | perms::owner_write);
+  const mode_t usual = umask(S_IRWXG | S_IRWXO);
+  write_pack(path, contents);
+  umask(usual);
+}
+
 int pack_command(Console& console, const PackOptions& options) {
   const std::vector<scenario::Scenario> scenarios = load_all(options.selection, console);
   const std::string& file = the_one_run_of_binaries(scenarios, "pack").file;
@@ -139,22 +197,28 @@ int pack_command(Console& console, const PackOptions& options) {
                                : options.output;
   if (!is_pack(path)) throw BadInput(fmt::format("--output {}: expected a name that ends in .pack", path));
   check_place(path);
+  const std::set<std::string> named = files_named_for_pack(options.included);
   const InterruptWatch watch;
   sim::RunResult packed;
-  const PackContents contents = collect_pack(scenarios.front(), options.selection.overrides, packed);
+  PackContents contents = collect_pack(scenarios.front(), options.selection.overrides, packed);
   if (InterruptWatch::interrupted()) return interrupted;
-  const PackListing listing = list_pack(contents, file);
-  write_pack(path, contents);
+  const PackListing listing = screen_pack(contents, named, file);
+  if (!listing.left_out.empty()) check_without_private_files(contents, listing, packed, console);
+  if (InterruptWatch::interrupted()) return interrupted;
+  write_screened_pack(path, contents, listing);
   if (options.json)
     console.out << trace::line_of({{"schema", "orrery.packed/1"},
                                    {"file", path},
                                    {"files", listing.files},
                                    {"images", listing.images},
-                                   {"secrets", listing.secrets}})
+                                   {"secrets", listing.secrets},
+                                   {"left_out", listing.left_out}})
                 << '\n';
   else if (console.verbosity >= 0)
     print_pack(listing, path, console);
   console.out.flush();
+  for (const auto& [secret, reason] : listing.left_out)
+    console.err << fmt::format("note: {} is stored empty, because {}; --include adds it\n", visible(secret), reason);
   for (const auto& [secret, sign] : listing.secrets)
     console.err << fmt::format("warning: the pack has {}, which may be a secret: {}\n", visible(secret), sign);
   if (replays_from_pack(path, packed, console)) return as_expected;
@@ -190,6 +254,8 @@ Action add_pack(Program& program) {
   add_overrides(command, options->selection.overrides);
   command.option("-o,--output FILE", options->output,
                  "the archive (default: the scenario's name with .pack, in the current directory)");
+  command.repeatable("--include FILE", options->included,
+                     "pack this file even if it is private or looks like a secret; repeatable");
   command.flag("--json", options->json, "print the list of files as JSON");
   return [options](Console& console) { return pack_command(console, *options); };
 }

@@ -20,7 +20,7 @@ bool has_secret_name(const std::filesystem::path& path) {
 }
 
 bool is_library_file(const std::string& path) {
-  return path == "/etc/ssl/openssl.cnf" || path.starts_with("/usr/lib") || path.starts_with("/usr/share/") ||
+  return path.ends_with("/ssl/openssl.cnf") || path.starts_with("/usr/lib") || path.starts_with("/usr/share/") ||
          path.contains("/node_modules/") || path.contains("/lib/python");
 }
 

@@ -1,4 +1,4 @@
-// Guesses whether a file holds a secret, for the warnings of `orrery pack`. It can miss one.
+// Guesses whether a file holds a secret, so that `orrery pack` can leave it out. It can miss one.
 #pragma once
 
 #include <filesystem>

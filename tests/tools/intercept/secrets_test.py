@@ -1,0 +1,172 @@
+"""A made-up secret in the environment, an env_file or a key file reaches the nodes, and no output.
+
+Usage: secrets_test.py ORRERY
+"""
+
+import gzip
+import hashlib
+import json
+import os
+import pathlib
+import sys
+from unittest import mock
+
+sys.dont_write_bytecode = True
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
+import needs  # noqa: E402
+from image_runs import ImageRuns  # noqa: E402
+from unittest_summary import run_and_summarise, slow  # noqa: E402
+
+MARK = "made-up-secret"
+AWKWARD = MARK + " it's \"$(touch x)\" `id` \\n {node} *"
+
+
+def md5(text):
+    return hashlib.md5(text.encode()).hexdigest() + "  -"
+
+
+class Secrets(ImageRuns):
+    def setUp(self):
+        super().setUp()
+        self.enterContext(mock.patch.dict(os.environ, TOKEN=AWKWARD))
+        self.inputs = set()
+
+    def save(self, name, text, mode=0o644):
+        (self.directory / name).write_text(text)
+        (self.directory / name).chmod(mode)
+        self.inputs.add(self.directory / name)
+
+    def call(self, *arguments, status):
+        printed = super().call(*arguments, status=status)
+        self.assertNotIn(MARK, printed)
+        return printed
+
+    def assert_no_output_has_the_secret(self):
+        for path in set(self.directory.rglob("*")) - self.inputs:
+            if path.is_file() and not path.is_symlink():
+                content = gzip.decompress(path.read_bytes()) if path.suffix == ".pack" else path.read_bytes()
+                self.assertFalse(MARK.encode() in content, path)
+
+    def new(self, services, *arguments, **rest):
+        self.save("c.json", json.dumps({"services": services, **rest}))
+        self.call("new", "x", "--programs", "c.json", *arguments, status=0)
+        return json.loads((self.directory / "x/scenario.json").read_text())
+
+    def run_imported(self, status=0):
+        return self.call("run", "x", "--set", "faults=[]", "--log", "s.log", status=status)
+
+
+class Compose(Secrets):
+    def check_every_way_into_a_service(self, *arguments):
+        self.save(".env", f"PROJECT={MARK}-1\nFLAGS=\"-a '{MARK} b'\"\n")
+        self.save("a.env", f"FILE={MARK}-2\nMIXED=$PROJECT,$TOKEN,$LITERAL\n")
+        script = 'for each in "$$TOKEN" "$$URL" "$$FILE" "$$MIXED" "$$@"; do printf %s "$$each" | md5sum; done'
+        self.new({"web": {"image": "app", "command": "sleep 999", "healthcheck": {"test": "test ${PROJECT} != x"}},
+                  "job": {"image": "app", "entrypoint": ["sh", "-c", script, "sh", "${TOKEN}"],
+                          "command": 'x$FLAGS "$FLAGS"', "env_file": "a.env",
+                          "environment": ["TOKEN", "URL=db://${PROJECT:-none}@db", "LITERAL=it is"]}},
+                 "--driver", "job", *arguments)
+        self.save("a.env", f"FILE={MARK}-3\nMIXED=$PROJECT,$TOKEN,$LITERAL\n")
+        self.run_imported()
+        values = [AWKWARD, f"db://{MARK}-1@db", f"{MARK}-3", f"{MARK}-1,{AWKWARD},it is", AWKWARD, "x-a", f"{MARK} b",
+                  f"-a '{MARK} b'"]
+        self.assertEqual(self.printed("job"), [md5(each) for each in values])
+        self.assert_no_output_has_the_secret()
+        del os.environ["TOKEN"]
+        self.assertRegex(self.run_imported(2), r"scenario.json:\d+:\d+: /system/variables: TOKEN: .*not set")
+
+    def test_in_an_image(self):
+        self.check_every_way_into_a_service(f"--image=app={self.image()}")
+
+    def test_without_an_image(self):
+        self.check_every_way_into_a_service("--no-images")
+
+    def test_secrets_configs_and_build_arguments(self):
+        os.environ["TOKEN"] = MARK
+        self.save("Dockerfile", 'FROM debian\nARG TOKEN\nENV COPY=$TOKEN\nCMD ["sh", "-c", "echo $COPY; sleep 999"]')
+        self.new({"web": {"build": {"args": ["TOKEN"]}},
+                  "job": {"image": "app", "command": "sh -c 'cat /run/secrets/s /c | md5sum'", "secrets": ["s"],
+                          "configs": ["c"]}},
+                 "--driver", "job", "--no-images", f"--image=app={self.image()}",
+                 secrets={"s": {"environment": "TOKEN"}}, configs={"c": {"content": "=$TOKEN"}})
+        self.run_imported()
+        self.assertEqual((self.printed("job"), self.printed("web")), ([md5(f"{MARK}={MARK}")], ["{var:TOKEN}"]))
+        self.assert_no_output_has_the_secret()
+
+    def test_the_password_of_a_store_is_read_from_its_file(self):
+        self.save("password", MARK + "\n")
+        scenario = self.new({"db": {"image": "bitnami/redis", "secrets": ["p"],
+                                    "environment": ["REDIS_PASSWORD_FILE=/run/secrets/p"]}},
+                            f"--image=db={self.image(Cmd=['/run.sh'])}", secrets={"p": {"file": "password"}})
+        self.assertEqual(scenario["system"]["variables"], {"password": "file:password"})
+        self.assert_no_output_has_the_secret()
+
+    @slow
+    def test_the_built_in_clients_send_a_password(self):
+        needs.program("redis-server")
+        os.environ["TOKEN"] = MARK
+        self.new({"db": {"image": "redis", "command": "--requirepass $TOKEN"}}, "--no-images")
+        self.call("run", "x", "--set", "faults=[]", "--set", "strict=false", "--log", "s.log", status=0)
+        self.call("draw", "x", "--set", "faults=[]", "--view", "timeline", "--to", "1.2s", "-o", "d.svg", status=0)
+        self.assertNotRegex((self.directory / "s.log").read_text(), "NOAUTH|WRONGPASS")
+        self.assert_no_output_has_the_secret()
+
+
+class Scenarios(Secrets):
+    def test_a_value_is_never_interpreted(self):
+        command = """for each in {var:T} '{var:T}' "{var:T}" "$E" "$(cat f)"; do printf %s "$each" | md5sum; done"""
+        self.passes({"nodes": {"n1": command + "; echo {var:OTHER}; sleep 99"}, "variables": {"T": "$UNSET $TOKEN"},
+                     "environment": {"E": "{var:T}"}, "files": {"f": "{var:T}"}})
+        self.assertEqual(self.printed(), [md5(AWKWARD)] * 5 + ["{var:OTHER}"])
+
+    def test_bad_sources_are_refused(self):
+        for variables, error in (({"A": "plain"}, "expected a source"), ({"A": "none.env#A"}, "is not set"),
+                                 ({"A": "B={var:A} .env#A"}, "cycle"), ({"a-b": "$TOKEN"}, "expected a name"),
+                                 ({"A": "file:."}, "directory"), ({"A": "'"}, "not closed")):
+            self.assertRegex(self.refuses({"nodes": {"n1": "true"}, "variables": variables}),
+                             r"s.json:1:\d+: /system/variables: .*" + error)
+
+    def test_a_failure_that_prints_the_secret_is_saved_without_it(self):
+        os.environ["TOKEN"] = MARK
+        self.save("a.env", f"FILE={MARK}-2\n")
+        assertion = '{"assert": "always", "name": "n", "holds": false, "details": "{var:F}"}'
+        for command in ("echo cannot log in with $T; exit 1", "cat assertion; sleep 99"):
+            self.write({"nodes": {"n1": command}, "variables": {"T": "$TOKEN", "F": "a.env#FILE"},
+                        "environment": {"T": "{var:T}"}, "files": {"assertion": [assertion]}}, duration="1s")
+            self.assertIn("{var:", self.fuzz("1", "--jobs", "1", status=1)[0])
+            self.call("run", "s.json", "--trace", "t.jsonl", "--log", "s.log", "--junit", "j.xml", status=1)
+            self.call("pack", "s.json", status=0)
+            self.assert_no_output_has_the_secret()
+
+
+class Packs(Secrets):
+    def test_private_files_and_keys_are_left_out(self):
+        self.save("private", MARK, 0o600)
+        self.save("server.pem", f"-----BEGIN PRIVATE KEY-----\n{MARK}")
+        self.write({"nodes": {"n1": "cd {cwd}; read a <private; read b <server.pem; sleep 99"}})
+        report = json.JSONDecoder().raw_decode(self.call("pack", "s.json", "--json", status=0))[0]
+        self.assertEqual([pathlib.Path(each).name for each in report["left_out"]], ["private", "server.pem"])
+        self.assert_no_output_has_the_secret()
+
+    def test_a_secret_that_the_run_needs_must_be_named(self):
+        self.save("server.key", MARK, 0o600)
+        self.write({"nodes": {"n1": "grep -q made {cwd}/server.key && sleep 99"}})
+        self.assertIn(f"--include {self.directory}/server.key", self.call("pack", "s.json", status=2))
+        self.assertFalse((self.directory / "s.pack").exists())
+        self.assertIn("expected a file", self.call("pack", "s.json", "--include", ".", status=2))
+        self.call("pack", "s.json", "--include", "server.key", status=0)
+        self.assertEqual((self.directory / "s.pack").stat().st_mode & 0o777, 0o600)
+
+    def test_an_included_env_file_gives_its_values(self):
+        self.save("a.env", "A=1\n")
+        self.write({"nodes": {"n1": "test {var:A} = 1 && sleep 99"}, "variables": {"A": "a.env#A"}})
+        self.call("pack", "s.json", "-o", "without.pack", status=0)
+        self.call("pack", "s.json", "--include", "a.env", status=0)
+        (self.directory / "a.env").unlink()
+        self.call("run", "s.pack", status=0)
+        self.assertIn("a.env#A", self.call("run", "without.pack", status=2))
+
+
+if __name__ == "__main__":
+    sys.exit(run_and_summarise())
