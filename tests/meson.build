@@ -274,6 +274,10 @@ endforeach
 
 # What a node sees of the host, and can change on it.
 test('isolation', python, args: [files('tools/intercept/isolation_test.py'), orrery], suite: with_components, timeout: test_time)
+foreach name : ['secrets', 'without_namespaces']
+  test(name, python, args: [files('tools/intercept' / name + '_test.py'), orrery], suite: with_components, timeout: test_time)
+endforeach
+test('lab sandbox', python, args: [files('tools/teach/labs/sandbox_test.py'), orrery], suite: with_components, timeout: test_time)
 
 # The debugging shell, gdb, core files, the terminal of a node and its kept files.
 test('debugging', python, args: [files('tools/intercept/debugging_test.py'), orrery], suite: with_components, timeout: test_time)
