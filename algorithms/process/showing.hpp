@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -119,6 +120,11 @@ struct ToldOperation {
 struct System;
 
 /// What a folder exports beside its System, if anything.
+struct SystemSetup;
+
+/// Returns the message without the secrets that it carries.
+using Redaction = std::function<Message(const Message& message)>;
+
 struct Showing {
   std::optional<LogSpec> log;              ///< if its servers keep one
   std::vector<IntervalSpec> intervals;     ///< for timelines
@@ -132,6 +138,8 @@ struct Showing {
   /// What a fact tells of such an operation; null: none does.
   std::optional<ToldOperation> (*told_operation)(const Message& fact) = nullptr;
   std::vector<const Type*> renewals{};  ///< facts that a lease was extended, which explain why its interval lasts
+  /// For the messages in traces and diagrams. Null, or returns an empty function, if a run has no secrets.
+  Redaction (*redaction)(const SystemSetup& setup) = nullptr;
 };
 
 /// What there is to show of a system besides what it declares; nothing for one that declares none.

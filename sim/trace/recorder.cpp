@@ -99,6 +99,7 @@ std::vector<TraceRecord> records_of_death(const sim::Whereabouts& at, std::strin
 Recorder::Recorder(const sim::Plan& plan, Showing showing, Sink sink, Reach reach)
     : plan_(plan),
       showing_(std::move(showing)),
+      redact_(showing_.redaction == nullptr ? nullptr : showing_.redaction(plan.system_setup)),
       sink_(std::move(sink)),
       reach_(reach),
       name_of_([&nodes = plan.nodes](NodeId node) -> std::string_view { return nodes.at(node.value).name; }),
@@ -194,10 +195,13 @@ void Recorder::record_send(const sim::World& world, std::uint64_t send, sim::Lin
     const MessageSpec* const spec = spec_of(plan_.system->messages, message);
     sent.refusal =
         spec != nullptr && spec->type == &message.type() && spec->is_refusal != nullptr && spec->is_refusal(message);
-    if (reach_.detail == Detail::all) sent.body.text() = text_of(message);
-    if (reach_.detail == Detail::all && sim::backend_of(*plan_.system).runs_binaries) {
-      BinaryFields binary(sent.body.text());
-      message.type().visit(message.value(), binary);
+    if (reach_.detail == Detail::all) {
+      const Message shown = redact_ ? redact_(message) : message;
+      sent.body.text() = text_of(shown);
+      if (sim::backend_of(*plan_.system).runs_binaries) {
+        BinaryFields binary(sent.body.text());
+        shown.type().visit(shown.value(), binary);
+      }
     }
     last.message = message;
   }

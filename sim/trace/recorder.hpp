@@ -104,6 +104,7 @@ class Recorder : public sim::Observer {
 
   const sim::Plan& plan_;
   Showing showing_;
+  Redaction redact_;
   Sink sink_;
   Reach reach_;
   JsonTextVisitor::NameOf name_of_;

@@ -51,6 +51,7 @@ programs_sources = files(
   'nodes/node_orders.cpp',
   'nodes/node_output.cpp',
   'nodes/node_restarts.cpp',
+  'nodes/packet_redaction.cpp',
   'nodes/park.cpp',
   'nodes/placeholders.cpp',
   'nodes/printed_state.cpp',

@@ -120,6 +120,21 @@ class Scenarios(Secrets):
                      "environment": {"E": "{var:T}"}, "files": {"f": "{var:T}"}})
         self.assertEqual(self.printed(), [md5(AWKWARD)] * 5 + ["{var:OTHER}"])
 
+    def test_a_secret_in_a_request_reaches_its_server_and_no_record_of_the_run(self):
+        needs.program("python3")
+        os.environ["TOKEN"] = MARK
+        server = "import socket; print(len(socket.create_server(('', 80)).accept()[0].recv(99).split(b'*')))"
+        client = ("import os, socket, time; time.sleep(1); "
+                  "socket.create_connection(('n1', 80)).send(b'GET /?t=%s HTTP/1.0\\r\\n\\r\\n' % os.environb[b'T'])")
+        self.write({"nodes": {"n1": "python3 server.py; sleep 99", "n2": "python3 client.py; sleep 99"},
+                    "files": {"server.py": server, "client.py": client}, "variables": {"T": "$TOKEN"},
+                    "environment": {"T": "{var:T}"}}, duration="3s")
+        self.call("run", "s.json", "--trace", "t.jsonl", "--pcap", "p.pcap", "--log", "s.log", "--diagram", "d.svg",
+                  status=0)
+        self.assertEqual(self.printed(), ["1"])
+        self.assertIn(b"GET /?t=" + b"*" * len(MARK), (self.directory / "p.pcap").read_bytes())
+        self.assert_no_output_has_the_secret()
+
     def test_bad_sources_are_refused(self):
         for variables, error in (({"A": "plain"}, "expected a source"), ({"A": "none.env#A"}, "is not set"),
                                  ({"A": "B={var:A} .env#A"}, "cycle"), ({"a-b": "$TOKEN"}, "expected a name"),

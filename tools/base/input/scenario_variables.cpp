@@ -179,4 +179,11 @@ std::string ScenarioVariables::masked(std::string text) const {
   return text;
 }
 
+std::string ScenarioVariables::blanked(std::string bytes) const {
+  for (const Mask& mask : masks_)
+    if (bytes.contains(mask.secret))
+      bytes = sim::replaced(std::move(bytes), mask.secret, std::string(mask.secret.size(), '*'));
+  return bytes;
+}
+
 }  // namespace orrery::tools

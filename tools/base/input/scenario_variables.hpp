@@ -46,6 +46,8 @@ class ScenarioVariables {
   /// Replaces the values that could be secrets by their references: those of 8 or more characters, except for a plain
   /// word in a variable that is not named like a secret.
   [[nodiscard]] std::string masked(std::string text) const;
+  /// Overwrites the same values with asterisks, for bytes whose length matters.
+  [[nodiscard]] std::string blanked(std::string bytes) const;
 
  private:
   struct Reference {

@@ -27,6 +27,7 @@
 #include "tools/intercept/clients/operations.hpp"
 #include "tools/intercept/linux/net/flows.hpp"
 #include "tools/intercept/nodes/claims.hpp"
+#include "tools/intercept/nodes/packet_redaction.hpp"
 #include "tools/intercept/nodes/park.hpp"
 
 namespace orrery::programs {
@@ -412,7 +413,14 @@ FactMeaning meaning_of_labeled(const Message& fact) {
   system.history = history();
   system.result_text = result_text;
   system.bind = bind;
-  system.showing = showing;
+  system.showing = []() -> const Showing& {
+    static const Showing redacted = [] {
+      Showing all = showing();
+      all.redaction = packet_redaction;
+      return all;
+    }();
+    return redacted;
+  };
   system.fact_values = fact_values;
   system.load_images = load_images;
   system.runs_programs = true;
