@@ -49,8 +49,8 @@ void take_reply(std::string_view& replies, Protocol protocol) {
   const std::string_view rest = replies.substr(1, end - 1);
   replies.remove_prefix(end + 2);
   ENSURE(rest.find_first_of("\r\n") == std::string_view::npos);
-  ENSURE(std::string_view(protocol == Protocol::resp3 ? "+-:$*_%=" : "+-:$*").find(type) != std::string_view::npos);
-  if (type == '+' || type == '-' || type == '_') return;
+  ENSURE(std::string_view(protocol == Protocol::resp3 ? "+-:$*_%=,(~" : "+-:$*").find(type) != std::string_view::npos);
+  if (std::string_view("+-_,(").contains(type)) return;
   const std::int64_t number = sim::number_in<std::int64_t>(rest).value_or(-2);
   if (type == ':' || (number == -1 && protocol == Protocol::resp2)) return;
   ENSURE(number >= 0);

@@ -48,7 +48,7 @@ struct ScriptCall {
 };
 
 struct ScriptResult {
-  std::string reply;  ///< in RESP2
+  std::string reply;  ///< in RESP2, but a script may also return the types that RESP3 adds
   bool exceeded_limit = false;
 };
 

@@ -59,6 +59,17 @@ std::optional<Words> take_array(std::string_view& input, std::size_t most) {
   return Words(words.begin(), words.end());
 }
 
+constexpr std::string_view verbatim_format = "txt:";
+
+/// REQUIRES: `replies` begins with a whole element.
+resp::Element take_written_element(std::string_view& replies) {
+  std::optional<resp::Element> element = resp::try_take_element(replies);
+  ENSURE(element.has_value());
+  if (element->type == '=')
+    element->text = resp::take_bulk(replies, static_cast<std::uint64_t>(element->number)).value();
+  return *element;
+}
+
 void put_head(std::string& replies, char mark, auto number) {
   const fmt::format_int digits(number);
   replies.append(1, mark).append(digits.data(), digits.size()).append(line_end);
@@ -93,21 +104,29 @@ void put_map(std::string& replies, std::size_t count, Protocol protocol) {
     put_array(replies, 2 * count);
 }
 
-void put_in_protocol(std::string& replies, std::string_view resp2, Protocol protocol) {
-  while (protocol == Protocol::resp3 && !resp2.empty()) {
-    const std::string_view before = resp2;
-    const bool is_whole = resp::try_take_element(resp2).has_value();
-    ENSURE(is_whole);
-    const std::string_view element = before.substr(0, before.size() - resp2.size());
-    replies.append(element == nil_reply || element == nil_array_reply ? "_\r\n" : element);
+void put_in_protocol(std::string& replies, std::string_view written, Protocol protocol) {
+  while (!written.empty()) {
+    const std::string_view before = written;
+    const resp::Element element = take_written_element(written);
+    const std::string_view bytes = before.substr(0, before.size() - written.size());
+    if (protocol == Protocol::resp3)
+      replies.append(bytes == nil_reply || bytes == nil_array_reply ? "_\r\n" : bytes);
+    else if (element.type == ',' || element.type == '(')
+      put_text(replies, element.text);
+    else if (element.type == '=')
+      put_text(replies, element.text.substr(verbatim_format.size()));
+    else if (element.type == '%')
+      put_map(replies, static_cast<std::size_t>(element.number), protocol);
+    else if (element.type == '~')
+      put_array(replies, static_cast<std::size_t>(element.number));
+    else
+      replies.append(bytes);
   }
-  replies.append(resp2);
 }
 
 std::string verbatim_reply(std::string_view text, Protocol protocol) {
-  constexpr std::string_view format = "txt:";
   if (protocol == Protocol::resp2) return text_reply(text);
-  return fmt::format("={}{}{}{}{}", format.size() + text.size(), line_end, format, text, line_end);
+  return fmt::format("={}{}{}{}{}", verbatim_format.size() + text.size(), line_end, verbatim_format, text, line_end);
 }
 
 std::string text_reply(std::string_view text) {

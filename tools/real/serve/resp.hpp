@@ -1,5 +1,5 @@
-// The server side of the Redis protocol: parses requests and formats replies. Services write RESP2, which is
-// converted for the connections that have chosen RESP3.
+// The server side of the Redis protocol: parses requests and formats replies. Services write one form for all
+// connections, which is converted to the version that each has chosen.
 #pragma once
 
 #include <cstddef>
@@ -37,8 +37,9 @@ void put_text(std::string& replies, std::string_view text);
 void put_array(std::string& replies, std::size_t count);
 /// Appends the header of a map with `count` pairs. In RESP2, that is an array of keys and values in turn.
 void put_map(std::string& replies, std::size_t count, Protocol protocol);
-/// Appends whole RESP2 replies. They are valid RESP3 too, except that RESP3 has a single null for both kinds of nil.
-void put_in_protocol(std::string& replies, std::string_view resp2, Protocol protocol);
+/// Appends whole replies. `written` is RESP2 with the doubles, big numbers, verbatim strings, maps and sets of RESP3,
+/// which become strings and arrays in RESP2. RESP3 has a single null for both kinds of nil.
+void put_in_protocol(std::string& replies, std::string_view written, Protocol protocol);
 [[nodiscard]] std::string text_reply(std::string_view text);
 /// Text for people to read: a verbatim string in RESP3.
 [[nodiscard]] std::string verbatim_reply(std::string_view text, Protocol protocol);

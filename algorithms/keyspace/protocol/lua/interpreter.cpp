@@ -1,4 +1,5 @@
-// Runs a script as Redis 7.0 does: defines KEYS, ARGV and `redis`, and converts between Lua values and RESP2 replies.
+// Runs a script as Redis 7.0 does: defines KEYS, ARGV and `redis`, and converts between Lua values and replies.
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -57,41 +58,138 @@ std::int64_t truncated(lua_Number number) {
   return fits ? static_cast<std::int64_t>(number) : std::numeric_limits<std::int64_t>::min();
 }
 
-/// Pops a Lua value and appends it as a reply. A table may contain itself, or the same large value many times.
-void pop_reply(lua_State* state, std::string& reply, int depth) {
-  constexpr int depth_max = 100;
-  const std::size_t before = reply.size();
-  if (lua_type(state, -1) == LUA_TSTRING) {
-    resp::put_bulk(reply, string_argument(state, -1));
-  } else if (lua_type(state, -1) == LUA_TNUMBER) {
-    reply += resp::integer(truncated(lua_tonumber(state, -1)));
-  } else if (lua_isboolean(state, -1) && lua_toboolean(state, -1) != 0) {
-    reply += resp::integer(1);
-  } else if (!lua_istable(state, -1)) {
-    reply += resp::nil;
-  } else if (depth == depth_max || lua_checkstack(state, 2) == 0) {
-    reply += resp::error("ERR reached lua stack limit");
-  } else if (const std::optional<std::string> error = string_field(state, "err")) {
-    reply += resp::error(*error);
-  } else if (const std::optional<std::string> status = string_field(state, "ok")) {
-    reply += resp::status(*status);
-  } else {
-    int count = 0;
-    for (lua_rawgeti(state, -1, 1); !lua_isnil(state, -1); lua_rawgeti(state, -1, ++count + 1)) {
-      lua_pop(state, 1);
-      Sandbox::of(state).charge(4);
-    }
-    lua_pop(state, 1);
-    reply += resp::array(static_cast<std::size_t>(count));
-    for (int index = 1; index <= count; ++index) {
-      lua_rawgeti(state, -1, index);
-      pop_reply(state, reply, depth + 1);
-    }
-    return lua_pop(state, 1);
+/// Converts a script's result to a reply. A table may contain itself, or the same large value many times, so the work
+/// is limited. The log's format fixes what a script pays, and there a table that stands for a type of RESP3 is free. So
+/// those tables have an allowance of their own, which decides only the reply, and never whether writes are kept.
+class ReplyWriter {
+ public:
+  explicit ReplyWriter(lua_State* state) : state_(state), sandbox_(Sandbox::of(state)) {}
+
+  /// Pops the value on top of the stack.
+  std::string reply() && {
+    pop_value(0);
+    return allowance_ < 0 ? resp::error("ERR too large: the script took effect, but its result cannot be returned")
+                          : std::move(reply_);
   }
-  lua_pop(state, 1);
-  Sandbox::of(state).charge(steps_for_bytes(reply.size() - before));
-}
+
+ private:
+  void charge(std::int64_t steps) {
+    if (is_in_typed_table_)
+      allowance_ -= steps;
+    else
+      sandbox_.charge(steps);
+  }
+  [[nodiscard]] bool has_given_up() const { return is_in_typed_table_ && allowance_ < 0; }
+
+  void put(std::string_view element) {
+    reply_ += element;
+    charge(steps_for_bytes(element.size()));
+  }
+
+  void pop_value(int depth) {
+    constexpr int depth_max = 100;
+    if (lua_type(state_, -1) == LUA_TSTRING)
+      put(resp::bulk(string_argument(state_, -1)));
+    else if (lua_type(state_, -1) == LUA_TNUMBER)
+      put(resp::integer(truncated(lua_tonumber(state_, -1))));
+    else if (lua_isboolean(state_, -1) && lua_toboolean(state_, -1) != 0)
+      put(resp::integer(1));
+    else if (!lua_istable(state_, -1))
+      put(resp::nil);
+    else if (depth == depth_max || lua_checkstack(state_, 2) == 0)
+      put(resp::error("ERR reached lua stack limit"));
+    else if (const std::optional<std::string> error = string_field(state_, "err"))
+      put(resp::error(*error));
+    else if (const std::optional<std::string> status = string_field(state_, "ok"))
+      put(resp::status(*status));
+    else if (!put_typed_table(depth))
+      put_array(depth);
+    lua_pop(state_, 1);
+  }
+
+  void put_array(int depth) {
+    int count = 0;
+    for (lua_rawgeti(state_, -1, 1); !lua_isnil(state_, -1); lua_rawgeti(state_, -1, ++count + 1)) {
+      lua_pop(state_, 1);
+      charge(steps_of_an_element);
+    }
+    lua_pop(state_, 1);
+    reply_ += resp::array(static_cast<std::size_t>(count));
+    for (int index = 1; index <= count && !has_given_up(); ++index) {
+      lua_rawgeti(state_, -1, index);
+      pop_value(depth + 1);
+    }
+  }
+
+  /// Returns false if the table on top of the stack has none of the fields that name a type of RESP3.
+  bool put_typed_table(int depth) {
+    const std::int64_t steps = sandbox_.steps_left();  // looking up a field may allocate its name
+    const bool was_in_typed_table = std::exchange(is_in_typed_table_, true);
+    const int top = lua_gettop(state_);
+    const auto push_field = [&](const char* name, int type) {
+      lua_settop(state_, top);
+      lua_getfield(state_, top, name);
+      return lua_type(state_, -1) == type;
+    };
+    bool is_typed = true;
+    if (push_field("double", LUA_TNUMBER))
+      put(resp::line(',', fmt::format("{:.17g}", lua_tonumber(state_, -1))));
+    else if (push_field("big_number", LUA_TSTRING))
+      put(has_given_up() ? "" : resp::line('(', string_argument(state_, -1)));
+    else if (const auto verbatim = push_field("verbatim_string", LUA_TTABLE) ? verbatim_string() : std::nullopt)
+      put(*verbatim);
+    else if (push_field("map", LUA_TTABLE))
+      put_entries('%', depth);
+    else if (push_field("set", LUA_TTABLE))
+      put_entries('~', depth);
+    else
+      is_typed = false;
+    lua_settop(state_, top);
+    is_in_typed_table_ = was_in_typed_table;
+    sandbox_.refund_to(steps);
+    return is_typed;
+  }
+
+  /// For the table on top of the stack, if it has both fields. A format has exactly three letters.
+  [[nodiscard]] std::optional<std::string> verbatim_string() const {
+    luaL_checkstack(state_, 2, "the result is nested too deeply");
+    lua_getfield(state_, -1, "format");
+    lua_getfield(state_, -2, "string");
+    if (lua_type(state_, -2) != LUA_TSTRING || lua_type(state_, -1) != LUA_TSTRING) return std::nullopt;
+    if (has_given_up()) return "";
+    std::string letters(string_argument(state_, -2).substr(0, 3));
+    letters.resize(std::min(letters.find('\0'), letters.size()));
+    letters.resize(3, ' ');
+    return "=" + resp::bulk(fmt::format("{}:{}", letters, string_argument(state_, -1))).substr(1);
+  }
+
+  /// A map (`%`) has the keys and values of the table on top of the stack, and a set only its keys.
+  void put_entries(char type, int depth) {
+    constexpr std::size_t bytes_per_step = 64U << 10U;  // of empty slots, as for `next`
+    luaL_checkstack(state_, 3, "the result is nested too deeply");
+    charge(static_cast<std::int64_t>(sandbox_.memory() / bytes_per_step));
+    const int table = lua_gettop(state_);
+    std::size_t count = 0;
+    for (lua_pushnil(state_); !has_given_up() && lua_next(state_, table) != 0; lua_pop(state_, 1)) {
+      ++count;
+      charge(2 * steps_of_an_element);
+    }
+    reply_ += resp::line(type, std::to_string(count));
+    for (lua_pushnil(state_); !has_given_up() && lua_next(state_, table) != 0;) {
+      lua_pushvalue(state_, -2);
+      pop_value(depth + 1);
+      type == '%' ? pop_value(depth + 1) : lua_pop(state_, 1);
+    }
+  }
+
+  static constexpr std::int64_t steps_of_an_element = 4;
+
+  lua_State* state_;
+  Sandbox& sandbox_;
+  std::string reply_;
+  bool is_in_typed_table_ = false;
+  std::int64_t allowance_ = script_steps_max;
+};
 
 /// Executes the command that the arguments spell. The upvalue is the ScriptCall.
 std::string reply_to_arguments(lua_State* state) {
@@ -217,9 +315,7 @@ std::string reply_of_script(lua_State* state, const ScriptCall& call) {
   if (!load_source(state, rewritten.source)) return compile_error_reply(string_argument(state, -1));
   if (lua_pcall(state, 0, 1, -2) != 0)
     return resp::error(fmt::format("{} script: {}, on @user_script:{}.", error_text(state), call.digest, error_line));
-  std::string reply;
-  pop_reply(state, reply, 0);
-  return reply;
+  return ReplyWriter(state).reply();
 }
 
 }  // namespace

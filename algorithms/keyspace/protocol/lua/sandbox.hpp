@@ -29,6 +29,9 @@ class Sandbox {
   void protect(const std::function<void(lua_State*)>& body);
   /// Raises a Lua error if a limit has been exceeded, now or before. So catching that error gains nothing.
   void charge(std::int64_t steps);
+  [[nodiscard]] std::int64_t steps_left() const { return steps_; }
+  /// Takes back what was charged since steps_left() returned `steps`.
+  void refund_to(std::int64_t steps) { steps_ = steps; }
   /// Call for each string that becomes accessible to the script without being on its stack.
   void note_string(std::size_t size);
   /// The cost of an operation that may read any one string.

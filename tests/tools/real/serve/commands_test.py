@@ -192,6 +192,46 @@ def check_scripts() -> None:
         compare(ours, theirs, cache + [["EVAL", script, "1", "key", "argument"] for script in scripts])
 
 
+TYPED_RESULTS = [
+    "{double = 3.5}", "{double = 1 / 0}", "{double = -2}", "{double = 'text', 1}", "{big_number = '12\\r\\n34'}",
+    "{verbatim_string = {format = 'md', string = 'a\\r\\nb'}}", "{verbatim_string = {format = 'text', string = ''}}",
+    "{verbatim_string = {string = 'a'}, 7}", "{map = {}}", "{map = {a = {map = {[2] = false}}}}", "{map = {5, 6}}",
+    "{set = {a = true}}", "{set = {'a', 'b'}}", "{1, {double = 0.25}, {map = {k = {{set = {}}}}}, 2}",
+    "{ok = 'first', double = 1}", "{set = {}, map = {k = 1}, 9}", "{map = 1, set = 2}",
+]
+
+
+def check_results_of_the_types_of_resp3() -> None:
+    def raw_reply(server: Connection, script: str) -> bytes:
+        server.socket.sendall(b"*3\r\n$4\r\nEVAL\r\n$%d\r\n%s\r\n$1\r\n0\r\n" % (len(script), script.encode()))
+        return read_all(server)
+
+    def read_all(server: Connection) -> bytes:
+        server.socket.sendall(b"PING\r\n")
+        return b"".join(iter(server.replies.readline, b"+PONG\r\n"))
+
+    with both_servers() as servers:
+        need_lua(servers[0])
+        for version in (b"2", b"3"):
+            for server in servers:
+                server.socket.sendall(b"HELLO %s\r\n" % version)
+                read_all(server)
+            for result in TYPED_RESULTS:
+                own, other = (raw_reply(server, f"return {result}") for server in servers)
+                assert own == other, (version, result, own, other)
+
+
+def check_a_huge_typed_result_keeps_the_writes() -> None:
+    """Earlier versions kept them, and a log must give the same keys when it is replayed."""
+    with cluster("n1") as store:
+        store.start("n1")
+        ours = connect(store, "n1")
+        need_lua(ours)
+        script = "redis.call('set', 'k', 'v') local t = {} t.map = {t, t} return t"
+        assert ours("EVAL", script, "0").startswith(b"-ERR too large")
+        assert ours("GET", "k") == b"$v"
+
+
 MATCHING_SCRIPT = """
 local text, pattern, start, all = ARGV[1], ARGV[2], tonumber(ARGV[3]), {}
 local function try(...) local result = {pcall(...)} return result[1] and result or 'error' end
