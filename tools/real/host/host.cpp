@@ -207,6 +207,13 @@ void Host::ask(std::uint32_t client, Operation operation, Done done) {
   take(hosted_.at(client + 1), {.kind = EventKind::arrival}, &operation);
 }
 
+void Host::restart_client(std::uint32_t client) {
+  ENSURE(is_idle(client));
+  Hosted& hosted = hosted_.at(client + 1);
+  hosted.replace(parts_.client(hosted.id()));
+  take(hosted, {.kind = EventKind::start});
+}
+
 void Host::finish(NodeId node, const Finish& finish) {
   const Done done = std::exchange(waiting_.at(node.value - client_at(settings_.self, 0).value), nullptr);
   done(finish.outcome, finish.result);

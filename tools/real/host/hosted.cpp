@@ -28,6 +28,13 @@ void Hosted::take(sim::RealEvent& event, bool tells, const Operation* operation)
   told_ = nullptr;
 }
 
+void Hosted::replace(std::unique_ptr<Process> process) {
+  process_ = std::move(process);
+  timers_.clear();
+  held_.clear();
+  checkpoint_ = {};
+}
+
 void Hosted::run(const sim::RealEvent& event, Context& context, const Operation* operation) {
   if (event.kind == EventKind::deliver) {
     process_->on_message(context, event.from, event.message);

@@ -36,6 +36,8 @@ class Hosted final : private Picker {
   /// `tells`, the random choices, sent messages and digest are stored in the event, even partially if the process
   /// throws.
   void take(sim::RealEvent& event, bool tells, const Operation* operation = nullptr);
+  /// Replaces the process, as a crash without a disk does. The next event must be a start.
+  void replace(std::unique_ptr<Process> process);
   void set_slowness(std::uint32_t thousandths) { slowness_ = thousandths; }
 
   [[nodiscard]] NodeId id() const { return id_; }

@@ -68,10 +68,10 @@ class OperationService::Asker final : public Dialogue, public std::enable_shared
   /// A client whose connection has closed becomes free when its last operation completes.
   void hold_client() {
     if (holds_) return;
-    const auto free = std::ranges::find_if(service_.holders_, &std::weak_ptr<Asker>::expired);
-    if (free == service_.holders_.end())
+    const auto free = std::ranges::find_if(service_.clients_, &std::weak_ptr<Asker>::expired, &Client::holder);
+    if (free == service_.clients_.end())
       throw OperationError(fmt::format("all {} clients of this node have their caller", host::clients_per_host));
-    *free = weak_from_this();
+    free->holder = weak_from_this();
     holds_ = true;
   }
 
@@ -86,8 +86,18 @@ std::shared_ptr<Dialogue> OperationService::open(Dialogue::Reply reply) {
 }
 
 bool OperationService::turn() {
-  for (std::uint32_t client = 0; client < holders_.size(); ++client)
-    if (const std::shared_ptr<Asker> asker = holders_[client].lock(); asker && asker->ask(client)) return true;
+  for (std::uint32_t index = 0; index < clients_.size(); ++index) {
+    Client& client = clients_[index];
+    if (client.served && client.served->expired()) {
+      client.served.reset();
+      host_.restart_client(index);
+      return true;
+    }
+    if (const std::shared_ptr<Asker> asker = client.holder.lock(); asker && asker->ask(index)) {
+      client.served = asker;
+      return true;
+    }
+  }
   return false;
 }
 

@@ -1,10 +1,11 @@
 // Serves any system over the Redis protocol. A request is an operation in scenario syntax, such as `acquire L`, and
 // goes to one of the system's clients. A connection keeps the same client, and whatever that client holds, until it
-// closes.
+// closes. The client is then restarted, so its locks expire and the next connection inherits nothing.
 #pragma once
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "tools/real/host/host.hpp"
@@ -14,7 +15,7 @@ namespace orrery::serving {
 
 class OperationService final : public Service {
  public:
-  explicit OperationService(host::Host& host) : host_(host), holders_(host::clients_per_host) {}
+  explicit OperationService(host::Host& host) : host_(host), clients_(host::clients_per_host) {}
 
   [[nodiscard]] std::shared_ptr<Dialogue> open(Dialogue::Reply reply) override;
   bool turn() override;
@@ -22,8 +23,13 @@ class OperationService final : public Service {
  private:
   class Asker;
 
+  struct Client {
+    std::weak_ptr<Asker> holder;
+    std::optional<std::weak_ptr<Asker>> served;  ///< the connection whose operations it has run since its start
+  };
+
   host::Host& host_;
-  std::vector<std::weak_ptr<Asker>> holders_;  // by client
+  std::vector<Client> clients_;
 };
 
 }  // namespace orrery::serving

@@ -3,17 +3,19 @@
 
 #include <algorithm>
 #include <csignal>
-#include <fstream>
 #include <memory>
 #include <ostream>
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "algorithms/keyspace/protocol/script.hpp"
 #include "algorithms/keyspace/system.hpp"
+#include "tools/base/console/descriptor.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
@@ -56,12 +58,23 @@ std::size_t raise_descriptors() {
   return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur;
 }
 
+/// The events hold every stored value, so only the owner may read them, also in a file that exists already.
+tools::Descriptor open_record(const std::string& path) {
+  tools::Descriptor file(open(path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR));
+  struct stat status {};
+  if (!file || fstat(file.number(), &status) != 0) throw BadInput(host::with_reason("--record " + path));
+  const bool is_shared = S_ISREG(status.st_mode) && (status.st_mode & (S_IRWXG | S_IRWXO)) != 0;
+  if (is_shared && fchmod(file.number(), S_IRUSR | S_IWUSR) != 0)
+    throw BadInput(host::with_reason(fmt::format("--record {}: expected a file that can have mode 600", path)));
+  return file;
+}
+
 Door::Record recorder_to(const std::string& path, std::ostream& standard) {
   if (path.empty()) return nullptr;
-  const auto file = path == "-" ? nullptr : std::make_shared<std::ofstream>(path, std::ios::app);
-  if (file && !*file) throw BadInput(host::with_reason("--record " + path));
+  const auto file = path == "-" ? nullptr : std::make_shared<tools::Descriptor>(open_record(path));
   return [path, file, &standard](const Message& event) {
-    if (!((file ? *file : standard) << host::event_line(event) << std::flush))
+    const std::string line = host::event_line(event);
+    if (file ? !tools::write_fully(file->number(), line) : !(standard << line << std::flush))
       throw host::Failure(host::with_reason("--record " + path));
   };
 }

@@ -424,6 +424,29 @@ def check_another_system() -> None:
         until(lambda: not isinstance(ann("release door"), Error))
 
 
+def check_a_connection_inherits_no_lock() -> None:
+    for system in ("raft-lock", "lease-lock"):
+        with cluster("n1 storage", "--system", system) as locks:
+            locks.start("n1 storage")
+            ann = locks.client("n1")
+            until(lambda: not isinstance(ann("acquire door"), Error))
+            assert ann("QUIT") == "OK" and ann.replies.read() == b""
+            bob = locks.client("n1")
+            assert bob("release door").startswith("FAIL"), system
+            until(lambda: not isinstance(bob("acquire door"), Error))  # nobody renews it for Ann
+
+
+def check_only_the_owner_reads_a_record() -> None:
+    with cluster("n1") as store:
+        record = store.folder / "events"
+        for _ in ("new", "from an earlier version"):
+            store.start("n1", "--record", "events")
+            assert store.client("n1")("SET a b") == "OK"
+            store.kill("n1")
+            assert record.stat().st_mode & 0o777 == 0o600
+            record.chmod(0o644)
+
+
 def run_in_virtual_time(variant: str, *flags: str) -> None:
     needs.seccomp(ORRERY)
     needs.no_sanitizer(ORRERY)  # a sanitizer reads state that the simulator does not control
