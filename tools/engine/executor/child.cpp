@@ -22,6 +22,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tools/engine/executor/event_time_limit.hpp"
 #include "tools/engine/executor/instrumentation.hpp"
 #include "tools/engine/executor/last_words.hpp"
 
@@ -113,7 +114,7 @@ bool Child::update(const Receive& receive) {
   pass_on_output();
   if (!exited) {
     read_socket(receive);
-    enforce_time_limit();
+    enforce_time_limits();
     return true;
   }
   while (read_socket(receive)) {
@@ -157,32 +158,61 @@ void Child::pass_on_output() {
   output_.discard_before(std::min<std::uint64_t>(end, state_->output_read));
 }
 
-void Child::enforce_time_limit() {
+bool Child::Stopwatch::has_reached(std::chrono::nanoseconds limit,
+                                   const std::function<std::chrono::nanoseconds()>& cpu_time) const {
   constexpr int sleeping_factor = 10;
+  const Clock::duration passed = Clock::now() - started;
+  return passed >= limit && (passed / sleeping_factor >= limit || cpu_time() - cpu_time_then >= limit);
+}
+
+bool Child::is_task_late() {
   constexpr Duration progress_min = std::chrono::seconds(1);  // a busy loop can advance the time too, but in tiny steps
   const std::chrono::nanoseconds limit = time_limit();
-  if (limit.count() <= 0 || timed_out_) return;
+  if (limit.count() <= 0) return false;
   const Duration simulated_time = state_->at.now;
   simulated_time_then_ = std::min(simulated_time_then_, simulated_time);  // a new run may have begun
-  const std::uint64_t event = mix(state_->at.event, state_->at.milestones);
-  const bool has_left_event =
-      std::exchange(event_then_, event) != event || state_->at.doing == sim::Whereabouts::Doing::nothing;
   const bool has_progressed = limits_.times_events
-                                  ? has_left_event
+                                  ? has_left_event_
                                   : limits_.allows_slow_runs && simulated_time - simulated_time_then_ >= progress_min;
   // Servers may take long to start, while no simulated time passes.
-  const auto cpu_time = limits_.allows_slow_runs || limits_.times_events ? cpu_time_of : cpu_time_with_descendants;
+  const auto cpu_time = [this] {
+    return limits_.allows_slow_runs || limits_.times_events ? cpu_time_of(pid_) : cpu_time_with_descendants(pid_);
+  };
   if (const std::uint64_t running = task(); running != timed_task_ || has_progressed) {
     simulated_time_then_ = simulated_time;
     timed_task_ = running;
-    task_seen_ = Clock::now();
-    cpu_time_then_ = cpu_time(pid_);
+    task_watch_ = {Clock::now(), cpu_time()};
   }
-  const Clock::duration passed = Clock::now() - task_seen_;
-  if (timed_task_ == 0 || passed < limit) return;
-  if (cpu_time(pid_) - cpu_time_then_ < limit && passed / sleeping_factor < limit) return;
-  timed_out_ = true;
-  kill(pid_, SIGKILL);
+  return timed_task_ != 0 && task_watch_.has_reached(limit, cpu_time);
+}
+
+bool Child::is_event_late() {
+  const std::chrono::nanoseconds limit = EventTimeLimit::current();
+  if (limit.count() <= 0) return false;
+  const auto cpu_time = [this] { return cpu_time_of(pid_); };
+  if (has_left_event_ || task() == 0) event_watch_ = {Clock::now(), cpu_time()};
+  return event_watch_.has_reached(limit, cpu_time);
+}
+
+void Child::enforce_time_limits() {
+  constexpr std::chrono::seconds time_to_record_stack{2};
+  if (!exceeded_limit_) {
+    const std::uint64_t event = mix(mix(state_->at.event, state_->at.milestones), task());
+    has_left_event_ =
+        std::exchange(event_then_, event) != event || state_->at.doing == sim::Whereabouts::Doing::nothing;
+    if (is_task_late())
+      exceeded_limit_ = time_limit();
+    else if (is_event_late())
+      exceeded_limit_ = EventTimeLimit::current();
+    else
+      return;
+    kill_at_ = Clock::now();
+    if (limits_.shows_stack && !campaign::has_sanitizer()) {
+      kill(pid_, SIGABRT);  // see CrashStack
+      kill_at_ += time_to_record_stack;
+    }
+  }
+  if (Clock::now() >= kill_at_) kill(pid_, SIGKILL);
 }
 
 void Child::wait(std::chrono::microseconds timeout) { wait_for_any(std::array{this}, timeout); }
@@ -204,7 +234,8 @@ std::vector<bool> Child::wait_for_any(std::span<Child* const> children, std::chr
 }
 
 std::string Child::cause_of_death() const {
-  if (timed_out_) return fmt::format("took longer than {:g} s", std::chrono::duration<double>(time_limit()).count());
+  if (exceeded_limit_)
+    return fmt::format("took longer than {:g} s", std::chrono::duration<double>(*exceeded_limit_).count());
   if (state_->end == ChildState::End::out_of_memory) return "out of memory";
   return thrown_ ? thrown_->how : campaign::death_of(wait_status_.value_or(0));
 }
@@ -217,14 +248,14 @@ std::optional<Death> Child::death() const {
 
 bool Child::was_killed_from_outside() const {
   const int status = wait_status_.value_or(0);
-  return !timed_out_ && WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL;
+  return !exceeded_limit_ && WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL;
 }
 
 void Child::adopt(pid_t successor) {
   pid_ = successor;
   wait_status_.reset();
   thrown_.reset();
-  timed_out_ = false;
+  exceeded_limit_.reset();
   timed_task_ = 0;
   output_begin_ = output_.size();
   state_->task = 0;

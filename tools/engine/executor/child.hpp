@@ -64,11 +64,24 @@ class Child {
  private:
   using Clock = std::chrono::steady_clock;
 
+  /// The clocks when a time limit started.
+  struct Stopwatch {
+    Clock::time_point started{};
+    std::chrono::nanoseconds cpu_time_then{};
+
+    /// `cpu_time` reads the child's clock. A process that only sleeps gets ten times as long.
+    [[nodiscard]] bool has_reached(std::chrono::nanoseconds limit,
+                                   const std::function<std::chrono::nanoseconds()>& cpu_time) const;
+  };
+
   /// Returns whether there was something to read.
   bool read_socket(const Receive& receive);
   void add_received(std::string_view bytes, const Receive& receive);
   void pass_on_output();
-  void enforce_time_limit();
+  void enforce_time_limits();
+  /// These two restart their stopwatch if the child has made progress.
+  [[nodiscard]] bool is_task_late();
+  [[nodiscard]] bool is_event_late();
   [[nodiscard]] bool has_exited();
   [[nodiscard]] std::string cause_of_death() const;
 
@@ -86,13 +99,15 @@ class Child {
   std::uint64_t output_passed_on_ = 0;
   std::uint64_t output_begin_ = 0;  // for the death record
 
-  // The task that was running at the last update, and the clocks when its time limit started.
+  // What the child was doing at the last update.
   std::uint64_t timed_task_ = 0;
-  Clock::time_point task_seen_{};
-  std::chrono::nanoseconds cpu_time_then_{};
   Duration simulated_time_then_{};
   std::uint64_t event_then_ = 0;
-  bool timed_out_ = false;
+  bool has_left_event_ = true;
+  Stopwatch task_watch_;
+  Stopwatch event_watch_;
+  std::optional<std::chrono::nanoseconds> exceeded_limit_;
+  Clock::time_point kill_at_{};  // if a limit was exceeded
 };
 
 }  // namespace orrery::tools

@@ -10,7 +10,6 @@
 #include <execinfo.h>
 #include <fmt/format.h>
 #include <link.h>
-#include <sys/time.h>
 #include <unistd.h>
 
 #include "sim/language/words.hpp"
@@ -45,7 +44,7 @@ bool is_plumbing(std::string_view frame) {
 void CrashStack::record(int signal) {
   recording_stack->size_ =
       backtrace(recording_stack->frames_.data(), static_cast<int>(recording_stack->frames_.size()));
-  if (signal != SIGVTALRM) std::raise(signal);
+  std::raise(signal);
 }
 
 [[gnu::noinline]] void CrashStack::record_callers() {
@@ -64,16 +63,6 @@ void CrashStack::record_on_fatal_signal() {
   action.sa_handler = record;
   action.sa_flags = static_cast<int>(SA_ONSTACK | SA_RESETHAND);
   for (const int fatal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT}) sigaction(fatal, &action, nullptr);
-}
-
-void CrashStack::record_every(std::chrono::nanoseconds interval) {
-  struct sigaction action {};
-  action.sa_handler = record;
-  action.sa_flags = SA_RESTART;
-  sigaction(SIGVTALRM, &action, nullptr);
-  const timeval period{interval.count() / 1'000'000'000, interval.count() % 1'000'000'000 / 1000};
-  const itimerval timer{period, period};
-  setitimer(ITIMER_VIRTUAL, &timer, nullptr);
 }
 
 std::string CrashStack::text() const {

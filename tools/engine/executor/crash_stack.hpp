@@ -3,17 +3,14 @@
 #pragma once
 
 #include <array>
-#include <chrono>
 #include <string>
 
 namespace orrery::tools {
 
 class CrashStack {
  public:
-  /// Installs handlers that fill this object and then let the signal kill the process.
+  /// Installs handlers that fill this object and then let the signal kill the process. One that hangs gets SIGABRT.
   void record_on_fatal_signal();
-  /// Also fills it after each `interval` of CPU time, for a process that will be killed because it hangs.
-  static void record_every(std::chrono::nanoseconds interval);
   /// Fills it now, without the frame of the caller.
   void record_callers();
   /// One line for each frame, down to the simulator's event loop; empty if nothing was recorded.

@@ -61,10 +61,7 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
   }
   const SharedMemory<CrashStack> stack;
   Child child(limits, [&](ChildChannel& parent) {
-    if (limits.shows_stack && !campaign::has_sanitizer()) {
-      stack->record_on_fatal_signal();
-      CrashStack::record_every(limits.time / 3);
-    }
+    if (limits.shows_stack && !campaign::has_sanitizer()) stack->record_on_fatal_signal();
     parent.begin_task();
     work(parent);
   });
