@@ -56,7 +56,7 @@ std::string UserCode::subject() const {
 }
 
 void UserCode::fail(std::string predicate) {
-  if (!failure_) failure_ = std::move(predicate);
+  if (failures_++ == 0) failure_ = std::move(predicate);
 }
 
 void UserCode::finish() const {

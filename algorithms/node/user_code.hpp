@@ -51,6 +51,8 @@ class UserCode {
 
   /// Fails the run when the code has returned. `predicate` is a phrase such as "fails an assertion".
   void fail(std::string predicate);
+  /// How often fail() has been called. The first call counts.
+  [[nodiscard]] std::uint32_t failures() const { return failures_; }
 
   /// If not null, this is called whenever such code has returned.
   static inline void (*after_each)() = nullptr;
@@ -66,6 +68,7 @@ class UserCode {
   NodeRuntime* runtime_;
   UserCode* outer_;
   std::optional<std::string> failure_;
+  std::uint32_t failures_ = 0;
   std::optional<std::uint32_t> entropy_choice_;
   LibraryRandom own_random_;  // of a node without a runtime
 };

@@ -8,7 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#ifdef CATCH_TEST_MACROS_HPP_INCLUDED
+// The two-file form of Catch2 has everything in one header.
+#if defined(CATCH_TEST_MACROS_HPP_INCLUDED) && !defined(CATCH_AMALGAMATED_HPP_INCLUDED)
 #include <catch2/reporters/catch_reporter_event_listener.hpp>
 #include <catch2/reporters/catch_reporter_registrars.hpp>
 #endif

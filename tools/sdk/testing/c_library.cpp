@@ -1,44 +1,25 @@
-// The functions of the C library that a test replaces (interposition.hpp). The clocks of std::chrono, std::thread and
-// the file streams call these too.
+// The functions of the C library that read a clock, draw a random number, or start a thread, a process or a connection
+// (interposition.hpp). The clocks of std::chrono and std::thread call these too.
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
-#include <cstdarg>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
-#include <cstring>
 #include <ctime>
 #include <random>
-#include <string_view>
 #include <system_error>
 
-#include <fcntl.h>
-#include <fmt/format.h>
-#include <poll.h>
+#include <netdb.h>
 #include <pthread.h>
-#include <sys/epoll.h>
-#include <sys/select.h>
+#include <spawn.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <threads.h>
 #include <unistd.h>
 
-#include "algorithms/node/user_code.hpp"
-#include "tools/sdk/testing/interposition.hpp"
-#include "tools/sdk/testing/unsimulated_calls.hpp"
-
-// Begins the definition of the symbol `name`. In C++ it is called `name_replaced`, because the headers of the C library
-// rename some of their functions, and define others inline.
-#define ORRERY_REPLACE(Result, name, ...)                                                   \
-  [[gnu::visibility("default"), gnu::used]] Result name##_replaced(__VA_ARGS__) asm(#name); \
-  Result name##_replaced(__VA_ARGS__)
-// The function that `name` hides.
-#define ORRERY_REAL(name)                                                                                \
-  ([] {                                                                                                  \
-    static const auto real = reinterpret_cast<decltype(&name##_replaced)>(real_function_address(#name)); \
-    return real;                                                                                         \
-  }())
+#include "tools/sdk/testing/replacement.hpp"
 
 namespace orrery::detail {
 namespace {
@@ -67,12 +48,35 @@ int read_real_clock(clockid_t clock, timespec* time) {
   return static_cast<int>(syscall(SYS_clock_gettime, clock, time));
 }
 
+timespec timespec_of(Duration time) {
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
+  return {seconds.count(), (time - seconds).count()};
+}
+
 timespec simulated_time(const UserCode& node, clockid_t clock) {
   const bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
   const bool is_cpu = clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
-  const Duration time = is_wall ? node.wall_clock() : node.now() + (is_cpu ? Duration(0) : uptime_at_boot);
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
-  return {seconds.count(), (time - seconds).count()};
+  return timespec_of(is_wall ? node.wall_clock() : node.now() + (is_cpu ? Duration(0) : uptime_at_boot));
+}
+
+const UserCode* running_node() {
+  const UserCode* const code = UserCode::current();
+  return code != nullptr && code->is_node() ? code : nullptr;
+}
+
+/// At most a century, because a deadline may be the latest time that there is.
+Duration time_until(const timespec& deadline, const UserCode& node, clockid_t clock) {
+  constexpr time_t century = std::chrono::seconds(std::chrono::years(100)).count();
+  const timespec now = simulated_time(node, clock);
+  const time_t seconds = std::clamp(deadline.tv_sec, now.tv_sec - century, now.tv_sec + century) - now.tv_sec;
+  return std::chrono::seconds(seconds) + Duration(deadline.tv_nsec - now.tv_nsec);
+}
+
+clockid_t nearest_clock(const timespec* deadline) {
+  const UserCode* const node = running_node();
+  if (node == nullptr || deadline == nullptr) return CLOCK_REALTIME;
+  const auto distance = [&](clockid_t clock) { return std::chrono::abs(time_until(*deadline, *node, clock)); };
+  return distance(CLOCK_MONOTONIC) < distance(CLOCK_REALTIME) ? CLOCK_MONOTONIC : CLOCK_REALTIME;
 }
 
 void fill_with_entropy(UserCode& node, void* buffer, std::size_t size) {
@@ -80,31 +84,31 @@ void fill_with_entropy(UserCode& node, void* buffer, std::size_t size) {
                   [&] { return static_cast<unsigned char>(node.entropy()); });
 }
 
-/// Sets errno if so. Inlined, so that a stack begins with the function that was called.
-[[gnu::always_inline]] inline bool is_refused(UnsimulatedCall kind, std::string_view action) {
-  UserCode* const code = UserCode::current();
-  UnsimulatedCalls* const calls = UnsimulatedCalls::current();
-  if (code == nullptr || calls == nullptr || calls->admit(*code, kind, action)) return false;
-  errno = EPERM;
-  return true;
+[[gnu::always_inline]] inline bool is_process_refused() {
+  return is_refused(UnsimulatedCall::thread, "starts a process");
 }
-[[gnu::always_inline]] inline bool is_sleep_refused() { return is_refused(UnsimulatedCall::sleep, "sleeps"); }
-
-[[gnu::always_inline]] inline bool is_file_refused(const char* path, bool writes) {
-  if (UserCode::current() == nullptr || path == nullptr) return false;
-  const std::string_view name = path;
-  if (name == "/dev/random" || name == "/dev/urandom")
-    return is_refused(UnsimulatedCall::file, fmt::format("opens {}", name));
-  const bool is_output = name == "/dev/null" || name == "/dev/stdout" || name == "/dev/stderr";
-  return writes && !is_output && is_refused(UnsimulatedCall::file, fmt::format("writes the file \"{}\"", name));
+[[gnu::always_inline]] inline bool is_socket_refused() { return is_refused(UnsimulatedCall::socket, "opens a socket"); }
+/// The resolver opens its sockets inside the C library.
+[[gnu::always_inline]] inline bool is_lookup_refused() {
+  return is_refused(UnsimulatedCall::socket, "looks up a host");
 }
-bool flags_write(int flags) { return (flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0; }
-bool mode_writes(const char* mode) { return std::strpbrk(mode, "wa+") != nullptr; }
-bool takes_mode(int flags) { return (flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE; }
 
 }  // namespace
 
-void link_c_library() noexcept {}
+void link_c_library() noexcept {
+  link_waits();
+  link_file_changes();
+}
+
+RealDeadline::RealDeadline(clockid_t clock, const timespec* deadline) : given_(deadline) {
+  const UserCode* const node = running_node();
+  timespec now{};
+  if (node == nullptr || deadline == nullptr || read_real_clock(clock, &now) != 0) return;
+  const Duration left = std::max(time_until(*deadline, *node, clock), Duration(0));
+  moved_ = timespec_of(std::chrono::seconds(now.tv_sec) + Duration(now.tv_nsec) + left);
+}
+
+RealDeadline::RealDeadline(const timespec* deadline) : RealDeadline(nearest_clock(deadline), deadline) {}
 
 // --- Clocks
 
@@ -200,7 +204,7 @@ ORRERY_REPLACE(std::uint32_t, arc4random_uniform, std::uint32_t count) {
   return static_cast<std::uint32_t>(node->entropy() % std::max(count, 1U));
 }
 
-// --- Threads and sockets
+// --- Threads, processes and sockets. The real calls of a thread or a process would all go unnoticed.
 
 ORRERY_REPLACE(int, pthread_create, pthread_t* thread, const pthread_attr_t* attributes, void* (*run)(void*),
                void* argument) {
@@ -211,77 +215,28 @@ ORRERY_REPLACE(int, thrd_create, thrd_t* thread, thrd_start_t run, void* argumen
   return is_refused(UnsimulatedCall::thread, "starts a thread") ? thrd_error
                                                                 : ORRERY_REAL(thrd_create)(thread, run, argument);
 }
-ORRERY_REPLACE(int, socket, int domain, int type, int protocol) {
-  return is_refused(UnsimulatedCall::socket, "opens a socket") ? -1 : ORRERY_REAL(socket)(domain, type, protocol);
+ORRERY_GUARD(pid_t, fork, (), (), is_process_refused())
+ORRERY_GUARD(int, system, (const char* command), (command), is_process_refused())
+ORRERY_GUARD(FILE*, popen, (const char* command, const char* mode), (command, mode), is_process_refused())
+ORRERY_REPLACE(int, posix_spawn, pid_t* child, const char* path, const posix_spawn_file_actions_t* actions,
+               const posix_spawnattr_t* attributes, char* const* words, char* const* variables) {
+  return is_process_refused() ? EPERM : ORRERY_REAL(posix_spawn)(child, path, actions, attributes, words, variables);
 }
-
-// --- Sleeping. A refused sleep returns as if its time were over, so that the handler ends and the run fails.
-
-ORRERY_REPLACE(int, nanosleep, const timespec* time, timespec* left) {
-  return is_sleep_refused() ? 0 : ORRERY_REAL(nanosleep)(time, left);
+ORRERY_REPLACE(int, posix_spawnp, pid_t* child, const char* name, const posix_spawn_file_actions_t* actions,
+               const posix_spawnattr_t* attributes, char* const* words, char* const* variables) {
+  return is_process_refused() ? EPERM : ORRERY_REAL(posix_spawnp)(child, name, actions, attributes, words, variables);
 }
-ORRERY_REPLACE(int, clock_nanosleep, clockid_t clock, int flags, const timespec* time, timespec* left) {
-  return is_sleep_refused() ? 0 : ORRERY_REAL(clock_nanosleep)(clock, flags, time, left);
+ORRERY_GUARD(int, socket, (int domain, int type, int protocol), (domain, type, protocol), is_socket_refused())
+ORRERY_GUARD(int, bind, (int file, const sockaddr* address, socklen_t size), (file, address, size), is_socket_refused())
+ORRERY_GUARD(int, connect, (int file, const sockaddr* address, socklen_t size), (file, address, size),
+             is_socket_refused())
+ORRERY_REPLACE(int, getaddrinfo, const char* host, const char* service, const addrinfo* hints, addrinfo** found) {
+  const bool resolves = host != nullptr && (hints == nullptr || (hints->ai_flags & AI_NUMERICHOST) == 0);
+  if (resolves && is_lookup_refused()) return EAI_SYSTEM;
+  return ORRERY_REAL(getaddrinfo)(host, service, hints, found);
 }
-ORRERY_REPLACE(int, usleep, useconds_t time) { return is_sleep_refused() ? 0 : ORRERY_REAL(usleep)(time); }
-ORRERY_REPLACE(unsigned, sleep, unsigned time) { return is_sleep_refused() ? 0 : ORRERY_REAL(sleep)(time); }
-ORRERY_REPLACE(int, poll, pollfd* files, nfds_t count, int timeout) {
-  return timeout != 0 && is_sleep_refused() ? 0 : ORRERY_REAL(poll)(files, count, timeout);
-}
-ORRERY_REPLACE(int, epoll_wait, int epoll, epoll_event* events, int count, int timeout) {
-  return timeout != 0 && is_sleep_refused() ? 0 : ORRERY_REAL(epoll_wait)(epoll, events, count, timeout);
-}
-ORRERY_REPLACE(int, select, int count, fd_set* reads, fd_set* writes, fd_set* errors, timeval* timeout) {
-  const bool waits = timeout == nullptr || timeout->tv_sec != 0 || timeout->tv_usec != 0;
-  return waits && is_sleep_refused() ? -1 : ORRERY_REAL(select)(count, reads, writes, errors, timeout);
-}
-ORRERY_REPLACE(int, pthread_cond_clockwait, pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,
-               const timespec* deadline) {
-  return is_sleep_refused() ? ETIMEDOUT : ORRERY_REAL(pthread_cond_clockwait)(condition, mutex, clock, deadline);
-}
-
-// --- Files. A name that ends in 64 is the same function, and one that ends in _2 is called by fortified code.
-
-#define ORRERY_REPLACE_FILE_FUNCTIONS(open, openat, creat, fopen, mkstemp, tmpfile)                            \
-  ORRERY_REPLACE(int, open, const char* path, int flags, ...) {                                                \
-    std::va_list rest;                                                                                         \
-    va_start(rest, flags);                                                                                     \
-    const mode_t mode = takes_mode(flags) ? va_arg(rest, mode_t) : 0;                                          \
-    va_end(rest);                                                                                              \
-    return is_file_refused(path, flags_write(flags)) ? -1 : ORRERY_REAL(open)(path, flags, mode);              \
-  }                                                                                                            \
-  ORRERY_REPLACE(int, __##open##_2, const char* path, int flags) { return open##_replaced(path, flags, 0); }   \
-  ORRERY_REPLACE(int, openat, int directory, const char* path, int flags, ...) {                               \
-    std::va_list rest;                                                                                         \
-    va_start(rest, flags);                                                                                     \
-    const mode_t mode = takes_mode(flags) ? va_arg(rest, mode_t) : 0;                                          \
-    va_end(rest);                                                                                              \
-    return is_file_refused(path, flags_write(flags)) ? -1 : ORRERY_REAL(openat)(directory, path, flags, mode); \
-  }                                                                                                            \
-  ORRERY_REPLACE(int, creat, const char* path, mode_t mode) {                                                  \
-    return is_file_refused(path, true) ? -1 : ORRERY_REAL(creat)(path, mode);                                  \
-  }                                                                                                            \
-  ORRERY_REPLACE(FILE*, fopen, const char* path, const char* mode) {                                           \
-    return is_file_refused(path, mode_writes(mode)) ? nullptr : ORRERY_REAL(fopen)(path, mode);                \
-  }                                                                                                            \
-  ORRERY_REPLACE(int, mkstemp, char* pattern) {                                                                \
-    return is_file_refused(pattern, true) ? -1 : ORRERY_REAL(mkstemp)(pattern);                                \
-  }                                                                                                            \
-  ORRERY_REPLACE(FILE*, tmpfile, ) { return is_file_refused("tmpfile()", true) ? nullptr : ORRERY_REAL(tmpfile)(); }
-
-// NOLINTBEGIN(bugprone-reserved-identifier, clang-analyzer-valist.Uninitialized): the names are the C library's
-ORRERY_REPLACE_FILE_FUNCTIONS(open, openat, creat, fopen, mkstemp, tmpfile)
-ORRERY_REPLACE_FILE_FUNCTIONS(open64, openat64, creat64, fopen64, mkstemp64, tmpfile64)
-// NOLINTEND(bugprone-reserved-identifier, clang-analyzer-valist.Uninitialized)
-
-ORRERY_REPLACE(int, rename, const char* from, const char* to) {
-  return is_file_refused(to, true) ? -1 : ORRERY_REAL(rename)(from, to);
-}
-ORRERY_REPLACE(int, unlink, const char* path) { return is_file_refused(path, true) ? -1 : ORRERY_REAL(unlink)(path); }
-ORRERY_REPLACE(int, remove, const char* path) { return is_file_refused(path, true) ? -1 : ORRERY_REAL(remove)(path); }
-ORRERY_REPLACE(int, mkdir, const char* path, mode_t mode) {
-  return is_file_refused(path, true) ? -1 : ORRERY_REAL(mkdir)(path, mode);
-}
+ORRERY_GUARD(hostent*, gethostbyname, (const char* host), (host), is_lookup_refused())
+ORRERY_GUARD(hostent*, gethostbyname2, (const char* host, int family), (host, family), is_lookup_refused())
 
 }  // namespace orrery::detail
 
@@ -294,7 +249,3 @@ ORRERY_REPLACE(int, mkdir, const char* path, mode_t mode) {
   if (getentropy(&value, sizeof value) != 0) throw std::system_error(errno, std::generic_category(), "getentropy");
   return value;
 }
-
-#undef ORRERY_REPLACE_FILE_FUNCTIONS
-#undef ORRERY_REAL
-#undef ORRERY_REPLACE

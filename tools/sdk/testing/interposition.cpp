@@ -11,6 +11,7 @@
 #include <vector>
 
 #include <dlfcn.h>
+#include <err.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <link.h>
@@ -64,7 +65,7 @@ void find_clock_callers() {
 class ProbeNode final : private Picker {
  public:
   [[nodiscard]] bool simulates(void (*call)()) {
-    const UnsimulatedCalls refusing(true, {});
+    const UnsimulatedCalls refusing({});
     try {
       UserCode("probe", &context_).run(call);
     } catch (const EnsureFailure&) {
@@ -140,7 +141,8 @@ void* real_function_address(const char* name) noexcept {
   if (void* const next = dlsym(RTLD_NEXT, name)) return next;
   if (void* const earlier = dlsym(RTLD_DEFAULT, name); earlier != nullptr && object_of(earlier) != own_object())
     return earlier;
-  std::fprintf(stderr, "orrery: the C library's %s() was not found; a test cannot be linked with -static\n", name);
+  // The usual functions that print are replaced too.
+  warnx("the C library's %s() was not found; a test cannot be linked with -static", name);
   std::_Exit(tools::bad_input);
 }
 

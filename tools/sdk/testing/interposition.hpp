@@ -1,5 +1,6 @@
 // Orrery's library defines some functions of the C library, and the dynamic linker prefers those definitions. Inside a
-// node they are simulated or refused (c_library.cpp). Everywhere else they call the real function.
+// node they are simulated or refused (c_library.cpp, waits.cpp, file_changes.cpp). Everywhere else they call the real
+// function.
 #pragma once
 
 namespace orrery::detail {

@@ -4,6 +4,7 @@ testing_sources = files(
   'default_scenario.cpp',
   'definition.cpp',
   'event_list.cpp',
+  'file_changes.cpp',
   'interposition.cpp',
   'runner.cpp',
   'sanitizers.cpp',
@@ -11,5 +12,6 @@ testing_sources = files(
   'test_obligations.cpp',
   'test_report.cpp',
   'unsimulated_calls.cpp',
+  'waits.cpp',
 )
 no_commands_source = files('no_commands.cpp')

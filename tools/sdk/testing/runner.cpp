@@ -45,12 +45,10 @@
 namespace orrery::tools {
 namespace {
 
-// A test's runs take milliseconds, so these limits end an endless loop or a message storm early.
-constexpr std::chrono::seconds run_time_max{3};  // of CPU time, for one simulated second
-
 /// A branching search costs about as much as 100 seeds.
 constexpr std::uint64_t seeds_per_branching = 25;
 
+/// Ends a message storm early.
 std::uint64_t events_max(Duration duration) {
   constexpr std::uint64_t per_second = 200'000;
   return per_second * static_cast<std::uint64_t>(1 + duration / std::chrono::seconds(1));
@@ -145,7 +143,7 @@ TestRunner::TestRunner(const detail::TestDefinition& test)
   if (is_strict) system_ = detail::system_of(test, was_abandoned_);
   std::filesystem::create_directories(directory_);
   if (read_file(scenario_) != text) write_whole(scenario_, text);
-  unsimulated_calls_ = std::make_unique<detail::UnsimulatedCalls>(is_strict, plan_in(scenario_).system_setup.stances);
+  unsimulated_calls_ = std::make_unique<detail::UnsimulatedCalls>(plan_in(scenario_).system_setup.stances);
   for (const detail::FrameworkListener& each : detail::framework_listeners())
     if (each.start != nullptr) listeners_.push_back(each.start());
 }
@@ -161,7 +159,8 @@ sim::Plan TestRunner::plan_in(const std::string& file, std::optional<std::uint64
   return plan;
 }
 
-Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool in_process) const {
+Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool in_process,
+                          sim::RunOutcome* outcome) const {
   constexpr std::size_t printed_max = 6'000;
   RecentRecords recent;
   RecordOutput records([&](trace::TraceRecord record) { recent.add(std::move(record)); },
@@ -179,7 +178,9 @@ Report TestRunner::replay(const sim::Plan& plan, const std::string& origin, bool
                            .allows_slow_runs = true,
                            .on_output = keep,
                            .shows_stack = true});
-  Report report = report_of_run(test_, plan, executor.run(plan, spec, {&records}).result, origin);
+  const sim::RunResult result = executor.run(plan, spec, {&records}).result;
+  if (outcome != nullptr) *outcome = result.outcome;
+  Report report = report_of_run(test_, plan, result, origin);
   report.text += steps_section(EventList(plan, recent), directory_ / "steps.txt");
   if (!printed.empty()) report.text += "output:\n" + indented_lines(printed);
   return report;
@@ -195,9 +196,11 @@ Report TestRunner::run(std::uint64_t seed) const {
   const std::optional<std::uint64_t> forced = seed_from_environment();
   seed = forced.value_or(seed);
   const bool in_process = forced || is_under_debugger();
-  Report report = replay(plan_in(scenario_, seed), fmt::format("seed {}", seed), in_process);
+  sim::RunOutcome outcome{};
+  Report report = replay(plan_in(scenario_, seed), fmt::format("seed {}", seed), in_process, &outcome);
   if (report.passed) return branch(seed, in_process).value_or(report);
   report.seed = seed;
+  if (outcome == sim::RunOutcome::hang) return with_paths(std::move(report));  // its diagram would take as long again
   try {
     const std::string diagram = directory_ / fmt::format("seed-{}.svg", seed);
     draw(scenario_, seed, diagram);
@@ -284,8 +287,8 @@ std::string TestRunner::end_of_run(std::uint64_t seed) const {
     world.run_until(plan.duration);
     parent.send('t', detail::nodes_text(world, test_.topology, true));
   };
-  supervise(
-      work, [&](char, std::string_view nodes) { text += indented_lines(nodes); }, silent_process());
+  supervise(work, [&](char, std::string_view nodes) { text += indented_lines(nodes); },
+            {.time = run_time_max, .captures_stdout = true, .allows_slow_runs = true});
   return text;
 }
 
@@ -385,9 +388,10 @@ Report TestRunner::without_counterexample(ModelCheck result, const ExploreLimits
 
 Report TestRunner::recheck(const std::string& file) const {
   SilentConsole silent(system_);
-  const RecheckRequest request{load_saved_failures({{file}, {}, {}}, silent.console),
-                               {.workers = campaign::seed_workers(jobs_of({})), .load = loader_of(silent.console)},
-                               directory_ / "recheck"};
+  const RecheckRequest request{
+      load_saved_failures({{file}, {}, {}}, silent.console),
+      {.workers = campaign::seed_workers(jobs_of({}), run_time_max), .load = loader_of(silent.console)},
+      directory_ / "recheck"};
   const std::vector<Recheck> results = recheck_all(request);
   exit_if(results.size() < request.saved.size());
   Report report;

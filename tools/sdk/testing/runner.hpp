@@ -1,6 +1,7 @@
 // Runs a test with the functions of the engine, which the commands of `orrery` call too.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <memory>
@@ -19,6 +20,9 @@ namespace orrery::tools {
 /// Every function throws std::runtime_error for bad input and for nondeterminism.
 class TestRunner {
  public:
+  /// CPU time for one simulated second. A test's runs take milliseconds, so this ends an endless loop early.
+  static constexpr std::chrono::seconds run_time_max{3};
+
   /// Writes the test's scenario. `test` outlives the runner.
   explicit TestRunner(const detail::TestDefinition& test);
 
@@ -34,7 +38,8 @@ class TestRunner {
   [[nodiscard]] scenario::Scenario scenario_in(const std::string& file) const;
   [[nodiscard]] sim::Plan plan_in(const std::string& file, std::optional<std::uint64_t> seed = {}) const;
   /// Makes one run and describes it. `origin` says where it came from.
-  Report replay(const sim::Plan& plan, const std::string& origin, bool in_process) const;
+  Report replay(const sim::Plan& plan, const std::string& origin, bool in_process,
+                sim::RunOutcome* outcome = nullptr) const;
   /// The failure that the seed's branching search finds, if the seed has one.
   [[nodiscard]] std::optional<Report> branch(std::uint64_t seed, bool in_process) const;
   void draw(const std::string& file, std::optional<std::uint64_t> seed, const std::string& diagram) const;

@@ -11,6 +11,7 @@
 #include "sim/language/identifiers.hpp"
 #include "sim/plan/doubts.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/engine/executor/event_time_limit.hpp"
 #include "tools/sdk/testing/definition.hpp"
 #include "tools/sdk/testing/runner.hpp"
 
@@ -80,6 +81,7 @@ void add_built_in_group(detail::TestDefinition& test, const std::string& name, c
 Report report_of(const detail::TestDefinition& test, const std::function<Report(const tools::TestRunner&)>& work) {
   try {
     const tools::TestRunner runner(test);
+    const tools::EventTimeLimit limit(tools::TestRunner::run_time_max);
     Report report = work(runner);
     report.text += runner.unsimulated_calls().stacks();
     return report;

@@ -1,5 +1,7 @@
 #include "tools/sdk/testing/unsimulated_calls.hpp"
 
+#include <cstdio>
+#include <cstdlib>
 #include <utility>
 
 #include <fmt/format.h>
@@ -9,12 +11,14 @@
 namespace orrery::detail {
 namespace {
 
+constexpr std::uint32_t refused_waits_max = 1'000;
+
 UnsimulatedCalls* newest_unsimulated_calls = nullptr;
 
 }  // namespace
 
-UnsimulatedCalls::UnsimulatedCalls(bool is_strict, Stances stances)
-    : is_strict_(is_strict), stances_(std::move(stances)), outer_(std::exchange(newest_unsimulated_calls, this)) {}
+UnsimulatedCalls::UnsimulatedCalls(Stances stances)
+    : stances_(std::move(stances)), outer_(std::exchange(newest_unsimulated_calls, this)) {}
 
 UnsimulatedCalls::~UnsimulatedCalls() { newest_unsimulated_calls = outer_; }
 
@@ -23,16 +27,20 @@ UnsimulatedCalls* UnsimulatedCalls::current() { return newest_unsimulated_calls;
 [[gnu::noinline]] bool UnsimulatedCalls::admit(UserCode& code, UnsimulatedCall kind, std::string_view action) {
   const DoubtSpec& doubt = unsimulated_doubts[static_cast<std::size_t>(kind)];
   if (stance_on(doubt, stances_) == Stance::dismissed) return true;
-  // The last run that fails is the one that the report describes.
-  if (Seen& seen = (*seen_)[static_cast<std::size_t>(kind)]; !seen.is_claimed.exchange(true) || is_strict_) {
+  // The report describes the last run that fails, and its first failure.
+  if (Seen& seen = (*seen_)[static_cast<std::size_t>(kind)]; code.failures() == 0) {
     *fmt::format_to_n(seen.sentence.data(), seen.sentence.size() - 1, "{} {}", code.subject(), action).out = '\0';
     seen.stack.record_callers();
     seen.is_set = true;
   }
-  if (is_strict_)
-    code.fail(fmt::format(R"({}, which is not simulated; {}, or allow it with dismiss("{}"))", action, doubt.remedy,
-                          doubt.name));
-  return !is_strict_;
+  std::string complaint = fmt::format(R"({}, which is not simulated; {}, or allow it with dismiss("{}"))", action,
+                                      doubt.remedy, doubt.name);
+  if (kind == UnsimulatedCall::sleep && code.failures() >= refused_waits_max) {
+    fmt::print(stderr, "{} {}\n", code.subject(), complaint);
+    std::abort();
+  }
+  code.fail(std::move(complaint));
+  return false;
 }
 
 void UnsimulatedCalls::list_doubts(sim::ObligationWriter& list) const {

@@ -1,5 +1,5 @@
-// The calls that would take a test's code out of the simulation: starting a thread, sleeping, opening a socket and
-// writing a file. A strict test fails at such a call. In any other the call is made, and the result is undecided.
+// The calls that would take a test's code out of the simulation: starting a thread or a process, waiting, opening a
+// socket and changing a file. Such a call is not made, and fails the run, unless the test allows its kind.
 #pragma once
 
 #include <array>
@@ -19,18 +19,18 @@ enum class UnsimulatedCall : std::uint8_t { thread, sleep, socket, file };
 
 /// By UnsimulatedCall. A test allows a kind of call by dismissing its doubt.
 inline constexpr std::array unsimulated_doubts{
-    DoubtSpec{"unsimulated.thread", DoubtKind::unfinished, "a node started a real thread",
+    DoubtSpec{"unsimulated.thread", DoubtKind::unfinished, "a node started a real thread or process",
               "do the work in a task or a callback of the node"},
     DoubtSpec{"unsimulated.sleep", DoubtKind::unfinished, "a node waited in real time",
               "use node.sleep() or node.after()"},
     DoubtSpec{"unsimulated.socket", DoubtKind::unfinished, "a node opened a real socket", "use node.send()"},
-    DoubtSpec{"unsimulated.file", DoubtKind::unfinished, "a node wrote a real file, or read a random device",
+    DoubtSpec{"unsimulated.file", DoubtKind::unfinished, "a node changed a real file, or read a random device",
               "use node.append() for data, or getrandom() for randomness"}};
 
 /// While this exists, it decides about such calls in this process and in those that are forked from it.
 class UnsimulatedCalls {
  public:
-  UnsimulatedCalls(bool is_strict, Stances stances);
+  explicit UnsimulatedCalls(Stances stances);
   UnsimulatedCalls(const UnsimulatedCalls&) = delete;
   UnsimulatedCalls& operator=(const UnsimulatedCalls&) = delete;
   ~UnsimulatedCalls();
@@ -39,6 +39,7 @@ class UnsimulatedCalls {
   [[nodiscard]] static UnsimulatedCalls* current();
 
   /// Whether the call may go ahead. If not, the run fails. `action` is a phrase such as "starts a thread".
+  /// Code that keeps retrying a refused wait would never return, so its process is aborted.
   [[nodiscard]] bool admit(UserCode& code, UnsimulatedCall kind, std::string_view action);
 
   /// Raises a doubt for each kind of call that any run has made so far. A run cannot be asked by itself, because code
@@ -49,13 +50,11 @@ class UnsimulatedCalls {
 
  private:
   struct Seen {
-    std::atomic<bool> is_claimed = false;  // by the process that fills the rest
     std::atomic<bool> is_set = false;
     std::array<char, 256> sentence{};
     tools::CrashStack stack;
   };
 
-  bool is_strict_;
   Stances stances_;
   tools::SharedMemory<std::array<Seen, unsimulated_doubts.size()>> seen_;
   UnsimulatedCalls* outer_;

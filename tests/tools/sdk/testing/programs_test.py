@@ -71,6 +71,12 @@ class ProgramsTest(unittest.TestCase):
         for words in MISTAKES.values():
             self.assertIn(words, "".join(errors))
 
+    def test_the_two_file_form_of_catch2_needs_no_other_header(self):
+        needs.program("g++")
+        headers = self.output_of("g++", "-std=c++20", "-xc++", "-M", "-MG", "-DCATCH_TEST_MACROS_HPP_INCLUDED",
+                                 "-DCATCH_AMALGAMATED_HPP_INCLUDED", ROOT / "sim/property/test_frameworks.hpp")
+        self.assertNotIn("catch2/", headers)
+
     def test_one_line_gives_all_commands(self):
         for command in ("run", "fuzz --seeds 5", "explore", "draw -o a.svg", "show --at 1s", "validate"):
             self.output_of(SAMPLE, *command.split())
