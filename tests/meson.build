@@ -181,6 +181,7 @@ test('questions', python, args: [files('tools/engine/campaign/questions_test.py'
 
 test('names and labels', python, args: [files('tools/report/runs/display_names_test.py'), orrery], suite: 'unit',
   timeout: test_time)
+test('names stay text', python, args: [files('tools/cli/names_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('replaced functions', python, args: [files('tools/sdk/testing/imports_test.py'), one_file_programs[0]],
   suite: ['unit', 'slow'], timeout: test_time)
 

@@ -204,6 +204,10 @@ class Expander {
   }
 
   std::optional<JsonValue> with_patch(const JsonValue& root, const JsonMember& variant) {
+    if (variant.key.contains('\0')) {
+      errors_.add(variant.error("expected a variant's name without \\u0000, which no command line can contain"));
+      return std::nullopt;
+    }
     if (!variant.value.is(Kind::object)) {
       errors_.add(variant.value.error(fmt::format("expected an object, found {}", name_of(variant.value.kind))));
       return std::nullopt;

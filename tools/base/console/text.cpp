@@ -15,18 +15,28 @@
 namespace orrery::tools {
 namespace {
 
-bool is_control(char letter) { return static_cast<unsigned char>(letter) < 0x20 || letter == 0x7f; }
+constexpr std::string_view plain_in_shell = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,+@%#";
 
-/// `$'a\nb'`, which bash, zsh and ksh read: a terminal would obey the letter itself, or break the line.
+/// Whether the word would not survive between quotes, because something other than the shell reads it first: a
+/// terminal, the log of a CI job, GitHub's expressions, or YAML, for which U+2028 and U+2029 end a line.
+bool needs_escapes(std::string_view word) {
+  return visible(word) != word || word.contains("${{") || word.contains("\u2028") || word.contains("\u2029");
+}
+
+/// One line of ASCII that every POSIX shell expands to the word. dash has no `$'...'`.
 std::string escaped_word(std::string_view word) {
-  std::string out = "$'";
-  for (const char letter : word) {
-    if (is_control(letter))
-      out += fmt::format("\\{:03o}", static_cast<unsigned char>(letter));
+  const std::size_t end = word.find_last_not_of('\n') + 1;
+  std::string format;
+  for (const char letter : word.substr(0, end)) {
+    const bool is_special = std::string_view("%#:").contains(letter) || (letter == '-' && format.empty());
+    if (letter == ' ' || (plain_in_shell.contains(letter) && !is_special))
+      format += letter;
     else
-      out += letter == '\'' || letter == '\\' ? std::string{'\\', letter} : std::string(1, letter);
+      format += fmt::format("\\{:03o}", static_cast<unsigned char>(letter));
   }
-  return out + "'";
+  // A command substitution drops the newlines at its end. IFS is a space, a tab and a newline.
+  return fmt::format(R"sh("$(printf '{}'){}")sh", format,
+                     sim::replaced(std::string(word.substr(end)), "\n", "${IFS#??}"));
 }
 
 std::string three_digits(double value) { return fmt::format("{:.{}f}", value, value < 10 ? 2 : value < 100 ? 1 : 0); }
@@ -60,10 +70,9 @@ std::string rough_count(double count) {
 }
 
 std::string shell_word(std::string_view word) {
-  static constexpr std::string_view plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,+@%#";
-  const bool safe = !word.empty() && word.front() != '#' && word.find_first_not_of(plain) == std::string_view::npos;
-  if (safe) return std::string(word);
-  if (std::any_of(word.begin(), word.end(), is_control)) return escaped_word(word);
+  if (needs_escapes(word)) return escaped_word(word);
+  if (!word.empty() && word.front() != '#' && word.find_first_not_of(plain_in_shell) == std::string_view::npos)
+    return std::string(word);
   std::string out = "'";
   for (const char letter : word) letter == '\'' ? out += "'\\''" : out += letter;
   return out + "'";

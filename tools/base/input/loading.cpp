@@ -287,7 +287,14 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
   }
   require_built(std::move(missing));
   if (!errors.empty()) throw BadInput(fmt::format("invalid scenario\n{}", fmt::join(errors, "\n")));
-  std::erase_if(all, [&](const scenario::Scenario& each) { return !mentions(each.plan, selection.keyword); });
+  // `[point]` selects that point of a sweep, also where the name of a file or variant contains the same text.
+  const auto is_point = [&](const scenario::Scenario& each) {
+    return !each.plan.sweep.empty() && selection.keyword == fmt::format("[{}]", each.plan.sweep);
+  };
+  const bool names_point = std::ranges::any_of(all, is_point);
+  std::erase_if(all, [&](const scenario::Scenario& each) {
+    return names_point ? !is_point(each) : !mentions(each.plan, selection.keyword);
+  });
   if (all.empty()) throw BadInput(fmt::format("nothing selected: no scenario matches \"{}\"", selection.keyword));
   return all;
 }

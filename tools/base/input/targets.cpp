@@ -1,4 +1,4 @@
-// A path that exists is used as it is. Only otherwise does a # in it introduce the name of a variant.
+// A path that exists is used as it is. Otherwise the name of a variant follows the longest part that is a file.
 #include "tools/base/input/targets.hpp"
 
 #include <algorithm>
@@ -26,6 +26,7 @@
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/base/input/target_readings.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -190,18 +191,20 @@ bool is_folder(const std::string& path) {
 }
 
 Target find_file(const std::string& argument) {
-  if (argument == "-" || is_there(argument)) return {argument, {}};
-  const std::size_t mark = argument.rfind('#');
-  const std::string file = argument.substr(0, mark);
-  if (mark != std::string::npos && is_folder(file))
-    throw BadInput(fmt::format("{}: a directory has no variants; expected FILE#variant", argument));
-  if (mark != std::string::npos && (file == "-" || is_there(file))) {
-    if (mark + 1 == argument.size())
+  const std::vector<Target> readings = readings_of(argument);
+  for (const Target& each : readings) {
+    if (each.file != "-" && (!is_there(each.file) || is_folder(each.file))) continue;
+    if (each.file != argument && each.variant.empty())
       throw BadInput(fmt::format("{}: expected the name of a variant after #", argument));
-    return {file, argument.substr(mark + 1)};
+    return each;
   }
-  if (const std::optional<std::string> named = scenario_called(file))
-    return {*named, mark == std::string::npos ? std::string() : argument.substr(mark + 1)};
+  if (std::ranges::any_of(readings, is_folder, &Target::file))
+    throw BadInput(fmt::format("{}: a directory has no variants; expected FILE#variant", argument));
+  for (const Target& each : readings)
+    if (const std::optional<std::string> named = scenario_called(each.file)) return {*named, each.variant};
+  const auto likely =
+      std::ranges::find_if(readings, [](const Target& each) { return ends_in(each.file, json_endings); });
+  const std::string& file = (likely != readings.end() ? *likely : readings.back()).file;
   std::string meant = nearest_file(file);
   if (meant.empty()) meant = sim::nearest(file, scenario_names()).value_or("");
   throw BadInput(fmt::format("{}: no such file or directory{}", file,

@@ -7,6 +7,8 @@
 #include <fmt/ranges.h>
 
 #include "sim/trace/json_value.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 
 namespace orrery::tools {
@@ -23,6 +25,19 @@ constexpr std::string_view gitlab_privileges = R"(
 # The runner needs `privileged = true`, so that Orrery can intercept system calls and give each node its own mounts.
 # Nodes keep their files in /dev/shm: raise the runner's `shm_size` if they need more than 64 MB.)";
 
+/// The job's own paths go through no shell, so they cannot be quoted. GitHub and GitLab expand variables and wildcards
+/// in them, and a list of artifacts has one pattern on each trimmed line, which may be negated or a comment.
+void check_working_directory(const std::string& where) {
+  if (where.find_first_of("$*?[]{}\\") == std::string::npos && where.find_first_of("!#~ ") != 0 &&
+      visible(where) == where)
+    return;
+  throw BadInput(
+      fmt::format("{}: GitHub and GitLab would not read this directory's name as text; expected none of $*?[]{{}}\\ or "
+                  "control characters in it, and none of !#~ or a space first; run this command at the top of the "
+                  "repository instead",
+                  visible(where)));
+}
+
 }  // namespace
 
 std::filesystem::path repository_of(const std::filesystem::path& here) {
@@ -34,6 +49,8 @@ std::filesystem::path repository_of(const std::filesystem::path& here) {
 
 Marks marks_of(const CiJob& job) {
   const std::filesystem::path repository = repository_of(job.here);
+  const std::string where = job.here.lexically_relative(repository).generic_string();
+  check_working_directory(where);
   const auto from_top = [&](const std::filesystem::path& path) {
     return trace::line_of((job.here / path).lexically_normal().lexically_relative(repository).generic_string());
   };
@@ -43,10 +60,10 @@ Marks marks_of(const CiJob& job) {
   commands.insert(commands.end(), job.commands.begin(), job.commands.end());
   std::vector<std::string> fuzzed;
   fuzzed.reserve(job.fuzzed.size());
-  for (const std::string& target : job.fuzzed) fuzzed.push_back(shell_word(target));
+  for (const std::string& target : job.fuzzed) fuzzed.push_back(shell_path(target));
   return {{"NAME", job.name},
-          {"FOLDER", shell_word(job.folder)},
-          {"WHERE", trace::line_of(job.here.lexically_relative(repository).generic_string())},
+          {"FOLDER", shell_path(job.folder)},
+          {"WHERE", trace::line_of(where)},
           {"RELEASE", job.image},
           {"GITHUB_PRIVILEGES", std::string(job.runs_binaries ? github_privileges : "")},
           {"GITLAB_PRIVILEGES", std::string(job.runs_binaries ? gitlab_privileges : "")},
@@ -59,7 +76,7 @@ Marks marks_of(const CiJob& job) {
           {"JUNIT", from_top("orrery-out/*.xml")},
           {"PROGRAM", "orrery"},
           {"SCENARIO", fmt::format("{}", fmt::join(fuzzed, " \\\n  "))},
-          {"REGRESSIONS", shell_word(job.regressions)},
+          {"REGRESSIONS", shell_path(job.regressions)},
           {"SEEDS", "200"},
           {"TESTS", job.tests}};
 }

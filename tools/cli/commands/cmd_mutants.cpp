@@ -29,6 +29,7 @@
 #include "tools/base/input/picks_file.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/base/input/target_readings.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/campaign/record.hpp"
 #include "tools/engine/executor/run_here.hpp"
@@ -39,6 +40,11 @@
 
 namespace orrery::tools {
 namespace {
+
+bool names_a_file(const std::string& target) {
+  return std::ranges::any_of(readings_of(target),
+                             [](const Target& each) { return std::filesystem::exists(located(each.file)); });
+}
 
 constexpr const char* canary_claim = R"([{"id": "canary", "never": "count(*) >= 0"}])";
 
@@ -155,7 +161,7 @@ std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console) {
       known = true;
     }
     if (known) continue;
-    if (!std::filesystem::exists(located(target.substr(0, target.find('#')))))
+    if (!names_a_file(target))
       throw BadInput(
           fmt::format("\"{}\" is neither a system with mutants nor a file{}", target, did_you_mean(target, names)));
     others.push_back(target);
@@ -267,8 +273,7 @@ void require_target_systems(const MutantsOptions& options, Console& console) {
       require_system(console, system);
       is_known = true;
     }
-    if (!is_known && !std::filesystem::exists(located(target.substr(0, target.find('#')))))
-      static_cast<void>(systems_of(console));
+    if (!is_known && !names_a_file(target)) static_cast<void>(systems_of(console));
   }
 }
 

@@ -12,6 +12,7 @@
 #include "sim/scenario/reader.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
@@ -113,7 +114,7 @@ int new_project(Console& console, const NewOptions& options) {
               options.one_file ? one_file_project(system, options.git) : project_files(system, options.git));
   if (console.verbosity < 0) return as_expected;
   console.err << fmt::format("wrote {0}; next: cd {0} && meson setup build && meson test -C build{1}\n",
-                             shell_word(options.project), options.one_file ? " -v" : "");
+                             shell_path(options.project), options.one_file ? " -v" : "");
   if (options.git.empty()) console.err << "it needs the library of Orrery's Debian package, or else --git\n";
   return as_expected;
 }
@@ -182,7 +183,7 @@ int new_command(Console& console, const NewOptions& options) {
   if (!std::filesystem::exists(schema_path)) write_whole(schema_path, schema.text);
   file.commit();
   if (console.verbosity >= 0)
-    console.err << fmt::format("wrote {}; next: {} run {}\n", path, program_name(), shell_word(path));
+    console.err << fmt::format("wrote {}; next: {} run {}\n", path, program_name(), shell_path(path));
   return as_expected;
 }
 

@@ -11,7 +11,7 @@
 
 #include "sim/run/run_review.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/base/console/text.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/scaffold/ci_job.hpp"
 #include "tools/base/scaffold/new_file.hpp"
@@ -86,7 +86,7 @@ int new_ci(Console& console, const std::string& directory) {
       .folder = folder.generic_string(),
       .fuzzed = targets_to_fuzz(scenarios, here),
       .regressions = (folder / "_regressions").lexically_normal().generic_string(),  // `run` skips this name
-      .tests = filled_template("scenarios/run.sh.in", {{"FOLDER", shell_word(folder.generic_string())}}),
+      .tests = filled_template("scenarios/run.sh.in", {{"FOLDER", shell_path(folder.generic_string())}}),
       .runs_binaries = std::ranges::any_of(scenarios, [](const auto& each) { return each.system->runs_programs; })};
   const Marks marks = marks_of(job);
   const auto path = [](const fs::path& absolute) { return absolute.lexically_proximate(fs::current_path()).string(); };

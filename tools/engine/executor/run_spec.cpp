@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/moment.hpp"
@@ -86,7 +87,7 @@ std::vector<std::string> override_words(const Overrides& overrides) {
 }
 
 std::string reproduction_command(const RunSpec& spec, std::optional<std::uint32_t> runs) {
-  std::string command = fmt::format("{} run {} {}", program_name(), shell_word(spec.source.target),
+  std::string command = fmt::format("{} run {} {}", program_name(), shell_target(spec.source.target),
                                     runs ? fmt::format("--runs {}", *runs) : fmt::format("--seed {}", spec.seed));
   for (const std::string& word : override_words(spec.source.overrides)) command += " " + shell_word(word);
   if (!spec.source.sweep_point.empty()) command += " -k " + shell_word(fmt::format("[{}]", spec.source.sweep_point));

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/interrupt.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
@@ -35,7 +36,7 @@ void save_fresh_file(std::filesystem::path path, const Recheck::Failing& failing
   create_directories(path.parent_path());
   save_failure(path, pinned_scenario(failing.scenario, failing.group), failing.scenario, result.origin.original);
   result.fresh_file = path;
-  result.reproduce = fmt::format("{} run {}", program_name(), shell_word(result.fresh_file));
+  result.reproduce = fmt::format("{} run {}", program_name(), shell_path(result.fresh_file));
   if (const std::optional<std::string> picks = picks_of_group(failing.scenario, failing.group)) {
     write_whole(path.replace_extension(".picks.json"), *picks);
     result.reproduce += " --picks " + shell_word(path.string());

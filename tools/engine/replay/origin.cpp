@@ -10,6 +10,7 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/plain_text.hpp"
+#include "tools/base/input/shipped.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/engine/campaign/record.hpp"
 
@@ -28,6 +29,8 @@ void for_each_kept_override(Lists& overrides, const Visit& visit) {
 
 trace::Json original_json(const OriginalScenario& original) {
   trace::Json json{{"scenario", original.label}, {"seed", original.seed}};
+  if (!original.target.file.empty()) json["file"] = original.target.file;
+  if (!original.target.variant.empty()) json["variant"] = original.target.variant;
   for_each_kept_override(original.overrides, [&](const char* key, const auto& list) {
     if (!list.empty()) json[key] = list;
   });
@@ -37,6 +40,20 @@ trace::Json original_json(const OriginalScenario& original) {
   return json;
 }
 
+/// Earlier versions wrote only the label `FILE#variant [sweep point]`, in which any name may contain those marks. So
+/// this takes the longest beginning that is a file, and all of its variants unless the rest can only be one's name.
+Target target_of_old_label(const std::string& label) {
+  if (generated_system(label)) return {label.substr(0, label.find(" [")), {}};
+  for (std::size_t end = label.size(); end > 0; --end) {
+    const std::string file = label.substr(0, end);
+    const std::string rest = label.substr(end);
+    if (!rest.empty() && !rest.starts_with('#') && !rest.starts_with(" [")) continue;
+    if (std::error_code failed; is_regular_file(located(file), failed))
+      return {file, rest.empty() || rest.contains(" [") ? "" : rest.substr(1)};
+  }
+  return {};
+}
+
 /// Earlier versions wrote only the scenario's name and the seed, directly in `origin`.
 OriginalScenario read_original(const trace::Json& origin) {
   const trace::Json json = origin.value("original", origin);
@@ -44,6 +61,8 @@ OriginalScenario read_original(const trace::Json& origin) {
                             .seed = json.value("seed", std::uint64_t{1}),
                             .rate = {json.value("failed", std::uint64_t{0}), json.value("of_seeds", std::uint64_t{0}),
                                      json.value("checked_in_passes", false)}};
+  original.target =
+      json.contains("file") ? Target{json.at("file"), json.value("variant", "")} : target_of_old_label(original.label);
   if (original.rate.failed > original.rate.seeds) throw BadInput(R"(expected "failed" to be at most "of_seeds")");
   for_each_kept_override(original.overrides, [&](const char* key, auto& list) { list = json.value(key, list); });
   if (origin.contains("original") && json.contains("strategy"))
@@ -129,9 +148,15 @@ SavedTexts with_origin(const std::string& text, const SavedOrigin& origin) {
 
 OriginalScenario original_of(const scenario::Scenario& scenario, const RunSpec& found, FailureRate rate) {
   if (OriginalScenario earlier = read_origin(scenario).original; !earlier.label.empty()) return earlier;
-  std::string label = label_of(scenario.plan);
-  if (const std::string project = project_directory() + "/"; label.starts_with(project)) label.erase(0, project.size());
-  return {label, found.source.overrides, found.strategy, found.seed, rate, scenario_json(scenario)};
+  const std::string project = project_directory() + "/";
+  const std::size_t skipped = scenario.plan.file.starts_with(project) ? project.size() : 0;
+  return {label_of(scenario.plan).substr(skipped),
+          {scenario.plan.file.substr(skipped), scenario.plan.variant},
+          found.source.overrides,
+          found.strategy,
+          found.seed,
+          rate,
+          scenario_json(scenario)};
 }
 
 }  // namespace orrery::tools

@@ -9,6 +9,7 @@
 
 #include "sim/scenario/load.hpp"
 #include "sim/trace/json_value.hpp"
+#include "tools/base/input/targets.hpp"
 #include "tools/engine/campaign/confidence.hpp"
 #include "tools/engine/executor/run_spec.hpp"
 #include "tools/engine/replay/input_states.hpp"
@@ -18,6 +19,7 @@ namespace orrery::tools {
 /// The scenario in which a failure was first found. A failure that is saved again keeps it.
 struct OriginalScenario {  // NOLINT(bugprone-exception-escape): JSON moves without throwing
   std::string label{};     ///< as label_of() gives it; empty: unknown
+  Target target{};         ///< selects at least the scenario with that label; without a file: unknown
   Overrides overrides{};
   sim::Strategy strategy{};
   std::uint64_t seed = 1;

@@ -8,6 +8,7 @@
 
 #include "algorithms/process/enum_names.hpp"
 #include "algorithms/process/visit.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 
@@ -64,7 +65,7 @@ std::string ReplayNote::text(const std::string& file, const std::vector<std::str
   if (!changed.empty()) text += fmt::format("  since it was saved: {}\n", changes_text(changed));
   if (kind != Kind::passes) return text;
   text += fmt::format("  one passing run does not show that the bug is gone: {} recheck {}", program_name(),
-                      shell_word(file));
+                      shell_target(file));
   for (const std::string& setting : settings) text += " --set " + shell_word(setting);
   return text + "\n";
 }

@@ -44,14 +44,10 @@ bool shift_faults(trace::Json& file, Duration by) {
   return shift_time(file, "duration", more) || (file.contains("duration") && shift_time(file["duration"], "max", more));
 }
 
-/// Splits `FILE#variant [sweep point]`. Nothing if there is no such file.
-std::optional<Target> target_in(const std::string& label) {
-  const std::string target = label.ends_with(']') ? label.substr(0, label.find(" [")) : label;
-  if (generated_system(target)) return Target{target, {}};
-  for (const std::size_t end : {target.size(), std::min(target.rfind('#'), target.size())})
-    if (std::error_code failed; !target.starts_with("/dev/") && is_regular_file(located(target.substr(0, end)), failed))
-      return Target{target.substr(0, end), target.substr(std::min(end + 1, target.size()))};
-  return std::nullopt;
+bool can_be_loaded_again(const Target& target) {
+  std::error_code failed;
+  return generated_system(target.file) ||
+         (!target.file.empty() && !target.file.starts_with("/dev/") && is_regular_file(located(target.file), failed));
 }
 
 /// The file with the faults, the load and the duration of its earlier copy.
@@ -93,8 +89,8 @@ std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved, 
   const bool lacks_overrides = !own.at("origin").contains("original");
   if (lacks_overrides && own.at("origin").contains("campaign")) return {expecting_pass(saved)};  // it is not minimized
   trace::Json file;
-  if (const std::optional<Target> target = target_in(original.label))
-    for (const scenario::Scenario& each : load(*target, original.overrides))
+  if (can_be_loaded_again(original.target))
+    for (const scenario::Scenario& each : load(original.target, original.overrides))
       if (label_of(each.plan) == original.label && each.system == saved.system &&
           each.document.root.find("origin") == nullptr)
         file = scenario_json(each);

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/engine/executor/supervised_search.hpp"
@@ -145,7 +146,7 @@ void write_model_check(Console& console, const ModelCheck& result) {
                                grouped(counts.left_out), counted(counts.transitions, "transition"));
   if (result.found) {
     console.out << fmt::format("wrote {} and {}\n{} run {}\n", result.file, diagram_path(result), program_name(),
-                               shell_word(result.file));
+                               shell_path(result.file));
     return;
   }
   if (scope.order != explore::Order::walks)

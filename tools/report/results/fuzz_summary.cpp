@@ -10,6 +10,7 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "algorithms/process/types.hpp"
 #include "sim/plan/doubts.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -104,7 +105,7 @@ sim::Strategy run_strategy(const sim::Strategy& strategy) {
 /// What depends on the runs that were made before it is seen by the campaign as a whole, in one process.
 std::string whole_campaign(const campaign::Report& report, const campaign::Group& group) {
   std::string command = fmt::format(
-      "{} fuzz {} --seeds {} --jobs 1", program_name(), shell_word(target_of(report.scenarios[group.scenario])),
+      "{} fuzz {} --seeds {} --jobs 1", program_name(), shell_target(target_of(report.scenarios[group.scenario])),
       shell_word(report.seeds.ends_with("..") ? fmt::format("{}{}", report.seeds, group.seed) : report.seeds));
   for (const std::string& word : report.limits) command += " " + shell_word(word);
   for (const std::string& word : report.overrides) command += " " + shell_word(word);
@@ -170,7 +171,7 @@ void write_assertions(const campaign::ScenarioTally& scenario,
 }
 
 std::string seed_command(const campaign::Report& report, const campaign::ScenarioTally& scenario, std::uint64_t seed) {
-  return fmt::format("{} run {} --seed {}{}{}", program_name(), shell_word(target_of(scenario)), seed,
+  return fmt::format("{} run {} --seed {}{}{}", program_name(), shell_target(target_of(scenario)), seed,
                      changes_of(report, scenario), strategy_options(run_strategy(report.strategy)));
 }
 
@@ -373,7 +374,7 @@ std::string group_summary(const campaign::Report& report, const campaign::Group&
 
 std::string replay_command(const campaign::Report& report, const campaign::Group& group, const std::string& folder) {
   const auto in_folder = [&](const std::string& file) {
-    return shell_word((folder.ends_with('/') ? folder : folder + "/") + file);
+    return shell_path((folder.ends_with('/') ? folder : folder + "/") + file);
   };
   if (group.failure.claim == campaign::nondeterminism) return whole_campaign(report, group);
   const std::string run = program_name() + " run ";
@@ -388,11 +389,11 @@ std::string replay_command(const campaign::Report& report, const campaign::Group
                               ? strategy_options(run_strategy(report.strategy))
                               : " --picks " + in_folder(group.reproduction.picks);
   if (written && !from_outside && !bred) return run + in_folder(group.reproduction.file) + how;
-  std::string command = fmt::format("{}{} --seed {}", run, shell_word(target), group.seed);
+  std::string command = fmt::format("{}{} --seed {}", run, shell_target(target), group.seed);
   if (from_outside)
-    command = fmt::format("{} fuzz {} --seeds {}..{}", program_name(), shell_word(target), group.seed, group.seed);
+    command = fmt::format("{} fuzz {} --seeds {}..{}", program_name(), shell_target(target), group.seed, group.seed);
   if (bred)
-    command = fmt::format("{} fuzz {} --seeds {} --strategy guided", program_name(), shell_word(target),
+    command = fmt::format("{} fuzz {} --seeds {} --strategy guided", program_name(), shell_target(target),
                           shell_word(report.seeds));
   if (from_outside)
     for (const std::string& word : report.limits) command += " " + shell_word(word);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/report/results/saved_steps.hpp"
@@ -48,7 +49,7 @@ trace::Json shrink_json(const Minimized& result) {
   json["changed_options"] = shrunk.changed_options;
   json["tries"] = shrunk.tries;
   json["file"] = file;
-  json["reproduce"] = file.empty() ? "" : program_name() + " run " + shell_word(file);
+  json["reproduce"] = file.empty() ? "" : program_name() + " run " + shell_path(file);
   json["timing"] = {{"wall_ns", wall_ns}};
   return json;
 }
@@ -87,7 +88,7 @@ void write_minimized(Console& console, const Minimized& result, const std::strin
           "{}\n",
           shrunk.without_mutants);
     console.out << fmt::format("{} in {}\nwrote {}\n", counted(shrunk.tries, "attempt"), rough_time(wall_ns), file);
-    console.out << fmt::format("{} run {}\n", program_name(), shell_word(file));
+    console.out << fmt::format("{} run {}\n", program_name(), shell_path(file));
   }
 }
 

@@ -111,8 +111,8 @@ std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, con
         escape_xml(words.target), data_uri("application/json", words.text), escape_xml(words.name), with,
         program_name(), escape_xml(shell_word(words.name)), escape_xml(words.text));
   else
-    body += fmt::format("<h2>To reproduce</h2>\n<pre>{} run {} --seed {}</pre>\n", program_name(),
-                        escape_xml(shell_word(words.target)), seed);
+    body +=
+        fmt::format("<h2>To reproduce</h2>\n<pre>{}</pre>\n", escape_xml(reproduction_command(spec_of(plan, seed))));
   body += fmt::format("</main>\n<footer><p class=\"muted\">{}</p></footer>\n", escape_xml(build_name()));
   return html_page(fell, body);
 }

@@ -144,7 +144,7 @@ TEST_CASE("figures for people") {
   CHECK(shell_word("[x=1]") == "'[x=1]'");
   CHECK(shell_word("") == "''");
   CHECK(shell_word("`x` $(y) !z") == "'`x` $(y) !z'");
-  CHECK(shell_word("a\n\x1b['\\") == "$'a\\012\\033[\\'\\\\'");
+  CHECK(shell_word("a\n\x1b['\\") == R"sh("$(printf 'a\012\033\133\047\134')")sh");
 }
 
 TEST_CASE("what can't be read is refused at once, whoever names it") {
