@@ -9,6 +9,7 @@
 
 #include "algorithms/process/enum_names.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
@@ -52,7 +53,7 @@ int new_servers(Console& console, const std::string& name, const std::string& fo
     if (const std::string missing = missing_program(node.command); node.image.empty() && !missing.empty())
       console.err << fmt::format("note: {}: {}\n", node.names, missing);
   for (const std::string& line : project.scope) console.err << visible(line) << '\n';
-  console.err << fmt::format("wrote {0}; next: {1} fuzz {0}/scenario.json --seeds 1..50\n", shell_word(folder),
+  console.err << fmt::format("wrote {0}; next: {1} fuzz {0}/scenario.json --seeds 1..50\n", shell_path(folder),
                              program_name());
   return as_expected;
 }

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/needed_programs.hpp"
@@ -115,7 +116,7 @@ void add_manifests(const fs::path& directory, const fs::path& here, bool runs_py
     if (!package.empty()) dependencies.packages.emplace(package);
     dependencies.commands.push_back(
         directory == "." ? std::string(command)
-                         : fmt::format("(cd {} && {})", shell_word(directory.generic_string()), command));
+                         : fmt::format("(cd {} && {})", shell_path(directory.generic_string()), command));
   };
   for (const char* const file : {"requirements.txt", "requirements-dev.txt", "requirements-test.txt"})
     if (has_file(file) && (runs_pytest || file == std::string_view("requirements.txt")))
