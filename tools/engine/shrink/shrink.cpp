@@ -290,7 +290,13 @@ Shrunk shrink(const ShrinkRequest& request) {
   ProcessPair pair(limits);
   const ProcessPair::Answer answer =
       pair.play([&] { return trace::line_of(Json(nlohmann::json(shrink_within(request, pair)))); });
-  if (answer.death.empty()) return nlohmann::json::parse(answer.text).get<Shrunk>();
+  if (answer.death.empty()) {
+    Shrunk report = nlohmann::json::parse(answer.text).get<Shrunk>();
+    // The child process cannot tell an interrupt from the end of its time.
+    if (report.why == too_short && request.interrupted != nullptr && request.interrupted())
+      report.why = "it was interrupted";
+    return report;
+  }
   Shrunk report;
   report.seed = request.seed;
   report.outcome = Shrunk::Outcome::not_shrunk;
