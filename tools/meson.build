@@ -1,6 +1,7 @@
 # tools/dev/layout_rules.py says which of these directories may include which.
 subdir('base/console')
 subdir('base/input')
+subdir('base/output')
 subdir('base/scaffold')
 subdir('render/traffic')
 subdir('render/events')
@@ -69,7 +70,7 @@ libraries = {
   'bench': {'level': warm, 'sources': [bench_sources, bench_command_sources]},
   'node': {'level': warm, 'sources': [node_sources, property_sources]},
   'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
-    'sources': [scenario_sources, console_sources, input_sources, scaffold_sources, embedded_source]},
+    'sources': [scenario_sources, console_sources, input_sources, output_sources, scaffold_sources, embedded_source]},
   'render': {'level': cool, 'args': traffic_args + diagrams_args,
     'sources': [traffic_sources, events_sources, diagrams_sources, exports_sources, html_sources]},
   'engine': {'level': cool,

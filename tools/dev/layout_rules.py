@@ -71,7 +71,7 @@ class Component(NamedTuple):
 CORE = ("base", "render", "engine", "report", "sdk", "cli")
 # tools/dev/architecture.py draws this table.
 COMPONENTS = {
-    "base": Component("console, input files", (), ("console", "input", "scaffold")),
+    "base": Component("console, input files", (), ("console", "input", "output", "scaffold")),
     "render": Component("key events, diagrams, exports", ("base",),
                         ("traffic", "events", "diagrams/scene", "diagrams/requests", "diagrams/views",
                          "diagrams/output", "diagrams/layout", "diagrams/lanes", "diagrams/state", "diagrams/charts",

@@ -17,6 +17,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools::streams_test {
 namespace {
@@ -107,12 +108,12 @@ TEST_CASE("a failed write leaves the existing file intact") {
   const Folder folder;
   const std::string file = folder.write("a.txt", "before");
   {
-    PendingFile pending(file);
+    OutputFile pending(file, OutputKind::any);
     pending.write(std::string(1'000'000, 'x'));
   }
   CHECK(text_of(file) == "before");
   CHECK(folder.files() == 1);
-  CHECK_THROWS_WITH(PendingFile(folder.at("no/such")),
+  CHECK_THROWS_WITH(OutputFile(folder.at("no/such"), OutputKind::trace),
                     doctest::Contains("cannot be written: No such file or directory"));
 }
 
@@ -123,11 +124,11 @@ TEST_CASE("the reader of a named pipe sees no EOF before the data") {
   const Descriptor reader(open(pipe.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
   REQUIRE(reader);
   pollfd end{reader.number(), POLLIN, 0};
-  check_place(pipe);
+  check_output(pipe, OutputKind::trace);
   CHECK(poll(&end, 1, 0) == 0);
-  static_cast<void>(PendingFile(pipe));
+  static_cast<void>(OutputFile(pipe, OutputKind::trace));
   CHECK(poll(&end, 1, 0) == 1);  // so would it have been told
-  CHECK_THROWS_WITH(check_place(folder.at("no/such")), doctest::Contains("cannot be written"));
+  CHECK_THROWS_WITH(check_output(folder.at("no/such"), OutputKind::trace), doctest::Contains("cannot be written"));
 }
 
 TEST_CASE("running out of memory is not reported as an internal error") {

@@ -1,4 +1,3 @@
-// Temporary file names contain the PID, so that concurrent invocations do not collide.
 #include "tools/base/input/files.hpp"
 
 #include <algorithm>
@@ -17,26 +16,9 @@
 #include <unistd.h>
 
 #include "sim/language/nearest.hpp"
-#include "tools/base/console/failure.hpp"
-#include "tools/base/input/run_inputs.hpp"
 
 namespace orrery::tools {
 namespace {
-
-/// Resolves a symlink, so that writing replaces its target and not the link.
-std::filesystem::path target_of(std::filesystem::path path) {
-  std::error_code failed;
-  if (!std::filesystem::is_symlink(path, failed)) return path;
-  std::filesystem::path target = std::filesystem::canonical(path, failed);
-  return failed ? path : target;
-}
-
-bool is_file_or_nothing(const std::filesystem::path& path) {
-  std::error_code failed;
-  const auto status = std::filesystem::status(path, failed);
-  return !std::filesystem::exists(status) || std::filesystem::is_regular_file(status) ||
-         std::filesystem::is_directory(status);
-}
 
 constexpr std::size_t most_of_a_pipe = 2'000'000'000;
 
@@ -176,60 +158,6 @@ std::string nearest_file(const std::filesystem::path& path) {
   return *std::ranges::min_element(same, [&](const std::string& a, const std::string& b) {
     return std::pair(sim::edit_distance(given, a), a) < std::pair(sim::edit_distance(given, b), b);
   });
-}
-
-PendingFile::PendingFile(std::filesystem::path path, Visible visible)
-    : path_(target_of(std::move(path))),
-      visible_(visible),
-      temporary_(visible == Visible::at_commit && is_file_or_nothing(path_)
-                     ? path_.string() + fmt::format(".{}.tmp", getpid())
-                     : ""),
-      out_(open((temporary_.empty() ? path_ : temporary_).c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666)) {
-  if (!out_) throw BadInput(fmt::format("{}: cannot be written: {}", path_.string(), error_text(errno)));
-  note_own_output(path_);
-  if (!temporary_.empty()) note_own_output(temporary_);
-}
-
-PendingFile::~PendingFile() {
-  std::error_code ignored;
-  if (!temporary_.empty()) std::filesystem::remove(temporary_, ignored);
-}
-
-void PendingFile::write(std::string_view text) {
-  constexpr std::size_t enough = std::size_t{1} << 16;
-  waiting_ += text;
-  if (waiting_.size() >= enough || visible_ == Visible::at_once) flush();
-}
-
-void PendingFile::flush() {
-  if (failed_ == 0 && !write_fully(out_.number(), waiting_)) failed_ = errno;
-  waiting_.clear();
-}
-
-void PendingFile::commit() {
-  flush();
-  const int closed = out_.close();
-  if (failed_ == 0) failed_ = closed;
-  std::error_code failed;
-  if (failed_ == 0 && !temporary_.empty()) {
-    if (const auto before = std::filesystem::status(path_, failed); std::filesystem::is_regular_file(before))
-      std::filesystem::permissions(temporary_, before.permissions(), failed);
-    std::filesystem::rename(temporary_, path_, failed);
-    failed_ = failed.value();
-  }
-  if (failed_ != 0) throw BadInput(fmt::format("{}: cannot be written: {}", path_.string(), error_text(failed_)));
-  temporary_.clear();
-}
-
-void write_whole(const std::filesystem::path& path, std::string_view text) {
-  PendingFile file(path);
-  file.write(text);
-  file.commit();
-}
-
-void check_place(const std::filesystem::path& path) {
-  std::error_code failed;
-  if (!std::filesystem::is_fifo(path, failed)) static_cast<void>(PendingFile(path));
 }
 
 }  // namespace orrery::tools

@@ -1,4 +1,4 @@
-// Reads whole files, and writes files atomically: completely or not at all.
+// Reads whole files and pipes, within a limit on their size.
 #pragma once
 
 #include <cstddef>
@@ -49,41 +49,5 @@ void note_read(const std::string& name, std::size_t bytes);
 
 /// The most similar name next to a missing file, for "did you mean". Empty if none is similar.
 [[nodiscard]] std::string nearest_file(const std::filesystem::path& path);
-
-/// An atomic file write: data goes to a temporary file, which commit() renames into place with the old file's
-/// permissions. Without a commit the temporary file is removed and the old file stays. Pipes and other special files
-/// are written directly.
-class PendingFile {
- public:
-  /// `at_once` is for a log that somebody follows: each write goes straight to the path, and stays without a commit.
-  enum class Visible : bool { at_commit, at_once };
-
-  /// Throws BadInput if nothing can be written there, with the reason.
-  explicit PendingFile(std::filesystem::path path, Visible visible = Visible::at_commit);
-  PendingFile(const PendingFile&) = delete;
-  PendingFile& operator=(const PendingFile&) = delete;
-  ~PendingFile();
-
-  void write(std::string_view text);
-  /// Throws BadInput if not everything could be written, with the reason.
-  void commit();
-
- private:
-  void flush();
-
-  std::filesystem::path path_;
-  Visible visible_;
-  std::filesystem::path temporary_;
-  Descriptor out_;
-  std::string waiting_;
-  int failed_ = 0;  // errno of the first error
-};
-
-/// Writes the text to a file atomically. Throws BadInput as PendingFile does.
-void write_whole(const std::filesystem::path& path, std::string_view text);
-
-/// Throws BadInput early if no file can be written at this path. A pipe is not tested, because closing it would give
-/// its reader an end of file.
-void check_place(const std::filesystem::path& path);
 
 }  // namespace orrery::tools

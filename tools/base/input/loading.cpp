@@ -20,6 +20,7 @@
 #include "tools/base/console/not_built.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
+#include "tools/base/input/command_inputs.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/needed_programs.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -99,6 +100,7 @@ scenario::FileText extended_file(const std::string& path) {
   std::error_code failed;
   const std::filesystem::path place = located(path);
   if (!std::filesystem::exists(std::filesystem::symlink_status(place, failed))) return {"", nearest_file(path)};
+  note_command_input(place);
   PlainText read = read_plain(place);
   if (read.cut) read.why_not = "is truncated";
   if (!read.why_not.empty()) return {std::move(read.why_not), ""};

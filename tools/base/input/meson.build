@@ -1,6 +1,7 @@
 # What people bring: files of all kinds, and what the words of a command line name.
 input_sources = files(
   'cells.cpp',
+  'command_inputs.cpp',
   'fetched_servers.cpp',
   'files.cpp',
   'formatting.cpp',

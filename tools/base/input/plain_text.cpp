@@ -13,6 +13,7 @@
 #include "sim/scenario/json_trouble.hpp"
 #include "sim/scenario/source_text.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/input/command_inputs.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -207,8 +208,9 @@ std::string plain_input(std::istream& in, const std::string& file, std::size_t m
   const std::string name = is_stream ? "standard input" : file;
   std::string bytes = is_stream ? read_stream(in, most) : "";
   if (bytes.size() > most) throw BadInput(fmt::format("{}: is larger than {} bytes", name, most));
-  PlainText plain = is_stream ? plain_text(std::move(bytes), most)
-                              : read_plain(place.empty() ? std::filesystem::path(file) : place, most);
+  const std::filesystem::path path = place.empty() ? std::filesystem::path(file) : place;
+  if (!is_stream) note_command_input(path);
+  PlainText plain = is_stream ? plain_text(std::move(bytes), most) : read_plain(path, most);
   if (!plain.why_not.empty()) {
     const std::string meant = plain.why_not == "no such file" ? nearest_file(file) : "";
     throw BadInput(fmt::format("{}: {}{}", name, plain.why_not,

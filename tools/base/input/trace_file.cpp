@@ -11,6 +11,7 @@
 #include <variant>
 
 #include "sim/trace/trace_reader.hpp"
+#include "tools/base/input/command_inputs.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
 
@@ -77,6 +78,7 @@ bool is_trace(const std::string& path) {
 }
 
 trace::TraceFile read_trace_file(const std::string& path) {
+  note_command_input(path);
   FileLines lines(path);
   std::error_code failed;
   std::ifstream file;

@@ -1,32 +1,35 @@
 // No file is moved into place until all of them have been written.
 #include "tools/base/scaffold/new_file.hpp"
 
-#include <memory>
-
-#include <fmt/format.h>
+#include <algorithm>
+#include <deque>
+#include <iterator>
+#include <ranges>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools {
 
 void write_files(const std::filesystem::path& folder, const std::vector<NewFile>& files) {
-  const bool is_new = !std::filesystem::exists(folder);
-  std::vector<std::unique_ptr<PendingFile>> pending;
+  std::vector<std::filesystem::path> directories;
+  std::vector<std::string> created;
   try {
+    std::deque<OutputFile> pending;
     for (const NewFile& file : files) {
       const std::filesystem::path path = folder / file.path;
-      std::error_code failed;
-      std::filesystem::create_directories(path.parent_path(), failed);
-      if (failed) throw BadInput(fmt::format("{}: {}", path.parent_path().string(), failed.message()));
-      pending.push_back(std::make_unique<PendingFile>(path));
-      pending.back()->write(file.text);
+      std::ranges::move(create_output_directory(path.parent_path()), std::back_inserter(directories));
+      pending.emplace_back(path, file.is_edit ? OutputKind::any : OutputKind::unmarked).write(file.text);
+      pending.back().flush();
     }
-    for (const std::unique_ptr<PendingFile>& file : pending) file->commit();
+    for (std::size_t i = 0; i < files.size(); ++i) {
+      pending[i].commit();
+      if (!files[i].is_edit) created.push_back(files[i].path);
+    }
   } catch (const BadInput&) {
-    pending.clear();
-    std::error_code ignored;
-    if (is_new) std::filesystem::remove_all(folder, ignored);
+    remove_outputs(folder, created);
+    for (const std::filesystem::path& directory : std::views::reverse(directories)) remove_empty_directory(directory);
     throw;
   }
 }

@@ -11,9 +11,10 @@ namespace orrery::tools {
 struct NewFile {
   std::string path;
   std::string text;
+  bool is_edit = false;  ///< the text is an edited copy of the file that it replaces
 };
 
-/// Writes all files or none. Throws BadInput.
+/// Writes all files or none, and replaces only those that it edits. Throws BadInput.
 void write_files(const std::filesystem::path& folder, const std::vector<NewFile>& files);
 
 }  // namespace orrery::tools

@@ -19,8 +19,8 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/check/anomaly_picture.hpp"
 #include "tools/check/commands/history_report.hpp"
 #include "tools/check/micro_ops.hpp"
@@ -455,7 +455,7 @@ void check_picture(const CheckOptions& options, std::size_t files) {
   if (options.diagram.empty()) return;
   if (files != 1) throw BadInput(fmt::format("--diagram draws one history, but {} were given", files));
   diagrams::check_ending(options.diagram);
-  check_place(options.diagram);
+  check_output(options.diagram, OutputKind::diagram);
 }
 
 void print_check_verdict(Console& console, const Tally& all) {

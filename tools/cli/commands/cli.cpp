@@ -24,6 +24,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 
@@ -155,6 +156,7 @@ int run_program(std::vector<std::string> arguments, Console& console, const OnMi
     for (const std::string_view line : sim::parts_of(text, '\n')) console.err << visible(line) << '\n';
   };
   sim::whereabouts->doing = sim::Whereabouts::Doing::nothing;
+  begin_command_outputs();
   try {
     const int status = run_or_build(std::move(arguments), console, on_missing);
     console.out.flush();

@@ -10,6 +10,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/render/events/difference.hpp"
@@ -109,6 +110,7 @@ int diff_command(Console& console, const DiffOptions& options) {
   words.view = "divergence";
   const Drawing drawing = drawing_of(nullptr, words);
   check_taken(words, *drawing.view);
+  check_output(options.diagram, OutputKind::diagram);
   std::vector<Taken> taken;
   taken.push_back(take(options.subjects.front(), options.overrides, options.until, "a comparison needs", console));
   taken.push_back(take(options.subjects.back(), together(options.overrides, options.other), options.until,

@@ -11,9 +11,9 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/trace_file.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/render/diagrams/output/render.hpp"
@@ -39,6 +39,11 @@ struct DrawOptions {
   DrawingWords words;
 };
 
+OutputKind output_kind_of(const DrawOptions& options) {
+  if (options.sheet) return OutputKind::page;
+  return options.as != nullptr ? OutputKind::exported_run : OutputKind::diagram;
+}
+
 /// `scenario`: what a trace has not. Absent: nothing more.
 std::string sheet_text(const DrawOptions& options, const Subject& subject,
                        const std::optional<scenario::Scenario>& scenario) {
@@ -55,7 +60,7 @@ std::string export_text(const DrawOptions& options, const Drawing& drawing, cons
 /// A text for another tool, or a page. `make` may throw std::invalid_argument; `name` is for that error.
 template <class Make>
 void write_text(const DrawOptions& options, const std::string& name, Console& console, Make&& make) {
-  PendingFile file(options.output);
+  OutputFile file(options.output, output_kind_of(options));
   std::string caution;
   try {
     const std::string text = make();
@@ -108,6 +113,7 @@ int draw_command(Console& console, DrawOptions options) {
   if (options.sheet) refuse_drawing(options.words, "--sheet", "");
   check_drawing(options.words);
   if (options.subjects.empty()) throw BadInput("nothing to draw: name a trace or a scenario");
+  check_output(options.output, output_kind_of(options));
   std::vector<Subject> subjects;
   std::optional<scenario::Scenario> scenario;
   std::optional<Drawing> own;  ///< what the scenario's runs are drawn by

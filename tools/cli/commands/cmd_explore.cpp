@@ -12,6 +12,7 @@
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/shrink/failing_seed.hpp"
 #include "tools/report/explore/explore_report.hpp"
@@ -112,6 +113,9 @@ int explore_command(Console& console, ExploreOptions options) {
                             .rare_order = options.order,
                             .file = options.output};
   request.start_at(options.at);
+  check_output(options.keep, OutputKind::saved_search);
+  check_output(options.output, OutputKind::saved_failure);
+  if (!options.output.empty()) check_output(diagram_path({.target = {}, .file = options.output}), OutputKind::diagram);
   // The process of the search shows its progress on its own standard error, which this one passes on.
   Console of_search{console.in,       console.out,   std::cerr,        {},
                     console.terminal, console.color, console.progress, console.verbosity};
@@ -123,7 +127,9 @@ int explore_command(Console& console, ExploreOptions options) {
   request.on_search_end = [&status] { status.clear(); };
   request.on_output = [&console](std::string_view text) { console.err << text << std::flush; };
   const ModelCheck result = model_check(request);
-  if (result.found) draw_counterexample(result, *scenario.system);
+  if (!result.why_not_saved.empty())
+    console.err << "warning: the counterexample was not saved: " << visible(result.why_not_saved) << '\n';
+  if (!result.file.empty()) draw_counterexample(result, *scenario.system);
   write_failing_seeds(console, result);
   if (options.json)
     console.out << model_check_json(result).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';

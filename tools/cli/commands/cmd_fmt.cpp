@@ -15,6 +15,7 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 
 namespace orrery::tools {
@@ -41,7 +42,7 @@ Change format_file(const std::string& file, Console& console, bool check) {
   if (written == good) return Change::none;  // a byte order mark, too, is a change
   if (written.starts_with("\x1f\x8b"))
     throw BadInput(fmt::format("{}: is compressed with gzip; decompress it before formatting", file));
-  if (!check) write_whole(file, good);
+  if (!check) write_output(file, OutputKind::any, good);
   return Change::some;
 }
 

@@ -11,7 +11,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/fuzz_options.hpp"
 #include "tools/engine/campaign/report_json.hpp"
@@ -50,7 +50,7 @@ campaign::CampaignLimits campaign_limits(const FuzzOptions& options) {
 void check_summary(const FuzzOptions& given, FuzzOptions& options, Console& console) {
   if (options.summary.empty()) return;
   try {
-    check_place(options.summary);
+    check_output(options.summary, OutputKind::summary);
   } catch (const BadInput& error) {
     if (!given.summary.empty()) throw;
     console.err << fmt::format("note: ignoring the original campaign's --summary: {}\n", error.what());
@@ -127,7 +127,7 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
   FuzzRequest request = request_from(given, options, console);
   CampaignConsole listener(console, options.out, options.summary);
   const campaign::Report report = fuzz(std::move(request), listener);
-  if (!given.csv.empty()) write_whole(given.csv, csv_of(rows_of(report)));
+  if (!given.csv.empty()) write_output(given.csv, OutputKind::csv, csv_of(rows_of(report)));
   const ExitStatus status = exit_status_of(campaign::tallies_of(report));
   if (options.json)
     console.out << campaign::text_of(report);

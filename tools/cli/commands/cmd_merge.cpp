@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/campaign/report_json.hpp"
 #include "tools/report/results/fuzz_summary.hpp"
@@ -27,13 +27,14 @@ struct MergeOptions {
 int merge_command(Console& console, const MergeOptions& options) {
   if (options.files.empty()) throw BadInput("nothing selected: expected the report.json of each shard");
   check_csv_path(options.csv);
+  check_output(options.summary, OutputKind::summary);
   std::vector<std::pair<std::string, campaign::Report>> reports;
   for (const std::string& file : options.files)
     reports.emplace_back(file, campaign::read_report(file, text_of(file, console)));
   campaign::Report whole = campaign::merged(reports);
   for (campaign::ScenarioTally& each : whole.scenarios) each.is_strict |= options.strict;
-  if (!options.summary.empty()) write_whole(options.summary, markdown_summary(whole));
-  if (!options.csv.empty()) write_whole(options.csv, csv_of(rows_of(whole)));
+  if (!options.summary.empty()) write_output(options.summary, OutputKind::summary, markdown_summary(whole));
+  if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(whole)));
   console.out << (options.json ? campaign::text_of(whole) : plain_summary(whole, "", console.verbosity > 0));
   if (whole.interrupted) return interrupted;
   return exit_status_of(campaign::tallies_of(whole));

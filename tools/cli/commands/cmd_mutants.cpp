@@ -24,11 +24,12 @@
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/picks_file.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/campaign/record.hpp"
 #include "tools/engine/executor/run_here.hpp"
@@ -389,15 +390,27 @@ std::string find_command(const MutantsOptions& options, const MutantCell& cell, 
   return reproduction_command(spec);
 }
 
-/// Writes MUTANT-STRATEGY with this ending into the folder that the user named; empty: there is none.
-std::string save(const MutantsOptions& options, const MutantCell& cell, std::string_view ending,
-                 const std::string& text) {
+/// MUTANT-STRATEGY.json for a saved failure, and MUTANT-STRATEGY.picks.json for its picks.
+NamedOutput output_of_cell(const MutantCell& cell, OutputKind kind) {
+  return {fmt::format("{}-{}{}.json", cell.mutant, word_of(cell.strategy), kind == OutputKind::picks ? ".picks" : ""),
+          kind};
+}
+
+void check_mutant_outputs(const MutantsOptions& options, const std::vector<MutantCell>& cells) {
+  if (options.out.empty()) return;
+  std::vector<NamedOutput> files;
+  for (const MutantCell& cell : cells)
+    for (const OutputKind kind : {OutputKind::saved_failure, OutputKind::picks})
+      files.push_back(output_of_cell(cell, kind));
+  check_output_directory(options.out, files);
+}
+
+/// Writes a file into the directory that the user named, and returns its path; empty: there is none.
+std::string save(const MutantsOptions& options, const MutantCell& cell, OutputKind kind, const std::string& text) {
   if (options.out.empty() || text.empty()) return "";
-  std::error_code ignored;
-  std::filesystem::create_directories(options.out, ignored);
-  const std::string name = fmt::format("{}-{}{}", cell.mutant, word_of(cell.strategy), ending);
-  const std::string file = (std::filesystem::path(options.out) / name).string();
-  write_whole(file, text);
+  create_output_directory(options.out);
+  const std::string file = (std::filesystem::path(options.out) / output_of_cell(cell, kind).name).string();
+  write_output(file, kind, text);
   return file;
 }
 
@@ -405,7 +418,7 @@ std::string save(const MutantsOptions& options, const MutantCell& cell, std::str
 std::string save_picks(const MutantsOptions& options, const MutantCell& cell, const MutantScore& score) {
   if (options.out.empty() || score.attempt.mutations.empty()) return "";
   const sim::Plan plan = scenario::plan_of(cell.scenario, score.attempt.seed);
-  return save(options, cell, ".picks.json",
+  return save(options, cell, OutputKind::picks,
               picks_text(plan, record_picks(plan, spec_of(plan, {cell.strategy}, score.attempt))));
 }
 
@@ -436,6 +449,7 @@ Json json_of(const std::vector<StrategyTotal>& totals) {
 
 int mutants_command(Console& console, const MutantsOptions& options) {
   const std::vector<MutantCell> cells = cells_of(options, console);
+  check_mutant_outputs(options, cells);
   const InterruptWatch watch;
   const MutantScores scores = measure(console, options, cells);
   if (!options.json) write_mutant_table(console, cells, scores);
@@ -472,7 +486,7 @@ int mutants_command(Console& console, const MutantsOptions& options) {
       if (score.found && !options.no_shrink) {
         one["steps"] = score.steps > 0 ? Json(score.steps) : Json();
         one["not_shrunk"] = score.not_shrunk;
-        one["shrunk"] = save(options, cells[i], ".json", score.shrunk);
+        one["shrunk"] = save(options, cells[i], OutputKind::saved_failure, score.shrunk);
       }
       one["timing"] = {{"wall_ns", score.wall_ns}, {"shrink_ns", score.shrink_ns}};
       campaigns.push_back(std::move(one));

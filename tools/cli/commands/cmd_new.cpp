@@ -14,9 +14,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/cli/commands/new_ci.hpp"
@@ -175,11 +175,11 @@ int new_command(Console& console, const NewOptions& options) {
   }
   const std::string path = options.output.empty() ? options.name + ".json" : options.output;
   if (std::filesystem::exists(path)) throw BadInput(fmt::format("{}: already exists and was not changed", path));
-  PendingFile file(path);
+  OutputFile file(path, OutputKind::unmarked);
   file.write(text);
   const NewFile schema = schema_file(system);
   const std::filesystem::path schema_path = std::filesystem::path(path).replace_filename(schema.path);
-  if (!std::filesystem::exists(schema_path)) write_whole(schema_path, schema.text);
+  if (!std::filesystem::exists(schema_path)) write_output(schema_path, OutputKind::unmarked, schema.text);
   file.commit();
   if (console.verbosity >= 0)
     console.err << fmt::format("wrote {}; next: {} run {}\n", path, program_name(), shell_word(path));

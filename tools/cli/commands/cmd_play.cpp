@@ -10,9 +10,9 @@
 #include "tools/base/console/browser.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/not_built.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/shrink/failing_seed.hpp"
 #include "tools/render/html/web_page.hpp"
@@ -54,12 +54,13 @@ std::string run_block(Console& console, PlayOptions& options, std::string& name)
 int play_command(Console& console, PlayOptions options) {
   std::string name = "orrery";
   const std::string block = run_block(console, options, name);
+  check_output(options.output, OutputKind::page);
   std::string page = web_page().value_or("");
   if (page.empty()) throw NotBuilt({web_component});
   page.replace(page.find(place_of_run), place_of_run.size(), block);
   const bool shown = options.output.empty();
   const std::string path = shown ? place_for_browser(name).string() : options.output;
-  write_whole(path, page);
+  write_output(path, OutputKind::page, page);
   if (console.verbosity >= 0) console.err << "wrote " << path << '\n';
   if (shown && !open_page(path)) console.err << "open it in a browser\n";
   return as_expected;

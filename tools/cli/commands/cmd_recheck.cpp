@@ -3,12 +3,14 @@
 #include <memory>
 #include <optional>
 #include <ostream>
+#include <string_view>
 
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/host.hpp"
+#include "tools/base/input/run_inputs.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/fuzz_options.hpp"
 #include "tools/engine/fuzz/regressions.hpp"
@@ -18,9 +20,11 @@
 namespace orrery::tools {
 namespace {
 
+constexpr std::string_view default_recheck_directory = "orrery-recheck";
+
 struct RecheckOptions {
   Selection selection;
-  std::string out = "orrery-recheck";
+  std::string out{default_recheck_directory};
   std::string time = "10m";
   std::optional<std::uint64_t> confidence;
   std::optional<std::uint64_t> seeds;
@@ -44,8 +48,9 @@ RecheckSettings recheck_settings(const RecheckOptions& options) {
 int recheck_command(Console& console, const RecheckOptions& options) {
   RecheckRequest request{{}, recheck_settings(options), options.out};
   request.saved = load_saved_failures(options.selection, console);
-  if (!options.junit.empty()) check_place(options.junit);
+  check_output(options.junit, OutputKind::junit);
   if (options.out.empty()) throw BadInput("--out: expected a directory");
+  if (options.out != default_recheck_directory) check_output_directory(options.out);
   note_own_output(options.out);
   std::optional<FuzzProgress> progress;
   request.settings.load = loader_of(console);
@@ -62,7 +67,7 @@ int recheck_command(Console& console, const RecheckOptions& options) {
   if (results.size() < request.saved.size()) return interrupted;
   if (options.json)
     console.out << recheck_json(results).dump(2, ' ', false, trace::Json::error_handler_t::replace) << '\n';
-  if (!options.junit.empty()) write_whole(options.junit, recheck_junit(results));
+  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, recheck_junit(results));
   std::vector<Tally> tallies(results.size());
   std::ranges::transform(results, tallies.begin(), &Recheck::tally);
   return exit_status_of(tallies);

@@ -19,10 +19,10 @@
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/engine/executor/crash_stack.hpp"
@@ -247,7 +247,7 @@ int run_command(Console& console, RunOptions options) {
   RunFiles files(paths, scenarios, options.selection.overrides);
   const auto aids = outputs_of(options.aids, scenarios, options.verify || !paths.diagram.empty(), options.json);
   const InterruptWatch watch;
-  if (!options.junit.empty()) check_place(options.junit);
+  check_output(options.junit, OutputKind::junit);
   check_csv_path(options.csv);
   campaign::Report junit;
   junit.build = build_name();
@@ -256,8 +256,8 @@ int run_command(Console& console, RunOptions options) {
       run_all(console, options, scenarios, {files, junit, sweep ? &*sweep : nullptr, aids});
   for (const Reported& each : results) junit.wall_ns += each.result.wall_ns;
   junit.interrupted = InterruptWatch::interrupted();
-  if (!options.junit.empty()) write_whole(options.junit, campaign::junit_of(junit, when));
-  if (!options.csv.empty()) write_whole(options.csv, csv_of(rows_of(results)));
+  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, campaign::junit_of(junit, when));
+  if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(results)));
   const bool cut_short = InterruptWatch::interrupted();
   const bool whole = !cut_short && results.size() == scenarios.size();
   if (sweep && whole)

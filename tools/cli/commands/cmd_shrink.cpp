@@ -1,4 +1,5 @@
 // orrery shrink: a run that fails in, a scenario file of a handful of steps out that fails in the same way.
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <ostream>
@@ -6,7 +7,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/picks_file.hpp"
+#include "tools/base/input/run_inputs.hpp"
 #include "tools/base/input/strategy_words.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/shrink/failing_seed.hpp"
 #include "tools/report/results/shrink_progress.hpp"
@@ -25,6 +28,12 @@ struct ShrinkOptions {
   bool json = false;
 };
 
+void check_shrink_output(const std::filesystem::path& file) {
+  if (file.empty()) return check_output_directory(".");
+  check_output(file, OutputKind::saved_failure);
+  if (file.extension() == ".json") check_output(manifest_path(file), OutputKind::manifest);
+}
+
 int shrink_command(Console& console, const ShrinkOptions& options) {
   const auto limit = positive_time("--time", options.time);
   const sim::Strategy strategy = strategy_of(options.strategy);
@@ -41,6 +50,7 @@ int shrink_command(Console& console, const ShrinkOptions& options) {
                           .time = limit,
                           .file = options.output};
   if (!options.picks_file.empty()) request.picks = read_picks(options.picks_file, text_of(options.picks_file, console));
+  check_shrink_output(options.output);
   ShrinkProgress progress(console);
   request.watch = [&](ShrinkRequest& search) { progress.watch(search, request.overrides); };
   const Minimized result = minimize(request);

@@ -13,9 +13,9 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/executor/outlive.hpp"
 #include "tools/engine/executor/run_here.hpp"
@@ -174,8 +174,8 @@ int explain(Console& console, const WhyOptions& options, const scenario::Scenari
   if (!decision) return finding;
   if (!options.output.empty()) {
     const WhyWords words{target, looked->text, "small.json"};
-    write_whole(options.output,
-                why_page(looked->scenario, looked->seed, *decision, words, figures_within(options.output)));
+    write_output(options.output, OutputKind::page,
+                 why_page(looked->scenario, looked->seed, *decision, words, figures_within(options.output)));
     if (console.verbosity >= 0) console.err << "wrote " << options.output << '\n';
   }
   return as_expected;
@@ -190,6 +190,7 @@ int why_command(Console& console, const WhyOptions& options) {
   check_strategy(strategy, scenarios);
   if (options.no_shrink && strategy.kind != sim::StrategyKind::random)
     throw BadInput("--no-shrink needs --strategy random: runs of other strategies must be minimized first");
+  check_output(options.output, OutputKind::page);
   return outlive(console, scenario.plan, [&](Console& own) { return explain(own, options, scenario, strategy); });
 }
 

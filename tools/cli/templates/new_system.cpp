@@ -72,7 +72,7 @@ class Changed {
     return *this;
   }
   [[nodiscard]] bool mentions(std::string_view what) const { return text_.find(what) != std::string::npos; }
-  [[nodiscard]] NewFile file() && { return {std::move(path_), std::move(text_)}; }
+  [[nodiscard]] NewFile file() && { return {std::move(path_), std::move(text_), true}; }
 
  private:
   std::string path_;

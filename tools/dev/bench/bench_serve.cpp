@@ -20,6 +20,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/base/input/needed_programs.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/dev/bench/bench.hpp"
 #include "tools/real/host/address.hpp"
 #include "tools/real/host/folder.hpp"
@@ -154,7 +155,7 @@ double sets_a_second(const Address& leader) {
 double puts_a_second(const Address& leader, const std::string& folder) {
   using namespace std::string_view_literals;
   const std::string request = folder + "/put";
-  tools::write_whole(request, "\0\0\0\0\x17\x0a\x10key:__rand_int__\x12\x03xxx"sv);
+  tools::write_output(request, tools::OutputKind::any, "\0\0\0\0\x17\x0a\x10key:__rand_int__\x12\x03xxx"sv);
   const double before = metric_of(leader, "etcd_mvcc_put_total");
   const double took = seconds([&] {
     if (!Spawned({"h2load", "-c", "50", "-m", "1", "-n", "15000", "-d", request, "-H", "content-type: application/grpc",

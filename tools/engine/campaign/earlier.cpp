@@ -1,8 +1,6 @@
 // Files are moved one by one, the journal last. If the process is killed midway, the next one finds and moves the rest.
 #include "tools/engine/campaign/earlier.hpp"
 
-#include <algorithm>
-#include <string_view>
 #include <system_error>
 
 #include <fmt/format.h>
@@ -11,6 +9,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/run_inputs.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/base/output/directories.hpp"
 #include "tools/engine/campaign/report_json.hpp"
 
 namespace orrery::campaign {
@@ -19,17 +18,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* earlier_folder = ".earlier";  // hidden, so `run DIR` and `--known DIR` skip it
-
-/// Whether this is a temporary name of tools::PendingFile, such as `x.json.4711.tmp`.
-bool is_pending_file_name(const std::string& name) {
-  static constexpr std::string_view ending = ".tmp";
-  if (!name.ends_with(ending)) return false;
-  const std::size_t end = name.size() - ending.size();
-  const std::size_t dot = name.rfind('.', end - 1);
-  return dot != std::string::npos && dot > 0 && dot + 1 < end &&
-         std::all_of(name.begin() + static_cast<std::ptrdiff_t>(dot) + 1,
-                     name.begin() + static_cast<std::ptrdiff_t>(end), [](char c) { return c >= '0' && c <= '9'; });
-}
 
 /// A diagram `x.svg` of several pages also has the files `x-1.svg`, `x-2.svg` and so on, which no report names.
 std::set<std::string> diagram_pages(const fs::path& directory, const fs::path& diagram) {
@@ -48,6 +36,9 @@ std::vector<std::string> reported_files(const fs::path& directory, const Earlier
   const std::set<std::string> named = files_of(directory, *earlier.report);
   std::vector<std::string> names(named.begin(), named.end());
   if (!names.empty()) names.emplace_back(tools::web_page_name);
+  for (const ScenarioTally& scenario : earlier.report->scenarios)
+    for (const auto& [key, tally] : scenario.obligations)
+      if (!tally.file.empty()) names.push_back(undecided_directory / fs::path(tally.file).filename());
   names.insert(names.end(), {"junit.xml", report_name});
   return names;
 }
@@ -112,43 +103,26 @@ std::set<std::string> files_of(const fs::path& directory, const Report& report) 
 }
 
 void remove_reports(const fs::path& folder, const EarlierCampaign& earlier) {
-  std::error_code ignored;
-  if (earlier.report)
-    for (const ScenarioTally& scenario : earlier.report->scenarios)
-      for (const auto& [key, tally] : scenario.obligations)
-        if (!tally.file.empty()) fs::remove(folder / undecided_directory / fs::path(tally.file).filename(), ignored);
-  for (const std::string& name : reported_files(folder, earlier)) fs::remove(folder / name, ignored);
+  tools::remove_outputs(folder, reported_files(folder, earlier));
 }
 
-fs::path set_aside(const fs::path& folder, const EarlierCampaign& earlier) {
-  std::error_code failed;
-  fs::path place;
-  fs::create_directories(folder / earlier_folder, failed);
-  for (unsigned number = 1; !failed; ++number) {
-    place = folder / earlier_folder / fmt::format("{}", number);
-    if (fs::create_directory(place, failed)) break;
-  }
-  const auto move = [&](std::string_view name) {
-    std::error_code missing;
-    if (!failed && fs::exists(fs::symlink_status(folder / name, missing)))
-      fs::rename(folder / name, place / name, failed);
-  };
-  for (const std::string& name : reported_files(folder, earlier)) move(name);
+MovedCampaign set_aside(const fs::path& folder, const EarlierCampaign& earlier) {
+  std::vector<std::string> names = reported_files(folder, earlier);
   for (const std::string& id : earlier.found())  // saved when they were found, before there was a report
-    for (const std::string& name : {id + ".json", id + ".picks.json"})
-      if (fs::path(name).filename() == name) move(name);
-  move(undecided_directory);
-  move(journal_name);
-  if (failed) throw tools::BadInput(fmt::format("{}: {}", place.string(), failed.message()));
-  return place;
+    names.insert(names.end(), {id + ".json", id + ".picks.json"});
+  names.emplace_back(journal_name);
+  fs::path place;
+  for (unsigned number = 1; place.empty() || exists(symlink_status(place)); ++number)
+    place = folder / earlier_folder / std::to_string(number);
+  MovedCampaign moved{place, tools::move_outputs(folder, place, names)};
+  tools::remove_empty_directory(folder / undecided_directory);
+  return moved;
 }
 
-void remove_unfinished_files(const fs::path& folder) {
-  std::error_code failed;
-  std::vector<fs::path> left;
-  for (fs::directory_iterator it(folder, failed), end; !failed && it != end; it.increment(failed))
-    if (is_pending_file_name(it->path().filename().string())) left.push_back(it->path());
-  for (const fs::path& each : left) fs::remove(each, failed);
+void MovedCampaign::remove() const {
+  tools::remove_outputs(directory, files);
+  tools::remove_empty_directory(directory);
+  tools::remove_empty_directory(directory.parent_path());
 }
 
 }  // namespace orrery::campaign

@@ -39,8 +39,16 @@ struct EarlierCampaign {
 /// How many seeds the campaign's shard has to run. Returns nullopt if only a time limit ends it.
 [[nodiscard]] std::optional<std::uint64_t> seeds_asked(const JournalHead& head);
 
-/// Moves a campaign's files into a subdirectory that no command searches for scenarios, and returns its path.
-[[nodiscard]] std::filesystem::path set_aside(const std::filesystem::path& folder, const EarlierCampaign& earlier);
+struct MovedCampaign {
+  std::filesystem::path directory;
+  std::vector<std::string> files;
+
+  void remove() const;
+};
+
+/// Moves the files that a campaign's report and journal list into a subdirectory that no command searches for
+/// scenarios.
+[[nodiscard]] MovedCampaign set_aside(const std::filesystem::path& folder, const EarlierCampaign& earlier);
 
 /// The files next to a report that it refers to.
 [[nodiscard]] std::set<std::string> files_of(const std::filesystem::path& directory, const Report& report);
@@ -48,8 +56,5 @@ struct EarlierCampaign {
 /// Removes an earlier campaign's reports, which could be mistaken for the new campaign's, and the files that they refer
 /// to.
 void remove_reports(const std::filesystem::path& folder, const EarlierCampaign& earlier);
-
-/// Removes the temporary files of a writer that was killed. REQUIRES: no other process writes to the directory.
-void remove_unfinished_files(const std::filesystem::path& folder);
 
 }  // namespace orrery::campaign

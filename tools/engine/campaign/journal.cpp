@@ -8,10 +8,12 @@
 #include <system_error>
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::campaign {
 namespace {
@@ -84,6 +86,12 @@ void cut_at_zeros(std::string& bytes) {
   if (zero == 0 || (zero > 1 && bytes.starts_with('{'))) bytes.resize(std::min(zero, bytes.size()));
 }
 
+/// The campaign has checked that the file is its journal.
+std::unique_ptr<tools::OutputFile> opened_for_appending(const std::filesystem::path& path) {
+  return std::make_unique<tools::OutputFile>(path, tools::OutputKind::any,
+                                             tools::OutputOptions{.mode = tools::WriteMode::append});
+}
+
 }  // namespace
 
 std::optional<JournalContent> read_journal(const std::filesystem::path& path) {
@@ -114,27 +122,25 @@ std::optional<JournalContent> read_journal(const std::filesystem::path& path) {
   return content;
 }
 
-Journal::Journal(const std::filesystem::path& path, const JournalHead& head)
-    : name_(path.string()), out_(path, std::ios::binary | std::ios::trunc) {
-  write(line_of(head));
+Journal::Journal(const std::filesystem::path& path, const JournalHead& head) {
+  tools::write_output(path, tools::OutputKind::any, line_of(head));
+  out_ = opened_for_appending(path);
 }
 
 Journal::Journal(const std::filesystem::path& path, const JournalContent& content, const JournalHead& head)
-    : name_(path.string()), noted_(content.spent) {
-  std::error_code failed;
-  if (content.is_own_text) {
-    packer_ = content.packer;
-    std::filesystem::resize_file(path, content.whole, failed);
-  } else {
-    tools::PendingFile anew(path);
+    : noted_(content.spent) {
+  if (!content.is_own_text) {
+    tools::OutputFile anew(path, tools::OutputKind::any);
     anew.write(line_of(head));
     for (const SeedRecord& record : content.records) anew.write(packer_.lines_of(record) + '\n');
     anew.write(line_of(content.spent));
     anew.commit();
   }
-  if (failed) throw tools::BadInput(fmt::format("{}: {}", name_, failed.message()));
-  out_.open(path, std::ios::binary | std::ios::app);
-  write(content.is_own_text && head != content.head ? line_of(head) : "");
+  out_ = opened_for_appending(path);
+  if (!content.is_own_text) return;
+  packer_ = content.packer;
+  if (ftruncate(out_->descriptor(), static_cast<off_t>(content.whole)) != 0) tools::refuse_unwritable(path, errno);
+  if (head != content.head) write(line_of(head));
 }
 
 void Journal::append(const SeedRecord& record, std::chrono::milliseconds spent) {
@@ -145,16 +151,15 @@ void Journal::append(const SeedRecord& record, std::chrono::milliseconds spent) 
 void Journal::end(std::chrono::milliseconds spent) {
   noted_ = spent;
   write(line_of(spent));
+  out_->commit();
 }
 
-void Journal::write(const std::string& lines) {
-  errno = 0;
-  out_ << lines << std::flush;
-  if (out_) return;
-  const int error = errno;
+void Journal::write(const std::string& lines) try {
+  out_->write(lines);
+  out_->flush();
+} catch (const tools::BadInput& error) {
   throw tools::BadInput(
-      fmt::format("{}: cannot be written{}; the results written so far are intact, and --resume continues from them",
-                  name_, error == 0 ? "" : ": " + std::generic_category().message(error)));
+      fmt::format("{}; the results written so far are intact, and --resume continues from them", error.what()));
 }
 
 }  // namespace orrery::campaign

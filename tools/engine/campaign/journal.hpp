@@ -5,11 +5,12 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <fstream>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/campaign/packed_record.hpp"
 #include "tools/engine/campaign/record.hpp"
 
@@ -44,7 +45,8 @@ struct JournalContent {
 /// journal.
 [[nodiscard]] std::optional<JournalContent> read_journal(const std::filesystem::path& path);
 
-/// Writes a journal line by line. Once append() returns, the line survives the death of this process.
+/// Writes a journal line by line. Once append() returns, the line survives the death of this process. It is synced
+/// every few seconds.
 class Journal {
  public:
   /// Starts a new journal, replacing any existing file. Throws tools::BadInput.
@@ -61,8 +63,7 @@ class Journal {
  private:
   void write(const std::string& lines);
 
-  std::string name_;
-  std::ofstream out_;
+  std::unique_ptr<tools::OutputFile> out_;
   RecordPacker packer_;
   std::chrono::milliseconds noted_{0};
 };

@@ -13,6 +13,7 @@
 #include "algorithms/process/digest.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -39,7 +40,7 @@ bool is_whole(std::ifstream& in, std::uint64_t size) {
 }  // namespace
 
 void keep_search(const std::string& path, std::uint64_t question, const explore::Search& search) {
-  PendingFile file(path);
+  OutputFile file(path, OutputKind::saved_search);
   DigestSink sink;
   const auto write = [&](std::string_view text) {
     sink.write(text.data(), text.size());

@@ -10,9 +10,9 @@
 #include "sim/world/event_text.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/moment.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/crash_stack.hpp"
 #include "tools/engine/executor/supervised_search.hpp"
 #include "tools/engine/explore/frozen.hpp"
@@ -55,9 +55,9 @@ struct ModelCheckParts {
   }
   static auto of(ModelCheck& x) {
     auto& [target, end, scope, counts, sampling_walks, rare, found, is_shortest, file, wall_ns, is_strict, evidence,
-           obligations] = x;
+           obligations, why_not_saved] = x;
     return std::tie(target, end, scope, counts, sampling_walks, rare, found, is_shortest, file, wall_ns, is_strict,
-                    evidence, obligations);
+                    evidence, obligations, why_not_saved);
   }
   static auto of(std::pair<std::string, std::string>& x) { return std::tie(x.first, x.second); }
 };
@@ -214,8 +214,15 @@ Tally ModelCheck::tally() const {
 ModelCheck model_check(const ModelCheckRequest& request) {
   ModelCheck result = is_under_debugger() ? model_check_here(request) : model_check_supervised(request);
   if (!result.found) return result;
-  result.file = request.file.empty() ? found_name(request.scenario.plan, result.found->claim) : request.file;
-  write_whole(result.file, result.found->text);
+  std::string file = request.file;
+  if (file.empty()) file = free_failure_path(found_name(request.scenario.plan, result.found->claim));
+  try {
+    write_output(file, OutputKind::saved_failure, result.found->text);
+    result.file = std::move(file);
+  } catch (const BadInput& error) {
+    if (!request.file.empty()) throw;
+    result.why_not_saved = error.what();
+  }
   return result;
 }
 

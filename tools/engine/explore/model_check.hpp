@@ -82,6 +82,7 @@ struct ModelCheck {
   bool is_strict = false;
   PassEvidence evidence{};
   std::vector<Obligation> obligations{};
+  std::string why_not_saved{};  ///< if the request named no file, and none could be written
 
   [[nodiscard]] Tally tally() const;
 };

@@ -10,8 +10,10 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
-#include "tools/engine/campaign/earlier.hpp"
+#include "tools/base/input/command_inputs.hpp"
+#include "tools/base/input/shipped.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/campaign/report_json.hpp"
 
 namespace orrery::tools {
@@ -61,12 +63,23 @@ CampaignDirectory CampaignDirectory::resume(std::string path) {
   return directory;
 }
 
+void CampaignDirectory::check() const {
+  check_output_directory(path(), {{campaign::journal_name, journal_ ? OutputKind::any : OutputKind::campaign_journal},
+                                  {campaign::report_name, OutputKind::campaign_report},
+                                  {"junit.xml", OutputKind::junit},
+                                  {std::string(web_page_name), OutputKind::page}});
+  if (const std::optional<campaign::Report> earlier = campaign::report_in(path()))
+    for (const std::string& name : campaign::files_of(path(), *earlier))
+      if (is_command_input(path() / name))
+        throw BadInput(
+            fmt::format("{}: is an input of this command, and a file of the campaign that it would replace; expected "
+                        "another directory for --out",
+                        (path() / name).string()));
+}
+
 void CampaignDirectory::lock() {
-  std::error_code failed;
-  std::filesystem::create_directories(path(), failed);
-  if (failed) throw BadInput(fmt::format("--out {}: {}", path_, failed.message()));
+  create_output_directory(path());
   lock_ = std::make_unique<campaign::FolderLock>(path_);
-  campaign::remove_unfinished_files(path());
 }
 
 void CampaignDirectory::begin(const campaign::JournalHead& head, std::size_t scenarios, FuzzListener& listener) {
@@ -117,7 +130,7 @@ void CampaignDirectory::make_room(const campaign::JournalHead& head, FuzzListene
   aside_is_resumable_ = can_go_on;
   if (unfinished)
     listener.on_warning(fmt::format("{}, so a new campaign starts; the old one was moved to {}, for --resume", held,
-                                    shell_word(aside_.string())));
+                                    shell_word(aside_.directory.string())));
 }
 
 campaign::Journal CampaignDirectory::open_journal(const campaign::JournalHead& head) const {
@@ -135,21 +148,18 @@ const campaign::Report* CampaignDirectory::reusable_report(const campaign::Journ
 }
 
 void CampaignDirectory::write_report(const campaign::Report& report) const {
-  write_whole(path() / campaign::report_name, campaign::text_of(report));
+  write_output(path() / campaign::report_name, OutputKind::campaign_report, campaign::text_of(report));
 }
 
 void CampaignDirectory::finish(const campaign::Report& report, FuzzListener& listener) const {
   write_report(report);
-  if (aside_.empty() || aside_is_resumable_ || found_before_.empty()) return;
+  if (aside_.directory.empty() || aside_is_resumable_ || found_before_.empty()) return;
   std::set<std::string> missing = found_before_;
   for (const auto& [id, group] : report.groups)
     for (const auto& [trail, of] : group.trails) missing.erase(trail);
-  std::error_code ignored;
-  if (missing.empty())
-    std::filesystem::remove_all(aside_, ignored);
-  else
-    listener.on_note(fmt::format("{} has {} that an earlier campaign found and this one did not", aside_.string(),
-                                 counted(missing.size(), "distinct failure")));
+  if (missing.empty()) return aside_.remove();
+  listener.on_note(fmt::format("{} has {} that an earlier campaign found and this one did not",
+                               aside_.directory.string(), counted(missing.size(), "distinct failure")));
 }
 
 }  // namespace orrery::tools

@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include "tools/engine/campaign/earlier.hpp"
 #include "tools/engine/campaign/folder_lock.hpp"
 #include "tools/engine/campaign/journal.hpp"
 #include "tools/engine/fuzz/fuzz_listener.hpp"
@@ -32,6 +33,8 @@ class CampaignDirectory {
   /// The same, if the files that it lists are what this campaign would write.
   [[nodiscard]] const campaign::Report* reusable_report(const campaign::JournalHead& head) const;
 
+  /// Throws if the campaign could not write here, or would replace an input or a file that is not a campaign's.
+  void check() const;
   /// Makes it the directory of this campaign. After resume(), checks that it is.
   void begin(const campaign::JournalHead& head, std::size_t scenarios, FuzzListener& listener);
   /// REQUIRES: begin() was called.
@@ -51,7 +54,7 @@ class CampaignDirectory {
   std::unique_ptr<campaign::FolderLock> lock_;
   std::optional<campaign::JournalContent> journal_;
   std::optional<campaign::Report> before_;
-  std::filesystem::path aside_;         // where another campaign's findings were moved, if any
+  campaign::MovedCampaign aside_;       // another campaign's findings, if they were moved
   std::set<std::string> found_before_;  // the failures that it had found
   bool aside_is_resumable_ = false;
 };

@@ -11,7 +11,8 @@
 #include "sim/plan/backend.hpp"
 #include "sim/plan/simulator_limit.hpp"
 #include "tools/base/console/interrupt.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/campaign/earlier.hpp"
 #include "tools/engine/fuzz/in_worker.hpp"
 #include "tools/engine/fuzz/reproduction.hpp"
@@ -66,12 +67,10 @@ void FailureFiles::write(const std::vector<scenario::Scenario>& scenarios, const
     }
     write_report();
   }
-  if (InterruptWatch::interrupted()) campaign::remove_unfinished_files(path);  // left by killed processes
   if (before == nullptr) return;
   const std::set<std::string> now = campaign::files_of(path, report);
-  std::error_code ignored;
   for (const std::string& name : campaign::files_of(path, *before))
-    if (!now.contains(name)) std::filesystem::remove(path / name, ignored);  // its group was merged into another
+    if (!now.contains(name)) remove_outputs(path, {name});  // its group was merged into another
 }
 
 /// Minimizing unmodified binaries takes a minute for each failure, so the run is saved and reported as it was found.
@@ -83,7 +82,7 @@ void FailureFiles::save_at_once(const scenario::Scenario& scenario, const campai
   group.reproduction = {};
   group.reproduction.file = group.id + ".json";
   const std::string text = pinned_scenario(scenario, group);
-  write_whole(directory.path() / group.reproduction.file, text);
+  write_output(directory.path() / group.reproduction.file, OutputKind::saved_failure, text);
   listener.on_saved_at_once(report, {scenario, limits, text, group});
 }
 
@@ -95,7 +94,7 @@ void FailureFiles::save(const scenario::Scenario& scenario, campaign::Group& gro
   if (group.failure.claim == campaign::nondeterminism) {
     campaign::Group passing = group;
     passing.outcome = sim::RunOutcome::pass;
-    return write_whole(file, pinned_scenario(scenario, passing));
+    return write_output(file, OutputKind::saved_failure, pinned_scenario(scenario, passing));
   }
   std::optional<std::string> shrunk;
   if (shrink_time && !InterruptWatch::interrupted() && !sim::is_simulator_limit(group.failure.evidence)) {
@@ -107,7 +106,7 @@ void FailureFiles::save(const scenario::Scenario& scenario, campaign::Group& gro
   save_failure(file, text, scenario, original);
   if (const auto picks = shrunk ? std::nullopt : picks_of_group(scenario, group)) {
     group.reproduction.picks = group.id + ".picks.json";
-    write_whole(directory.path() / group.reproduction.picks, *picks);
+    write_output(directory.path() / group.reproduction.picks, OutputKind::picks, *picks);
   }
   listener.on_saved({scenario, limits, text, group});
   group.reproduction.cut_short = InterruptWatch::interrupted();

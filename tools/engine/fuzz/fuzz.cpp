@@ -179,6 +179,7 @@ class Fuzzer {
 }  // namespace
 
 campaign::Report fuzz(FuzzRequest request, FuzzListener& listener) {
+  if (request.directory) request.directory->check();
   return Fuzzer(std::move(request), listener).run();
 }
 

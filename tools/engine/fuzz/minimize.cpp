@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/interrupt.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/engine/campaign/report.hpp"
 #include "tools/engine/replay/run_record.hpp"
 #include "tools/engine/shrink/failing_seed.hpp"
@@ -39,7 +40,8 @@ Minimized minimize(const MinimizeRequest& request) {
   result.wall_ns =
       static_cast<std::uint64_t>(std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count());
   if (result.shrunk.outcome == Shrunk::Outcome::shrunk) {
-    result.file = request.file.empty() ? default_output(scenario.plan, result.shrunk, seed) : request.file;
+    result.file = request.file;
+    if (result.file.empty()) result.file = free_failure_path(default_output(scenario.plan, result.shrunk, seed));
     search.source.overrides = request.overrides;
     save_failure(result.file, result.shrunk.text, scenario, original_of(scenario, search, {}));
   }

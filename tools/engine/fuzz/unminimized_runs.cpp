@@ -3,8 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/campaign/earlier.hpp"
 #include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/fuzz/reproduction.hpp"
@@ -15,10 +16,11 @@ namespace orrery::tools {
 std::string save_found_failure(const std::filesystem::path& directory, const scenario::Scenario& scenario,
                                const campaign::SeedRecord& record) {
   const campaign::Group group = campaign::group_with(record);
-  write_whole(directory / (group.id + ".json"), group.found.empty() ? pinned_scenario(scenario, group) : group.found);
+  write_output(directory / (group.id + ".json"), OutputKind::saved_failure,
+               pinned_scenario(campaign::failing_scenario(scenario, group.found), group));
   if (group.failure.trail != std::vector<std::string>{campaign::unrepeatable_trail})
     if (const std::optional<std::string> picks = picks_of_group(scenario, group))
-      write_whole(directory / (group.id + ".picks.json"), *picks);
+      write_output(directory / (group.id + ".picks.json"), OutputKind::picks, *picks);
   return group.id;
 }
 
@@ -27,10 +29,9 @@ void remove_superseded_failures(const std::filesystem::path& directory, std::set
   for (const auto& [name, group] : report.groups)
     for (const auto& [id, trail] : group.trails) ids.insert(id);
   const std::set<std::string> kept = campaign::files_of(directory, report);
-  std::error_code ignored;
   for (const std::string& id : ids)
     for (const std::string& name : {id + ".json", id + ".picks.json"})
-      if (!kept.contains(name)) std::filesystem::remove(directory / name, ignored);
+      if (!kept.contains(name)) remove_outputs(directory, {name});
 }
 
 void save_undecided_runs(const std::filesystem::path& directory, const std::vector<scenario::Scenario>& scenarios,
@@ -46,8 +47,8 @@ void save_undecided_runs(const std::filesystem::path& directory, const std::vect
       file["seed"] = *tally.seed;
       file["about"] = fmt::format("Undecided, because of {}: {}", doubt.name, doubt.reason);
       tally.file = fmt::format("{}/{}-{}-{}.json", campaign::undecided_directory, doubt.name, i + 1, *tally.seed);
-      create_directories(directory / campaign::undecided_directory);
-      write_whole(directory / tally.file, formatted(tally.file, trace::line_of(file)));
+      create_output_directory(directory / campaign::undecided_directory);
+      write_output(directory / tally.file, OutputKind::undecided_run, formatted(tally.file, trace::line_of(file)));
     }
 }
 

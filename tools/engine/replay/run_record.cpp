@@ -8,7 +8,7 @@
 #include "sim/plan/backend.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/campaign/cause.hpp"
 
 namespace orrery::tools {
@@ -90,8 +90,9 @@ void save_failure(const std::filesystem::path& path, const std::string& text, co
     }
   }
   const SavedTexts texts = with_origin(text, origin);
-  write_whole(path, texts.scenario);
-  if (path.extension() == ".json") write_whole(manifest_path(path), texts.manifest);  // not for /dev/stdout
+  write_output(path, OutputKind::saved_failure, texts.scenario);
+  if (path.extension() == ".json")  // not for /dev/stdout
+    write_output(manifest_path(path), OutputKind::manifest, texts.manifest);
 }
 
 }  // namespace orrery::tools

@@ -15,7 +15,9 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_directory.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/cli.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/executor/run_here.hpp"
@@ -51,25 +53,41 @@ maelstrom::Listeners listeners_of(Console& console, const MaelstromOptions& opti
           to_console(options.log_net_recv, ":recv ")};
 }
 
-/// Maelstrom's tutorial reads its results from `store/latest`. Only a symbolic link of that name is replaced.
+/// Maelstrom's tutorial reads its results from `store/latest`.
 void link_as_latest(const std::filesystem::path& out) {
   const std::filesystem::path results = (out / "").lexically_normal().parent_path();
   const std::filesystem::path link = results.parent_path() / "latest";
   if (results.parent_path().filename() != "store" || results == link) return;
-  std::error_code ignored;  // some file systems have no symbolic links, and the results are complete without one
-  if (std::filesystem::is_symlink(link, ignored)) std::filesystem::remove(link, ignored);
-  std::filesystem::create_directory_symlink(results.filename(), link, ignored);
+  link_output_directory(link, results.filename());
 }
 
-/// Removes the files of an earlier test first, so that they are not mistaken for this test's.
-void keep_results(const std::filesystem::path& out, const std::string& scenario, const maelstrom::Summary& summary) {
-  std::filesystem::create_directories(out / "node-logs");
-  for (const char* earlier : {"small.json", "small.svg"}) std::filesystem::remove(out / earlier);
-  for (const auto& log : std::filesystem::directory_iterator(out / "node-logs"))
-    if (log.path().extension() == ".log") std::filesystem::remove(log.path());
-  write_whole(out / "scenario.json", scenario);
-  write_whole(out / "results.edn", summary.edn);
-  for (const auto& [node, log] : summary.logs) write_whole(out / "node-logs" / (node + ".log"), log);
+std::string log_name_of(const std::string& node) { return fmt::format("node-logs/{}.log", node); }
+
+/// Earlier versions kept no record of their files, but their results identify the directory.
+void adopt_unrecorded_test(OutputDirectory& directory, const std::filesystem::path& out, const sim::Plan& plan) {
+  const std::filesystem::path results = out / "results.edn";
+  if (directory.lists(results) || !is_of_kind(results, OutputKind::maelstrom_results)) return;
+  for (const char* name : {"results.edn", "scenario.json", "small.json"}) directory.adopt(out / name);
+  for (const auto& node : plan.nodes) directory.adopt(out / log_name_of(node.name));
+}
+
+void check_results_directory(const std::filesystem::path& out, const sim::Plan& plan) {
+  std::vector<NamedOutput> files = files_of_saved_failure("small.json");
+  files.insert(files.end(), {{"scenario.json", OutputKind::unmarked}, {"results.edn", OutputKind::maelstrom_results}});
+  for (const auto& node : plan.nodes) files.push_back({log_name_of(node.name), OutputKind::unmarked});
+  check_output_directory(out, files);
+  check_output_directory(out / "node-logs");
+}
+
+/// First clears away the files of an earlier test, so that they are not mistaken for this test's.
+void keep_results(OutputDirectory& directory, const std::filesystem::path& out, const std::string& scenario,
+                  const maelstrom::Summary& summary) {
+  directory.preserve(out / "small.json");
+  directory.clear();
+  create_output_directory(out / "node-logs");
+  write_output(out / "scenario.json", OutputKind::unmarked, scenario);
+  write_output(out / "results.edn", OutputKind::maelstrom_results, summary.edn);
+  for (const auto& [node, log] : summary.logs) write_output(out / log_name_of(node), OutputKind::unmarked, log);
   link_as_latest(out);
 }
 
@@ -108,20 +126,23 @@ int maelstrom_command(Console& console, MaelstromOptions options) {
   static_cast<void>(positive_time("--shrink-time", options.shrink_time));
   if (options.test_count == 0U) throw BadInput("--test-count: expected a number above 0");
   const std::string file = (std::filesystem::path(options.out) / "scenario.json").string();
+  OutputDirectory directory(options.out);
   maelstrom::Summary summary;
   for (std::uint64_t test = 0; test < options.test_count.value_or(1) && summary.validity == maelstrom::Validity::valid;
        ++test) {
     const std::uint64_t seed = options.seed.value_or(1) + test;
     const std::string text = maelstrom::scenario_of(options.flags, seed);
     const sim::Plan plan = scenario::load(file, text, console.systems).front();
-    std::filesystem::create_directories(options.out);
+    adopt_unrecorded_test(directory, options.out, plan);
+    check_results_directory(options.out, plan);
+    create_output_directory(options.out);
     const InterruptWatch watch;
     RunSpec spec = spec_of(plan, seed);
     spec.limits.interrupted = InterruptWatch::interrupted;
     summary = maelstrom::run_test(plan, listeners_of(console, options),
                                   [&](sim::Observer& observer) { return run_here(plan, spec, &observer).result; });
     if (summary.result.interrupted) return interrupted;
-    keep_results(options.out, text, summary);
+    keep_results(directory, options.out, text, summary);
   }
   if (options.json)
     console.out << summary.json;

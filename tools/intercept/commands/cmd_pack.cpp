@@ -12,6 +12,7 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/host.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/cli/commands/extensions.hpp"
@@ -138,7 +139,7 @@ int pack_command(Console& console, const PackOptions& options) {
                                ? std::filesystem::path(file == "-" ? "failure" : file).stem().string() + ".pack"
                                : options.output;
   if (!is_pack(path)) throw BadInput(fmt::format("--output {}: expected a name that ends in .pack", path));
-  check_place(path);
+  check_output(path, OutputKind::pack);
   const InterruptWatch watch;
   sim::RunResult packed;
   const PackContents contents = collect_pack(scenarios.front(), options.selection.overrides, packed);

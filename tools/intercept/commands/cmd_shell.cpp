@@ -11,9 +11,9 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/moment.hpp"
 #include "tools/base/input/needed_programs.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 
@@ -138,7 +138,7 @@ int debug_command(Console& console, const InspectOptions& options) {
     throw BadInput("--core does not start gdb, so it cannot be used with --stacks or with arguments for gdb");
   InspectedRun run(console, options, "debug");
   if (!options.core.empty()) {
-    check_place(options.core);
+    check_output(options.core, OutputKind::core_file);
     programs::CoreSession session(run.user, run.node, options.process, options.core);
     return run.watch(console, session);
   }

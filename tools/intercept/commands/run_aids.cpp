@@ -5,6 +5,8 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/run_inputs.hpp"
+#include "tools/base/output/destination.hpp"
+#include "tools/base/output/directories.hpp"
 #include "tools/cli/commands/extensions.hpp"
 #include "tools/engine/executor/executor.hpp"
 
@@ -36,7 +38,8 @@ class KeptFilesOutput final : public Output {
     if (std::filesystem::exists(directory) &&
         !(std::filesystem::is_directory(directory) && std::filesystem::is_empty(directory)))
       throw BadInput(fmt::format("--keep-files {}: expected a new or empty directory", directory));
-    std::filesystem::create_directories(directory);
+    check_output_directory(directory);
+    create_output_directory(directory);
     note_own_output(directory);
   }
   [[nodiscard]] sim::Observer& start(const sim::Plan&, Sender) override { return session_; }

@@ -16,6 +16,7 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/intercept/debug/thread_registers.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
@@ -127,9 +128,11 @@ bool write_core(int file, const TracedProcess& process) {
 void CoreSession::on_end(const sim::World& world) {
   const NodeId node = node_to_debug(world, node_);
   const TracedProcess& process = process_to_debug(world, node, process_);
-  const Descriptor file(open(path_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-  if (!file.is_open() || !write_core(file.get(), process))
+  tools::OutputFile file(path_, tools::OutputKind::core_file, {.is_private = true});
+  if (!write_core(file.descriptor(), process))
     throw tools::BadInput(fmt::format("--core {}: cannot write the file: {}", path_, std::strerror(errno)));
+  file.commit();
+  std::signal(SIGPIPE, SIG_IGN);  // the reader of the notes may have exited
   user_.note(fmt::format("{}: {} on {}", path_, label_of_process(process), point_in_run(world, node)));
   const std::string program = link_target(fmt::format("/proc/{}/exe", process.id));
   user_.note(

@@ -3,6 +3,7 @@
 #include "tools/intercept/debug/run_sessions.hpp"
 
 #include "sim/world/world.hpp"
+#include "tools/base/output/directories.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
 namespace orrery::programs {
@@ -19,7 +20,7 @@ bool is_copy_of_host_file(const fs::directory_entry& entry, const fs::path& on_h
 void keep_directory(const Place& place, const fs::path& target) {
   const bool is_overlay = !place.lower.empty();
   fs::permissions(place.kept, fs::perms::owner_all, fs::perm_options::add);
-  if (!is_overlay || !fs::exists(fs::symlink_status(place.lower))) fs::create_directories(target);
+  if (!is_overlay || !fs::exists(fs::symlink_status(place.lower))) tools::create_output_directory(target);
   for (const fs::directory_entry& entry : fs::directory_iterator(place.kept)) {
     const fs::path name = entry.path().filename();
     const fs::file_status status = entry.symlink_status();
@@ -28,7 +29,7 @@ void keep_directory(const Place& place, const fs::path& target) {
     if (is_regular_file(status))  // readable, and without setuid
       fs::permissions(entry, (status.permissions() & fs::perms::all) | fs::perms::owner_read);
     if (is_overlay && is_copy_of_host_file(entry, place.lower / name)) continue;
-    fs::create_directories(target);
+    tools::create_output_directory(target);
     fs::copy(entry, target / name, fs::copy_options::copy_symlinks);
   }
 }

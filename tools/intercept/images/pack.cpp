@@ -14,6 +14,7 @@
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/intercept/images/cache.hpp"
 #include "tools/intercept/images/directories.hpp"
 #include "tools/intercept/images/sha256.hpp"
@@ -171,7 +172,7 @@ PackedImages& packed_images() {
 }
 
 void write_pack(const std::string& path, const PackContents& contents) {
-  tools::PendingFile file(path);
+  tools::OutputFile file(path, tools::OutputKind::pack);
   write_tar([&](std::string_view bytes) { file.write(bytes); },
             [&](const AddTarMember& add) { PackWriter(add).add_all(contents); });
   file.commit();

@@ -4,13 +4,14 @@
 #include <cstdlib>
 
 #include "tools/base/console/failure.hpp"
+#include "tools/base/output/directories.hpp"
 #include "tools/real/host/failure.hpp"
 
 namespace orrery::host {
 
 ScratchFolder::ScratchFolder(const std::string& given) : path_(given), stays_(!given.empty()) {
   if (stays_) {
-    std::filesystem::create_directories(path_);
+    tools::create_output_directory(path_);
     if (!std::filesystem::is_empty(path_))
       throw tools::BadInput("--data " + given + ": expected a directory that is empty or does not exist yet");
     return;

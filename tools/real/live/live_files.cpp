@@ -9,6 +9,7 @@
 #include "algorithms/catalog.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/report/runs/drawn_run.hpp"
 #include "tools/report/runs/tracing.hpp"
@@ -17,10 +18,12 @@ namespace orrery::live {
 
 LiveFiles::LiveFiles(const sim::Plan& plan, tools::Overrides overrides, Paths paths)
     : plan_(plan), overrides_(std::move(overrides)), paths_(std::move(paths)) {
+  tools::check_output(paths_.trace, tools::OutputKind::trace);
+  tools::check_output(paths_.history, tools::OutputKind::history);
   const Showing showing = showing_of(*plan_.system);
   if (plan_.duration <= std::chrono::minutes(1)) observers_.push_back(&story_.emplace(plan_));
   if (!paths_.trace.empty()) {
-    trace_file_.emplace(paths_.trace);
+    trace_file_.emplace(paths_.trace, tools::OutputKind::trace);
     const trace::TraceOrigin origin{tools::build_name(), plan_.seed, tools::settings_of(overrides_), showing, true};
     observers_.push_back(&trace_.emplace(plan_, origin, [this](std::string_view line) { trace_file_->write(line); }));
   }
@@ -28,12 +31,12 @@ LiveFiles::LiveFiles(const sim::Plan& plan, tools::Overrides overrides, Paths pa
     if (plan_.system->history.model.empty())
       throw tools::BadInput(
           fmt::format("--history: the system {} defines no history model for its operations", plan_.system->name));
-    history_file_.emplace(paths_.history);
+    history_file_.emplace(paths_.history, tools::OutputKind::history);
     observers_.push_back(&history_.emplace(plan_, [this](std::string_view line) { history_file_->write(line); }));
   }
   if (paths_.diagram.empty()) return;
   diagrams::check_ending(paths_.diagram);
-  tools::check_place(paths_.diagram);
+  tools::check_output(paths_.diagram, tools::OutputKind::diagram);
   const auto keep = [this](const trace::TraceRecord& record) { records_.push_back(record); };
   observers_.push_back(&recorder_.emplace(plan_, showing, keep, trace::Reach{.events = tools::drawn_events_most}));
 }
@@ -45,7 +48,7 @@ std::vector<tools::RunStory::Line> LiveFiles::story(const sim::RunResult& result
 }
 
 void LiveFiles::finish(const sim::RunResult& result, tools::Console& console) {
-  const auto commit = [&](tools::PendingFile& file, const std::string& path) {
+  const auto commit = [&](tools::OutputFile& file, const std::string& path) {
     file.commit();
     if (console.verbosity >= 0) console.err << "wrote " << path << '\n';
   };

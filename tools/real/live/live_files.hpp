@@ -8,8 +8,8 @@
 
 #include "sim/plan/plan.hpp"
 #include "sim/trace/trace_writer.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/check/writer.hpp"
 #include "tools/report/results/run_story.hpp"
 
@@ -42,9 +42,9 @@ class LiveFiles {
   tools::Overrides overrides_;
   Paths paths_;
   std::optional<tools::RunStory> story_;
-  std::optional<tools::PendingFile> trace_file_;
+  std::optional<tools::OutputFile> trace_file_;
   std::optional<trace::TraceWriter> trace_;
-  std::optional<tools::PendingFile> history_file_;
+  std::optional<tools::OutputFile> history_file_;
   std::optional<tools::HistoryWriter> history_;
   std::vector<trace::TraceRecord> records_;
   std::optional<trace::Recorder> recorder_;

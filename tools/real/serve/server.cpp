@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <csignal>
-#include <fstream>
 #include <memory>
 #include <ostream>
 
@@ -17,6 +16,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/real/host/event_lines.hpp"
 #include "tools/real/host/failure.hpp"
 #include "tools/real/serve/door.hpp"
@@ -58,11 +58,20 @@ std::size_t raise_descriptors() {
 
 Door::Record recorder_to(const std::string& path, std::ostream& standard) {
   if (path.empty()) return nullptr;
-  const auto file = path == "-" ? nullptr : std::make_shared<std::ofstream>(path, std::ios::app);
-  if (file && !*file) throw BadInput(host::with_reason("--record " + path));
-  return [path, file, &standard](const Message& event) {
-    if (!((file ? *file : standard) << host::event_line(event) << std::flush))
-      throw host::Failure(host::with_reason("--record " + path));
+  if (path == "-")
+    return [&standard](const Message& event) {
+      if (!(standard << host::event_line(event) << std::flush)) throw host::Failure(host::with_reason("--record -"));
+    };
+  const auto file =
+      std::make_shared<tools::OutputFile>(path, tools::OutputKind::event_record,
+                                          tools::OutputOptions{.mode = tools::WriteMode::append, .is_private = true});
+  return [file](const Message& event) {
+    try {
+      file->write(host::event_line(event));
+      file->flush();
+    } catch (const BadInput& error) {
+      throw host::Failure(fmt::format("--record {}", error.what()));
+    }
   };
 }
 

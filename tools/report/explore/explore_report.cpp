@@ -144,8 +144,9 @@ void write_model_check(Console& console, const ModelCheck& result) {
     console.out << fmt::format("skipped:     {} of {}, because another interleaving reaches the same state\n",
                                grouped(counts.left_out), counted(counts.transitions, "transition"));
   if (result.found) {
-    console.out << fmt::format("wrote {} and {}\n{} run {}\n", result.file, diagram_path(result), program_name(),
-                               shell_word(result.file));
+    if (!result.file.empty())
+      console.out << fmt::format("wrote {} and {}\n{} run {}\n", result.file, diagram_path(result), program_name(),
+                                 shell_word(result.file));
     return;
   }
   if (scope.order != explore::Order::walks)
@@ -195,6 +196,7 @@ Json model_check_json(const ModelCheck& result) {
 
 std::string diagram_path(const ModelCheck& result) {
   constexpr std::string_view ending = ".json";
+  if (result.file.empty()) return "";
   return result.file.substr(0, result.file.size() - (result.file.ends_with(ending) ? ending.size() : 0)) + ".svg";
 }
 

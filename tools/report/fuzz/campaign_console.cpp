@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/text.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/report/results/fuzz_summary.hpp"
 
 namespace orrery::tools {
@@ -36,7 +36,7 @@ void CampaignConsole::on_minimizing_progress(std::string_view line) { minimizing
 
 void CampaignConsole::on_end(const campaign::Report& report) {
   CampaignFiles::on_end(report);
-  if (!summary_.empty()) write_whole(summary_, markdown_summary(report));
+  if (!summary_.empty()) write_output(summary_, OutputKind::summary, markdown_summary(report));
 }
 
 }  // namespace orrery::tools

@@ -13,9 +13,9 @@
 #include "sim/search/futures.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/fuzz/in_worker.hpp"
 #include "tools/render/diagrams/default_view.hpp"
@@ -86,7 +86,7 @@ void CampaignFiles::on_saved_at_once(const campaign::Report&, const SavedFailure
 void CampaignFiles::on_saved(const SavedFailure& saved) {
   if (!has_web_page_) {
     const std::optional<std::string> page = web_page();
-    if (page) write_whole(directory_ / web_page_name, *page);
+    if (page) write_output(directory_ / web_page_name, OutputKind::page, *page);
     has_web_page_ = page.has_value();
   }
   if (!campaign::can_be_repeated(saved.group)) return;
@@ -97,7 +97,7 @@ void CampaignFiles::on_saved(const SavedFailure& saved) {
 
 void CampaignFiles::on_end(const campaign::Report& report) {
   if (!directory_.empty())
-    write_whole(directory_ / "junit.xml", campaign::junit_of(report, campaign::time_text(begin_)));
+    write_output(directory_ / "junit.xml", OutputKind::junit, campaign::junit_of(report, campaign::time_text(begin_)));
 }
 
 void CampaignFiles::warn_of(const std::string& file, const std::string& why_not) {
@@ -117,7 +117,7 @@ void CampaignFiles::keep_log(const SavedFailure& saved) {
       static_cast<void>(run_here(plan, spec_of(plan), &log));
     else
       rerun_here(plan, original_spec(saved, plan), {group.digest, group.failure.events}, &log);
-    write_whole(directory_ / name, lines);
+    write_output(directory_ / name, OutputKind::log, lines);
     return {};
   });
   if (answer && answer->death) warn_of(name, answer->death->how);
@@ -162,7 +162,8 @@ std::uint64_t CampaignFiles::explain(const SavedFailure& saved) {
         words.play = fmt::format("{}{}&event={}", web_page_name, web_address(saved.text),
                                  decision->moments[decision->before].event);
       const std::filesystem::path path = directory_ / page;
-      write_whole(path, why_page(small, small.plan.seed, *decision, words, figures_within(path.string())));
+      write_output(path, OutputKind::page,
+                   why_page(small, small.plan.seed, *decision, words, figures_within(path.string())));
     } catch (const BadInput& error) {  // no Graphviz: the explanation is still reported
       said["page"] = "";
       said["why_not"] = error.what();

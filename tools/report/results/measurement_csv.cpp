@@ -10,7 +10,7 @@
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/destination.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -50,7 +50,7 @@ void add_line(std::string& text, const std::vector<std::string>& cells) {
 void check_csv_path(const std::string& path) {
   if (path.ends_with(".json"))
     throw BadInput(fmt::format("--csv {}: expected a file that does not end in .json", path));
-  if (!path.empty()) check_place(path);
+  check_output(path, OutputKind::csv);
 }
 
 std::string csv_of(std::span<const MeasuredRow> rows) {

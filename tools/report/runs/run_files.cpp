@@ -9,6 +9,7 @@
 
 #include "sim/plan/backend.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/outputs.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/report/results/program_log.hpp"
@@ -23,20 +24,20 @@ void check_run_files(const RunFiles::Paths& paths, const std::vector<scenario::S
     static_cast<void>(the_one_run(scenarios, "--diagram needs"));
   if (!paths.trace.empty()) {
     static_cast<void>(the_one_run(scenarios, "--trace needs"));
-    check_place(paths.trace);
+    check_output(paths.trace, OutputKind::trace);
   }
   if (!paths.diagram.empty()) check_diagram_path(paths.diagram);
   if (!paths.history.empty()) {
     if (const System& system = *the_one_run(scenarios, "--history needs").system; system.history.model.empty())
       throw BadInput(fmt::format("--history: the system {} declares no model for its operations", system.name));
-    check_place(paths.history);
+    check_output(paths.history, OutputKind::history);
   }
   if (!paths.log.empty()) {
     if (const System& system = *the_one_run(scenarios, "--log needs").system; !sim::backend_of(system).runs_binaries)
       throw BadInput(fmt::format(
           "--log: the nodes of {} are not unmodified binaries and print nothing; use --trace to see their facts",
           system.name));
-    check_place(paths.log);
+    check_output(paths.log, OutputKind::log);
   }
   if (!paths.pcap.empty()) {
     const scenario::Scenario& scenario = the_one_run(scenarios, "--pcap needs");
@@ -44,11 +45,11 @@ void check_run_files(const RunFiles::Paths& paths, const std::vector<scenario::S
       throw BadInput(
           fmt::format("--pcap: the nodes of {} exchange no TCP or UDP packets; use --trace to see their messages",
                       scenario.system->name));
-    check_place(paths.pcap);
+    check_output(paths.pcap, OutputKind::pcap);
   }
 }
 
-LineSink sink_into(PendingFile& file) {
+LineSink sink_into(OutputFile& file) {
   return [&file](std::string_view line) { file.write(line); };
 }
 
@@ -56,7 +57,7 @@ LineSink sink_into(PendingFile& file) {
 
 void check_diagram_path(const std::string& path) {
   diagrams::check_ending(path);
-  check_place(path);
+  check_output(path, OutputKind::diagram);
 }
 
 RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios, const Overrides& overrides)
@@ -64,19 +65,22 @@ RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios
   check_run_files(paths_, scenarios);
   if (!paths_.history.empty()) {
     outputs_.push_back(history_output([this](std::string_view line) { history_->write(line); }));
-    history_.emplace(paths_.history);
+    history_.emplace(paths_.history, OutputKind::history);
   }
   if (!paths_.diagram.empty()) picture_.emplace(scenarios, DrawingWords{}, overrides);
-  if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap)));
+  if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap, OutputKind::pcap)));
   if (!paths_.trace.empty())
-    outputs_.push_back(std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace))));
+    outputs_.push_back(
+        std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace, OutputKind::trace))));
   if (!paths_.log.empty())
     outputs_.push_back(std::make_unique<LineOutput<ProgramLog>>(
         [this](std::string_view line) { log_file().write(line); }, Delivery::line_by_line));
 }
 
 /// Opens the log on first use, so that a scenario that cannot start does not overwrite an earlier log.
-PendingFile& RunFiles::log_file() { return log_ ? *log_ : log_.emplace(paths_.log, PendingFile::Visible::at_once); }
+OutputFile& RunFiles::log_file() {
+  return log_ ? *log_ : log_.emplace(paths_.log, OutputKind::log, OutputOptions{.mode = WriteMode::live});
+}
 
 Outputs RunFiles::outputs_for(const scenario::Scenario& scenario) {
   Outputs outputs;

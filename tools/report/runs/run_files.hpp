@@ -9,7 +9,7 @@
 
 #include "sim/scenario/load.hpp"
 #include "tools/base/console/console.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/executor.hpp"
 #include "tools/report/runs/pcap_capture.hpp"
 #include "tools/report/runs/picture_runs.hpp"
@@ -43,13 +43,13 @@ class RunFiles {
   void finish(bool all_ran, Console& console);
 
  private:
-  [[nodiscard]] PendingFile& log_file();
+  [[nodiscard]] OutputFile& log_file();
 
   Paths paths_;
-  std::optional<PendingFile> trace_;
-  std::optional<PendingFile> history_;
-  std::optional<PendingFile> log_;
-  std::optional<PendingFile> pcap_;
+  std::optional<OutputFile> trace_;
+  std::optional<OutputFile> history_;
+  std::optional<OutputFile> log_;
+  std::optional<OutputFile> pcap_;
   std::optional<PcapCapture> capture_;
   std::optional<PictureRecorder> picture_;
   std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the capture and the diagram

@@ -22,6 +22,8 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/campaign/earlier.hpp"
 #include "tools/engine/executor/crash_stack.hpp"
 #include "tools/engine/executor/executor.hpp"
@@ -138,13 +140,19 @@ TestRunner::TestRunner(const detail::TestDefinition& test)
     : test_(test),
       system_(detail::system_of(test)),
       directory_(std::filesystem::path(environment_or("ORRERY_OUT", "orrery-out")) / test.id),
+      recorded_(directory_),
       scenario_(directory_ / "scenario.json") {
   detail::require_interposition();
   const std::string text = detail::scenario_of(test);
   const bool is_strict = trace::Json::parse(text)["strict"] == true;
   if (is_strict) system_ = detail::system_of(test, was_abandoned_);
-  std::filesystem::create_directories(directory_);
-  if (read_file(scenario_) != text) write_whole(scenario_, text);
+  begin_command_outputs();
+  create_output_directory(directory_);
+  const std::string earlier = read_file(scenario_).value_or("");
+  // Earlier versions kept no record of their files, but their scenario identifies the directory.
+  if (!recorded_.lists(scenario_) && earlier.contains(fmt::format(R"("kind": "{}")", test.id)))
+    for (const char* name : {"scenario.json", "steps.txt"}) recorded_.adopt(directory_ / name);
+  if (earlier != text) write_output(scenario_, OutputKind::unmarked, text);
   unsimulated_calls_ = std::make_unique<detail::UnsimulatedCalls>(is_strict, plan_in(scenario_).system_setup.stances);
   for (const detail::FrameworkListener& each : detail::framework_listeners())
     if (each.start != nullptr) listeners_.push_back(each.start());
@@ -214,7 +222,10 @@ std::optional<Report> TestRunner::branch(std::uint64_t seed, bool in_process) co
   const BranchedSeed found = branch_from_seed(scenario, seed);
   if (found.evidence.empty()) return std::nullopt;
   const std::string file = directory_ / fmt::format("seed-{}.json", seed);
-  write_whole(file, found.file);
+  if (read_file(file) != found.file) {
+    recorded_.move_aside(file);
+    write_output(file, OutputKind::unmarked, found.file);
+  }
   Report report = replay(plan_in(file), fmt::format("seed {}, branching search", seed), in_process);
   if (report.verdict != Report::Verdict::violated)
     throw Nondeterminism("its steps do not repeat this failure: " + found.evidence);
@@ -226,8 +237,8 @@ std::optional<Report> TestRunner::branch(std::uint64_t seed, bool in_process) co
 Report TestRunner::fuzz(const FuzzLimits& limits) const {
   if (seed_from_environment()) return run(limits.first_seed);
   // Another test with this name may have other code, so its campaign must not be resumed.
-  std::filesystem::remove(directory_ / campaign::journal_name);
-  std::filesystem::remove(directory_ / campaign::report_name);
+  CampaignDirectory(directory_).check();
+  remove_outputs(directory_, {campaign::journal_name, campaign::report_name});
   CampaignFiles files(directory_);
   const campaign::Report campaign = tools::fuzz(fuzz_request(limits), files);
   exit_if(campaign.interrupted);
@@ -300,6 +311,7 @@ Report TestRunner::explore(const ExploreLimits& limits, const std::vector<detail
   const scenario::Scenario scenario = scenario_in(scenario_);
   ModelCheckRequest request = search_request(scenario, limits);
   request.file = directory_ / "counterexample.json";
+  check_output_directory(directory_, files_of_saved_failure("counterexample.json"));
   const auto search = [&](explore::Order order, int percent_of_time) {
     request.limits.order = order;
     request.limits.time = std::chrono::milliseconds(limits.wall_time) * percent_of_time / 100;
@@ -343,7 +355,7 @@ Report TestRunner::counterexample(const ModelCheck& result, const std::string& o
   if (is_minimized) {
     trace::Json saved = trace::Json::parse(read_file(file).value());
     saved["origin"]["strategy"] = "explore";  // see limits_that_found()
-    write_whole(file, formatted(file, saved.dump()));
+    write_output(file, OutputKind::saved_failure, formatted(file, saved.dump()));
   }
   Report report = replay(plan_in(file), origin + (is_minimized ? ", minimized" : ""), is_under_debugger());
   report.passed = false;

@@ -9,6 +9,7 @@
 
 #include "sim/plan/plan.hpp"
 #include "sim/scenario/load.hpp"
+#include "tools/base/output/output_directory.hpp"
 #include "tools/engine/explore/model_check.hpp"
 #include "tools/engine/fuzz/fuzz.hpp"
 #include "tools/sdk/testing/definition.hpp"
@@ -51,6 +52,7 @@ class TestRunner {
   std::shared_ptr<bool> was_abandoned_ = detail::flag_shared_with_children();  // see Property
   System system_;
   std::filesystem::path directory_;
+  OutputDirectory recorded_;  // keeps the failures that earlier calls saved
   std::string scenario_;
   std::unique_ptr<detail::UnsimulatedCalls> unsimulated_calls_;
   std::vector<std::shared_ptr<void>> listeners_;  // see FrameworkListener

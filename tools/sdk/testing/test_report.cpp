@@ -9,7 +9,7 @@
 #include "sim/language/words.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/report/verdict/tally_text.hpp"
 
 namespace orrery::tools {
@@ -79,7 +79,7 @@ std::string steps_section(const EventList& events, const std::filesystem::path& 
   const std::string all = events.text();
   const std::string excerpt = events.excerpt();
   if (excerpt == all) return all.empty() ? "" : "steps:\n" + all;
-  write_whole(file, all);
+  write_output(file, OutputKind::unmarked, all);
   return fmt::format("steps (all are in {}):\n{}", file.string(), excerpt);
 }
 

@@ -9,8 +9,8 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/teach/pages/figures_page.hpp"
 
@@ -25,7 +25,7 @@ struct FiguresOptions {
 int figures_command(Console& console, const FiguresOptions& options) {
   if (std::filesystem::path(options.output).extension() != ".html")
     throw BadInput(fmt::format("{}: expected a name that ends in .html", options.output));
-  PendingFile file(options.output);
+  OutputFile file(options.output, OutputKind::page);
   std::string command = program_name() + " figures";
   for (const std::string& target : options.selection.targets) command += " " + shell_word(target);
   if (!options.selection.keyword.empty()) command += " -k " + shell_word(options.selection.keyword);

@@ -19,6 +19,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/cli.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/teach/labs/grader/grading.hpp"
@@ -137,7 +138,7 @@ int grade_labs(Console& console, const LabOptions& options) {
                                word_of(form), folders.size()));
   if (form == labs::ReportForm::table && !options.output.empty())
     throw BadInput("-o needs --as json, junit, gradescope or classroom");
-  if (!options.output.empty()) check_place(options.output);
+  check_output(options.output, OutputKind::grade_report);
   static_cast<void>(positive_time("--shrink-time", options.shrink_time));
   const bool has_table = form == labs::ReportForm::table || !options.output.empty();
   labs::Grading grading = grading_of(options, folders);
@@ -157,7 +158,7 @@ int grade_labs(Console& console, const LabOptions& options) {
     grades.push_back(*std::move(grade));
   }
   if (!options.output.empty())
-    write_whole(options.output, report_of(grades, form));
+    write_output(options.output, OutputKind::grade_report, report_of(grades, form));
   else if (!has_table)
     console.out << report_of(grades, form);
   const auto has_passed = [](const labs::Grade& grade) {

@@ -220,6 +220,9 @@ class Catalogue {
   std::map<std::string, SitePart> open_folder() {
     folder_.reset();  // releases the lock
     folder_ = std::make_unique<SiteFolder>(wish_.site, name_of_readers(wish_.readers));
+    std::set<std::string> pages{"index.html", "words.html"};
+    for (const Lesson& lesson : content_.lessons) pages.insert(lesson.page);
+    folder_->check_replaceable(pages);
     std::vector<std::string> keys;
     keys.reserve(jobs_.size());
     for (const LessonJob& job : jobs_) keys.push_back(job.key);

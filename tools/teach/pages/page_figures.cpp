@@ -10,7 +10,8 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/failure.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 
 namespace orrery::tools {
@@ -40,8 +41,7 @@ std::optional<std::string> thumbnail_of(const diagrams::Figure& figure) {
 
 fs::path PageFigures::figure_path(const std::string& name, std::string_view ending) const {
   fs::path path = folder_ / "figures" / fmt::format("{}-{}{}", stem_, name, ending);
-  std::error_code failed;
-  fs::create_directories((site_ / path).parent_path(), failed);
+  create_output_directory((site_ / path).parent_path());
   return path;
 }
 
@@ -57,7 +57,7 @@ std::string PageFigures::draw(const std::string& dot, const std::string& alt, co
       figure.dot = dot;
       figure.alt = alt;
       const std::string picture = diagrams::drawn(figure, place);
-      write_whole(place, is_svg ? light_svg(picture, words) : picture);
+      write_output(place, OutputKind::any, is_svg ? light_svg(picture, words) : picture);
     }
   } catch (const diagrams::RefusedDiagram& refused) {
     undrawn_.push_back(fmt::format("{}: {}", path.generic_string(), refused.reason()));
@@ -72,7 +72,8 @@ std::string PageFigures::draw(const std::string& dot, const std::string& alt, co
 bool PageFigures::finish() {
   try {
     const std::vector<std::string> svgs = diagrams::drawn_together(waiting_);
-    for (std::size_t i = 0; i < svgs.size(); ++i) write_whole(waiting_[i].path, light_svg(svgs[i], hover_words_[i]));
+    for (std::size_t i = 0; i < svgs.size(); ++i)
+      write_output(waiting_[i].path, OutputKind::any, light_svg(svgs[i], hover_words_[i]));
   } catch (const diagrams::RefusedDiagram&) {
     return false;
   } catch (const diagrams::RenderError& error) {
@@ -101,9 +102,8 @@ std::string PageFigures::place_thumbnail(const diagrams::Figure& figure) {
 
 std::string PageFigures::place_page(const std::string& name, const std::string& html) {
   std::string file = fmt::format("{}-{}.html", stem_, name);
-  std::error_code failed;
-  fs::create_directories(site_ / folder_, failed);
-  write_whole((site_ / folder_ / file).string(), html);
+  create_output_directory(site_ / folder_);
+  write_output(site_ / folder_ / file, OutputKind::any, html);
   files_.push_back((folder_ / file).generic_string());
   return file;
 }

@@ -1,8 +1,10 @@
-// The journal file marks a directory as a site. It has a header sentence and one line for each finished part. Unchanged
-// files are hard-linked between the old and the new directory, so nothing is copied.
+// The journal file marks a directory as a site. It has a header sentence a line for its audience, one for its pages,
+// and one for each finished part. Unchanged files are hard-linked between the old and the new directory, so nothing is
+// copied.
 #include "tools/teach/pages/site_folder.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <sstream>
 #include <system_error>
@@ -11,11 +13,12 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/file.h>
-#include <unistd.h>
 
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -25,7 +28,7 @@ using trace::Json;
 
 constexpr std::string_view kJournalName = "orrery-catalogue";
 constexpr std::string_view kJournalHead =
-    "This directory was created by `orrery catalogue`, which may replace everything in it.\n";
+    "This directory was created by `orrery catalogue`, which replaces only the files that are listed here.\n";
 
 std::string line_of_part(const SitePart& part) {
   return trace::line_of({{"key", part.key}, {"files", part.files}, {"words", part.words}}) + "\n";
@@ -51,22 +54,35 @@ std::map<std::string, SitePart> parts_of_journal(const fs::path& folder) {
   return parts;
 }
 
-/// The audience of the existing site, or an empty string if its journal does not record one.
-std::string readers_of_journal(const fs::path& folder) {
+/// The value of the journal's line with this key, or null.
+Json entry_of_journal(const fs::path& folder, const char* key) {
   std::istringstream lines(read_file(folder / kJournalName).value_or(""));
   for (std::string line; std::getline(lines, line);)
-    if (const Json json = Json::parse(line, nullptr, false); json.is_object() && json.contains("readers"))
-      return json.at("readers").get<std::string>();
-  return "";
+    if (const Json json = Json::parse(line, nullptr, false); json.is_object() && json.contains(key))
+      return json.at(key);
+  return {};
+}
+
+/// The files that the journal lists. Earlier versions listed no pages, so those among `wanted` are known by their kind.
+std::set<std::string> files_of_site(const fs::path& folder, const std::set<std::string>& wanted) {
+  std::set<std::string> files;
+  if (const Json pages = entry_of_journal(folder, "pages"); pages.is_array()) {
+    pages.get_to(files);
+  } else {
+    for (const std::string& name : wanted)
+      if (is_of_kind(folder / name, OutputKind::page)) files.insert(name);
+  }
+  for (const auto& [key, part] : parts_of_journal(folder)) files.insert(part.files.begin(), part.files.end());
+  return files;
 }
 
 /// Refuses to replace a site for another audience, which could expose the answers or remove them.
 void refuse_others(const fs::path& folder, std::string_view readers) {
-  const std::string there = readers_of_journal(folder);
-  if (!there.empty() && there != readers)
+  const Json there = entry_of_journal(folder, "readers");
+  if (there.is_string() && there.get<std::string>() != readers)
     throw BadInput(fmt::format(
         "{}: this directory contains a site for {}, which a site for {} would overwrite; choose another directory",
-        folder.string(), there, readers));
+        folder.string(), there.get<std::string>(), readers));
 }
 
 bool stands_there(const fs::path& path) {
@@ -74,15 +90,10 @@ bool stands_there(const fs::path& path) {
   return fs::exists(fs::symlink_status(path, failed));
 }
 
-/// A site can take the place of an empty directory, unless the process is working in it.
-bool is_replaceable_empty_directory(const fs::path& path) {
-  std::error_code failed;
-  return fs::is_directory(fs::symlink_status(path, failed)) && fs::is_empty(path, failed) &&
-         !fs::equivalent(path, ".", failed);
-}
-
 void refuse_foreign(const fs::path& folder) {
-  if (stands_there(folder) && !stands_there(folder / kJournalName))
+  std::error_code failed;
+  const bool is_empty = fs::is_directory(folder, failed) && fs::is_empty(folder, failed);
+  if (stands_there(folder) && !is_empty && !stands_there(folder / kJournalName))
     throw BadInput(
         fmt::format("{}: not created by `orrery catalogue`, so it will not be overwritten; choose a new directory",
                     folder.string()));
@@ -91,44 +102,43 @@ void refuse_foreign(const fs::path& folder) {
 }  // namespace
 
 SiteFolder::SiteFolder(const std::string& site, std::string_view readers)
-    : place_((fs::path(site) / "").parent_path()),
-      making_(place_.string() + ".part"),
-      old_(making_.string() + ".old"),
-      readers_(readers) {
-  if (!is_replaceable_empty_directory(place_)) refuse_foreign(place_);
+    : place_((fs::path(site) / "").parent_path()), making_(place_.string() + ".part"), readers_(readers) {
+  refuse_foreign(place_);
   refuse_others(place_, readers);
   refuse_foreign(making_);
-  std::error_code failed;
-  // An earlier build was interrupted between the two steps of finish().
-  if (!stands_there(place_) && stands_there(old_ / kJournalName)) fs::rename(old_, place_, failed);
-  const bool is_new = !stands_there(making_);
-  fs::create_directories(making_, failed);
-  if (failed) throw BadInput(fmt::format("{}: cannot be written", making_.string()));
+  check_output_directory(place_);
+  create_output_directory(making_);
   lock();
-  if (is_new) write_journal({});
+  if (!stands_there(making_ / kJournalName))
+    write_output(making_ / kJournalName, OutputKind::any, journal_text({}, {}));
 }
 
+// SITE.part is a temporary directory, which also holds the unlisted files of parts that were never finished.
 SiteFolder::~SiteFolder() {
-  if (!finished_ && parts_.empty()) {
-    std::error_code ignored;
-    fs::remove_all(making_, ignored);
-  }
-  if (lock_ >= 0) close(lock_);
+  std::error_code ignored;
+  if (finished_ || parts_.empty()) fs::remove_all(making_, ignored);
 }
 
 // Locks the directory itself, so that no lock file is left behind.
 void SiteFolder::lock() {
-  lock_ = open(making_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (lock_ >= 0 && flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
-  if (lock_ >= 0) close(lock_);
-  throw BadInput(fmt::format("{}: another `orrery catalogue` is already building this site", place_.string()));
+  lock_ = Descriptor(open(making_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (!lock_ || flock(lock_.number(), LOCK_EX | LOCK_NB) != 0)
+    throw BadInput(fmt::format("{}: another `orrery catalogue` is already building this site", place_.string()));
+}
+
+void SiteFolder::check_replaceable(const std::set<std::string>& names) const {
+  const std::set<std::string> own = files_of_site(place_, names);
+  for (const std::string& name : names)
+    if (!own.contains(name) && stands_there(place_ / name))
+      throw BadInput(fmt::format("{}: not created by `orrery catalogue`, so it will not be overwritten; move it away",
+                                 (place_ / name).string()));
 }
 
 bool SiteFolder::link(const std::string& name) const {
   std::error_code failed;
   const fs::path to = making_ / name;
-  fs::create_directories(to.parent_path(), failed);
-  fs::remove(to, failed);
+  remove_outputs(making_, {name});
+  create_output_directory(to.parent_path());
   fs::create_hard_link(place_ / name, to, failed);
   if (failed) fs::copy_file(place_ / name, to, failed);  // some file systems have no links
   return !failed;
@@ -151,22 +161,21 @@ std::map<std::string, SitePart> SiteFolder::take_over(const std::vector<std::str
     const auto before = old.find(key);
     if (before != old.end() && take_files(before->second, false)) parts_.insert(*before);
   }
-  write_journal(parts_);
+  write_output(making_ / kJournalName, OutputKind::any, journal_text(parts_, {}));
+  journal_.emplace(making_ / kJournalName, OutputKind::any, OutputOptions{.mode = WriteMode::append});
   return parts_;
 }
 
-void SiteFolder::write_journal(const Parts& parts) {
-  journal_.close();
-  PendingFile file(making_ / kJournalName);
-  file.write(kJournalHead);
-  file.write(trace::line_of({{"readers", readers_}}) + "\n");
-  for (const auto& [key, part] : parts) file.write(line_of_part(part));
-  file.commit();
-  journal_.open(making_ / kJournalName, std::ios::binary | std::ios::app);
+std::string SiteFolder::journal_text(const Parts& parts, const std::set<std::string>& pages) const {
+  std::string text = fmt::format("{}{}\n{}\n", kJournalHead, trace::line_of({{"readers", readers_}}),
+                                 trace::line_of({{"pages", pages}}));
+  for (const auto& [key, part] : parts) text += line_of_part(part);
+  return text;
 }
 
 void SiteFolder::add(const SitePart& part) {
-  journal_ << line_of_part(part) << std::flush;
+  journal_.value().write(line_of_part(part));
+  journal_->commit();
   parts_[part.key] = part;
 }
 
@@ -174,44 +183,26 @@ void SiteFolder::write(const std::string& name, std::string_view text) {
   pages_.insert(name);
   const std::optional<std::string> before = read_file(place_ / name);
   if (before && *before == text && link(name)) return;
-  std::error_code failed;
-  fs::create_directories((making_ / name).parent_path(), failed);
-  PendingFile file(making_ / name);
-  file.write(text);
-  file.commit();
-}
-
-void SiteFolder::sweep() const {
-  std::set<std::string> wanted = pages_;
-  wanted.emplace(kJournalName);
-  for (const auto& [key, part] : parts_) wanted.insert(part.files.begin(), part.files.end());
-  std::vector<fs::path> unwanted;
-  for (const auto& entry : fs::recursive_directory_iterator(making_))
-    if (!entry.is_directory() && !wanted.contains(entry.path().lexically_relative(making_).generic_string()))
-      unwanted.push_back(entry.path());
-  std::error_code ignored;
-  for (const fs::path& path : unwanted) fs::remove(path, ignored);
-  // Directories that end up empty, innermost first.
-  std::vector<fs::path> folders;
-  for (const auto& entry : fs::recursive_directory_iterator(making_))
-    if (entry.is_directory()) folders.push_back(entry.path());
-  for (auto folder = folders.rbegin(); folder != folders.rend(); ++folder)
-    if (fs::is_empty(*folder, ignored)) fs::remove(*folder, ignored);
+  create_output_directory((making_ / name).parent_path());
+  write_output(making_ / name, OutputKind::any, text);
 }
 
 void SiteFolder::finish() {
-  write_journal(parts_);
-  sweep();
-  journal_.close();
-  std::error_code failed;
-  if (stands_there(old_ / kJournalName)) fs::remove_all(old_, failed);
-  failed.clear();
-  // Only a site is moved aside. The second rename replaces an empty directory, and fails if that has gained files.
-  if (stands_there(place_ / kJournalName)) fs::rename(place_, old_, failed);
-  if (!failed) fs::rename(making_, place_, failed);
-  if (failed) throw BadInput(fmt::format("{}: {}", place_.string(), failed.message()));
+  std::set<std::string> wanted = pages_;
+  for (const auto& [key, part] : parts_) wanted.insert(part.files.begin(), part.files.end());
+  check_replaceable(wanted);
+  std::set<std::string> own = files_of_site(place_, wanted);
+  std::vector<std::string> outdated;
+  std::ranges::set_difference(own, wanted, std::back_inserter(outdated));
+  // While files move, the journal lists those of both sites, and offers no part for reuse.
+  own.insert(wanted.begin(), wanted.end());
+  create_output_directory(place_);
+  write_output(place_ / kJournalName, OutputKind::any, journal_text({}, own));
+  for (const auto& [key, part] : parts_) move_outputs(making_, place_, part.files);
+  move_outputs(making_, place_, {pages_.begin(), pages_.end()});
+  remove_outputs(place_, outdated);
+  write_output(place_ / kJournalName, OutputKind::any, journal_text(parts_, pages_));
   finished_ = true;
-  fs::remove_all(old_, failed);
 }
 
 }  // namespace orrery::tools

@@ -1,14 +1,17 @@
-// A site that is being built. It is written to SITE.part, which replaces SITE when it is complete. Until then the old
-// site stays readable. Finished parts are kept, so an interrupted build can resume.
+// A site that is being built. It is written to SITE.part, and its files move to SITE when it is complete. Until then
+// the old site stays readable. Finished parts are kept, so an interrupted build can resume. In SITE, only the files
+// that its journal lists are replaced or removed.
 #pragma once
 
 #include <filesystem>
-#include <fstream>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools {
 
@@ -32,13 +35,15 @@ class SiteFolder {
   /// Where files are written until finish().
   [[nodiscard]] const std::filesystem::path& path() const { return making_; }
 
+  /// Throws BadInput if one of these files of the new site would replace a file of the user's.
+  void check_replaceable(const std::set<std::string>& names) const;
   /// Declares the parts of the site. Returns those that were built before, by key; their files are already in place.
   std::map<std::string, SitePart> take_over(const std::vector<std::string>& keys);
   /// Records a finished part immediately, so that it is kept even if this process dies.
   void add(const SitePart& part);
   /// Writes a page. If its contents are unchanged, the existing file is kept.
   void write(const std::string& name, std::string_view text);
-  /// Replaces the old site with the new one, and drops files that are neither pages nor in any part.
+  /// Moves the pages and the files of the parts into the site, and removes the other files of the old site.
   void finish();
 
  private:
@@ -48,15 +53,14 @@ class SiteFolder {
   /// Links a file of the existing site into the new one.
   [[nodiscard]] bool link(const std::string& name) const;
   [[nodiscard]] bool take_files(const SitePart& part, bool is_in_place);
-  void write_journal(const Parts& parts);
-  void sweep() const;
+  [[nodiscard]] std::string journal_text(const Parts& parts, const std::set<std::string>& pages) const;
 
-  std::filesystem::path place_, making_, old_;
+  std::filesystem::path place_, making_;
   std::string readers_;
-  int lock_ = -1;
+  Descriptor lock_;
   Parts parts_;
   std::set<std::string> pages_;
-  std::ofstream journal_;
+  std::optional<OutputFile> journal_;
   bool finished_ = false;
 };
 

@@ -15,6 +15,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools::targets_test {
 namespace {
@@ -114,17 +115,17 @@ TEST_CASE("a file is written whole or not at all") {
   const Folder folder;
   folder.write("t.jsonl", "old");
   {
-    PendingFile file(folder.at("t.jsonl"));
+    OutputFile file(folder.at("t.jsonl"), OutputKind::any);
     file.write("half");
   }
   CHECK(read_file(folder.at("t.jsonl")) == "old");
   CHECK(folder.files() == 1);
-  PendingFile file(folder.at("t.jsonl"));
+  OutputFile file(folder.at("t.jsonl"), OutputKind::any);
   file.write("new");
   file.commit();
   CHECK(read_file(folder.at("t.jsonl")) == "new");
   CHECK(folder.files() == 1);
-  CHECK_THROWS_AS(PendingFile(folder.at("no/such/folder/t.jsonl")), BadInput);
+  CHECK_THROWS_AS(OutputFile(folder.at("no/such/folder/t.jsonl"), OutputKind::trace), BadInput);
   CHECK_FALSE(read_file(folder.str()).has_value());
 }
 

@@ -10,6 +10,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -20,7 +21,7 @@ constexpr const char* stale_votes = R"({"name": "cut off", "duration": "1500ms",
     "check": ["raft.elected_by_quorum", "raft.two_leaders"]})";
 
 struct ExploringCampaign {
-  explicit ExploringCampaign(const std::string& scenario) { write_whole(file, scenario); }
+  explicit ExploringCampaign(const std::string& scenario) { write_output(file, OutputKind::any, scenario); }
   [[nodiscard]] Ran fuzz(std::vector<std::string> words) const {
     words.insert(words.begin(), {"fuzz", file, "--seeds", "1..4"});
     return orrery(words);
@@ -71,8 +72,8 @@ TEST_CASE("exploration is the same for any processes and shards, and is reported
   std::vector<std::string> merge{"merge", "--json"};
   for (const int shard : {1, 2}) {
     merge.push_back(campaign.folder.at(fmt::format("{}.json", shard)));
-    write_whole(
-        merge.back(),
+    write_output(
+        merge.back(), OutputKind::campaign_report,
         campaign.fuzz({"--explore", "2000", "--jobs", "1", "--shard", fmt::format("{}/2", shard), "--json"}).out);
   }
   CHECK(untimed_report(orrery(merge)) == whole);

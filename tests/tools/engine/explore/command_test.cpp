@@ -298,7 +298,7 @@ TEST_CASE("input that cannot be explored is rejected with what was expected") {
            {{"--ops", "1"}, "no workload"},
            {{"--order", "walks", "--keep", "kept"}, "random walks store no states"},
            {{"--memory", "much"}, "expected a size"},
-           {{"--keep", "README.md"}, "is not a saved search"}}) {
+           {{"--keep", "README.md"}, "expected a new file, or a saved search"}}) {
     const std::string err = refusal(words);
     INFO(err);
     CHECK(err.find(said) != std::string::npos);

@@ -13,7 +13,7 @@ using Lines = std::vector<std::string>;
 
 TEST_CASE("a step that is a power failure says so") {
   const Folder folder;
-  write_whole(folder.at("small.json"), R"({"steps": [{"crash": "n1"}, {"crash": "n2", "lose": "nothing"}]})");
+  folder.write("small.json", R"({"steps": [{"crash": "n1"}, {"crash": "n2", "lose": "nothing"}]})");
   CHECK(saved_steps(folder.at("small.json")) == Lines{"crash n1 (power failure)", "crash n2, lose nothing"});
 }
 

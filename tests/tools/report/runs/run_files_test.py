@@ -85,9 +85,10 @@ class RunFilesTest(unittest.TestCase):
 
     def test_bad_input_leaves_an_earlier_log_alone(self):
         self.write_scenario("sleep 5", leader="(")
-        self.log.write_text("earlier")
+        earlier = "   0.000000 n1       | earlier\n"
+        self.log.write_text(earlier)
         self.assertEqual(self.run_scenario("--log", self.log).returncode, BAD_INPUT)
-        self.assertEqual(self.log.read_text(), "earlier")
+        self.assertEqual(self.log.read_text(), earlier)
 
     def test_a_pattern_matches_late_in_a_long_line(self):
         self.write_scenario("printf '%5000s became leader at term 7\\n' x; sleep 5", leader=r"leader at term (\d+)")

@@ -1,4 +1,7 @@
 // A failure is minimized to single events with their random choices, within the faults that its test allows.
+#include <algorithm>
+#include <filesystem>
+
 #include "sim/scenario/load.hpp"
 #include "tests/support/tiers.hpp"
 #include "tests/tools/sdk/testing/support.hpp"
@@ -30,6 +33,33 @@ TEST_CASE_FIXTURE(Fixture, "a reliable node with random choices gets a list of s
   INFO(saved.dump());
   CHECK(saved.at("origin").at("events").at("after").get<int>() <= 6);
   CHECK(saved.at("steps").back().at("picks") == Json::parse(R"({"random": [2]})"));
+}
+
+/// Its property is violated after `wait`.
+Test late_test(Duration wait) {
+  Test test("late");
+  return test.always("never", is_zero).node("clock", [wait](Node& node) -> Task<> {
+    co_await node.sleep(wait);
+    node.observe(Seen{static_cast<int>(wait / 1ms)});
+  });
+}
+
+TEST_CASE_FIXTURE(Fixture, "a later failure with the same name keeps the earlier one") {
+  const auto is_kept = [&](const std::string& text) {
+    return std::ranges::any_of(std::filesystem::recursive_directory_iterator(folder.at("late/.earlier")),
+                               [&](const auto& entry) { return tools::read_file(entry.path()) == text; });
+  };
+  for (const bool explores : {false, true}) {
+    CAPTURE(explores);
+    const auto save_failure = [&](Duration wait) {
+      return (explores ? late_test(wait).explore() : late_test(wait).fuzz({.seeds = 1})).file;
+    };
+    const std::string file = save_failure(10ms);
+    const std::string first = tools::read_file(file).value();
+    REQUIRE(save_failure(20ms) == file);
+    REQUIRE(tools::read_file(file) != first);
+    CHECK(is_kept(first));
+  }
 }
 
 /// The holder gives up its lease after 100 ms. The granter assumes so after `wait`.

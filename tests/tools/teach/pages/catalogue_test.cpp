@@ -228,10 +228,12 @@ TEST_CASE("a catalog is complete, works offline and is reproducible") {
 
   CHECK(orrery({"catalogue", folder.at("lessons"), "-o", folder.at("again"), "--jobs", "1"}).status == 1);
   CHECK(contents_of(folder.at("again")) == files);
-  // Its own folder is replaced, and nothing stays of what is no longer there.
-  std::ofstream(folder.at("site/figures/old.svg")) << "old";
+  // A rebuild gives the same files, and keeps one that it did not write.
+  std::ofstream(folder.at("site/figures/own.svg")) << "own";
   CHECK(orrery({"catalogue", folder.at("lessons"), "-o", site}).status == 1);
-  CHECK(contents_of(site) == files);
+  auto rebuilt = contents_of(site);
+  CHECK(rebuilt.erase("figures/own.svg") == 1);
+  CHECK(rebuilt == files);
 }
 
 TEST_CASE("a lesson's own view is expanded and everything else is collapsed") {

@@ -13,7 +13,7 @@
 #include "tools/base/console/encodings.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/subprocess.hpp"
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/render/diagrams/output/combine.hpp"
 #include "tools/render/diagrams/output/embedded_graphviz.hpp"
 
@@ -27,9 +27,7 @@ constexpr double kStackedBitmapHeightMax = 8192;
 
 void write_text(const std::string& path, const std::string& text) {
   try {
-    tools::PendingFile file(path);
-    file.write(text);
-    file.commit();
+    tools::write_output(path, tools::OutputKind::diagram, text);
   } catch (const tools::BadInput& error) {
     throw RenderError(error.what());
   }

@@ -2,6 +2,7 @@
 #include "tools/teach/labs/grader/grading.hpp"
 
 #include <algorithm>
+#include <array>
 #include <ostream>
 #include <string_view>
 #include <utility>
@@ -15,9 +16,11 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/needed_programs.hpp"
+#include "tools/base/output/directories.hpp"
+#include "tools/base/output/output_directory.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/supervision.hpp"
 #include "tools/intercept/linux/sandbox/confinement.hpp"
 #include "tools/intercept/linux/scheduler/program.hpp"
@@ -131,20 +134,33 @@ void try_machine() {
   }
 }
 
+constexpr std::array explanation_files{"run.json", "run.log", "run.svg", "small.json", "small.log", "small.svg"};
+
+void clear_earlier_explanation(const fs::path& folder) try {
+  tools::OutputDirectory directory(folder);
+  // Earlier versions kept no record of their files, but their log identifies the directory.
+  if (!directory.lists(folder / "run.json") && is_of_kind(folder / "run.log", tools::OutputKind::log))
+    for (const char* name : explanation_files) directory.adopt(folder / name);
+  directory.clear();
+  tools::remove_empty_directory(folder);
+} catch (const BadInput&) {  // a read-only directory
+}
+
 /// A submission in a read-only directory still gets its grade.
 std::vector<std::string> explanation_of(const Task& task, const Failure& failure, const Grading& grading) {
   const fs::path folder = fs::path(results) / task.stage.name;
   std::error_code failed;
-  fs::create_directories(folder, failed);
+  const tools::OutputDirectory recorded(folder);
   try {
-    tools::write_whole(folder / "run.json", scenario_of_run(task.tests, failure.seed));
+    tools::create_output_directory(folder);
+    tools::write_output(folder / "run.json", tools::OutputKind::unmarked, scenario_of_run(task.tests, failure.seed));
   } catch (const BadInput&) {
     return {};
   }
   grading.explain(folder, failure);
   std::vector<std::string> files;
-  for (const char* name : {"run.json", "run.log", "run.svg", "small.json", "small.log", "small.svg"})
-    if (fs::exists(folder / name, failed)) files.push_back((folder / name).string());
+  for (const char* name : explanation_files)
+    if (recorded.lists(folder / name) && fs::exists(folder / name, failed)) files.push_back((folder / name).string());
   return files;
 }
 
@@ -164,9 +180,8 @@ void work_on(const fs::path& submission, const Recipe& recipe, const std::vector
   if (!refused.empty()) fs::current_path(submission);
   try_machine();
   put(room_piece, refused);
-  std::error_code kept;
   for (const Task& task : tasks)
-    if (grading.explain) fs::remove_all(fs::path(results) / task.stage.name, kept);  // of an earlier grading
+    if (grading.explain) clear_earlier_explanation(fs::path(results) / task.stage.name);
   if (const std::string trouble = recipe.build.empty() ? "" : programs::run_build(recipe.build, refused.empty());
       !trouble.empty())
     return put(trouble_piece, trouble);

@@ -30,7 +30,7 @@ UNITS = {
     **{name: ("-Os", [f"algorithms/{name}"])
        for name in ["cluster", "echo", "failover", "guest", "keyspace", "locking", "membership"]},
     "trace": ("-Os", ["sim/trace"]),
-    "base": ("-Oz", ["sim/scenario", *below("tools/base", "console input")]),
+    "base": ("-Oz", ["sim/scenario", *below("tools/base", "console input output")]),
     "render": ("-Oz", ["tools/render"]),
     "engine": ("-Oz", below("tools/engine", "executor verdict campaign run replay shrink/act_steps")),
     "cli": ("-Oz", ["algorithms/catalog", *below("tools/report", "verdict results runs"),
