@@ -140,12 +140,12 @@ int run_or_build(std::vector<std::string> words, Console& console, const OnMissi
   }
 }
 
-/// Why a stream failed. Writes one more character to get errno.
-std::string why_not_written(std::ostream& out) {
+/// The errno with which a stream failed, or 0. Writes one more character to get it.
+int write_error_of(std::ostream& out) {
   out.clear();
   errno = 0;
   out.put('\n').flush();
-  return errno == 0 ? "" : ": " + std::generic_category().message(errno);
+  return errno;
 }
 
 }  // namespace
@@ -161,7 +161,9 @@ int run_program(std::vector<std::string> arguments, Console& console, const OnMi
     const int status = run_or_build(std::move(arguments), console, on_missing);
     console.out.flush();
     if (console.out) return status;
-    complain("cannot write to standard output" + why_not_written(console.out));
+    const int error = write_error_of(console.out);
+    if (error == EPIPE) return status;  // the reader has seen enough
+    complain("cannot write to standard output" + (error == 0 ? "" : ": " + std::generic_category().message(error)));
     return bad_input;
   } catch (const BadInput& error) {
     complain(error.what());

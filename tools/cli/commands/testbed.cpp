@@ -1,6 +1,7 @@
 // Process setup for all commands. Only this file touches the standard streams, the terminal and the allocator's
 // settings.
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
@@ -35,6 +36,18 @@ void keep_freed_memory() {
 #endif
 }
 
+/// Makes a write to a closed pipe fail with EPIPE, so that `orrery ... | head` still writes its reports and exits with
+/// its verdict. Child processes, which run the code under test, get SIGPIPE as usual.
+void survive_closed_pipes() {
+  static pid_t command_process = 0;
+  command_process = getpid();
+  std::signal(SIGPIPE, [](int number) {
+    if (getpid() == command_process) return;
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+  });
+}
+
 /// Lets a scenario find this executable in PATH, wherever it is installed.
 void add_own_folder_to_path() {
   std::error_code unknown;
@@ -50,6 +63,7 @@ int main(int argc, char** argv, std::vector<const System*> systems, const Progra
   keep_freed_memory();
   add_own_folder_to_path();
   tools::end_as_first_process();
+  survive_closed_pipes();
   std::ios::sync_with_stdio(false);
   tools::Console console{std::cin, std::cout, std::cerr, std::move(systems)};
   console.open_pack = tools::open_pack;
