@@ -316,3 +316,5 @@ test('manual', python, args: [files('system/manual_test.py'), orrery], suite: 'u
 test('manual site', python, args: [files('system/manual_site_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('generated reference', python, args: [files('../tools/dev/reference.py'), orrery, '--check'], suite: ['unit', 'quick'],
   timeout: test_time)
+
+test('outputs', python, args: [files('tools/base/output/outputs_test.py'), orrery], suite: 'unit', timeout: test_time)
