@@ -1,6 +1,7 @@
 # tools/dev/layout_rules.py says which of these directories may include which.
 subdir('base/console')
 subdir('base/input')
+subdir('base/output')
 subdir('base/scaffold')
 subdir('render/traffic')
 subdir('render/events')
@@ -69,8 +70,8 @@ libraries = {
   'bench': {'level': warm, 'sources': [bench_sources, bench_command_sources]},
   'node': {'level': warm, 'sources': [node_sources, property_sources]},
   'base': {'level': cool, 'args': ['-DORRERY_VERSION="' + meson.project_version() + '"', '-DORRERY_DATA="' + data_folder + '"'],
-    'sources': [scenario_sources, console_sources, input_sources, scaffold_sources, embedded_source, pcap_sources, events_sources,
-      html_sources]},
+    'sources': [scenario_sources, console_sources, input_sources, output_sources, scaffold_sources, embedded_source,
+      pcap_sources, events_sources, html_sources]},
   'engine': {'level': cool, 'uses': own_systems,
     'sources': [executor_sources, verdict_sources, campaign_sources, run_scenario_sources, shrink_sources, replay_sources,
       fuzz_sources, verdict_report_sources, reports_sources, runs_sources, fuzz_report_sources, catalog_sources, templates_sources,

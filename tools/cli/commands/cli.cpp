@@ -24,6 +24,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 
 namespace orrery::tools {
@@ -138,12 +139,12 @@ int run_or_build(std::vector<std::string> words, Console& console, const OnMissi
   }
 }
 
-/// Why a stream failed. Writes one more character to get errno.
-std::string why_not_written(std::ostream& out) {
+/// The errno with which a stream failed, or 0. Writes one more character to get it.
+int write_error_of(std::ostream& out) {
   out.clear();
   errno = 0;
   out.put('\n').flush();
-  return errno == 0 ? "" : ": " + std::generic_category().message(errno);
+  return errno;
 }
 
 }  // namespace
@@ -154,11 +155,14 @@ int run_program(std::vector<std::string> arguments, Console& console, const OnMi
     for (const std::string_view line : sim::parts_of(text, '\n')) console.err << visible(line) << '\n';
   };
   sim::whereabouts->doing = sim::Whereabouts::Doing::nothing;
+  begin_command_outputs();
   try {
     const int status = run_or_build(std::move(arguments), console, on_missing);
     console.out.flush();
     if (console.out) return status;
-    complain("cannot write to standard output" + why_not_written(console.out));
+    const int error = write_error_of(console.out);
+    if (error == EPIPE) return status;  // the reader has seen enough
+    complain("cannot write to standard output" + (error == 0 ? "" : ": " + std::generic_category().message(error)));
     return bad_input;
   } catch (const BadInput& error) {
     complain(error.what());

@@ -19,10 +19,10 @@
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/engine/executor/crash_stack.hpp"
@@ -229,7 +229,7 @@ int run_command(Console& console, RunOptions options) {
   RunFiles files(options.files, scenarios, options.selection.overrides, console);
   const auto aids = outputs_of(options.aids, scenarios, options.verify || files.may_repeat_runs(), options.json);
   const InterruptWatch watch;
-  if (!options.junit.empty()) check_place(options.junit);
+  check_output(options.junit, OutputKind::junit);
   check_csv_path(options.csv);
   campaign::Report junit;
   junit.build = build_name();
@@ -237,8 +237,8 @@ int run_command(Console& console, RunOptions options) {
   const std::vector<Reported> results = run_all(console, options, scenarios, {files, junit, aids});
   for (const Reported& each : results) junit.wall_ns += each.result.wall_ns;
   junit.interrupted = InterruptWatch::interrupted();
-  if (!options.junit.empty()) write_whole(options.junit, campaign::junit_of(junit, when));
-  if (!options.csv.empty()) write_whole(options.csv, csv_of(rows_of(results)));
+  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, campaign::junit_of(junit, when));
+  if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(results)));
   const bool cut_short = InterruptWatch::interrupted();
   if (!cut_short) files.finish(results.size() == scenarios.size(), console);
   if (options.json)

@@ -307,7 +307,13 @@ Shrunk shrink(const ShrinkRequest& request) {
   };
   ProcessPair pair(limits);
   const ProcessPair::Answer answer = pair.play([&] { return encode_shrunk(shrink_within(request, pair)); });
-  if (answer.death.empty()) return decode_shrunk(answer.text);
+  if (answer.death.empty()) {
+    Shrunk report = decode_shrunk(answer.text);
+    // The child process cannot tell an interrupt from the end of its time.
+    if (report.why == too_short && request.interrupted != nullptr && request.interrupted())
+      report.why = "it was interrupted";
+    return report;
+  }
   Shrunk report;
   report.seed = request.seed;
   report.outcome = Shrunk::Outcome::not_shrunk;

@@ -6,15 +6,16 @@
 #include <set>
 
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
+#include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/host.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/cli/commands/extensions.hpp"
@@ -150,7 +151,7 @@ void print_pack(const PackListing& listing, const std::string& path, Console& co
     console.out << fmt::format("the whole image {} ({}), which was not searched for secrets\n", visible(source),
                                digest);
   console.out << fmt::format("wrote {} ({} bytes)\n{} run {}\n", visible(path),
-                             grouped(std::filesystem::file_size(path)), program_name(), shell_word(path));
+                             grouped(std::filesystem::file_size(path)), program_name(), shell_path(path));
 }
 
 bool replays_from_pack(const std::string& path, const sim::RunResult& packed, Console& console) {
@@ -165,7 +166,7 @@ void check_without_private_files(const PackContents& contents, const PackListing
                                  Console& console) {
   programs::Folders trial(std::filesystem::temp_directory_path());
   const std::string path = trial.create() / "trial.pack";
-  write_pack(path, contents);
+  write_pack(path, contents, {});
   try {
     if (replays_from_pack(path, packed, console) || InterruptWatch::interrupted()) return;
   } catch (const BadInput&) {  // such as a program that cannot be executed
@@ -177,17 +178,6 @@ void check_without_private_files(const PackContents& contents, const PackListing
                  files);
 }
 
-/// A pack with secrets is as private as they are.
-void write_screened_pack(const std::string& path, const PackContents& contents, const PackListing& listing) {
-  using std::filesystem::perms;
-  if (listing.secrets.empty()) return write_pack(path, contents);
-  if (std::error_code failed; std::filesystem::is_regular_file(path, failed))  // it would pass its permissions on
-    std::filesystem::permissions(path, perms::owner_read | perms::owner_write);
-  const mode_t usual = umask(S_IRWXG | S_IRWXO);
-  write_pack(path, contents);
-  umask(usual);
-}
-
 int pack_command(Console& console, const PackOptions& options) {
   const std::vector<scenario::Scenario> scenarios = load_all(options.selection, console);
   const std::string& file = the_one_run_of_binaries(scenarios, "pack").file;
@@ -196,7 +186,7 @@ int pack_command(Console& console, const PackOptions& options) {
                                ? std::filesystem::path(file == "-" ? "failure" : file).stem().string() + ".pack"
                                : options.output;
   if (!is_pack(path)) throw BadInput(fmt::format("--output {}: expected a name that ends in .pack", path));
-  check_place(path);
+  check_output(path, OutputKind::pack);
   const std::set<std::string> named = files_named_for_pack(options.included);
   const InterruptWatch watch;
   sim::RunResult packed;
@@ -205,7 +195,7 @@ int pack_command(Console& console, const PackOptions& options) {
   const PackListing listing = screen_pack(contents, named, file);
   if (!listing.left_out.empty()) check_without_private_files(contents, listing, packed, console);
   if (InterruptWatch::interrupted()) return interrupted;
-  write_screened_pack(path, contents, listing);
+  write_pack(path, contents, {.is_private = !listing.secrets.empty()});
   if (options.json)
     console.out << trace::line_of({{"schema", "orrery.packed/1"},
                                    {"file", path},

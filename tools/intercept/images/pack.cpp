@@ -170,8 +170,8 @@ PackedImages& packed_images() {
   return images;
 }
 
-void write_pack(const std::string& path, const PackContents& contents) {
-  tools::PendingFile file(path);
+void write_pack(const std::string& path, const PackContents& contents, tools::OutputOptions options) {
+  tools::OutputFile file(path, tools::OutputKind::pack, options);
   write_tar([&](std::string_view bytes) { file.write(bytes); },
             [&](const AddTarMember& add) { PackWriter(add).add_all(contents); });
   file.commit();

@@ -12,6 +12,7 @@
 #include <string>
 
 #include "tools/base/input/host.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/intercept/images/image.hpp"
 
 namespace orrery::programs::image_store {
@@ -27,7 +28,7 @@ struct PackContents {
 };
 
 /// Throws tools::BadInput, and leaves no file behind then.
-void write_pack(const std::string& path, const PackContents& contents);
+void write_pack(const std::string& path, const PackContents& contents, tools::OutputOptions options);
 
 /// Unpacks it into the image cache if needed, makes it the host of later runs, and returns its scenario. Throws
 /// tools::BadInput.

@@ -6,19 +6,17 @@
 #include <memory>
 #include <ostream>
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sys/resource.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "algorithms/keyspace/protocol/script.hpp"
 #include "algorithms/keyspace/system.hpp"
-#include "tools/base/console/descriptor.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/real/host/event_lines.hpp"
 #include "tools/real/host/failure.hpp"
 #include "tools/real/serve/door.hpp"
@@ -58,24 +56,22 @@ std::size_t raise_descriptors() {
   return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur;
 }
 
-/// The events hold every stored value, so only the owner may read them, also in a file that exists already.
-tools::Descriptor open_record(const std::string& path) {
-  tools::Descriptor file(open(path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR));
-  struct stat status {};
-  if (!file || fstat(file.number(), &status) != 0) throw BadInput(host::with_reason("--record " + path));
-  const bool is_shared = S_ISREG(status.st_mode) && (status.st_mode & (S_IRWXG | S_IRWXO)) != 0;
-  if (is_shared && fchmod(file.number(), S_IRUSR | S_IWUSR) != 0)
-    throw BadInput(host::with_reason(fmt::format("--record {}: expected a file that can have mode 600", path)));
-  return file;
-}
-
 Door::Record recorder_to(const std::string& path, std::ostream& standard) {
   if (path.empty()) return nullptr;
-  const auto file = path == "-" ? nullptr : std::make_shared<tools::Descriptor>(open_record(path));
-  return [path, file, &standard](const Message& event) {
-    const std::string line = host::event_line(event);
-    if (file ? !tools::write_fully(file->number(), line) : !(standard << line << std::flush))
-      throw host::Failure(host::with_reason("--record " + path));
+  if (path == "-")
+    return [&standard](const Message& event) {
+      if (!(standard << host::event_line(event) << std::flush)) throw host::Failure(host::with_reason("--record -"));
+    };
+  const auto file =
+      std::make_shared<tools::OutputFile>(path, tools::OutputKind::event_record,
+                                          tools::OutputOptions{.mode = tools::WriteMode::append, .is_private = true});
+  return [file](const Message& event) {
+    try {
+      file->write(host::event_line(event));
+      file->flush();
+    } catch (const BadInput& error) {
+      throw host::Failure(fmt::format("--record {}", error.what()));
+    }
   };
 }
 

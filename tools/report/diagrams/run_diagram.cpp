@@ -5,7 +5,7 @@
 #include <ostream>
 #include <utility>
 
-#include "tools/base/input/files.hpp"
+#include "tools/base/output/destination.hpp"
 #include "tools/render/diagrams/output/render.hpp"
 #include "tools/report/diagrams/picture_runs.hpp"
 #include "tools/report/diagrams/sweeping.hpp"
@@ -80,7 +80,7 @@ std::unique_ptr<RunDiagram> run_diagram(const std::string& path, const std::vect
   if (!is_of_results(drawing) && std::ranges::any_of(scenarios, is_of_other_file))
     static_cast<void>(the_one_run(scenarios, "--diagram needs"));
   diagrams::check_ending(path);
-  check_place(path);
+  check_output(path, OutputKind::diagram);
   if (is_of_results(drawing))
     return std::make_unique<ChartOfResults>(path, scenarios, std::move(drawing), overrides, console);
   return std::make_unique<DiagramOfRuns>(path, scenarios, overrides);

@@ -10,8 +10,8 @@
 
 #include "sim/search/futures.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/render/diagrams/default_view.hpp"
 #include "tools/render/html/placed_figures.hpp"
@@ -80,7 +80,8 @@ std::string FailureDrawer::explain(const SavedFailure& saved, const std::filesys
     if (links_to_web_page)
       words.play = fmt::format("{}{}&event={}", web_page_name, web_address(saved.text),
                                decision->moments[decision->before].event);
-    write_whole(path, why_page(small, small.plan.seed, *decision, words, figures_within(path.string())));
+    write_output(path, OutputKind::page,
+                 why_page(small, small.plan.seed, *decision, words, figures_within(path.string())));
   } catch (const BadInput& error) {  // no Graphviz: the explanation is still reported
     said["page"] = "";
     said["why_not"] = error.what();
