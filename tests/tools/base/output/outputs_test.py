@@ -439,6 +439,7 @@ class Sources(unittest.TestCase):
         "real/host/": "a node's data directory",
         "real/live/real_nodes.cpp": "the nodes' data directories",
         "sdk/testing/c_library": "it replaces these functions",
+        "sdk/testing/file_changes.cpp": "it replaces these functions",
         "sdk/testing/interposition.cpp": "it tests that they are replaced",
         "teach/labs/kit/": "students' programs",
         "teach/pages/site_folder.cpp": "the temporary directory SITE.part",
