@@ -313,8 +313,9 @@ Report TestRunner::explore(const ExploreLimits& limits, const std::vector<detail
     for (const std::shared_ptr<bool>& flag : property.was_called) *flag = false;
   const scenario::Scenario scenario = scenario_in(scenario_);
   ModelCheckRequest request = search_request(scenario, limits);
-  request.file = directory_ / "counterexample.json";
-  check_output_directory(directory_, files_of_saved_failure("counterexample.json"));
+  const std::filesystem::path file = free_failure_path(directory_ / "counterexample.json");  // recheck() may read it
+  request.file = file;
+  check_output_directory(directory_, files_of_saved_failure(file.filename()));
   const auto search = [&](explore::Order order, int percent_of_time) {
     request.limits.order = order;
     request.limits.time = std::chrono::milliseconds(limits.wall_time) * percent_of_time / 100;
