@@ -1,6 +1,7 @@
 // Files are moved one by one, the journal last. If the process is killed midway, the next one finds and moves the rest.
 #include "tools/engine/campaign/earlier.hpp"
 
+#include <algorithm>
 #include <system_error>
 
 #include <fmt/format.h>
@@ -117,6 +118,14 @@ MovedCampaign set_aside(const fs::path& folder, const EarlierCampaign& earlier) 
   MovedCampaign moved{place, tools::move_outputs(folder, place, names)};
   tools::remove_empty_directory(folder / undecided_directory);
   return moved;
+}
+
+bool MovedCampaign::is_edited() const {
+  std::error_code failed;
+  const fs::file_time_type end = last_write_time(directory / report_name, failed);
+  return !failed && std::ranges::any_of(files, [&](const std::string& name) {
+    return name != "junit.xml" && name != journal_name && last_write_time(directory / name, failed) > end;
+  });
 }
 
 void MovedCampaign::remove() const {

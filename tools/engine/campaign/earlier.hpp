@@ -43,6 +43,8 @@ struct MovedCampaign {
   std::filesystem::path directory;
   std::vector<std::string> files;
 
+  /// Whether a file has been written since the campaign ended with its report.
+  [[nodiscard]] bool is_edited() const;
   void remove() const;
 };
 

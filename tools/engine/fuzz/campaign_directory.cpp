@@ -157,6 +157,8 @@ void CampaignDirectory::finish(const campaign::Report& report, FuzzListener& lis
   std::set<std::string> missing = found_before_;
   for (const auto& [id, group] : report.groups)
     for (const auto& [trail, of] : group.trails) missing.erase(trail);
+  if (missing.empty() && aside_.is_edited())
+    return listener.on_note(aside_.directory.string() + " has the files of an earlier campaign, which were edited");
   if (missing.empty()) return aside_.remove();
   listener.on_note(fmt::format("{} has {} that an earlier campaign found and this one did not",
                                aside_.directory.string(), counted(missing.size(), "distinct failure")));

@@ -379,6 +379,20 @@ class Directories(OutputsCase):
         report = json.loads(self.orrery(f"{CAMPAIGN} --no-shrink --out out --json", 1).stdout)
         self.assert_refused(f"fuzz out/{report['groups'][0]['file']} --out out", "is an input of this command")
 
+    def test_a_campaign_keeps_an_earlier_failure_only_if_it_was_edited(self):
+        self.write("s.json", FAILING)
+        for _ in range(2):
+            report = json.loads(self.orrery(f"{CAMPAIGN} --no-shrink --out out --json", 1).stdout)
+        self.assertFalse(os.path.exists("out/.earlier"))
+        name = report["groups"][0]["file"]
+        with open(f"out/{name}", "a") as failure:
+            failure.write("// edited\n")
+        later = os.stat("out/report.json").st_mtime + 1  # the clock of a file system is coarse
+        os.utime(f"out/{name}", (later, later))
+        self.orrery(f"{CAMPAIGN} --no-shrink --out out", 1)
+        self.assertIn("// edited", (self.directory / "out/.earlier/1" / name).read_text())
+
+    @slow
     def test_a_maelstrom_test_keeps_an_earlier_failure_and_an_edited_scenario(self):
         self.prepare(DIRECTORY_WRITERS["maelstrom"])
         self.orrery(f"{MAELSTROM} --shrink-time 2s --out out", 1)
