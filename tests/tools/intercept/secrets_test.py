@@ -120,6 +120,20 @@ class Scenarios(Secrets):
                      "environment": {"E": "{var:T}"}, "files": {"f": "{var:T}"}})
         self.assertEqual(self.printed(), [md5(AWKWARD)] * 5 + ["{var:OTHER}"])
 
+    def test_a_secret_in_a_name_a_capture_or_a_json_string_is_masked(self):
+        os.environ.update(TOKEN=MARK, QUOTED=f'"\\{MARK[:-1]}X')
+        assertion = {"assert": "always", "name": "login with {var:T}", "holds": False, "details": os.environ["QUOTED"]}
+        self.save("assertion", json.dumps(assertion) + "\n")
+        command = 'echo "applied 1: $T"; touch "s-$T"; sync "s-$T"; sed "s/{.ar:T}/$T/" {cwd}/assertion; sleep 99'
+        self.write({"nodes": {"n1": command}, "variables": {"T": "$TOKEN", "Q": "$QUOTED"},
+                    "environment": {"T": "{var:T}"}, "facts": {"applied": "applied (?<index>[0-9]+): (?<value>.*)"}},
+                   duration="1s")
+        printed = self.call("run", "s.json", "--trace", "t.jsonl", "--log", "s.log", status=1)
+        self.assertIn("login with {var:T}", printed)
+        self.assertIn("{var:Q}", printed)
+        self.assertIn("syncs s-{var:T}", (self.directory / "s.log").read_text())
+        self.assert_no_output_has_the_secret()
+
     def test_a_secret_in_a_request_reaches_its_server_and_no_record_of_the_run(self):
         needs.program("python3")
         os.environ["TOKEN"] = MARK
@@ -162,6 +176,13 @@ class Packs(Secrets):
         self.write({"nodes": {"n1": "cd {cwd}; read a <private; read b <server.pem; sleep 99"}})
         report = json.JSONDecoder().raw_decode(self.call("pack", "s.json", "--json", status=0))[0]
         self.assertEqual([pathlib.Path(each).name for each in report["left_out"]], ["private", "server.pem"])
+        self.assert_no_output_has_the_secret()
+
+    def test_a_file_with_the_value_of_a_variable_is_left_out(self):
+        self.save("value.txt", MARK)
+        self.write({"nodes": {"n1": "read a <{cwd}/value.txt; sleep 99"},
+                    "variables": {"PASSWORD": "file:value.txt"}})
+        self.assertNotIn("seems to contain", self.call("pack", "s.json", status=0))
         self.assert_no_output_has_the_secret()
 
     def test_a_secret_that_the_run_needs_must_be_named(self):

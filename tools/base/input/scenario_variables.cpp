@@ -10,7 +10,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
+#include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/cells.hpp"
 #include "tools/base/input/host.hpp"
@@ -124,9 +126,14 @@ std::optional<std::string> ScenarioVariables::value_from(std::string_view source
 }
 
 void ScenarioVariables::set(const std::string& name, std::string value) {
-  for (const std::string_view line : lines_of(value))
-    if (could_be_secret_value(name, line)) masks_.push_back({std::string(line), reference_to_variable(name)});
-  std::ranges::stable_sort(masks_, std::greater(), [](const Mask& mask) { return mask.secret.size(); });
+  for (const std::string_view line : lines_of(value)) {
+    if (!could_be_secret_value(name, line)) continue;
+    masks_.push_back({std::string(line), reference_to_variable(name)});
+    const std::string quoted = trace::line_of(line);  // as it stands in JSON
+    if (std::string escaped = quoted.substr(1, quoted.size() - 2); escaped != line)
+      masks_.push_back({std::move(escaped), reference_to_variable(name)});
+  }
+  sort_stably(masks_, std::greater(), [](const Mask& mask) { return mask.secret.size(); });
   values_[name] = std::move(value);
 }
 

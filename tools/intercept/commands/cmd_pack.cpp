@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/shell_path.hpp"
@@ -26,6 +27,7 @@
 #include "tools/intercept/images/pack.hpp"
 #include "tools/intercept/linux/fs/fixed_paths.hpp"
 #include "tools/intercept/linux/fs/folders.hpp"
+#include "tools/intercept/nodes/packet_redaction.hpp"
 #endif
 
 namespace orrery::tools {
@@ -101,27 +103,31 @@ std::set<std::string> files_named_for_pack(const std::vector<std::string>& inclu
 }
 
 /// Why a regular file may be a secret; empty if nothing suggests it.
-std::string reason_to_keep_private(const std::string& path) {
+std::string reason_to_keep_private(const std::string& path, const ScenarioVariables& variables) {
   using std::filesystem::perms;
   constexpr std::size_t searched_bytes = 1U << 20U;
   const std::string text = read_beginning(path, searched_bytes);
-  if (std::string sign = sign_of_secret(path, text); !sign.empty() || text.empty()) return sign;
+  if (std::string sign = sign_of_secret(path, text, variables); !sign.empty() || text.empty()) return sign;
   const perms readers = std::filesystem::status(path).permissions() & (perms::group_read | perms::others_read);
   return readers == perms::none ? "only its owner can read it" : "";
 }
 
 /// Adds the `named` files, and leaves out the other ones that may be secrets.
-PackListing screen_pack(PackContents& contents, const std::set<std::string>& named, const std::string& scenario_file) {
+PackListing screen_pack(PackContents& contents, const std::set<std::string>& named,
+                        const scenario::Scenario& scenario) {
+  const ScenarioVariables variables = programs::variables_of_run(*scenario.system, scenario.plan.system_setup);
   PackListing listing;
-  if (std::string sign = sign_of_secret(scenario_file, contents.scenario); !sign.empty())
-    listing.secrets[scenario_file] = std::move(sign);
+  trace::Json without_sources = scenario::parse_json(contents.scenario);  // which look like assignments
+  without_sources["system"].erase("variables");
+  if (std::string sign = sign_of_secret(scenario.file, without_sources.dump(1), variables); !sign.empty())
+    listing.secrets[scenario.file] = std::move(sign);
   for (const std::string& path : paths_used_by({named, {}, {}})) {
     contents.files.insert(path);
     contents.names_only.erase(path);
   }
   for (const std::string& path : contents.files) {
     if (std::error_code failed; !is_regular_file(std::filesystem::symlink_status(path, failed))) continue;
-    const std::string reason = reason_to_keep_private(path);
+    const std::string reason = reason_to_keep_private(path, variables);
     if (!reason.empty()) (named.contains(path) ? listing.secrets : listing.left_out)[path] = reason;
     if (!listing.left_out.contains(path)) listing.files[path] = std::filesystem::file_size(path);
   }
@@ -192,7 +198,7 @@ int pack_command(Console& console, const PackOptions& options) {
   sim::RunResult packed;
   PackContents contents = collect_pack(scenarios.front(), options.selection.overrides, packed);
   if (InterruptWatch::interrupted()) return interrupted;
-  const PackListing listing = screen_pack(contents, named, file);
+  const PackListing listing = screen_pack(contents, named, scenarios.front());
   if (!listing.left_out.empty()) check_without_private_files(contents, listing, packed, console);
   if (InterruptWatch::interrupted()) return interrupted;
   write_pack(path, contents, {.is_private = !listing.secrets.empty()});

@@ -48,15 +48,18 @@ bool has_url_with_password(std::string_view line) {
   if (scheme_end == std::string_view::npos) return false;
   line.remove_prefix(scheme_end + 3);
   const std::string_view authority = line.substr(0, line.find_first_of("/ \"'"));
-  return authority.contains('@') && authority.find(':') < authority.find('@');
+  return authority.contains('@') && referenced_variables(authority).empty() &&
+         authority.find(':') < authority.find('@');
 }
 
 }  // namespace
 
-std::string sign_of_secret(const std::filesystem::path& path, std::string_view text) {
+std::string sign_of_secret(const std::filesystem::path& path, std::string_view text,
+                           const ScenarioVariables& variables) {
   if (text.empty() || is_library_file(path)) return {};
   const bool is_text = !text.contains('\0');
   if (is_text && text.contains("PRIVATE KEY-----")) return "it contains a private key";
+  if (is_text && variables.masked(std::string(text)) != text) return "it contains the value of a variable";
   if (has_secret_name(path) || path.stem() == "secrets" || sim::contains(secret_words, path.stem().native()))
     return "files of this name often hold credentials";
   std::string lower(is_text ? text : "");

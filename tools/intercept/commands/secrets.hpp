@@ -5,9 +5,12 @@
 #include <string>
 #include <string_view>
 
+#include "tools/base/input/scenario_variables.hpp"
+
 namespace orrery::tools {
 
 /// Why it looks like one, such as "it contains a private key"; empty if it does not. `text`: its beginning.
-[[nodiscard]] std::string sign_of_secret(const std::filesystem::path& path, std::string_view text);
+[[nodiscard]] std::string sign_of_secret(const std::filesystem::path& path, std::string_view text,
+                                         const ScenarioVariables& variables);
 
 }  // namespace orrery::tools

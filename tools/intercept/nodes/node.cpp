@@ -257,19 +257,23 @@ std::optional<ConnectionId> Node::awaited_connection() const {
 }
 
 void Node::tell_reached_syscalls(Context& context) {
-  for (sim::SyscallReached& call : machine_.take_reached_syscalls()) context.observe(std::move(call));
+  for (sim::SyscallReached& call : machine_.take_reached_syscalls()) {
+    call.call = config_.variables.masked(std::move(call.call));
+    context.observe(std::move(call));
+  }
 }
 
 void Node::tell_facts(Context& context) {
   Program& program = machine_.program();
   if (const std::vector<std::string> losses = machine_.take_losses(); !losses.empty())
-    context.observe(
-        DiskLost{fmt::format("{}", fmt::join(losses, "; ")), "disk " + config_.names[context.self().value]});
+    context.observe(DiskLost{config_.variables.masked(fmt::format("{}", fmt::join(losses, "; "))),
+                             "disk " + config_.names[context.self().value]});
   for (UnknownCall& call : program.take_unsupported_calls()) context.observe(std::move(call));
   for (RefusedCall& call : program.take_refused_calls()) context.observe(std::move(call));
   output_.read(context, program, face_);
   if (output_.has_completed_setup()) coordinator_.complete_setup();
-  for (std::string& file : program.file_calls().take_begun()) context.observe(Syncing{std::move(file)});
+  for (std::string& file : program.file_calls().take_begun())
+    context.observe(Syncing{config_.variables.masked(std::move(file))});
   tell_reached_syscalls(context);
   report_ended_commands(context);
   if (program.exit_code() && std::exchange(face_.runs, false)) report_exit(context, *program.exit_code());

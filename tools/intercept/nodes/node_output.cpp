@@ -112,7 +112,8 @@ void NodeOutput::add_records(Context& context, const RecordReader::Records& reco
     if (config_.talks) continue;
     if (record.kind == PrintedRecord::Kind::state) add_state_record(context, record, printer, face);
     if (std::optional<Asserted> assertion = assertion_in(record)) {
-      assertion->details = config_.variables.masked(std::move(assertion->details));
+      for (std::string* const text : {&assertion->name, &assertion->details, &assertion->location})
+        *text = config_.variables.masked(std::move(*text));
       context.observe(*std::move(assertion));
     }
     has_completed_setup_ = has_completed_setup_ || completes_setup(record);
@@ -194,6 +195,10 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, const Pr
     if (match->has_bad_term)
       notes_.warn(fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
     match->fact.line = excerpt_of(line, 1000);
+    for (std::string* const text : {&match->fact.index, &match->fact.value})
+      *text = config_.variables.masked(std::move(*text));
+    for (trace::Json& field : match->fields)
+      if (field.is_string()) field = config_.variables.masked(field.get<std::string>());
     for (const auto& field : match->fields.items()) notes_.add_field(field.key());
     state_.add_match(context, pattern.role(), *std::move(match), face);
   }

@@ -2,17 +2,21 @@
 
 #include <utility>
 
-#include "tools/base/input/scenario_variables.hpp"
 #include "tools/intercept/linux/net/segment.hpp"
 #include "tools/intercept/nodes/config.hpp"
 #include "tools/intercept/nodes/system.hpp"
 
 namespace orrery::programs {
 
+tools::ScenarioVariables variables_of_run(const System& system, const SystemSetup& setup) {
+  if (system.name != programs::system().name) return {};
+  return tools::ScenarioVariables::read(read_options<Options>(system.options, setup.options).variables);
+}
+
 Redaction packet_redaction(const SystemSetup& setup) {
-  const auto sources = read_options<Options>(system().options, setup.options).variables;
-  if (sources.empty()) return {};
-  return [variables = tools::ScenarioVariables::read(sources)](const Message& message) {
+  tools::ScenarioVariables known = variables_of_run(system(), setup);
+  if (known.values().empty()) return {};
+  return [variables = std::move(known)](const Message& message) {
     const auto blanked = [&](auto packet) {
       packet.bytes = variables.blanked(std::move(packet.bytes));
       return Message::of(std::move(packet));
