@@ -63,7 +63,8 @@ class OutsideACheckout(unittest.TestCase):
         with tempfile.TemporaryDirectory() as directory:
             bug = "scenarios/raft/chaos.json --mutant raft.no_uptodate_check"
             for status, line in [(0, "run leader-crash --trace t.jsonl"), (0, "describe raft"), (0, "new mine"),
-                                 (0, "validate leader-crash"), (0, "list systems"), (1, f"fuzz {bug} --seeds 1..3"),
+                                 (0, "validate leader-crash"), (0, "list mutants --system raft"),
+                                 (1, f"fuzz {bug} --seeds 1..3"),
                                  (0, f"shrink {bug} --seed 3 --jobs 1 -o small.json")]:
                 done = run(PARTIAL["core"], *line.split(), cwd=directory)
                 self.assertEqual(done.returncode, status, done.stderr)

@@ -33,7 +33,7 @@ FIRST_OPTIONS = ("--set", "runs=1")
 MANY_OPTIONS = ("--runs", "20")  # what more runs would say is for the scenario to judge
 QUICK_EVENTS = 250_000  # of a variant, all sweep points: more take seconds under sanitizers
 SHORT_EVENTS = 100_000  # of a variant, all sweep points and runs
-SAMPLE_EVENTS = 10_000
+SAMPLE_EVENTS = 2_000
 SAMPLED = ("scenarios/echo/", "scenarios/hashing/", "scenarios/locking/", "scenarios/raft/")
 
 

@@ -40,6 +40,7 @@ class ScenarioTest(unittest.TestCase):
         return result.stdout
 
     def draw(self, *options):
+        (self.directory / "out.dot").unlink(missing_ok=True)  # an export does not replace a diagram
         self.orrery("draw", "test.json", "-o", "out.dot", *options)
         return (self.directory / "out.dot").read_text(encoding="utf-8")
 
