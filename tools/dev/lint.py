@@ -87,8 +87,8 @@ def units_of(folder: str, new: list[str]) -> list[Unit]:
         units.append(Unit(source, flags, files))
         left[:] = [path for path in left if path not in files]
 
-    flags: list[str] = []
-    for entry in json.loads(pathlib.Path(folder, "compile_commands.json").read_text(encoding="utf-8")):
+    entries = json.loads(pathlib.Path(folder, "compile_commands.json").read_text(encoding="utf-8"))
+    for entry in entries:
         compiled = pathlib.Path(entry["directory"], entry["file"])
         joined = re.findall(r"^#include<(.*)>$", compiled.read_text(encoding="utf-8"), re.MULTILINE)
         sources = [os.path.relpath(path) for path in joined or [compiled]]
@@ -98,7 +98,8 @@ def units_of(folder: str, new: list[str]) -> list[Unit]:
                  if path in sources or (path.endswith(".hpp") and os.path.dirname(path) in places)]
         if files:
             add(entry["file"], flags, files)
-    for path in list(left):  # headers without a matching source file
+    flags = flags_of(entries[0]["command"], folder)  # of a library; some tests are built as C++20
+    for path in list(left):  # files that this build does not compile
         add(f"{path}.cpp", [*flags, f"-I{KIT}frames/c++"] if path.startswith(KIT) else flags, [path])
     return sorted(units, key=lambda unit: -sum(map(os.path.getsize, unit.files)))
 

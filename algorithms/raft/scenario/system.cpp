@@ -57,6 +57,7 @@ Parts bind(const SystemSetup& setup) {
     throw OptionError("nodes", "expected 1 to 64 servers");
   const Mutants<Mutant, mutants_max> mutants(setup);
   std::vector<std::string> names;
+  names.reserve(setup.servers.size());
   for (const NodeId node : setup.servers) names.push_back(setup.name_of(node));
   Duration election_timeout_min = Duration::max();
   for (const NodeId node : setup.servers)

@@ -15,8 +15,8 @@ namespace orrery::sorting_test {
 
 TEST_CASE("sort_stably gives the order of the standard library's stable sort") {
   using Item = std::pair<std::size_t, std::string>;
-  std::mt19937 random(1);
   for (std::size_t count = 0; count < 100; ++count) {
+    std::mt19937_64 random(count);
     std::vector<Item> items;
     items.reserve(count);
     for (std::size_t i = 0; i < count; ++i) items.emplace_back(random() % (1 + count / 3), std::to_string(i));

@@ -69,7 +69,7 @@ void adapt_to_system(const System& system, Json& json) {
   if (system.name == "placement") json["workload"][0]["rate"] = "4/s";
 }
 
-Json scenario_json(const std::string& name, const System& system, bool has_schema) {
+Json starter_scenario(const std::string& name, const System& system, bool has_schema) {
   Json json;
   if (has_schema) json["$schema"] = schema_name(system.name);
   json["orrery"] = 1;
@@ -169,7 +169,8 @@ int new_command(Console& console, const NewOptions& options) {
   if (has_servers)
     return new_servers(console, options.name, options.output.empty() ? options.name : options.output, servers);
   const System& system = system_called(console, options.system);
-  const std::string text = formatted("new", trace::line_of(scenario_json(options.name, system, options.output != "-")));
+  const std::string text =
+      formatted("new", trace::line_of(starter_scenario(options.name, system, options.output != "-")));
   if (options.output == "-") {
     console.out << text;
     return as_expected;
