@@ -180,7 +180,8 @@ class Packs(Secrets):
 
     def test_a_file_with_the_value_of_a_variable_is_left_out(self):
         self.save("value.txt", MARK)
-        self.write({"nodes": {"n1": "read a <{cwd}/value.txt; sleep 99"},
+        self.save("dump.sql", "-- filler\n" * 120_000 + MARK)
+        self.write({"nodes": {"n1": "read a <{cwd}/value.txt; read a <{cwd}/dump.sql; sleep 99"},
                     "variables": {"PASSWORD": "file:value.txt"}})
         self.assertNotIn("seems to contain", self.call("pack", "s.json", status=0))
         self.assert_no_output_has_the_secret()

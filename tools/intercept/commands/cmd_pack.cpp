@@ -105,8 +105,10 @@ std::set<std::string> files_named_for_pack(const std::vector<std::string>& inclu
 /// Why a regular file may be a secret; empty if nothing suggests it.
 std::string reason_to_keep_private(const std::string& path, const ScenarioVariables& variables) {
   using std::filesystem::perms;
-  constexpr std::size_t searched_bytes = 1U << 20U;
-  const std::string text = read_beginning(path, searched_bytes);
+  constexpr std::size_t binary_within = 1U << 20U;  // a text file has no NUL, and is searched to its end
+  std::string text = read_beginning(path, binary_within);
+  if (text.size() == binary_within && !text.contains('\0'))
+    text = read_beginning(path, std::filesystem::file_size(path));
   if (std::string sign = sign_of_secret(path, text, variables); !sign.empty() || text.empty()) return sign;
   const perms readers = std::filesystem::status(path).permissions() & (perms::group_read | perms::others_read);
   return readers == perms::none ? "only its owner can read it" : "";

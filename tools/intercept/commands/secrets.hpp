@@ -9,7 +9,8 @@
 
 namespace orrery::tools {
 
-/// Why it looks like one, such as "it contains a private key"; empty if it does not. `text`: its beginning.
+/// Why it looks like one, such as "it contains a private key"; empty if it does not. `text`: its content, or the
+/// beginning of a binary file.
 [[nodiscard]] std::string sign_of_secret(const std::filesystem::path& path, std::string_view text,
                                          const ScenarioVariables& variables);
 
