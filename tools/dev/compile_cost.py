@@ -53,13 +53,17 @@ def main(arguments: Sequence[str]) -> None:
     parser.add_argument("targets", nargs="*", metavar="TARGET", default=["tools/orrery"],
                         help="Ninja targets; default: the program, with the components that it has now")
     options = parser.parse_args(arguments)
-    directory = options.directory
+    directory, jobs = options.directory, os.environ.get("JOBS") or str(default_jobs())
+    if not (directory / "build.ninja").is_file():
+        parser.error(f"{directory}: expected a configured build directory")
+    if not jobs.isdecimal() or int(jobs) == 0:
+        parser.error(f'JOBS: expected a number above 0, found "{jobs}"')
     inputs = set(ninja(directory, "-t", "inputs", *options.targets).splitlines())
     if generated := [step["output"] for step in json.loads(ninja(directory, "-t", "compdb"))
                      if step["output"] in inputs and step["output"].endswith(".cpp")]:
         ninja(directory, *generated)
     steps = [step for step in json.loads(ninja(directory, "-t", "compdb", "cpp_COMPILER")) if step["output"] in inputs]
-    with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS") or default_jobs())) as pool:
+    with concurrent.futures.ThreadPoolExecutor(int(jobs)) as pool:
         costs = sorted(pool.map(lambda step: cost_of(directory, step), steps), reverse=True)
     print(f"{'CPU s':>7}{'MB':>7}{'lines':>8}  unit")
     total = Cost(sum(cost.cpu_seconds for cost in costs), max((cost.megabytes for cost in costs), default=0),
