@@ -24,7 +24,7 @@ subdir('transactions')
 subdir('keyspace')
 
 # The catalog lists the systems. One that is a library of its own is named here.
-own_systems = [echo_dep, ]
+own_systems = []
 catalog_sources = files(
   'catalog.cpp',
 )

@@ -52,7 +52,7 @@ libraries = {
     'sources': [process_sources, sim_world_sources, sim_plan_sources, sim_faults_sources, sim_run_sources, history_sources,
       sim_language_sources, sim_measure_sources, json_parser_sources, trace_sources]},
   'raft': {'level': warm, 'args': is_fully_optimized ? [] : ['-DORRERY_FLATTEN='],
-    'sources': [kv_sources, raft_sources, spec_sources, sim_search_sources, sim_shrink_sources]},
+    'sources': [echo_sources, kv_sources, raft_sources, spec_sources, sim_search_sources, sim_shrink_sources]},
   'rings_and_locks': {'level': warm,
     'sources': [hashing_sources, placement_sources, store_sources, locking_sources, hash_command_sources]},
   'clusters': {'level': warm,
@@ -78,11 +78,12 @@ libraries = {
       commands_sources]},
   'diagrams': {'level': cool, 'args': traffic_args + diagrams_args,
     'sources': [drawn_trace_sources, traffic_sources, drawn_events_sources, diagrams_sources, exports_sources,
-      placed_figures_sources, drawn_runs_sources, guest_words_sources, why_sources, diagram_command_sources]},
+      placed_figures_sources, drawn_runs_sources, guest_words_sources, reruns_sources, decisive_event_sources, why_sources,
+      diagram_command_sources, http_syntax_sources]},
   'testing': {'level': cool, 'sources': testing_sources},
   'built_in': {'level': cool, 'sources': built_in_sources},
   'program_tools': {'level': cool,
-    'sources': [program_tools_sources, compose_sources, programs_command_sources, labs_sources, labs_command_sources]},
+    'sources': [variables_sources, program_tools_sources, compose_sources, programs_command_sources, labs_sources, labs_command_sources]},
   'lessons': {'level': cool, 'sources': [pages_sources, lessons_command_sources]},
 }
 core = ['sim', 'raft', 'base', 'engine', 'packages', 'commit']
@@ -154,7 +155,7 @@ foreach name, lib : libs
 endforeach
 test_only_dep = declare_dependency(link_whole: test_libs + [commit_lib, no_packages_lib, stand_ins_lib], dependencies: common_dep)
 # What is installed has neither the adapters of hosted libraries nor the peers of benchmarks.
-plain_libs = [echo_lib, plain_guest_lib, no_packages_lib, no_peers_lib, commit_lib]
+plain_libs = [plain_guest_lib, no_packages_lib, no_peers_lib, commit_lib]
 installed_libs += plain_libs
 program_libs += plain_libs
 libs += {'guest': guest_lib, 'packages': packages_lib, 'peers': peers_lib, 'commit': commit_lib}

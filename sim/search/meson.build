@@ -4,10 +4,13 @@ sim_search_sources = files(
   'burst.cpp',
   'cluster_shape.cpp',
   'coverage.cpp',
-  'futures.cpp',
   'guided.cpp',
   'old_messages.cpp',
   'pct.cpp',
   'reseeded_faults.cpp',
   'strategy.cpp',
+)
+# Only `orrery why` and the pages of failures use this.
+reruns_sources = files(
+  'futures.cpp',
 )

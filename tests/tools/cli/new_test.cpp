@@ -108,7 +108,8 @@ TEST_CASE("a new in-tree algorithm is registered everywhere it needs to be") {
   CHECK(has(text_of("tools/dev/layout_rules.py"), "\"algorithms/ledger\": {_PROCESS},\n"));
   const std::string build = text_of("algorithms/meson.build");
   CHECK(has(build, "subdir('ledger')\n"));
-  CHECK(has(build, "own_systems = [echo_dep, ledger_dep, ]\n"));
+  CHECK(has(build, "own_systems = [ledger_dep, ]\n"));
+  CHECK(has(text_of("algorithms/ledger/meson.build"), "ledger_dep = "));
   CHECK_THROWS_WITH_AS(static_cast<void>(algorithm_files("raft", ".")),
                        doctest::Contains("already exists and was not changed"), BadInput);
   const Folder elsewhere;

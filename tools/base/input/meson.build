@@ -6,7 +6,6 @@ input_sources = files(
   'files.cpp',
   'formatting.cpp',
   'host.cpp',
-  'http_syntax.cpp',
   'loading.cpp',
   'moment.cpp',
   'name_list.cpp',
@@ -17,11 +16,17 @@ input_sources = files(
   'plain_text.cpp',
   'program_versions.cpp',
   'run_inputs.cpp',
-  'scenario_variables.cpp',
-  'shell_words.cpp',
   'shipped.cpp',
   'strategy_words.cpp',
   'targets.cpp',
   'trace_file.cpp',
+)
+# Only components use the rest.
+http_syntax_sources = files(
+  'http_syntax.cpp',
+)
+variables_sources = files(
+  'scenario_variables.cpp',
+  'shell_words.cpp',
   'variables.cpp',
 )

@@ -17,6 +17,7 @@
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
+#include "tools/engine/executor/decisive_event.hpp"
 #include "tools/engine/executor/outlive.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/shrink/failing_seed.hpp"

@@ -7,6 +7,7 @@ templates_sources = files(
 embedded_source = custom_target('embedded.cpp', output: 'embedded.cpp', depfile: 'embedded.d',
   command: [python, files('../../dev/embed.py'), '@OUTPUT@', '@DEPFILE@', 'embedded_files', meson.project_source_root(), '@INPUT@'],
   input: echo_files + files(
+    'algorithm.meson.build',
     'chaos.json',
     'ci.sh.in',
     'crash.json',

@@ -123,7 +123,7 @@ std::vector<NewFile> project_files(const std::string& system, const std::string&
     files.push_back({renamed(path, system), renamed(text, system)});
   };
   for (const EmbeddedFile& file : embedded_files())
-    if (file.path.starts_with(kEcho) && !file.path.ends_with("meson.build"))
+    if (file.path.starts_with(kEcho))
       add(fmt::format("src/{}", file.path.substr(kEcho.size())), outside(std::string(file.text)));
   const std::array<std::pair<std::string_view, std::string_view>, 6> others{
       {{"project/main.cpp", "src/main.cpp"},
@@ -162,12 +162,13 @@ std::vector<NewFile> algorithm_files(const std::string& system, const std::strin
   std::vector<NewFile> files;
   for (const EmbeddedFile& file : embedded_files())
     if (file.path.starts_with(kEcho)) files.push_back({renamed(file.path, system), renamed(file.text, system)});
+  files.push_back({folder + "/meson.build", renamed(template_text("algorithm.meson.build"), system)});
   for (const std::string_view name : {"crash.json", "chaos.json"})
     files.push_back({fmt::format("scenarios/{}/{}", system, name), renamed(template_text(name), system)});
   catalog.add("#include \"algorithms/echo/echo.hpp\"\n", fmt::format("#include \"{0}/{1}.hpp\"\n", folder, system))
       .add("&echo::system(),", fmt::format("\n                                  &{}::system(),", system));
   build.add("subdir('echo')\n", fmt::format("subdir('{}')\n", system));
-  build.add("[echo_dep, ", fmt::format("{}_dep, ", system));
+  build.add("own_systems = [", fmt::format("{}_dep, ", system));
   rules.add("    \"algorithms/echo\": {_PROCESS},\n", fmt::format("    \"{}\": {{_PROCESS}},\n", folder))
       .add("\"algorithms/catalog\": {_PROCESS, ", fmt::format("\"{}\",\n                           ", folder));
   files.push_back(std::move(catalog).file());

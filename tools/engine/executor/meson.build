@@ -21,3 +21,6 @@ executor_sources = files(
   'thrown.cpp',
   'worker_pool.cpp',
 )
+decisive_event_sources = files(
+  'decisive_event.cpp',
+)

@@ -32,14 +32,4 @@ sim::FaultPicks record_picks(const sim::Plan& plan, const RunSpec& spec, const s
   return *std::move(recorded.picks);
 }
 
-std::optional<sim::Decision> find_decisive_event(const sim::Plan& plan, std::uint64_t seed,
-                                                 const sim::FutureLimits& limits) {
-  try {
-    return sim::decided(plan, seed, limits);
-  } catch (const sim::RerunDiffers& differs) {
-    throw_nondeterminism(plan, spec_of(plan, seed), {differs.first.digest, differs.first.events},
-                         Fingerprint{differs.again.digest, differs.again.events});
-  }
-}
-
 }  // namespace orrery::tools

@@ -6,7 +6,6 @@
 #include <memory>
 #include <optional>
 
-#include "sim/search/futures.hpp"
 #include "sim/search/strategy.hpp"
 #include "tools/engine/executor/run_spec.hpp"
 
@@ -35,9 +34,5 @@ sim::RunResult rerun_here(const sim::Plan& plan, const RunSpec& spec, const Fing
 /// Records the fault schedule of a run. Throws Nondeterminism if the schedule does not reproduce the run of `first`.
 [[nodiscard]] sim::FaultPicks record_picks(const sim::Plan& plan, const RunSpec& spec,
                                            const std::optional<Fingerprint>& first = {});
-
-/// Reruns a failing run from many points in time; see sim/search/futures.hpp. Throws Nondeterminism.
-[[nodiscard]] std::optional<sim::Decision> find_decisive_event(const sim::Plan& plan, std::uint64_t seed,
-                                                               const sim::FutureLimits& limits);
 
 }  // namespace orrery::tools

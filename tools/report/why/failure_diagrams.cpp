@@ -12,7 +12,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/output/output_file.hpp"
-#include "tools/engine/executor/run_here.hpp"
+#include "tools/engine/executor/decisive_event.hpp"
 #include "tools/render/diagrams/default_view.hpp"
 #include "tools/render/html/placed_figures.hpp"
 #include "tools/render/html/web_page.hpp"
