@@ -35,14 +35,28 @@ bool is_passed_to_programs(std::string_view section, std::string_view key) {
   return key == "content";
 }
 
-void fill_in(JsonValue& value, Variables& variables, const Variables::StandIn& stand_in = {}) {
+/// Keys that are free-form, and that Orrery ignores.
+bool is_only_metadata(std::string_view key) {
+  return key.starts_with("x-") || sim::has_word("annotations labels logging", key);
+}
+
+void fill_in(JsonValue& value, Variables& variables, const Variables::StandIn& stand_in = {});
+
+/// Reports the same errors as Compose, but works on a copy, so that no note mentions the variables.
+void fill_in_metadata(JsonValue& value, Variables variables) { fill_in(value, variables); }
+
+void fill_in(JsonValue& value, Variables& variables, const Variables::StandIn& stand_in) {
   if (value.is(JsonValue::Kind::string)) try {
       value.text = variables.filled_in(value.text, stand_in);
     } catch (const BadText& error) {
       throw BadScenario(value.error(error.what()));
     }
   for (JsonValue& item : value.items) fill_in(item, variables, stand_in);
-  for (JsonMember& member : value.members) fill_in(member.value, variables, stand_in);
+  for (JsonMember& member : value.members)
+    if (!stand_in && is_only_metadata(member.key))
+      fill_in_metadata(member.value, variables);
+    else
+      fill_in(member.value, variables, stand_in);
 }
 
 void fill_in_with_references(JsonValue& value, ProjectScope& scope) {
@@ -51,7 +65,9 @@ void fill_in_with_references(JsonValue& value, ProjectScope& scope) {
 
 /// Fills in one setting of a service, config or the like.
 void fill_in_setting(std::string_view section, JsonMember& setting, ProjectScope& scope) {
-  if (setting.key.starts_with("x-") || is_passed_to_programs(section, setting.key)) {
+  if (is_only_metadata(setting.key)) {
+    fill_in_metadata(setting.value, scope.variables);
+  } else if (is_passed_to_programs(section, setting.key)) {
     fill_in_with_references(setting.value, scope);
     if (setting.key != "environment" && setting.key != "args") return;
     for (JsonValue& item : setting.value.items) {  // NAME=VALUE, whose name is structure
@@ -68,7 +84,7 @@ void fill_in_setting(std::string_view section, JsonMember& setting, ProjectScope
 void fill_in_document(JsonValue& document, ProjectScope& scope) {
   for (JsonMember& section : document.members) {
     if (section.key.starts_with("x-"))
-      fill_in_with_references(section.value, scope);
+      fill_in_metadata(section.value, scope.variables);
     else if (!sim::has_word("configs secrets services", section.key))
       fill_in(section.value, scope.variables);
     else
