@@ -39,7 +39,8 @@ class KeptFilesOutput final : public Output {
         !(std::filesystem::is_directory(directory) && std::filesystem::is_empty(directory)))
       throw BadInput(fmt::format("--keep-files {}: expected a new or empty directory", directory));
     check_output_directory(directory);
-    create_output_directory(directory);
+    if (!create_output_directory(directory).empty())
+      std::filesystem::permissions(directory, std::filesystem::perms::owner_all);
     note_own_output(directory);
   }
   [[nodiscard]] sim::Observer& start(const sim::Plan&, Sender) override { return session_; }

@@ -17,10 +17,15 @@ bool is_copy_of_host_file(const fs::directory_entry& entry, const fs::path& on_h
   return fs::file_size(on_host, failed) == entry.file_size() && content_of(on_host) == content_of(entry.path());
 }
 
+void create_private_directory(const fs::path& directory) {
+  for (const fs::path& created : tools::create_output_directory(directory))
+    fs::permissions(created, fs::perms::owner_all);
+}
+
 void keep_directory(const Place& place, const fs::path& target) {
   const bool is_overlay = !place.lower.empty();
   fs::permissions(place.kept, fs::perms::owner_all, fs::perm_options::add);
-  if (!is_overlay || !fs::exists(fs::symlink_status(place.lower))) tools::create_output_directory(target);
+  if (!is_overlay || !fs::exists(fs::symlink_status(place.lower))) create_private_directory(target);
   for (const fs::directory_entry& entry : fs::directory_iterator(place.kept)) {
     const fs::path name = entry.path().filename();
     const fs::file_status status = entry.symlink_status();
@@ -29,8 +34,10 @@ void keep_directory(const Place& place, const fs::path& target) {
     if (is_regular_file(status))  // readable, and without setuid
       fs::permissions(entry, (status.permissions() & fs::perms::all) | fs::perms::owner_read);
     if (is_overlay && is_copy_of_host_file(entry, place.lower / name)) continue;
-    tools::create_output_directory(target);
+    create_private_directory(target);
     fs::copy(entry, target / name, fs::copy_options::copy_symlinks);
+    if (is_regular_file(status))  // it may hold secrets
+      fs::permissions(target / name, fs::perms::group_all | fs::perms::others_all, fs::perm_options::remove);
   }
 }
 
