@@ -19,6 +19,7 @@ programs_sources = files(
   'checks/printed_history.cpp',
   'checks/process_ends.cpp',
   'checks/raft_activity_counter.cpp',
+  'checks/record_masking.cpp',
   'checks/record_reader.cpp',
   'checks/record_syntax.cpp',
   'checks/reply_reader.cpp',

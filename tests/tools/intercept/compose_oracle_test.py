@@ -4,7 +4,6 @@
 Usage: compose_oracle_test.py ORRERY
 """
 
-import base64
 import json
 import pathlib
 import re
@@ -89,10 +88,10 @@ class AgainstCompose(ImageRuns):
         """The scenario with the values that a node gets for its variables."""
         variables = json.loads(text)["system"].get("variables", {})
         if variables:
-            script = "".join(f"printf %s {{var:{name}}} | base64 -w 0; echo; " for name in variables)
+            script = "".join(f"printf %s {{var:{name}}} | od -An -v -tx1 | tr -d '\\n'; echo; " for name in variables)
             self.passes({"nodes": {"n1": script + "sleep 99"}, "variables": variables})
             for name, value in zip(variables, self.printed(), strict=True):
-                text = text.replace(f"{{var:{name}}}", json.dumps(base64.b64decode(value).decode())[1:-1])
+                text = text.replace(f"{{var:{name}}}", json.dumps(bytes.fromhex(value).decode())[1:-1])
         scenario = json.loads(text)
         scenario["system"].pop("variables", None)
         return scenario

@@ -3,12 +3,16 @@
 Usage: secrets_test.py ORRERY
 """
 
+import base64
 import gzip
 import hashlib
 import json
 import os
 import pathlib
+import re
+import struct
 import sys
+import urllib.parse
 from unittest import mock
 
 sys.dont_write_bytecode = True
@@ -24,6 +28,34 @@ AWKWARD = MARK + " it's \"$(touch x)\" `id` \\n {node} *"
 
 def md5(text):
     return hashlib.md5(text.encode()).hexdigest() + "  -"
+
+
+def tcp_streams(capture):
+    """The bytes that each side of each connection has sent, from a capture without loss."""
+    streams = {}
+    for match in re.finditer(rb"(?s)(?=\x45\x00(..).{5}\x06..(.{12})(.{4}).{4}(.))", capture):
+        size, sequence = struct.unpack("!HI", match[1] + match[3])
+        payload = capture[match.start() + 20 + match[4][0] // 16 * 4:match.start() + size]
+        if payload:
+            streams.setdefault(match[2], {})[sequence] = payload
+    return [b"".join(parts[each] for each in sorted(parts)) for parts in streams.values()]
+
+
+def traced_bytes(trace):
+    """The payloads of all packets of a trace."""
+    bodies = [each for line in trace.splitlines() for each in json.loads(line).values() if isinstance(each, dict)]
+    return b"".join(bytes.fromhex(each["bytes_hex"]) if "bytes_hex" in each else each.get("bytes", "").encode()
+                    for each in bodies)
+
+
+def readings(content):
+    """What a reader of an output can recover from it."""
+    text = re.sub(rb"\\+(?:u00|x)([0-9a-fA-F]{2})", lambda match: bytes([int(match[1], 16)]), content)
+    text = urllib.parse.unquote_to_bytes(text.translate(None, b"\\\0"))
+    yield text
+    for word in re.findall(rb"[\w+/-]{16,}", text):
+        for start in range(4):
+            yield base64.b64decode((word[start:] + b"AAA")[:(len(word) - start + 3) // 4 * 4], b"-_")
 
 
 class Secrets(ImageRuns):
@@ -46,7 +78,11 @@ class Secrets(ImageRuns):
         for path in set(self.directory.rglob("*")) - self.inputs:
             if path.is_file() and not path.is_symlink():
                 content = gzip.decompress(path.read_bytes()) if path.suffix == ".pack" else path.read_bytes()
-                self.assertFalse(MARK.encode() in content, path)
+                parts = [content, *(tcp_streams(content) if path.suffix == ".pcap" else [])]
+                parts += [traced_bytes(content)] if path.name == "t.jsonl" else []
+                if path.name == "calls.log":
+                    parts.append(b"".join(re.findall(rb'(?m) read\(.* data \w+ "(.*)"$', content)))
+                self.assertFalse(any(MARK.encode() in each for part in parts for each in readings(part)), path)
 
     def new(self, services, *arguments, **rest):
         self.save("c.json", json.dumps({"services": services, **rest}))
@@ -81,6 +117,15 @@ class Compose(Secrets):
 
     def test_without_an_image(self):
         self.check_every_way_into_a_service("--no-images")
+
+    def test_variables_in_labels_get_no_note(self):
+        labels = {"labels": {"a": "$TOKEN", "b": "$UNSET_IN_LABEL"}}
+        self.save("c.json", json.dumps({"services": {"web": {"image": "app", "command": "sleep 999", **labels,
+                                                             "deploy": labels}},
+                                        "volumes": {"v": labels}, "x-labels": labels}))
+        printed = self.call("new", "x", "--programs", "c.json", "--no-images", status=0)
+        self.assertNotRegex(printed + (self.directory / "x/README.md").read_text(), "TOKEN|UNSET_IN_LABEL")
+        self.assertNotRegex((self.directory / "x/ci.sh").read_text(), "--keep-files|--core|ORRERY_SYSCALL_LOG")
 
     def test_secrets_configs_and_build_arguments(self):
         os.environ["TOKEN"] = MARK
@@ -147,6 +192,80 @@ class Scenarios(Secrets):
                   status=0)
         self.assertEqual(self.printed(), ["1"])
         self.assertIn(b"GET /?t=" + b"*" * len(MARK), (self.directory / "p.pcap").read_bytes())
+        self.assert_no_output_has_the_secret()
+
+    def test_an_encoded_secret_is_masked_also_across_packets(self):
+        needs.program("python3")
+        secret = os.environ["TOKEN"] = f"a&/ü?>{MARK}"
+        as_json = json.dumps(secret)
+        forms = [each.encode() for each in (secret, as_json, json.dumps(as_json), as_json.replace("/", "\\/"),
+                                            as_json.replace("&", "\\u0026"), urllib.parse.quote_plus(secret))]
+        forms += [secret.encode("utf-16-le"), secret.encode("utf-16-be")]
+        forms += [encode(prefix + secret.encode()) for prefix in (b"", b":", b"a:")
+                  for encode in (base64.b64encode, base64.urlsafe_b64encode)]
+        (self.directory / "forms").write_bytes(b"\n".join(forms) + b"\n")
+        self.inputs.add(self.directory / "forms")
+        server = "import socket; print(len(socket.create_server(('', 80)).accept()[0].makefile('rb').read()))"
+        client = ["import socket, sys, time", "data = sys.stdin.buffer.read()", "time.sleep(1)",
+                  "with socket.create_connection(('n1', 80)) as peer:",
+                  "    for size in 5, 23:",
+                  "        for at in range(0, len(data), size): peer.send(data[at:at + size]); time.sleep(0.01)"]
+        self.write({"nodes": {"n1": "python3 server.py; sleep 99",
+                              "n2": "cat {cwd}/forms; python3 client.py <{cwd}/forms; sleep 99"},
+                    "files": {"server.py": server, "client.py": client}, "variables": {"T": "$TOKEN"}}, duration="5s")
+        self.call("run", "s.json", "--trace", "t.jsonl", "--pcap", "p.pcap", "--log", "s.log", status=0)
+        size = 2 * (self.directory / "forms").stat().st_size
+        self.assertEqual(self.printed(), [str(size)])
+        self.assertGreaterEqual(len(b"".join(tcp_streams((self.directory / "p.pcap").read_bytes()))), size)
+        self.assertGreaterEqual(len(traced_bytes((self.directory / "t.jsonl").read_bytes())), size)
+        self.assert_no_output_has_the_secret()
+        self.assertEqual(["{var:T}" in line for line in self.printed("n2")], [True] * len(forms))
+
+    def test_a_word_is_masked_whatever_its_name_but_no_short_value(self):
+        os.environ.update(A="swordfish", B="1234567")
+        self.passes({"nodes": {"n1": "echo {var:A} {var:B}; sleep 99"}, "variables": {"A": "$A", "B": "$B"}})
+        self.assertEqual(self.printed(), ["{var:A} 1234567"])
+
+    def test_records_are_masked_and_keep_their_verdict(self):
+        os.environ.update(TOKEN=MARK, ROLE="follower")
+        for result, status in (MARK, 0), (MARK.replace("-", "%2D"), 1):
+            records = [{"raft": "follower", "term": 1, "from": 1, "entries": [[1, MARK]], "user": MARK},
+                       {"state": {"sessions": {MARK: [MARK]}}},
+                       {"process": 1, "type": "invoke", "op": "write", "key": MARK, "value": MARK},
+                       {"process": 1, "type": "ok"},
+                       {"process": 1, "type": "invoke", "op": "read", "key": MARK},
+                       {"process": 1, "type": "ok", "result": result}]
+            self.save("records", "".join(json.dumps(each) + "\n" for each in records))
+            self.write({"nodes": {"n1": "cat {cwd}/records; sleep 99"},
+                        "variables": {"T": "$TOKEN", "ROLE": "$ROLE"}}, duration="1s")
+            plain = self.call("run", "s.json", "--json", status=status)
+            observed = self.call("run", "s.json", "--json", "--trace", "t.jsonl", "--log", "s.log", "--history",
+                                 "h.jsonl", status=status)
+            self.assertEqual(*(re.findall(r'"digest": ?"\w+"', each) for each in (plain, observed)))
+            self.assert_no_output_has_the_secret()
+
+    def test_the_system_call_log_is_masked_and_private(self):
+        os.environ.update(TOKEN=MARK, ORRERY_SYSCALL_LOG=str(self.directory / "calls.log"))
+        self.passes({"nodes": {"n1": "echo {var:T} >{var:T}; read a <{var:T}; sleep 99"}, "variables": {"T": "$TOKEN"}})
+        self.assert_no_output_has_the_secret()
+        self.assertEqual((self.directory / "calls.log").stat().st_mode & 0o777, 0o600)
+
+    def test_kept_files_are_private(self):
+        self.write({"nodes": {"n1": "mkdir d; echo {var:T} >d/f; sleep 99"}, "variables": {"T": "$TOKEN"}})
+        self.call("run", "s.json", "--keep-files", "kept", status=0)
+        kept = self.directory / "kept"
+        self.assertEqual({(each.is_dir(), each.stat().st_mode & 0o777) for each in (kept, *kept.rglob("*"))},
+                         {(True, 0o700), (False, 0o600)})
+
+    def test_a_file_name_with_a_secret_is_in_no_manifest_or_pack(self):
+        os.environ["TOKEN"] = MARK
+        self.save(f"{MARK}.txt", "text\n")
+        (self.directory / "link").symlink_to(f"{MARK}.txt")
+        command = "cd {cwd}; read a <{var:T}.txt; read a <link; test -e no-{var:T}; sleep 0.5; exit 1"
+        self.write({"nodes": {"n1": command}, "variables": {"T": "$TOKEN"}}, duration="1s")
+        self.fuzz("1", "--jobs", "1", status=1)
+        self.assertTrue(list(self.directory.rglob("*.manifest")))
+        self.assertIn("{var:T}.txt is left out", self.call("pack", "s.json", status=0))
         self.assert_no_output_has_the_secret()
 
     def test_bad_sources_are_refused(self):

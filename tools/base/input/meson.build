@@ -18,6 +18,7 @@ input_sources = files(
   'program_versions.cpp',
   'run_inputs.cpp',
   'scenario_variables.cpp',
+  'secret_mask.cpp',
   'shell_words.cpp',
   'shipped.cpp',
   'strategy_words.cpp',

@@ -18,6 +18,7 @@ struct InputLog {
   std::set<std::string> looked_up;  ///< also in vain
   std::set<std::string> listed;
   std::set<std::string> commands;  ///< names that were looked up in PATH
+  std::set<std::string> secrets{};  ///< the values of the run's variables, which a path may contain
 };
 
 /// The log for the runs of this process. Nothing: they keep none, which is faster.

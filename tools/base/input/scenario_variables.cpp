@@ -1,8 +1,6 @@
 // No error message has a value in it.
 #include "tools/base/input/scenario_variables.hpp"
 
-#include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <filesystem>
 #include <utility>
@@ -10,9 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
-#include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/cells.hpp"
 #include "tools/base/input/host.hpp"
@@ -58,15 +54,6 @@ std::optional<std::string> value_in_env_file(std::string_view word, Variables kn
   return defined.find(std::string(word.substr(path.size() + 1)));
 } catch (const BadInput& error) {
   throw BadText(error.what());
-}
-
-bool could_be_secret_value(const std::string& name, std::string_view value) {
-  constexpr std::size_t size_min = 8;
-  constexpr std::array hints{"key", "pass", "secret", "token"};
-  const bool is_plain_word =
-      sim::lower_case(std::string(value)).find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos;
-  const auto is_in_name = [lower = sim::lower_case(name)](const char* hint) { return lower.contains(hint); };
-  return value.size() >= size_min && (!is_plain_word || std::ranges::any_of(hints, is_in_name));
 }
 
 }  // namespace
@@ -126,14 +113,7 @@ std::optional<std::string> ScenarioVariables::value_from(std::string_view source
 }
 
 void ScenarioVariables::set(const std::string& name, std::string value) {
-  for (const std::string_view line : lines_of(value)) {
-    if (!could_be_secret_value(name, line)) continue;
-    masks_.push_back({std::string(line), reference_to_variable(name)});
-    const std::string quoted = trace::line_of(line);  // as it stands in JSON
-    if (std::string escaped = quoted.substr(1, quoted.size() - 2); escaped != line)
-      masks_.push_back({std::move(escaped), reference_to_variable(name)});
-  }
-  sort_stably(masks_, std::greater(), [](const Mask& mask) { return mask.secret.size(); });
+  secrets_.add(value, reference_to_variable(name));
   values_[name] = std::move(value);
 }
 
@@ -161,6 +141,7 @@ std::string ScenarioVariables::replace_references(
 }
 
 std::string ScenarioVariables::in_text(std::string_view text) const {
+  if (values_.empty()) return std::string(text);
   return replace_references(text, [](const Reference& reference) { return reference.value; });
 }
 
@@ -178,19 +159,6 @@ std::string ScenarioVariables::with_word_splitting(std::string_view line) const 
     const bool is_split = reference.quote == '\0' && words_in(reference.value) != std::vector{reference.value};
     return fmt::format("{}{}}}", is_split ? words_reference_start : value_reference_start, reference.name);
   });
-}
-
-std::string ScenarioVariables::masked(std::string text) const {
-  for (const Mask& mask : masks_)
-    if (text.contains(mask.secret)) text = sim::replaced(std::move(text), mask.secret, mask.reference);
-  return text;
-}
-
-std::string ScenarioVariables::blanked(std::string bytes) const {
-  for (const Mask& mask : masks_)
-    if (bytes.contains(mask.secret))
-      bytes = sim::replaced(std::move(bytes), mask.secret, std::string(mask.secret.size(), '*'));
-  return bytes;
 }
 
 }  // namespace orrery::tools

@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/base/input/secret_mask.hpp"
+
 namespace orrery::tools {
 
 /// `{var:NAME}`.
@@ -43,11 +45,9 @@ class ScenarioVariables {
   /// Turns the references outside quotes into `{words:NAME}`, where splitting the value makes a difference.
   [[nodiscard]] std::string with_word_splitting(std::string_view line) const;
 
-  /// Replaces the values that could be secrets by their references: those of 8 or more characters, except for a plain
-  /// word in a variable that is not named like a secret.
-  [[nodiscard]] std::string masked(std::string text) const;
-  /// Overwrites the same values with asterisks, for bytes whose length matters.
-  [[nodiscard]] std::string blanked(std::string bytes) const;
+  /// Every value counts as a secret, and is replaced by its reference.
+  [[nodiscard]] const SecretMask& secrets() const { return secrets_; }
+  [[nodiscard]] std::string masked(std::string_view text) const { return secrets_.masked(text); }
 
  private:
   struct Reference {
@@ -56,17 +56,13 @@ class ScenarioVariables {
     bool is_split = false;
     char quote = '\0';  ///< the one that a shell would have open there
   };
-  struct Mask {
-    std::string secret;
-    std::string reference;
-  };
 
   [[nodiscard]] std::string replace_references(std::string_view text,
                                                const std::function<std::string(const Reference&)>& replacement) const;
   void read_variable(const ByName& sources, const std::string& name, std::size_t depth);
 
   ByName values_;
-  std::vector<Mask> masks_;  // the longest first
+  SecretMask secrets_;
 };
 
 }  // namespace orrery::tools

@@ -136,15 +136,31 @@ std::set<std::string> paths_used_by(const InputLog& log) {
   return used;
 }
 
+bool path_reveals_secret(const std::string& path, const SecretMask& secrets) {
+  const auto reveals = [&](const std::string& text) {
+    return secrets.occurs_in(text) && secrets.occurs_in(InputNames().name_of(text));
+  };
+  std::error_code failed;
+  if (!reveals(path) && !reveals(fs::read_symlink(host_path(path), failed))) return false;
+  const std::string key = InputNames().name_of(path);
+  const auto is_below = [&](const char* directory) { return key.starts_with(directory); };
+  return std::ranges::none_of(std::array{"/etc/", "/run/", "/usr/", "/var/"}, is_below) ||
+         !exists(fs::symlink_status(host_path(path), failed));
+}
+
 InputStates input_states(const InputLog& log) {
   const InputNames names;
+  SecretMask secrets;
+  for (const std::string& value : log.secrets) secrets.add(value, {});
   InputStates states;
   for (const std::string& path : paths_used_by(log)) {
+    if (path_reveals_secret(path, secrets)) continue;
     const std::string key = names.name_of(path);
     if (std::string state = current_state(names, key, log.listed.contains(path)); !is_incidental(key, state))
       states[key] = std::move(state);
   }
   for (const std::string& name : log.commands) {
+    if (const std::string path = command_path(name); path_reveals_secret(path.empty() ? name : path, secrets)) continue;
     const std::string key = std::string(command_prefix) + name;
     states[key] = current_state(names, key, false);
   }

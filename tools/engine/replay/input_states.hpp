@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/base/input/run_inputs.hpp"
+#include "tools/base/input/secret_mask.hpp"
 
 namespace orrery::tools {
 
@@ -17,6 +18,9 @@ using InputStates = std::map<std::string, std::string>;
 /// The paths, and every directory and link on the way to them. None of the results leads through a link.
 [[nodiscard]] std::set<std::string> paths_used_by(const InputLog& log);
 [[nodiscard]] InputStates input_states(const InputLog& log);
+/// Whether the path or its link's target has a secret, so that it must not be recorded. The names of installed files
+/// are public: a user called `postgres` does not hide /usr/lib/postgresql.
+[[nodiscard]] bool path_reveals_secret(const std::string& path, const SecretMask& secrets);
 /// The entries of a directory of the host that nodes see, sorted.
 [[nodiscard]] std::vector<std::string> listed_entries(const std::string& directory);
 

@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t checkpoint_digits = 8;
 constexpr std::chrono::minutes recording_time_max{10};
 /// The first byte of a message from the child is an index here, or the size of this array for a checkpoint.
-constexpr std::array input_lists{&InputLog::looked_up, &InputLog::listed, &InputLog::commands};
+constexpr std::array input_lists{&InputLog::looked_up, &InputLog::listed, &InputLog::commands, &InputLog::secrets};
 
 Executor recording_executor() {
   return Executor({.time = recording_time_max, .interrupted = InterruptWatch::interrupted, .captures_stdout = true});

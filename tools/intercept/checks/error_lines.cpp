@@ -73,6 +73,7 @@ class ErrorChecker final : public Judge {
 
 ErrorLines::ErrorLines(const Config& config, const Coordinator& coordinator, RunNotes& notes)
     : servers_(config.servers),
+      variables_(&config.variables),
       coordinator_(&coordinator),
       notes_(&notes),
       errors_(optional_pattern("errors", config.options.errors)),
@@ -100,10 +101,11 @@ void ErrorLines::conclude() const {
 }
 
 void ErrorLines::take(const Step& step, const std::string& line) {
-  if (errors_ ? !errors_->match(line) : !has_error_level(line)) return;
+  const std::string printed = variables_->in_text(line);  // a masked value may be a word such as CRITICAL
+  if (errors_ ? !errors_->match(printed) : !has_error_level(printed)) return;
   const std::string kind = kind_of_error(line);
   if (!was_disturbed_) usual_.insert(kind);
-  if (now_ < watched_from_ || usual_.contains(kind) || (harmless_ && harmless_->match(line))) return;
+  if (now_ < watched_from_ || usual_.contains(kind) || (harmless_ && harmless_->match(printed))) return;
   Repeats& repeats = repeats_[{step.node, kind}];
   if (repeats.count > 0 && now_ < repeats.last + error_spacing) return;
   repeats = {

@@ -38,6 +38,7 @@ class ErrorLines {
   void take(const Step& step, const std::string& line);
 
   std::vector<NodeId> servers_;
+  const tools::ScenarioVariables* variables_;
   const Coordinator* coordinator_;
   RunNotes* notes_;
   std::optional<LinePattern> errors_;

@@ -126,7 +126,9 @@ ProcessEnds::ProcessEnds(const Config& config, NodeId node, RunNotes& notes)
       notes_(notes),
       expected_(optional_pattern("expected_ends", config.own.at(node).expected_ends)) {}
 
-bool ProcessEnds::is_expected(const std::string& end) const { return expected_ && expected_->match(end); }
+bool ProcessEnds::is_expected(const std::string& end) const {
+  return expected_ && expected_->match(config_.variables.in_text(end));
+}
 
 bool ProcessEnds::is_expected(const ExceptionWatch::Exception& exception) const {
   return is_expected(exception.text) || (!exception.location.empty() && is_expected(exception.location));

@@ -20,6 +20,7 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/debug_options.hpp"
 #include "tools/cli/commands/extensions.hpp"
+#include "tools/engine/replay/input_states.hpp"
 #include "tools/engine/replay/run_record.hpp"
 #include "tools/intercept/commands/secrets.hpp"
 
@@ -89,7 +90,7 @@ struct PackListing {
   std::map<std::string, std::uint64_t> files;   ///< sizes, by path
   std::map<std::string, std::string> images;    ///< digests, by source
   std::map<std::string, std::string> secrets;   ///< reasons, by path
-  std::map<std::string, std::string> left_out;  ///< likewise, for the files that are stored empty
+  std::map<std::string, std::string> left_out;  ///< likewise, for the files whose contents are left out
 };
 
 std::set<std::string> files_named_for_pack(const std::vector<std::string>& included) {
@@ -102,6 +103,8 @@ std::set<std::string> files_named_for_pack(const std::vector<std::string>& inclu
   return files;
 }
 
+constexpr const char* secret_name_reason = "its name has the value of a variable";
+
 /// Why a regular file may be a secret; empty if nothing suggests it.
 std::string reason_to_keep_private(const std::string& path, const ScenarioVariables& variables) {
   using std::filesystem::perms;
@@ -109,9 +112,22 @@ std::string reason_to_keep_private(const std::string& path, const ScenarioVariab
   std::string text = read_beginning(path, binary_within);
   if (text.size() == binary_within && !text.contains('\0'))
     text = read_beginning(path, std::filesystem::file_size(path));
+  if (path_reveals_secret(path, variables.secrets())) return secret_name_reason;
   if (std::string sign = sign_of_secret(path, text, variables); !sign.empty() || text.empty()) return sign;
   const perms readers = std::filesystem::status(path).permissions() & (perms::group_read | perms::others_read);
   return readers == perms::none ? "only its owner can read it" : "";
+}
+
+void leave_out_secret_names(PackContents& contents, PackListing& listing, const ScenarioVariables& variables) {
+  const auto reveals = [&](const std::string& path) { return path_reveals_secret(path, variables.secrets()); };
+  for (const auto* const paths : {&contents.files, &contents.names_only})
+    for (const std::string& path : *paths)
+      if (std::error_code failed; reveals(path) && exists(std::filesystem::symlink_status(path, failed)))
+        listing.left_out[variables.masked(path)] = secret_name_reason;
+  std::erase_if(contents.files, reveals);
+  std::erase_if(contents.names_only, reveals);
+  std::erase_if(contents.host.commands,
+                [&](const auto& each) { return reveals(each.second.empty() ? each.first : each.second); });
 }
 
 /// Adds the `named` files, and leaves out the other ones that may be secrets.
@@ -123,7 +139,9 @@ PackListing screen_pack(PackContents& contents, const std::set<std::string>& nam
   without_sources["system"].erase("variables");
   if (std::string sign = sign_of_secret(scenario.file, without_sources.dump(1), variables); !sign.empty())
     listing.secrets[scenario.file] = std::move(sign);
+  leave_out_secret_names(contents, listing, variables);
   for (const std::string& path : paths_used_by({named, {}, {}})) {
+    listing.left_out.erase(variables.masked(path));
     contents.files.insert(path);
     contents.names_only.erase(path);
   }
@@ -216,7 +234,7 @@ int pack_command(Console& console, const PackOptions& options) {
     print_pack(listing, path, console);
   console.out.flush();
   for (const auto& [secret, reason] : listing.left_out)
-    console.err << fmt::format("note: {} is stored empty, because {}; --include adds it\n", visible(secret), reason);
+    console.err << fmt::format("note: {} is left out, because {}; --include adds it\n", visible(secret), reason);
   for (const auto& [secret, sign] : listing.secrets)
     console.err << fmt::format("warning: the pack has {}, which may be a secret: {}\n", visible(secret), sign);
   if (replays_from_pack(path, packed, console)) return as_expected;

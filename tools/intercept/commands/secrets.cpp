@@ -59,7 +59,7 @@ std::string sign_of_secret(const std::filesystem::path& path, std::string_view t
   if (text.empty() || is_library_file(path)) return {};
   const bool is_text = !text.contains('\0');
   if (is_text && text.contains("PRIVATE KEY-----")) return "it contains a private key";
-  if (is_text && variables.masked(std::string(text)) != text) return "it contains the value of a variable";
+  if (is_text && variables.secrets().occurs_in(text)) return "it contains the value of a variable";
   if (has_secret_name(path) || path.stem() == "secrets" || sim::contains(secret_words, path.stem().native()))
     return "files of this name often hold credentials";
   std::string lower(is_text ? text : "");

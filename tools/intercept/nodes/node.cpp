@@ -14,6 +14,7 @@
 #include <fmt/ranges.h>
 #include <poll.h>
 
+#include "tools/base/input/run_inputs.hpp"
 #include "tools/intercept/linux/net/tcp_socket.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
 #include "tools/intercept/nodes/service_options.hpp"
@@ -84,6 +85,8 @@ void Node::start(Context& context) {
     surroundings.network_choices.port_seed = mix(seed_, name_hash("ports"));
     if (context.pick(segments_site, 2) == 1) surroundings.network_choices.segment_seed = mix(seed_, segments_site.id);
   }
+  if (std::optional<tools::InputLog>& log = tools::input_log())
+    for (const auto& [variable, value] : config_.variables.values()) log->secrets.insert(value);
   create_initial_files(config_, self, machine_.places().home.kept);
   const std::string& name = config_.names[self.value];
   const char* const prefix = config_.plans.at(self).kind == NodeKind::suite ? "cd '{cwd}' || exit; " : "";
@@ -258,7 +261,7 @@ std::optional<ConnectionId> Node::awaited_connection() const {
 
 void Node::tell_reached_syscalls(Context& context) {
   for (sim::SyscallReached& call : machine_.take_reached_syscalls()) {
-    call.call = config_.variables.masked(std::move(call.call));
+    call.call = config_.variables.masked(call.call);
     context.observe(std::move(call));
   }
 }
@@ -272,8 +275,8 @@ void Node::tell_facts(Context& context) {
   for (RefusedCall& call : program.take_refused_calls()) context.observe(std::move(call));
   output_.read(context, program, face_);
   if (output_.has_completed_setup()) coordinator_.complete_setup();
-  for (std::string& file : program.file_calls().take_begun())
-    context.observe(Syncing{config_.variables.masked(std::move(file))});
+  for (const std::string& file : program.file_calls().take_begun())
+    context.observe(Syncing{config_.variables.masked(file)});
   tell_reached_syscalls(context);
   report_ended_commands(context);
   if (program.exit_code() && std::exchange(face_.runs, false)) report_exit(context, *program.exit_code());

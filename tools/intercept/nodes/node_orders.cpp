@@ -63,8 +63,7 @@ void Node::report_ended_commands(Context& context) {
     if (!command) continue;
     const Order& order = command.mapped();
     OutputTail output;
-    for (const std::string_view line : sim::parts_of(ended.output, '\n'))
-      output.add(config_.variables.masked(std::string(line)));
+    for (const std::string_view line : sim::parts_of(ended.output, '\n')) output.add(config_.variables.masked(line));
     refuse_missing_program(config_.names[context.self().value], ended.status, output);
     if (order.kind == Order::Kind::run_test)
       context.observe(JobEnded{order.name, ended.status, output.joined(), output.last_message()});

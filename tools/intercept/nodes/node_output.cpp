@@ -11,6 +11,7 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/intercept/checks/assertion_lines.hpp"
+#include "tools/intercept/checks/record_masking.hpp"
 #include "tools/intercept/checks/record_syntax.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 #include "tools/intercept/nodes/placeholders.hpp"
@@ -105,18 +106,15 @@ std::optional<TestReport> NodeOutput::take_test_report(NodeId node, const std::s
 
 void NodeOutput::add_records(Context& context, const RecordReader::Records& records, const Printer& printer,
                              Face& face) {
-  for (const PrintedRecord& record : records) {
+  for (const PrintedRecord& printed : records) {
+    const PrintedRecord record = masked_record(printed, config_.variables.secrets());
     if (record.kind == PrintedRecord::Kind::history_entry)
       if (const auto change = operations_.take(context, record))
         state_.set_holding(context, change->lock, change->process, change->holds, face);
     if (config_.talks) continue;
     if (record.kind == PrintedRecord::Kind::state) add_state_record(context, record, printer, face);
-    if (std::optional<Asserted> assertion = assertion_in(record)) {
-      for (std::string* const text : {&assertion->name, &assertion->details, &assertion->location})
-        *text = config_.variables.masked(std::move(*text));
-      context.observe(*std::move(assertion));
-    }
-    has_completed_setup_ = has_completed_setup_ || completes_setup(record);
+    if (std::optional<Asserted> assertion = assertion_in(record)) context.observe(*std::move(assertion));
+    has_completed_setup_ = has_completed_setup_ || completes_setup(printed);
   }
 }
 
@@ -142,7 +140,7 @@ void NodeOutput::add_state_record(Context& context, const PrintedRecord& printed
     state_.add_record(context, record, face);
   } catch (const InvalidRecord& error) {
     throw tools::BadInput(fmt::format("{} printed an invalid state record: {}. The record: {}", name, error.what(),
-                                      excerpt_of(config_.variables.masked(printed.text), 300)));
+                                      excerpt_of(printed.text, 300)));
   }
 }
 
@@ -164,7 +162,7 @@ void NodeOutput::identify_lock_client(Context& context, StateRecord& record, con
 void NodeOutput::add_line(Context& context, const WrittenLine& written, const Program& program, Face& face) {
   // Records and patterns are read from the line as it was printed. Reports get it without secrets.
   WrittenLine shown = written;
-  shown.text = config_.variables.masked(std::move(shown.text));
+  shown.text = config_.variables.masked(written.text);
   const std::string& line = shown.text;
   context.observe(Printed{line});
   // A server such as gunicorn opens its port, and so ends the setup, before it loads the application.
@@ -195,10 +193,10 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, const Pr
     if (match->has_bad_term)
       notes_.warn(fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
     match->fact.line = excerpt_of(line, 1000);
-    for (std::string* const text : {&match->fact.index, &match->fact.value})
-      *text = config_.variables.masked(std::move(*text));
+    const tools::SecretMask& secrets = config_.variables.secrets();
+    for (std::string* const text : {&match->fact.index, &match->fact.value}) *text = secrets.masked_distinctly(*text);
     for (trace::Json& field : match->fields)
-      if (field.is_string()) field = config_.variables.masked(field.get<std::string>());
+      if (field.is_string()) field = secrets.masked_distinctly(field.get<std::string>());
     for (const auto& field : match->fields.items()) notes_.add_field(field.key());
     state_.add_match(context, pattern.role(), *std::move(match), face);
   }

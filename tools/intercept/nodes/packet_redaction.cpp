@@ -1,5 +1,6 @@
 #include "tools/intercept/nodes/packet_redaction.hpp"
 
+#include <cstdint>
 #include <utility>
 
 #include "tools/intercept/linux/net/segment.hpp"
@@ -14,15 +15,21 @@ tools::ScenarioVariables variables_of_run(const System& system, const SystemSetu
 }
 
 Redaction packet_redaction(const SystemSetup& setup) {
-  tools::ScenarioVariables known = variables_of_run(system(), setup);
+  const tools::ScenarioVariables known = variables_of_run(system(), setup);
   if (known.values().empty()) return {};
-  return [variables = std::move(known)](const Message& message) {
-    const auto blanked = [&](auto packet) {
-      packet.bytes = variables.blanked(std::move(packet.bytes));
-      return Message::of(std::move(packet));
-    };
-    if (const auto* const segment = message.as<Segment>()) return blanked(*segment);
-    if (const auto* const datagram = message.as<Datagram>()) return blanked(*datagram);
+  // A message does not name its nodes, so the connections of different nodes may share a stream's number.
+  return [secrets = known.secrets(), streams = tools::StreamMask()](const Message& message) mutable {
+    if (const auto* const segment = message.as<Segment>()) {
+      Segment shown = *segment;
+      const std::uint64_t stream = std::uint64_t{shown.number} * 2 + (shown.by_opener ? 1 : 0);
+      shown.bytes = streams.blanked(secrets, stream, shown.first, shown.bytes);
+      return Message::of(std::move(shown));
+    }
+    if (const auto* const datagram = message.as<Datagram>()) {
+      Datagram shown = *datagram;
+      shown.bytes = tools::StreamMask().blanked(secrets, 0, 0, shown.bytes);
+      return Message::of(std::move(shown));
+    }
     return message;
   };
 }

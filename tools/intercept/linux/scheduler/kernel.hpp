@@ -45,6 +45,7 @@ struct Surroundings {
   RandomDraws draws{};
   NetworkChoices network_choices{};
   bool keeps_orphans = false;  ///< whether connections outlive the processes, until the next start
+  tools::SecretMask secrets{};  ///< for the system call log
 };
 
 /// A process that has ended with a status other than 0.

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <string>
+#include <utility>
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -113,7 +114,7 @@ std::string summary_of(const std::string& bytes) {
 
 SyscallLog::SyscallLog() {
   if (const char* const path = std::getenv(tools::syscall_log_variable))
-    file_ = Descriptor(open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666));
+    file_ = Descriptor(open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
 }
 
 void SyscallLog::record_boundary(const Kernel& kernel, Thread& thread) const {
@@ -127,6 +128,15 @@ void SyscallLog::record_boundary(const Kernel& kernel, Thread& thread) const {
   if (request.number >= 0 && !is_restart_code(result)) append(kernel, thread, request, result);
 }
 
+std::string SyscallLog::without_secrets(const tools::SecretMask& secrets, const Thread& thread,
+                                        const SyscallRequest& request, const std::string& data) const {
+  const std::uint64_t stream =
+      mix(mix(static_cast<std::uint64_t>(thread.process->own_id), static_cast<std::uint64_t>(request.number)),
+          request.arguments[0]);
+  std::uint64_t& size = stream_sizes_[stream];
+  return streams_.blanked(secrets, stream, std::exchange(size, size + data.size()), data);
+}
+
 void SyscallLog::append(const Kernel& kernel, const Thread& thread, const SyscallRequest& request,
                         std::int64_t result) const {
   const timespec now = to_timespec(kernel.clock.now);
@@ -137,11 +147,13 @@ void SyscallLog::append(const Kernel& kernel, const Thread& thread, const Syscal
   constexpr std::int64_t errno_max = 511;
   const char* const error = result < 0 && result >= -errno_max ? strerrorname_np(static_cast<int>(-result)) : nullptr;
   line += is_restart_code(result) ? "interrupted" : error != nullptr ? error : std::to_string(result);
+  const tools::SecretMask& secrets = kernel.surroundings.secrets;
   if (const std::uint64_t path = path_argument_of(request); path != 0)
-    line += fmt::format(" path \"{}\"", printable(thread.memory().text(path)));
+    line += fmt::format(" path \"{}\"", printable(secrets.masked(thread.memory().text(path))));
   const LoggedData data = result < 0 ? LoggedData{} : data_of(request, static_cast<std::uint64_t>(result));
   if (data.address != 0 && data.size != 0)
-    line += summary_of(thread.memory().bytes(data.address, data.size).value_or(""));
+    line += summary_of(
+        without_secrets(secrets, thread, request, thread.memory().bytes(data.address, data.size).value_or("")));
   line += '\n';
   static_cast<void>(!write(file_.get(), line.data(), line.size()));
 }

@@ -3,7 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <string>
 
+#include "tools/base/input/secret_mask.hpp"
 #include "tools/intercept/linux/scheduler/thread.hpp"
 
 namespace orrery::programs {
@@ -25,8 +28,13 @@ class SyscallLog {
 
  private:
   void append(const Kernel& kernel, const Thread& thread, const SyscallRequest& request, std::int64_t result) const;
+  /// A program may read or write a secret in several calls, so the data of each descriptor is masked as a stream.
+  [[nodiscard]] std::string without_secrets(const tools::SecretMask& secrets, const Thread& thread,
+                                            const SyscallRequest& request, const std::string& data) const;
 
   Descriptor file_;
+  mutable tools::StreamMask streams_;
+  mutable std::map<std::uint64_t, std::uint64_t> stream_sizes_;
 };
 
 }  // namespace orrery::programs
