@@ -16,6 +16,7 @@ input_sources = files(
   'plain_text.cpp',
   'program_versions.cpp',
   'run_inputs.cpp',
+  'secret_mask.cpp',
   'shipped.cpp',
   'strategy_words.cpp',
   'targets.cpp',
