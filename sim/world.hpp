@@ -1,4 +1,4 @@
-// The front door of sim/world/, for programs that embed a world: what they include and name stays as it is.
+// The public header of sim/world/, for programs that embed a world.
 #pragma once
 
 #include "sim/world/world.hpp"

@@ -96,24 +96,11 @@ files('outside/raft_host.cpp', 'outside/examples/callbacks.cpp', 'outside/exampl
   'outside/examples/costs.cpp', 'outside/examples/embed.cpp', 'outside/examples/hashing.cpp', 'outside/examples/key_value.cpp',
   'outside/examples/server.cpp', 'outside/examples/updates.cpp', 'outside/linking/catch2.cpp', 'outside/linking/nodes.cpp')
 
-# What `orrery new --project` of an earlier version wrote is built as it stands.
-foreach version : ['9c976f2', '1209208']
-  kept = 'data/formats' / version / 'project'
-  kept_project = executable('kept_project_' + version,
-    files(kept / 'src/claims.cpp', kept / 'src/main.cpp', kept / 'src/my_lock.cpp', kept / 'src/system.cpp'),
-    include_directories: [root_include, include_directories('../tools/sdk/include')], override_options: quick,
-    cpp_args: '-std=c++20', dependencies: tools_dep)
-  test('project of ' + version, python, args: [files('outside/kept_project_test.py'), kept_project], suite: ['unit', 'slow'],
-    timeout: test_time, workdir: meson.current_source_dir() / kept)
-endforeach
 test('one-file programs', python, args: [files('tools/sdk/testing/programs_test.py'), orrery, one_file_programs],
   suite: ['unit', 'slow'], timeout: test_time)
 test('files of 1209208', python, args: [files('tools/cli/kept_files_test.py'), orrery], suite: with_components, timeout: test_time)
 test('files of 28a3d85', python, args: [files('tools/cli/kept_28a3d85_test.py'), orrery], suite: with_components, timeout: test_time)
-kept_library_test = executable('kept_library_0640210', 'data/formats/0640210/library_test.cpp', link_with: one_file_main,
-  cpp_args: '-std=c++20', kwargs: as_users_build)
-test('files of 0640210', python, args: [files('tools/cli/kept_0640210_test.py'), orrery, kept_library_test], suite: with_components,
-  timeout: test_time)
+test('files of 0640210', python, args: [files('tools/cli/kept_0640210_test.py'), orrery], suite: with_components, timeout: test_time)
 kept_library_test = executable('kept_library_303a1e0', 'data/formats/303a1e0/library_test.cpp', link_with: one_file_main,
   cpp_args: '-std=c++20', kwargs: as_users_build)
 test('files of 303a1e0', python, args: [files('tools/cli/kept_303a1e0_test.py'), orrery, kept_library_test], suite: with_components,

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <bit>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -52,14 +51,6 @@ class Demand {
  private:
   std::map<NodeId, std::uint32_t> open_;  ///< by client
   std::optional<Duration> last_;          ///< when an operation last began or ended
-};
-
-/// How the last ten operations ended.
-struct LastOnes {
-  std::uint32_t bits = 0;
-  void add(bool ok) { bits = (bits << 1U | (ok ? 0U : 1U)) & 0x3ffU; }
-  /// Whether at least half of them succeeded.
-  [[nodiscard]] bool well() const { return std::popcount(bits) <= 5; }
 };
 
 }  // namespace orrery

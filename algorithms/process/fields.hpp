@@ -8,9 +8,6 @@
 //
 // and gets comparison, digest, codec, printing and JSON from it. A member left out of the list does not compile. A type
 // that another has the name of says its own: ORRERY_DESCRIBE_AS("EchoServer", ServerFace, served).
-//
-// What the macro stands for can be written out: `type_name`, and `fields()` with all_fields(field("origin",
-// &Ping::origin), ...), where a field is called otherwise than its member.
 #pragma once
 
 #include <algorithm>
@@ -41,34 +38,6 @@ template <class Member>
 struct FieldName {
   std::string_view name;
 };
-
-template <class Owner, class Member>
-struct Field {
-  std::string_view name;
-  Member Owner::*member;
-  [[nodiscard]] constexpr FieldName<Member> without_owner() const { return {name}; }
-};
-
-template <class Owner, class Member>
-constexpr Field<Owner, Member> field(std::string_view name, Member Owner::*member) {
-  return {name, member};
-}
-/// A list of fields, by what is done with it. (A std::tuple would take most of the compiling.)
-template <class All, class Each>
-struct FieldList {
-  All all;    ///< `all(use)` returns use(names...), each a FieldName
-  Each each;  ///< `each(object, visit)` calls visit(name, value) for each field of the object
-};
-template <class All, class Each>
-FieldList(All, Each) -> FieldList<All, Each>;
-
-template <class... Fields>
-constexpr auto all_fields(Fields... fields) {
-  const auto each = [=](auto& object, const auto& visit) __attribute__((always_inline)) {
-    (visit(fields.name, object.*fields.member), ...);
-  };
-  return FieldList{[=](const auto& use) { return use(fields.without_owner()...); }, each};
-}
 
 namespace detail {
 /// The member names of a type, with zeros in the place of commas and blanks.
@@ -103,7 +72,7 @@ struct MemberTypes {
     (std::index_sequence_for<Members...>());
   }
 };
-/// The FieldList of a type whose members ORRERY_DESCRIBE names.
+/// The members that ORRERY_DESCRIBE names. (A std::tuple would take most of the compile time.)
 template <class Owner>
 struct NamedMembers {
   struct ToTypes {
@@ -117,7 +86,9 @@ struct NamedMembers {
   template <class T>
   static constexpr auto names = split_names<TypesOf<T>::count>(member_letters<T>.data());
 
+  /// Returns `use(names...)`, each a FieldName.
   static constexpr auto all(const auto& use) { return TypesOf<Owner>::name_all(names<Owner>, use); }
+  /// Calls `visit(name, value)` for each member of the object.
   static constexpr void each(auto& object, const auto& visit) {
     object.with_members([&](auto&... members) __attribute__((always_inline)) {
       const std::string_view* name = names<Owner>.data();

@@ -171,21 +171,6 @@ template <class Options, class T>
   return spec;
 }
 
-/// Declares the option that gives others the values of a product: `apply` sets them. REQUIRES: in the list it stands
-/// before those, so that what a scenario gives besides is kept. Prefer OptionSpec::preset(), whose values the
-/// loader can see.
-template <class Options, NamedEnum Preset>
-[[nodiscard]] OptionSpec preset_option(std::string name, Preset Options::*member, std::string help,
-                                       void (*apply)(Options& options, Preset preset)) {
-  OptionSpec spec = option(std::move(name), member, std::move(help));
-  spec.store = [member, apply, store = std::move(spec.store)](void* options, const OptionValue& value) {
-    store(options, value);
-    Options& all = *static_cast<Options*>(options);
-    apply(all, all.*member);
-  };
-  return spec;
-}
-
 /// The options of a part that is a struct of its own. A scenario writes them as an object: `{"balancer": {"policy":
 /// ...}}` for the option `balancer.policy`.
 template <class Options, class Part>

@@ -1,15 +1,9 @@
-// Schedulers: the order of time, and any order at all.
+// The scheduler that takes pending events in a random order.
 #include "sim/run/scheduler.hpp"
 
 #include "algorithms/process/digest.hpp"
 
 namespace orrery::sim {
-
-std::optional<EventId> Timed::choose(const World& world, Duration until) {
-  const std::optional<PendingEvent> first = world.first_pending();
-  if (!first || first->at > until) return std::nullopt;
-  return first->id;
-}
 
 std::optional<EventId> AnyOrder::choose(const World& world, Duration until) {
   auto pending = world.pending();

@@ -20,12 +20,6 @@ class Scheduler {
   [[nodiscard]] virtual std::uint32_t pct_depth() const { return 0; }
 };
 
-/// The event that is due first: the same order as World::step().
-class Timed final : public Scheduler {
- public:
-  [[nodiscard]] std::optional<EventId> choose(const World& world, Duration until) override;
-};
-
 /// Any of the pending events with equal chance, by a seed.
 class AnyOrder final : public Scheduler {
  public:

@@ -85,14 +85,6 @@ void Network::lift(std::uint64_t overlay) {
   rebuild();
 }
 
-void Network::lift_links(std::uint64_t overlay, std::span<const Link> links) {
-  for (Overlay& each : overlays_)
-    if (each.id == overlay)
-      std::erase_if(each.links,
-                    [&](const Link link) { return std::find(links.begin(), links.end(), link) != links.end(); });
-  rebuild();
-}
-
 std::uint64_t Network::add_rule(MessageRule rule) {
   rule.id = next_id_++;
   rules_.push_back(std::move(rule));

@@ -101,8 +101,6 @@ class Network {
   /// Lays a change over some links. Later ones win where they differ; cuts add up. Returns its name for lift().
   std::uint64_t lay(std::vector<Link> links, const LinkChange& change);
   void lift(std::uint64_t overlay);
-  /// Takes some of an overlay's links off it, as a swizzle heals node by node.
-  void lift_links(std::uint64_t overlay, std::span<const Link> links);
 
   std::uint64_t add_rule(MessageRule rule);
   void remove_rule(std::uint64_t id);

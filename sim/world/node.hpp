@@ -64,7 +64,7 @@ struct Outstanding {
   Duration invoked{};
 };
 
-/// Anyone may read the fields. The member functions are for World, and are not part of the compatibility promise.
+/// Anyone may read the fields. The member functions are for World.
 struct Node {
   static constexpr std::uint32_t normal_speed = 1000;
 

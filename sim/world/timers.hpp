@@ -5,7 +5,6 @@
 // Invariant: an armed timer has exactly one current entry, which is due no later than the timer.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <vector>
 
@@ -29,16 +28,9 @@ struct TimerSlot {
 /// An *entry* is a timer event in the queue. Its argument holds the index of a slot, and that slot's stamp.
 class Timers {
  public:
-  /// The timers that were set since reset(), armed or not. Node::timers was released as a vector, and reads like one.
-  operator const std::vector<TimerSlot>&() const { return slots_; }  // NOLINT(*-explicit-*)
+  /// The timers that were set since reset(), armed or not.
   [[nodiscard]] auto begin() const { return slots_.begin(); }
   [[nodiscard]] auto end() const { return slots_.end(); }
-  [[nodiscard]] std::size_t size() const { return slots_.size(); }
-  [[nodiscard]] bool empty() const { return slots_.empty(); }
-  [[nodiscard]] const TimerSlot& operator[](std::size_t index) const { return slots_[index]; }
-  [[nodiscard]] const TimerSlot& at(std::size_t index) const { return slots_.at(index); }
-  [[nodiscard]] const TimerSlot& front() const { return slots_.front(); }
-  [[nodiscard]] const TimerSlot& back() const { return slots_.back(); }
 
   /// Forgets all timers, which makes their entries stale. REQUIRES: `boot` is greater than before.
   void reset(NodeId node, std::uint32_t boot);

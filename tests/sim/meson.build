@@ -1,5 +1,4 @@
 simulator_tests += files(
-  'front_doors_test.cpp',
   'faults/active_faults_test.cpp',
   'faults/fault_targets_test.cpp',
   'faults/fault_triggers_test.cpp',

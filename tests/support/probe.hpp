@@ -22,9 +22,7 @@ namespace orrery::probe {
 /// A message, a record, a checkpoint's state, a fact, a client's command: some words. "ask" is answered by "answer".
 struct Note {
   std::string text;
-  bool operator==(const Note&) const = default;
-  static constexpr std::string_view type_name = "Note";
-  static constexpr auto fields() { return all_fields(field("text", &Note::text)); }
+  ORRERY_DESCRIBE(Note, text);
 };
 
 enum class Verb : std::uint8_t {
@@ -52,18 +50,11 @@ struct Act {
   std::uint32_t timer = 0;
   Duration after{};
   Lsn upto{};
-  bool operator==(const Act&) const = default;
-  static constexpr std::string_view type_name = "Act";
-  static constexpr auto fields() {
-    return all_fields(field("verb", &Act::verb), field("text", &Act::text), field("to", &Act::to),
-                      field("timer", &Act::timer), field("after", &Act::after), field("upto", &Act::upto));
-  }
+  ORRERY_DESCRIBE(Act, verb, text, to, timer, after, upto);
 };
 struct Order {
   std::vector<Act> acts;
-  bool operator==(const Order&) const = default;
-  static constexpr std::string_view type_name = "Order";
-  static constexpr auto fields() { return all_fields(field("acts", &Order::acts)); }
+  ORRERY_DESCRIBE(Order, acts);
 };
 
 [[nodiscard]] Act act(Verb verb, std::string text = {});
@@ -81,11 +72,7 @@ struct Face {
   std::uint64_t heard = 0;  ///< messages since the boot
   std::uint64_t durable = 0;
   bool good = false;  ///< has heard "good"
-  bool operator==(const Face&) const = default;
-  static constexpr std::string_view type_name = "ProbeFace";
-  static constexpr auto fields() {
-    return all_fields(field("heard", &Face::heard), field("durable", &Face::durable), field("good", &Face::good));
-  }
+  ORRERY_DESCRIBE_AS("ProbeFace", Face, heard, durable, good);
 };
 
 inline constexpr Site site_roll("probe.roll");
@@ -98,11 +85,7 @@ class Probe final : public ProcessOf<Probe, std::variant<Note, Order>> {
     std::vector<std::string> log;  ///< what happened since the boot
     Face shown;
     OperationId operation{};
-    static constexpr std::string_view type_name = "ProbeState";
-    static constexpr auto fields() {
-      return all_fields(field("log", &State::log), field("shown", &State::shown),
-                        field("operation", &State::operation));
-    }
+    ORRERY_DESCRIBE_AS("ProbeState", State, log, shown, operation);
   };
 
   void on_start(Context& context, const Durable& durable) override;

@@ -28,9 +28,7 @@ NodeId owner_of(const std::vector<RingArc>& arcs, std::uint64_t at) {
 
 struct ClientFace {
   std::uint64_t done = 0;
-  bool operator==(const ClientFace&) const = default;
-  static constexpr std::string_view type_name = "CircleClient";
-  static constexpr auto fields() { return all_fields(field("done", &ClientFace::done)); }
+  ORRERY_DESCRIBE_AS("CircleClient", ClientFace, done);
 };
 class Client final : public ProcessOf<Client, std::variant<Granted>> {
  public:

@@ -31,31 +31,21 @@ struct Wanted {
   OperationId request{};
   std::uint32_t rank = 0;  ///< from 1
   bool in = false;
-  bool operator==(const Wanted&) const = default;
-  static constexpr std::string_view type_name = "CircleWanted";
-  static constexpr auto fields() {
-    return all_fields(field("request", &Wanted::request), field("rank", &Wanted::rank), field("in", &Wanted::in));
-  }
+  ORRERY_DESCRIBE_AS("CircleWanted", Wanted, request, rank, in);
 };
 struct Granted {
   OperationId request{};
-  bool operator==(const Granted&) const = default;
-  static constexpr std::string_view type_name = "CircleGranted";
-  static constexpr auto fields() { return all_fields(field("request", &Granted::request)); }
+  ORRERY_DESCRIBE_AS("CircleGranted", Granted, request);
 };
 /// How many keys a change has moved.
 struct Moved {
   Ratio share;  ///< of all
-  bool operator==(const Moved&) const = default;
-  static constexpr std::string_view type_name = "CircleMoved";
-  static constexpr auto fields() { return all_fields(field("share", &Moved::share)); }
+  ORRERY_DESCRIBE_AS("CircleMoved", Moved, share);
 };
 
 struct ServerFace {
   std::uint64_t epoch = 0;
-  bool operator==(const ServerFace&) const = default;
-  static constexpr std::string_view type_name = "CircleServer";
-  static constexpr auto fields() { return all_fields(field("epoch", &ServerFace::epoch)); }
+  ORRERY_DESCRIBE_AS("CircleServer", ServerFace, epoch);
 };
 
 class Server final : public ProcessOf<Server, std::variant<Wanted>> {
@@ -63,8 +53,7 @@ class Server final : public ProcessOf<Server, std::variant<Wanted>> {
   struct State {
     std::vector<NodeId> in;  ///< whoever owns arcs
     RingShown shown;         ///< as it is now
-    static constexpr std::string_view type_name = "CircleServerState";
-    static constexpr auto fields() { return all_fields(field("in", &State::in), field("shown", &State::shown)); }
+    ORRERY_DESCRIBE_AS("CircleServerState", State, in, shown);
   };
 
   /// `keeps`: this is the one that keeps the list.

@@ -40,23 +40,14 @@ struct StationFace {
   std::uint64_t hop = 0;   ///< of the last token seen
   std::uint64_t next = 0;  ///< the number of the next ticket, as far as known here
   std::uint32_t queue = 0;
-  bool operator==(const StationFace&) const = default;
-  static constexpr std::string_view type_name = "RingStation";
-  static constexpr auto fields() {
-    return all_fields(field("role", &StationFace::role), field("hop", &StationFace::hop),
-                      field("next", &StationFace::next), field("queue", &StationFace::queue));
-  }
+  ORRERY_DESCRIBE_AS("RingStation", StationFace, role, hop, next, queue);
 };
 
 /// A client in the queue of a station.
 struct Wish {
   NodeId client{};
   OperationId request{};
-  bool operator==(const Wish&) const = default;
-  static constexpr std::string_view type_name = "RingWish";
-  static constexpr auto fields() {
-    return all_fields(field("client", &Wish::client), field("request", &Wish::request));
-  }
+  ORRERY_DESCRIBE_AS("RingWish", Wish, client, request);
 };
 
 class Station final : public ProcessOf<Station, std::variant<Token, Thanks, Ask>> {
@@ -67,11 +58,7 @@ class Station final : public ProcessOf<Station, std::variant<Token, Thanks, Ask>
     bool holding = false;
     bool passing = false;  ///< gave the token of `hop` away and was not thanked yet
     std::vector<Wish> queue;
-    static constexpr std::string_view type_name = "RingStationState";
-    static constexpr auto fields() {
-      return all_fields(field("hop", &State::hop), field("next", &State::next), field("holding", &State::holding),
-                        field("passing", &State::passing), field("queue", &State::queue));
-    }
+    ORRERY_DESCRIBE_AS("RingStationState", State, hop, next, holding, passing, queue);
   };
 
   /// `first`: this station has the token of hop 1 at the beginning.
@@ -107,11 +94,7 @@ class Station final : public ProcessOf<Station, std::variant<Token, Thanks, Ask>
 struct ClientFace {
   std::uint64_t tickets = 0;
   std::uint64_t last = 0;  ///< the number of the newest
-  bool operator==(const ClientFace&) const = default;
-  static constexpr std::string_view type_name = "RingClient";
-  static constexpr auto fields() {
-    return all_fields(field("tickets", &ClientFace::tickets), field("last", &ClientFace::last));
-  }
+  ORRERY_DESCRIBE_AS("RingClient", ClientFace, tickets, last);
 };
 
 /// Wants one ticket at a time; asks the next station when one does not answer.
@@ -122,11 +105,7 @@ class Client final : public ProcessOf<Client, std::variant<Ticket>> {
     std::uint64_t last = 0;
     OperationId request{};   ///< 0: none
     std::uint32_t asks = 0;  ///< which station, counted round
-    static constexpr std::string_view type_name = "RingClientState";
-    static constexpr auto fields() {
-      return all_fields(field("tickets", &State::tickets), field("last", &State::last),
-                        field("request", &State::request), field("asks", &State::asks));
-    }
+    ORRERY_DESCRIBE_AS("RingClientState", State, tickets, last, request, asks);
   };
 
   Client(std::vector<NodeId> stations, Options options) : stations_(std::move(stations)), options_(options) {}

@@ -33,24 +33,19 @@ inline constexpr std::array<std::string_view, 10> mutant_names{
 
 /// Nobody sends it.
 struct Word {
-  bool operator==(const Word&) const = default;
-  static constexpr std::string_view type_name = "Word";
-  static constexpr auto fields() { return all_fields(); }
+  ORRERY_DESCRIBE(Word);
 };
 
 struct ServerFace {
   std::uint64_t ticks = 0;
-  bool operator==(const ServerFace&) const = default;
-  static constexpr std::string_view type_name = "FatalFace";
-  static constexpr auto fields() { return all_fields(field("ticks", &ServerFace::ticks)); }
+  ORRERY_DESCRIBE_AS("FatalFace", ServerFace, ticks);
 };
 
 class Server final : public ProcessOf<Server, std::variant<Word>> {
  public:
   struct State {
     std::uint64_t ticks = 0;
-    static constexpr std::string_view type_name = "FatalState";
-    static constexpr auto fields() { return all_fields(field("ticks", &State::ticks)); }
+    ORRERY_DESCRIBE_AS("FatalState", State, ticks);
   };
 
   explicit Server(Mutants<Mutant> mutants) : mutants_(mutants) {}

@@ -26,19 +26,13 @@ struct Options {
 
 struct Plate {
   std::uint64_t number = 0;
-  bool operator==(const Plate&) const = default;
-  static constexpr std::string_view type_name = "Plate";
-  static constexpr auto fields() { return all_fields(field("number", &Plate::number)); }
+  ORRERY_DESCRIBE(Plate, number);
 };
 
 struct WaiterFace {
   std::uint64_t late = 0;
   std::uint64_t twice = 0;
-  bool operator==(const WaiterFace&) const = default;
-  static constexpr std::string_view type_name = "Waiter";
-  static constexpr auto fields() {
-    return all_fields(field("late", &WaiterFace::late), field("twice", &WaiterFace::twice));
-  }
+  ORRERY_DESCRIBE_AS("Waiter", WaiterFace, late, twice);
 };
 
 class Waiter final : public ProcessOf<Waiter, std::variant<Plate>> {
@@ -49,11 +43,7 @@ class Waiter final : public ProcessOf<Waiter, std::variant<Plate>> {
     std::uint64_t late = 0;
     std::uint64_t twice = 0;
     bool is_back = false;  ///< it was here before, and has sent nothing since
-    static constexpr std::string_view type_name = "WaiterState";
-    static constexpr auto fields() {
-      return all_fields(field("sent", &State::sent), field("last", &State::last), field("late", &State::late),
-                        field("twice", &State::twice), field("is_back", &State::is_back));
-    }
+    ORRERY_DESCRIBE_AS("WaiterState", State, sent, last, late, twice, is_back);
   };
 
   Waiter(NodeId next, const Options& options) : next_(next), options_(options) {}

@@ -15,25 +15,19 @@ namespace {
 
 struct Smile {
   std::uint64_t width = 0;
-  bool operator==(const Smile&) const = default;
-  static constexpr std::string_view type_name = "Smile";
-  static constexpr auto fields() { return all_fields(field("width", &Smile::width)); }
+  ORRERY_DESCRIBE(Smile, width);
 };
 struct Frown {
   std::uint64_t depth = 0;
-  bool operator==(const Frown&) const = default;
-  static constexpr std::string_view type_name = "Frown";
-  static constexpr auto fields() { return all_fields(field("depth", &Frown::depth)); }
+  ORRERY_DESCRIBE(Frown, depth);
 };
 struct Wide {
   std::array<std::uint64_t, 13> much{};
-  static constexpr std::string_view type_name = "Wide";
-  static constexpr auto fields() { return all_fields(field("much", &Wide::much)); }
+  ORRERY_DESCRIBE(Wide, much);
 };
 struct Heavy {
   std::string text;
-  static constexpr std::string_view type_name = "Heavy";
-  static constexpr auto fields() { return all_fields(field("text", &Heavy::text)); }
+  ORRERY_DESCRIBE(Heavy, text);
 };
 static_assert(FaceType<Smile>);
 static_assert(!FaceType<Wide>);   // more than 96 bytes

@@ -28,9 +28,7 @@ constexpr std::span<const std::string_view> names_of(Colour) { return colour_nam
 struct Inner {
   std::string text;
   std::optional<std::int32_t> number;
-  bool operator==(const Inner&) const = default;
-  static constexpr std::string_view type_name = "Inner";
-  static constexpr auto fields() { return all_fields(field("text", &Inner::text), field("number", &Inner::number)); }
+  ORRERY_DESCRIBE(Inner, text, number);
 };
 /// A field of every kind.
 struct Everything {
@@ -52,17 +50,8 @@ struct Everything {
   Cow<Inner> shared;
   Chunked<std::uint64_t> chunked;
   Message message;
-  bool operator==(const Everything&) const = default;
-  static constexpr std::string_view type_name = "Everything";
-  static constexpr auto fields() {
-    using E = Everything;
-    return all_fields(field("flag", &E::flag), field("u8", &E::u8), field("u16", &E::u16), field("u32", &E::u32),
-                      field("u64", &E::u64), field("i32", &E::i32), field("i64", &E::i64), field("colour", &E::colour),
-                      field("duration", &E::duration), field("wall", &E::wall), field("lsn", &E::lsn),
-                      field("node", &E::node), field("inner", &E::inner), field("three", &E::three),
-                      field("maybe", &E::maybe), field("shared", &E::shared), field("chunked", &E::chunked),
-                      field("message", &E::message));
-  }
+  ORRERY_DESCRIBE(Everything, flag, u8, u16, u32, u64, i32, i64, colour, duration, wall, lsn, node, inner, three, maybe,
+                  shared, chunked, message);
 };
 
 constexpr std::array<const Type*, 1> known{&type_of<Inner>()};

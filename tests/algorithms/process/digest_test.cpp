@@ -18,15 +18,11 @@ namespace {
 
 struct Word {
   std::string text;
-  bool operator==(const Word&) const = default;
-  static constexpr std::string_view type_name = "Word";
-  static constexpr auto fields() { return all_fields(field("text", &Word::text)); }
+  ORRERY_DESCRIBE(Word, text);
 };
 struct Other {
   std::string text;
-  bool operator==(const Other&) const = default;
-  static constexpr std::string_view type_name = "Other";
-  static constexpr auto fields() { return all_fields(field("text", &Other::text)); }
+  ORRERY_DESCRIBE(Other, text);
 };
 
 std::vector<std::uint8_t> some_bytes(std::size_t count) {

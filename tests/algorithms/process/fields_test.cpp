@@ -25,24 +25,17 @@ namespace {
 struct Pair {
   std::uint32_t first = 0;
   std::string second;
-  static constexpr std::string_view type_name = "Pair";
-  static constexpr auto fields() { return all_fields(field("first", &Pair::first), field("second", &Pair::second)); }
+  ORRERY_DESCRIBE(Pair, first, second);
 };
 struct Forgetful {
   std::uint32_t first = 0;
   std::uint32_t forgotten = 0;
-  static constexpr std::string_view type_name = "Forgetful";
-  static constexpr auto fields() { return all_fields(field("first", &Forgetful::first)); }
+  ORRERY_DESCRIBE(Forgetful, first);
 };
-struct Named {
+struct Renamed {
   std::uint32_t first = 0;
   std::string second;
-  ORRERY_DESCRIBE(Named, first, second);
-};
-struct ForgetfulNamed {
-  std::uint32_t first = 0;
-  std::uint32_t forgotten = 0;
-  ORRERY_DESCRIBE_AS("Forgetful", ForgetfulNamed, first);
+  ORRERY_DESCRIBE_AS("Other", Renamed, first, second);
 };
 struct Nested {
   Pair pair;
@@ -57,8 +50,7 @@ static_assert(detail::has_members<Nested, 3> && !detail::has_members<Nested, 2> 
 static_assert(detail::listing<Pair> == detail::Listing::complete);
 static_assert(Described<Forgetful> && Forgetful::type_name == "Forgetful");
 static_assert(detail::listing<Forgetful> == detail::Listing::omits);
-static_assert(detail::listing<Named> == detail::Listing::complete && Named::type_name == "Named");
-static_assert(detail::listing<ForgetfulNamed> == detail::Listing::omits && ForgetfulNamed::type_name == "Forgetful");
+static_assert(detail::listing<Renamed> == detail::Listing::complete && Renamed::type_name == "Other");
 
 TEST_CASE("fields are visited in the order of their declaration, and can be written") {
   Pair pair{1, "two"};
@@ -72,8 +64,8 @@ TEST_CASE("fields are visited in the order of their declaration, and can be writ
   CHECK(pair.second.empty());
 }
 
-TEST_CASE("a type that names its members has the fields, the bytes and the comparison of one that writes them out") {
-  const Named named{1, "two"};
+TEST_CASE("a type with a name of its own has the same fields, bytes and comparison") {
+  const Renamed named{1, "two"};
   std::string names;
   for_each_field(named, [&](std::string_view name, const auto&) { names += name.data(); });  // ends in a zero
   CHECK(names == "firstsecond");
@@ -82,8 +74,8 @@ TEST_CASE("a type that names its members has the fields, the bytes and the compa
   encode(listed, named);
   encode(written, Pair{1, "two"});
   CHECK(listed.digest() == written.digest());
-  CHECK(named == Named{1, "two"});
-  CHECK(named != Named{1, "three"});
+  CHECK(named == Renamed{1, "two"});
+  CHECK(named != Renamed{1, "three"});
 }
 
 enum class Mood : std::uint8_t { calm, in_a_hurry };
@@ -109,20 +101,14 @@ static_assert(!Described<int>);
 
 // A protocol's handlers: whether a process has `on` for a message is a question to the compiler.
 struct Ping {
-  bool operator==(const Ping&) const = default;
-  static constexpr std::string_view type_name = "Ping";
-  static constexpr auto fields() { return all_fields(); }
+  ORRERY_DESCRIBE(Ping);
 };
 struct Pong {
-  bool operator==(const Pong&) const = default;
-  static constexpr std::string_view type_name = "Pong";
-  static constexpr auto fields() { return all_fields(); }
+  ORRERY_DESCRIBE(Pong);
 };
 struct Counted {
   std::uint32_t pings = 0;
-  bool operator==(const Counted&) const = default;
-  static constexpr std::string_view type_name = "Counted";
-  static constexpr auto fields() { return all_fields(field("pings", &Counted::pings)); }
+  ORRERY_DESCRIBE(Counted, pings);
 };
 class Pinged final : public ProcessOf<Pinged, std::variant<Ping>> {
  public:

@@ -25,9 +25,7 @@ constexpr std::span<const std::string_view> names_of(Phase) { return phase_names
 struct Moon {
   Phase phase{};
   std::vector<Moon> moons;
-  bool operator==(const Moon&) const = default;
-  static constexpr std::string_view type_name = "Moon";
-  static constexpr auto fields() { return all_fields(field("phase", &Moon::phase), field("moons", &Moon::moons)); }
+  ORRERY_DESCRIBE(Moon, phase, moons);
 };
 struct Everything {
   bool flag = false;
@@ -42,14 +40,7 @@ struct Everything {
   Cow<Moon> shared;
   Chunked<std::array<Lsn, 2>> rows;
   Message message;
-  static constexpr std::string_view type_name = "Everything";
-  static constexpr auto fields() {
-    return all_fields(
-        field("flag", &Everything::flag), field("count", &Everything::count), field("lsn", &Everything::lsn),
-        field("span", &Everything::span), field("time", &Everything::time), field("node", &Everything::node),
-        field("text", &Everything::text), field("moon", &Everything::moon), field("maybe", &Everything::maybe),
-        field("shared", &Everything::shared), field("rows", &Everything::rows), field("message", &Everything::message));
-  }
+  ORRERY_DESCRIBE(Everything, flag, count, lsn, span, time, node, text, moon, maybe, shared, rows, message);
 };
 
 }  // namespace

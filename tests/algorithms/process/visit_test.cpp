@@ -23,9 +23,7 @@ constexpr std::span<const std::string_view> names_of(Mood) { return mood_names; 
 
 struct Leaf {
   std::uint64_t number = 0;
-  static constexpr std::string_view type_name = "Leaf";
-  static constexpr auto fields() { return all_fields(field("number", &Leaf::number)); }
-  bool operator==(const Leaf&) const = default;
+  ORRERY_DESCRIBE(Leaf, number);
 };
 struct Tree {
   std::vector<Leaf> leaves;
@@ -36,12 +34,7 @@ struct Tree {
   Duration age{};
   std::string name;
   Message inside;
-  static constexpr std::string_view type_name = "Tree";
-  static constexpr auto fields() {
-    return all_fields(field("leaves", &Tree::leaves), field("depth", &Tree::depth), field("green", &Tree::green),
-                      field("mood", &Tree::mood), field("owner", &Tree::owner), field("age", &Tree::age),
-                      field("name", &Tree::name), field("inside", &Tree::inside));
-  }
+  ORRERY_DESCRIBE(Tree, leaves, depth, green, mood, owner, age, name, inside);
 };
 
 TEST_CASE("a ratio is an exact decimal") {

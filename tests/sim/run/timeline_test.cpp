@@ -61,13 +61,13 @@ TEST_CASE("a world that was rewound goes on as the run did") {
   CHECK(again.state_digest() == later.state_digest());
 }
 
-TEST_CASE("the timed scheduler takes the order of step()") {
+TEST_CASE("choosing the first pending event gives the order of step()") {
   World by_step = busy_cluster();
   World by_choice = by_step;
-  Timed timed;
   for (int i = 0; i < 2'000; ++i) {
     by_step.step();
-    while (by_choice.events() < by_step.events()) step(by_choice, timed);  // a busy client's arrival is no event
+    // A busy client's arrival is no event.
+    while (by_choice.events() < by_step.events()) by_choice.step(by_choice.first_pending().value().id);
   }
   CHECK(by_step.digest() == by_choice.digest());
 }

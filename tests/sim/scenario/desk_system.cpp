@@ -12,8 +12,7 @@ namespace {
 
 struct Counts {
   std::uint64_t handled = 0;
-  static constexpr std::string_view type_name = "Counts";
-  static constexpr auto fields() { return all_fields(field("handled", &Counts::handled)); }
+  ORRERY_DESCRIBE(Counts, handled);
 };
 
 class Desk final : public ProcessOf<Desk, std::variant<Question, Answer>> {
@@ -40,11 +39,7 @@ struct ClerkState {
   std::vector<Question> queue;
   Duration since{};  ///< on its own clock: when it began with the first
   std::uint64_t handled = 0;
-  static constexpr std::string_view type_name = "ClerkState";
-  static constexpr auto fields() {
-    return all_fields(field("queue", &ClerkState::queue), field("since", &ClerkState::since),
-                      field("handled", &ClerkState::handled));
-  }
+  ORRERY_DESCRIBE(ClerkState, queue, since, handled);
 };
 class Clerk final : public ProcessOf<Clerk, std::variant<Question>> {
  public:
@@ -84,13 +79,11 @@ class Clerk final : public ProcessOf<Clerk, std::variant<Question>> {
 struct Page {
   std::string name;
   std::uint64_t entries = 0;
-  static constexpr std::string_view type_name = "Page";
-  static constexpr auto fields() { return all_fields(field("name", &Page::name), field("entries", &Page::entries)); }
+  ORRERY_DESCRIBE(Page, name, entries);
 };
 struct LedgerState {
   std::vector<Page> pages;
-  static constexpr std::string_view type_name = "LedgerState";
-  static constexpr auto fields() { return all_fields(field("pages", &LedgerState::pages)); }
+  ORRERY_DESCRIBE(LedgerState, pages);
 };
 class Ledger final : public ProcessOf<Ledger, std::variant<Entry>> {
  public:
@@ -110,11 +103,7 @@ class Ledger final : public ProcessOf<Ledger, std::variant<Entry>> {
 struct ClientFace {
   std::uint64_t requests = 0;
   std::uint64_t retries = 0;
-  bool operator==(const ClientFace&) const = default;
-  static constexpr std::string_view type_name = "DeskClientFace";
-  static constexpr auto fields() {
-    return all_fields(field("requests", &ClientFace::requests), field("retries", &ClientFace::retries));
-  }
+  ORRERY_DESCRIBE_AS("DeskClientFace", ClientFace, requests, retries);
 };
 class Client final : public ProcessOf<Client, std::variant<Answer>> {
  public:

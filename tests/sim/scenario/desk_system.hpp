@@ -16,44 +16,27 @@ struct Question {
   std::string about;
   NodeId client = no_node;
   std::uint64_t number = 0;
-  bool operator==(const Question&) const = default;
-  static constexpr std::string_view type_name = "Question";
-  static constexpr auto fields() {
-    return all_fields(field("about", &Question::about), field("client", &Question::client),
-                      field("number", &Question::number));
-  }
+  ORRERY_DESCRIBE(Question, about, client, number);
 };
 struct Answer {
   NodeId clerk = no_node;
   std::uint64_t number = 0;
-  bool operator==(const Answer&) const = default;
-  static constexpr std::string_view type_name = "Answer";
-  static constexpr auto fields() {
-    return all_fields(field("clerk", &Answer::clerk), field("number", &Answer::number));
-  }
+  ORRERY_DESCRIBE(Answer, clerk, number);
 };
 struct Entry {
   std::string about;
-  bool operator==(const Entry&) const = default;
-  static constexpr std::string_view type_name = "Entry";
-  static constexpr auto fields() { return all_fields(field("about", &Entry::about)); }
+  ORRERY_DESCRIBE(Entry, about);
 };
 /// A clerk has answered: how much of its queue is taken.
 struct Answered {
   Ratio taken;
   Duration took{};
-  bool operator==(const Answered&) const = default;
-  static constexpr std::string_view type_name = "Answered";
-  static constexpr auto fields() {
-    return all_fields(field("taken", &Answered::taken), field("took", &Answered::took));
-  }
+  ORRERY_DESCRIBE(Answered, taken, took);
 };
 
 struct Face {
   std::uint64_t handled = 0;
-  bool operator==(const Face&) const = default;
-  static constexpr std::string_view type_name = "DeskFace";
-  static constexpr auto fields() { return all_fields(field("handled", &Face::handled)); }
+  ORRERY_DESCRIBE_AS("DeskFace", Face, handled);
 };
 
 enum class Order : std::uint8_t { in_turn, first };

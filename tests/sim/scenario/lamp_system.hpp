@@ -14,28 +14,20 @@ namespace orrery::lamp {
 /// Messages and facts that a scenario may name.
 struct Ping {
   std::uint64_t round = 0;
-  bool operator==(const Ping&) const = default;
-  static constexpr std::string_view type_name = "Ping";
-  static constexpr auto fields() { return all_fields(field("round", &Ping::round)); }
+  ORRERY_DESCRIBE(Ping, round);
 };
 struct PingReply {
   std::uint64_t round = 0;
-  bool operator==(const PingReply&) const = default;
-  static constexpr std::string_view type_name = "PingReply";
-  static constexpr auto fields() { return all_fields(field("round", &PingReply::round)); }
+  ORRERY_DESCRIBE(PingReply, round);
 };
 struct Lit {
   std::uint64_t index = 0;
-  bool operator==(const Lit&) const = default;
-  static constexpr std::string_view type_name = "Lit";
-  static constexpr auto fields() { return all_fields(field("index", &Lit::index)); }
+  ORRERY_DESCRIBE(Lit, index);
 };
 /// What its operations are read as.
 struct Switch {
   std::string name;
-  bool operator==(const Switch&) const = default;
-  static constexpr std::string_view type_name = "Switch";
-  static constexpr auto fields() { return all_fields(field("name", &Switch::name)); }
+  ORRERY_DESCRIBE(Switch, name);
 };
 
 enum class Glow : std::uint8_t { dark, dim, lit };
@@ -46,20 +38,14 @@ constexpr std::span<const std::string_view> names_of(Glow) { return glow_names; 
 struct Socket {
   bool loose = false;
   std::vector<std::uint64_t> wear;  ///< by rank
-  static constexpr std::string_view type_name = "Socket";
-  static constexpr auto fields() { return all_fields(field("loose", &Socket::loose), field("wear", &Socket::wear)); }
+  ORRERY_DESCRIBE(Socket, loose, wear);
 };
 struct Face {
   Glow glow{};
   std::uint64_t term = 0;
   NodeId wired_to = no_node;
   Duration warm{};
-  bool operator==(const Face&) const = default;
-  static constexpr std::string_view type_name = "LampFace";
-  static constexpr auto fields() {
-    return all_fields(field("glow", &Face::glow), field("term", &Face::term), field("wired_to", &Face::wired_to),
-                      field("warm", &Face::warm));
-  }
+  ORRERY_DESCRIBE_AS("LampFace", Face, glow, term, wired_to, warm);
 };
 struct State {
   Face shown;
@@ -69,12 +55,7 @@ struct State {
   std::optional<Socket> adapter;
   std::string maker;
   Message last;
-  static constexpr std::string_view type_name = "LampState";
-  static constexpr auto fields() {
-    return all_fields(field("shown", &State::shown), field("hours", &State::hours), field("socket", &State::socket),
-                      field("spare", &State::spare), field("adapter", &State::adapter), field("maker", &State::maker),
-                      field("last", &State::last));
-  }
+  ORRERY_DESCRIBE_AS("LampState", State, shown, hours, socket, spare, adapter, maker, last);
 };
 class Lamp final : public ProcessOf<Lamp, std::variant<Ping, PingReply>> {
  public:
@@ -90,9 +71,7 @@ class Lamp final : public ProcessOf<Lamp, std::variant<Ping, PingReply>> {
 struct Hand {
   struct State {
     std::uint64_t turns = 0;
-    bool operator==(const State&) const = default;
-    static constexpr std::string_view type_name = "Hand";
-    static constexpr auto fields() { return all_fields(field("turns", &State::turns)); }
+    ORRERY_DESCRIBE_AS("Hand", State, turns);
   };
 };
 

@@ -13,9 +13,7 @@ namespace orrery::language {
 /// A message or fact of which no file names a field. `Word` has its name.
 template <class Word>
 struct Plain {
-  bool operator==(const Plain&) const = default;
-  static constexpr std::string_view type_name = Word::name;
-  static constexpr auto fields() { return all_fields(); }
+  ORRERY_DESCRIBE_AS(Word::name, Plain);
 };
 
 struct WriteWord {
@@ -39,40 +37,28 @@ using DeadlockFound = Plain<DeadlockFoundWord>;
 struct Measured {
   std::uint64_t number = 0;
   Duration took{};
-  bool operator==(const Measured&) const = default;
-  static constexpr std::string_view type_name = "Measured";
-  static constexpr auto fields() {
-    return all_fields(field("number", &Measured::number), field("took", &Measured::took));
-  }
+  ORRERY_DESCRIBE(Measured, number, took);
 };
 
 /// SWIM: the answer to one who asked a friend to ask again.
 struct PingReqAck {
   NodeId about{};
-  bool operator==(const PingReqAck&) const = default;
-  static constexpr std::string_view type_name = "PingReqAck";
-  static constexpr auto fields() { return all_fields(field("about", &PingReqAck::about)); }
+  ORRERY_DESCRIBE(PingReqAck, about);
 };
 /// SWIM: a member is suspected from now on.
 struct Suspected {
   NodeId subject{};
-  bool operator==(const Suspected&) const = default;
-  static constexpr std::string_view type_name = "Suspected";
-  static constexpr auto fields() { return all_fields(field("subject", &Suspected::subject)); }
+  ORRERY_DESCRIBE(Suspected, subject);
 };
 /// Raft: one more server has heard the new leader.
 struct NewLeaderHeard {
   std::uint64_t count = 0;  ///< how many have, itself among them
-  bool operator==(const NewLeaderHeard&) const = default;
-  static constexpr std::string_view type_name = "NewLeaderHeard";
-  static constexpr auto fields() { return all_fields(field("count", &NewLeaderHeard::count)); }
+  ORRERY_DESCRIBE(NewLeaderHeard, count);
 };
 /// Any operation: its words.
 struct Command {
   std::vector<std::string> words;
-  bool operator==(const Command&) const = default;
-  static constexpr std::string_view type_name = "StubCommand";
-  static constexpr auto fields() { return all_fields(field("words", &Command::words)); }
+  ORRERY_DESCRIBE_AS("StubCommand", Command, words);
 };
 
 /// What a storage keeps of each resource.
@@ -80,25 +66,16 @@ struct Resource {
   std::string name;
   std::string value;
   std::uint64_t max_token = 0;
-  bool operator==(const Resource&) const = default;
-  static constexpr std::string_view type_name = "StubResource";
-  static constexpr auto fields() {
-    return all_fields(field("name", &Resource::name), field("value", &Resource::value),
-                      field("max_token", &Resource::max_token));
-  }
+  ORRERY_DESCRIBE_AS("StubResource", Resource, name, value, max_token);
 };
 struct StorageFace {
   std::vector<Resource> resources;
-  bool operator==(const StorageFace&) const = default;
-  static constexpr std::string_view type_name = "StubStorageFace";
-  static constexpr auto fields() { return all_fields(field("resources", &StorageFace::resources)); }
+  ORRERY_DESCRIBE_AS("StubStorageFace", StorageFace, resources);
 };
 /// What every other stub shows.
 struct StubFace {
   std::uint64_t rank = 0;
-  bool operator==(const StubFace&) const = default;
-  static constexpr std::string_view type_name = "StubFace";
-  static constexpr auto fields() { return all_fields(field("rank", &StubFace::rank)); }
+  ORRERY_DESCRIBE(StubFace, rank);
 };
 
 }  // namespace orrery::language

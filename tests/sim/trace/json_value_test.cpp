@@ -18,9 +18,7 @@ namespace {
 struct AddOne {
   std::string key;
   std::int64_t amount = 0;
-  bool operator==(const AddOne&) const = default;
-  static constexpr std::string_view type_name = "AddOne";
-  static constexpr auto fields() { return all_fields(field("key", &AddOne::key), field("amount", &AddOne::amount)); }
+  ORRERY_DESCRIBE(AddOne, key, amount);
 };
 
 struct Envelope {
@@ -31,13 +29,7 @@ struct Envelope {
   std::optional<std::uint64_t> limit;
   bool urgent = false;
   Message command;
-  bool operator==(const Envelope&) const = default;
-  static constexpr std::string_view type_name = "Envelope";
-  static constexpr auto fields() {
-    return all_fields(field("to", &Envelope::to), field("hint", &Envelope::hint), field("after", &Envelope::after),
-                      field("parts", &Envelope::parts), field("limit", &Envelope::limit),
-                      field("urgent", &Envelope::urgent), field("command", &Envelope::command));
-  }
+  ORRERY_DESCRIBE(Envelope, to, hint, after, parts, limit, urgent, command);
 };
 
 std::string_view name_of(NodeId node) { return node == NodeId{1} ? "n2" : "n1"; }

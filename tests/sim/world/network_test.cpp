@@ -146,7 +146,7 @@ TEST_CASE("a cut is one-way; it stops what is sent and what is on its way") {
   CHECK(story.last(b) == "6ms healed from 0");
 }
 
-TEST_CASE("overlays add up: the later one wins, each is lifted by itself, links one by one") {
+TEST_CASE("overlays add up: the later one wins, and each is lifted by itself") {
   Network network(3, {});
   const LinkParameters standard = network.link(a, b);
   const std::uint64_t first = network.lay({{a, b}, {b, a}}, change_of(&LinkChange::loss, 100));
@@ -162,12 +162,9 @@ TEST_CASE("overlays add up: the later one wins, each is lifted by itself, links 
   CHECK_FALSE(network.link(b, a).cut);
   network.lift(second);
   CHECK(network.link(a, b).loss == 100);
-  const std::vector<Link> healed{{a, b}};
-  network.lift_links(cut, healed);
-  CHECK_FALSE(network.link(a, b).cut);
-  CHECK(network.link(a, c).cut);
-  network.lift(first);
   network.lift(cut);
+  CHECK_FALSE(network.link(a, b).cut);
+  network.lift(first);
   for (const NodeId from : {a, b, c})
     for (const NodeId to : {a, b, c})
       if (from != to && Link{from, to} != Link{a, c}) CHECK(network.link(from, to) == standard);

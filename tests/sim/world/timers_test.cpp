@@ -28,7 +28,7 @@ TEST_CASE_FIXTURE(OneNode, "timers: a timer is queued for its node, and fires on
   CHECK(entry.node == NodeId{3});
   REQUIRE(timers.is_current(entry));
   CHECK(timers.fire(entry) == election);
-  CHECK(!timers[0].armed);
+  CHECK(!timers.begin()->armed);
   CHECK(queue.empty());
 }
 
@@ -62,7 +62,7 @@ TEST_CASE_FIXTURE(OneNode, "timers: the entry of a canceled timer is dropped, an
 TEST_CASE_FIXTURE(OneNode, "timers: the entries of an earlier boot are stale") {
   set(10ms);
   timers.reset({3}, 2);
-  CHECK(timers.empty());
+  CHECK((timers.begin() == timers.end()));
   CHECK(!timers.is_current(queue.top()));
 }
 

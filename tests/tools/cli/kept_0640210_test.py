@@ -1,9 +1,9 @@
 """Opens the files that commit 0640210 wrote (tests/data/formats/0640210/) and checks their content.
 
-Usage: kept_0640210_test.py ORRERY LIBRARY_TEST_PROGRAM
+Usage: kept_0640210_test.py ORRERY
 
-The second program is that directory's library_test.cpp, built with the current library. No test compares a digest or
-requires a replay to be the same run, because another version or machine may run differently.
+No test compares a digest or requires a replay to be the same run, because another version or machine may run
+differently.
 """
 
 import json
@@ -23,7 +23,6 @@ import needs  # noqa: E402
 from kept_files_test import ORRERY, Campaign, KeptFiles  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
 
-LIBRARY_TEST = pathlib.Path(sys.argv[2]).resolve()
 RAFT_FAILURE = "raft.serial_applied_once-792ae3.json"
 KEYED_BY_DATA = ("deeds", "files", "stats")  # the keys in these objects depend on the run or the machine
 
@@ -125,13 +124,6 @@ class UnmodifiedBinaries(Kept0640210):
         self.directory /= "pack"
         subprocess.run([sys.executable, "make_image.py"], cwd=self.directory, check=True)
         self.report_like("../packed.json", "pack", "scenario.json")
-
-
-class Library(Kept0640210):
-    def test_the_cpp_test_passes(self) -> None:
-        ran = subprocess.run([LIBRARY_TEST], cwd=self.directory, capture_output=True, text=True, check=False)
-        self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
-        self.assertRegex(ran.stdout, r"test cases: +12 \| +12 passed")
 
 
 if __name__ == "__main__":

@@ -16,10 +16,11 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from kept_0640210_test import LIBRARY_TEST, RAFT_FAILURE, Kept0640210  # noqa: E402
+from kept_0640210_test import RAFT_FAILURE, Kept0640210  # noqa: E402
 from kept_files_test import ORRERY  # noqa: E402
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
+LIBRARY_TEST = pathlib.Path(sys.argv[2]).resolve()
 TOTALS = ("seeds_run", "events", "verdict", "as_expected", "sometimes", "shortfalls", "failures")
 UNDECIDED = 4
 

@@ -83,6 +83,15 @@ class Simulation(KeptFiles, Campaign):
         self.assertEqual(result["stats"]["kv.ops.ok"], 30)
         self.assertEqual(result["faults"][0]["fired"], 1)
 
+    def test_the_scenarios_of_generated_projects_end_as_expected(self) -> None:
+        """Their system was a copy of `echo` under another name."""
+        scenarios = list(TESTS.glob("data/formats/*/project/scenarios/*.json"))
+        self.assertGreaterEqual(len(scenarios), 4)
+        for scenario in scenarios:
+            text = scenario.read_text(encoding="utf-8").replace("my_lock", "echo")
+            (self.directory / "renamed.json").write_text(text, encoding="utf-8")
+            self.orrery("run", "renamed.json")
+
     def test_its_seeded_bug_is_found(self) -> None:
         result = self.run_scenario("scenario.json#wrong", "--set", "runs=20", statuses=(1,))
         self.assertEqual(result["violations"][0]["claim"], "raft.serial_applied_once")

@@ -29,9 +29,7 @@ constexpr NodeId the_client{9};
 /// A command of somebody else's, and its result.
 struct Increment {
   std::uint64_t by = 0;
-  bool operator==(const Increment&) const = default;
-  static constexpr std::string_view type_name = "TestIncrement";
-  static constexpr auto fields() { return all_fields(field("by", &Increment::by)); }
+  ORRERY_DESCRIBE_AS("TestIncrement", Increment, by);
 };
 
 std::shared_ptr<Config> config_of(std::uint32_t backends) {

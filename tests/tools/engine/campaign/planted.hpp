@@ -33,16 +33,12 @@ enum class Mutant : std::uint8_t {
 /// Some server is still there.
 struct Poke {
   std::uint64_t count = 0;
-  bool operator==(const Poke&) const = default;
-  static constexpr std::string_view type_name = "Poke";
-  static constexpr auto fields() { return all_fields(field("count", &Poke::count)); }
+  ORRERY_DESCRIBE(Poke, count);
 };
 
 /// The bad moment has come.
 struct Went {
-  bool operator==(const Went&) const = default;
-  static constexpr std::string_view type_name = "Went";
-  static constexpr auto fields() { return all_fields(); }
+  ORRERY_DESCRIBE(Went);
 };
 
 enum class Role : std::uint8_t { waiting, walking };
@@ -53,12 +49,7 @@ struct WalkerFace {
   Role role{};
   std::uint64_t steps = 0;
   bool broken = false;
-  bool operator==(const WalkerFace&) const = default;
-  static constexpr std::string_view type_name = "WalkerFace";
-  static constexpr auto fields() {
-    return all_fields(field("role", &WalkerFace::role), field("steps", &WalkerFace::steps),
-                      field("broken", &WalkerFace::broken));
-  }
+  ORRERY_DESCRIBE(WalkerFace, role, steps, broken);
 };
 
 /// Takes a step every 10 ms and tells the first server; at its fifth step luck decides whether a mutant shows.
@@ -68,10 +59,7 @@ class Walker final : public ProcessOf<Walker, std::variant<Poke>> {
     std::uint64_t steps = 0;
     bool broken = false;
     bool stuck = false;
-    static constexpr std::string_view type_name = "WalkerState";
-    static constexpr auto fields() {
-      return all_fields(field("steps", &State::steps), field("broken", &State::broken), field("stuck", &State::stuck));
-    }
+    ORRERY_DESCRIBE_AS("WalkerState", State, steps, broken, stuck);
   };
 
   Walker(NodeId first, Mutants<Mutant> mutants) : first_(first), mutants_(mutants) {}
