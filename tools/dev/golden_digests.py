@@ -24,7 +24,7 @@ import tempfile
 
 GOLDEN = pathlib.Path("tests/golden/digests.txt")
 HEADING = "# digest, events, outcome and name (file#variant, sweep point, seed) of every shipped scenario.\n" \
-          "# Rewritten by tools/golden_digests.py --update; a changed line is a change of behaviour.\n"
+          "# Rewritten by tools/dev/golden_digests.py --update; a changed line is a change of behaviour.\n"
 # What these do is up to the version that is installed.
 OTHERS = ("scenarios/applications/", "scenarios/guests/", "scenarios/libraries/", "scenarios/programs/")
 NOT_SCENARIOS = ("courses.json", "scenario.schema.json")

@@ -4,7 +4,7 @@
 Usage: golden_scripts.py ORRERY [--update]     (from the root of the tree)
 
 A script is a scenario below scenarios/raft/thesis whose steps show one rule of Raft. `ORRERY run SCRIPT --trace` has to
-end as the script says, and tools/trace_text.py has to tell the trace, from its first note on, as the text file of the
+end as the script says, and trace_text.py has to tell the trace, from its first note on, as the text file of the
 same name does: a person can learn the rule from that. Prints a diff where they differ, then "N passed, M failed".
 --update rewrites the texts: read the diff before you commit it.
 """
@@ -18,8 +18,7 @@ import sys
 import tempfile
 import textwrap
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-import trace_text  # noqa: E402
+import trace_text
 
 SCRIPTS = pathlib.Path("scenarios/raft/thesis")
 LEGEND = ("(-> sends. On disk: all that it wrote. Log: the terms of its entries; it knows those before the bar to be "

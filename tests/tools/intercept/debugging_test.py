@@ -251,7 +251,6 @@ class Debugging:
         for words, message in [(["shell", "--at", "1s"], "--node with one of one, two"),
                                (["shell", "--node", "twoo"], 'did you mean "two"'),
                                (["shell", "--at", "soon"], "expected an event number or a time"),
-                               (["shell", "--at", "1s", "--event", "3"], "either --at or --event"),
                                (["debug", "--core", "core"], "there is no process on two"),
                                (["debug", "--core", "core", "--node", "one"], "(sleep 98)"),
                                (["debug", "--core", "core", "--node", "one", "--process", "77"], "PID or name"),

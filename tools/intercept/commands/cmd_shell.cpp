@@ -33,7 +33,6 @@ struct InspectOptions {
   StrategyWords strategy;
   std::string picks_file;
   std::string at;
-  std::optional<std::uint64_t> event;
   std::string node;
   std::vector<std::string> words;  ///< a command, or arguments for gdb
   bool heal = false;
@@ -45,7 +44,6 @@ struct InspectOptions {
 void add_point_in_run(Arguments& command, InspectOptions& options) {
   command.option("--at EVENT|TIME", options.at,
                  "replay up to this event number, or a time such as 1.5s (default: the violation, or else the end)");
-  command.option("--event N", options.event, "the same as --at N");
   command.option("--node NAME", options.node, "the node (default: the one that violated a property, or the only one)");
   add_overrides(command, options.selection.overrides);
   add_run_strategy(command, options.strategy);
@@ -80,8 +78,7 @@ class SessionOutput final : public Output {
 /// The run, the point in it and the node that a command line names.
 struct InspectedRun {
   InspectedRun(Console& console, InspectOptions options, std::string_view who) {
-    if (options.event && !options.at.empty()) throw BadInput("expected either --at or --event, found both");
-    at = options.at.empty() ? Moment{options.event, std::nullopt} : moment_of("--at", options.at);
+    if (!options.at.empty()) at = moment_of("--at", options.at);
     std::optional<sim::FaultPicks> picks =
         load_picks(console, options.picks_file, options.strategy, options.selection.overrides);
     options.selection.targets = {options.target};

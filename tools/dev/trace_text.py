@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """Tells a trace as text, a line for each event: who, what came or fired, what changed, what was sent.
 
-Usage: trace_text.py TRACE        (a file of `orrery run TARGET --trace TRACE`, also packed with gzip; - is standard
-                                   input). One that was cut off is told as far as it is whole.
+Usage: trace_text.py TRACE        (a file that `orrery run TARGET --trace TRACE` wrote)
 
     n1        election timeout                candidate, term 2, votes for n1
     n1        on disk                         -> n2 n3: RequestVote T2, log ends 3:T1
@@ -20,7 +19,6 @@ import json
 import pathlib
 import re
 import sys
-import zlib
 from dataclasses import dataclass, field
 
 WHO_WIDTH_MAX, CAUSE_WIDTH, LINE_WIDTH = 14, 38, 120
@@ -267,38 +265,6 @@ class Teller:
         self.add(line)
 
 
-def plain_text(data):
-    """Returns the text of a file, however it was saved: UTF-8 or UTF-16, with a mark or without, packed with gzip. Of
-    what was cut off, as much as there is. Throws BadTrace."""
-    try:
-        packed, data = data, b"" if data.startswith(b"\x1f\x8b") else data
-        while packed.startswith(b"\x1f\x8b"):  # members that follow each other are one text
-            unpacker = zlib.decompressobj(wbits=31)
-            data, packed = data + unpacker.decompress(packed), unpacker.unused_data
-        if data.startswith((b"\xff\xfe", b"\xfe\xff")):
-            return data[:len(data) // 2 * 2].decode("utf-16", errors="ignore")
-        if b"\0" in data[:2]:
-            encoding = "utf-16-be" if data.startswith(b"\0") else "utf-16-le"
-            return data[:len(data) // 2 * 2].decode(encoding, errors="ignore")
-        if b"\0" in data[:8000]:
-            raise BadTrace("not a text")
-        return data.decode("utf-8-sig", errors="replace")
-    except (zlib.error, UnicodeDecodeError) as error:
-        raise BadTrace(f"expected the text of a trace: {error}") from error
-
-
-def whole_lines(text):
-    """Returns the lines of a text that are not blank, without a last one that was cut off, and whether there was one."""
-    lines = [line for line in re.split(r"\r\n?|\n", text) if line.strip()]
-    if len(lines) < 2 or text.endswith(("\n", "\r")):
-        return lines, False
-    try:
-        json.loads(lines[-1])
-        return lines, False
-    except ValueError:
-        return lines[:-1], True
-
-
 def text_of(lines, from_note=False):
     """Returns the text of a trace, given its lines; with `from_note` where all stand at the first note and what happens
     from there on. Throws BadTrace."""
@@ -310,8 +276,8 @@ def text_of(lines, from_note=False):
         for _, event in itertools.groupby((r for r in records if "e" in r), key=lambda record: record["e"]):
             teller.take(list(event))
         return teller.text()
-    except json.JSONDecodeError as error:
-        raise BadTrace("not a trace: expected a JSON object on each line") from error
+    except (json.JSONDecodeError, UnicodeDecodeError) as error:
+        raise BadTrace("not a trace: expected UTF-8 with a JSON object on each line") from error
     except (ValueError, KeyError, IndexError, TypeError, AttributeError) as error:
         raise BadTrace(f"not a trace: {error!r}") from error
 
@@ -321,12 +287,8 @@ def main(arguments):
         print(__doc__.strip())
         return 0 if arguments in (["-h"], ["--help"]) else 2
     try:
-        with sys.stdin.buffer if arguments[0] == "-" else open(arguments[0], "rb") as file:
-            lines, is_cut = whole_lines(plain_text(file.read()))
-        print(text_of(lines), end="")
-        if is_cut:
-            print(f"note: {arguments[0]}: the file was cut off behind line {len(lines)}; it is told up to there",
-                  file=sys.stderr)
+        with open(arguments[0], encoding="utf-8") as file:
+            print(text_of(file), end="")
     except (BadTrace, OSError) as error:
         print(f"{arguments[0]}: {error}", file=sys.stderr)
         return 2

@@ -1,1 +1,0 @@
-dev/golden_scripts.py

@@ -1,1 +1,0 @@
-dev/layout_check.py
