@@ -14,7 +14,7 @@ runs:
       shell: bash
     - run: echo CCACHE_MAXSIZE=500M >> "$GITHUB_ENV"
       shell: bash
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: |
           ~/.cache/ccache

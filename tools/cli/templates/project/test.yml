@@ -36,7 +36,7 @@ jobs:
           fi
         env:
           PACKAGE: ${{ vars.ORRERY_PACKAGE }}
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         with:
           path: ~/.cache/ccache
           key: ccache-${{ github.sha }}
@@ -44,7 +44,7 @@ jobs:
       - name: Build
         run: meson setup build && meson compile -C build
       # Saved before the tests, so that a failing job fills the cache too.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         with:
           path: ~/.cache/ccache
           key: ccache-${{ github.sha }}
