@@ -130,6 +130,7 @@ test('messages', python, args: files('../tools/dev/messages_check.py'), suite: [
 test('messages check', python, args: files('layout/messages_check_test.py'), suite: 'tree', timeout: 120)
 test('layout check', python, args: files('layout/layout_check_test.py'), suite: 'tree', timeout: 120)
 test('public headers', python, args: files('layout/public_headers_test.py'), suite: 'tree', timeout: 120)
+test('programs of the release', python, args: files('layout/release_programs_test.py'), suite: 'tree', timeout: 300)
 test('golden scripts check', python, args: files('layout/golden_scripts_test.py'), suite: 'tree', timeout: 120)
 foreach name : ['build_progress', 'ci_run', 'embed', 'lint_selection', 'wasm_sources']
   test(name, python, args: files('layout' / name + '_test.py'), suite: 'tree', timeout: 120)

@@ -30,7 +30,7 @@ def problems(root: pathlib.Path, headers: list[str]) -> Iterator[str]:
     installed = {header.removeprefix(INCLUDE_DIRECTORY) for header in headers}
     for header in headers:
         if not (root / header).is_file():
-            yield f"{header}: is listed in {LIST} but does not exist; a public header must keep its path"
+            yield f"{header}: is listed in {LIST} but does not exist"
             continue
         for bracket, included in INCLUDE.findall((root / header).read_text(encoding="utf-8")):
             if included in installed:
@@ -38,7 +38,7 @@ def problems(root: pathlib.Path, headers: list[str]) -> Iterator[str]:
             if bracket == '"':
                 yield f'{header}: includes "{included}", which is not listed in {LIST}'
             elif not STANDARD_HEADER.fullmatch(included) and not included.startswith(USERS_OWN):
-                yield f"{header}: includes <{included}>, which is neither a public header nor a standard C++ header"
+                yield f"{header}: includes <{included}>, which is neither an installed header nor a standard C++ header"
 
 
 def main(arguments: list[str]) -> int:
