@@ -44,20 +44,11 @@ DeadlineTerm slow_clock_term(const sim::Plan& plan, const DeadlineTerms& terms) 
   return {1, "clock drift", std::min<milliseconds>(extra, std::chrono::years(1))};
 }
 
-/// A failure that was saved when deadlines were constants shows only with those.
-bool is_earlier_failure(const Binding& binding) {
-  const JsonValue* const origin = given(binding.root, "origin");
-  if (origin == nullptr || given(*origin, "build") == nullptr || binding.plan.expect.violates.empty()) return false;
-  const JsonValue* const format = given(*origin, "format");
-  return format == nullptr || format->as_integer() == 2;
-}
-
 }  // namespace
 
 void bind_deadlines(Binding& binding) {
   sim::Plan& plan = binding.plan;
   plan.system_setup.delays = delays_of(plan);
-  if (is_earlier_failure(binding)) return;
   for (const std::unique_ptr<Judge>& checker : binding.checkers) {
     const std::span<const ClaimInfo> properties = checker->claims();
     for (std::size_t i = 0; i < properties.size(); ++i) {

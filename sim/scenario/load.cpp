@@ -143,25 +143,6 @@ Luck own_luck(const Document& document, std::optional<std::uint64_t> seed) {
   return Luck::seeded(static_cast<std::uint64_t>(written.value_or(1)));
 }
 
-/// A failure that an earlier version saved shows only with that version's random choices and timing.
-void keep_earlier_behavior(JsonValue& root) {
-  const JsonValue* origin = root.find("origin");
-  JsonValue* system = root.members.value_of("system");
-  if (origin == nullptr || system == nullptr || origin->find("build") == nullptr) return;
-  if (const JsonValue* kind = system->find("kind"); kind == nullptr || kind->text != "programs") return;
-  const auto set_default = [&](const char* option, const char* word, Kind kind = Kind::string) {
-    JsonValue value = *system->find("kind");
-    value.kind = kind;
-    value.text = word;
-    if (system->find(option) == nullptr) system->members.push_back({option, {}, std::move(value)});
-  };
-  const JsonValue* format = origin->find("format");
-  if (format == nullptr) set_default("addressing", "time");
-  if (format == nullptr || format->as_integer() == 2) set_default("final_after", "ready");
-  if (format == nullptr || format->as_integer() < 4) set_default("model", "3", Kind::number);
-  if (format != nullptr && format->as_integer() == 4) set_default("model", "4", Kind::number);
-}
-
 /// The settings that have no effect even in more of the file's configurations than loading has bound.
 std::vector<ScenarioError> confirmed_findings(SettingsReview& review, const std::vector<Document>& documents,
                                               const Scenario& loaded) {
@@ -184,7 +165,6 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
   SettingsReview settings;
   SettingsReview* const review = options.reviews_settings ? &settings : nullptr;
   for (Document& document : expand(file, text, read_file, options, errors)) {
-    keep_earlier_behavior(document.root);
     Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors, options, review);
     for (std::uint32_t i = 0; i < std::min(bound.alternatives, kMostAlternatives); ++i)
       (void)bind_document(document, file, systems, Luck::always(i), errors, options, review);

@@ -15,7 +15,7 @@
 
 namespace orrery::scenario {
 
-/// `origin.format` of the failures that this version saves. The earliest have none.
+/// `origin.format` of the failures that this version saves.
 inline constexpr int origin_format = 5;
 
 /// One variant and sweep point of a file, merged and found good. Copyable.

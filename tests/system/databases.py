@@ -2,7 +2,7 @@
 """Fetches the server of each shipped database scenario, and runs the scenario with one server killed.
 
 That tests the recipes, the drivers and the checkers. The scenarios' random faults are left to fuzzing campaigns,
-because they find real bugs in these servers. The tests `galera-*` replay two of those bugs.
+because they find real bugs in these servers.
 `.ci/run databases` runs this; tools/test does not.
 """
 
@@ -12,8 +12,6 @@ import json
 import pathlib
 import subprocess
 import sys
-import tempfile
-import unittest
 
 sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -24,7 +22,6 @@ from unittest_summary import run_and_summarise, suite_of  # noqa: E402
 PROGRAMS = ROOT / "scenarios/programs"
 KILL = [{"at": "10s", "crash": "n1", "lose": "nothing", "for": "1s"}]
 SECONDS_PER_SCENARIO_MAX = 3600
-GALERA_BUGS = {"galera-view-id": "failed to form singleton view", "galera-skipped-write-set": "Unsupported WS version"}
 
 
 def image_of(path):
@@ -38,22 +35,9 @@ def shipped_images():
 
 
 def fetch(orrery, name):
-    """Returns the directory of the scenario's image."""
     needs.seccomp(orrery)
     needs.mounts(orrery)
-    fetched = subprocess.run([PROGRAMS / "fetch.py", shipped_images()[name]], stdout=subprocess.PIPE, text=True,
-                             check=True)
-    return pathlib.Path(fetched.stdout.rpartition(" is in ")[2].strip())
-
-
-def check_galera_bug(name, message, orrery):
-    if "26.4.27" not in (fetch(orrery, "galera") / "packages.txt").read_text(encoding="utf-8"):
-        raise unittest.SkipTest("the bug is known in Galera 26.4.27, which Debian testing no longer has")
-    with tempfile.TemporaryDirectory() as directory:
-        log = pathlib.Path(directory, "run.log")
-        subprocess.run([orrery, "run", ROOT / f"tests/data/findings/{name}.json", "--log", log],
-                       stdout=subprocess.DEVNULL, timeout=SECONDS_PER_SCENARIO_MAX, check=True)
-        assert message in log.read_text(encoding="utf-8", errors="replace")
+    subprocess.run([PROGRAMS / "fetch.py", shipped_images()[name]], stdout=subprocess.DEVNULL, check=True)
 
 
 def check(name, orrery):
@@ -68,7 +52,6 @@ def check(name, orrery):
 
 def main():
     known = {name: functools.partial(check, name) for name in shipped_images()}
-    known |= {name: functools.partial(check_galera_bug, name, message) for name, message in GALERA_BUGS.items()}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", type=pathlib.Path, metavar="ORRERY")
     parser.add_argument("names", nargs="*", default=[], metavar="NAME", help=f"default: {', '.join(known)}")

@@ -103,11 +103,6 @@ class Deadlines(Commands):
                     "check": [{"id": "high", "eventually": "n1.term > 99", "within": "1s"}]})
         self.assertAlmostEqual(self.result("s.json", status=1)["simulated_ns"] / 1e9, 5, delta=0.1)
 
-    def test_a_failure_of_an_earlier_version_keeps_its_deadline(self):
-        self.write({**RAFT, **SLOW_RAFT, "duration": "8s", "origin": {"format": 2, "build": "orrery 0.1.0"},
-                    "expect": {"violates": "raft.leader_elected"}})
-        self.call("run", "s.json")
-
 
 class Generator(Commands):
     def resolved(self, target, seed):

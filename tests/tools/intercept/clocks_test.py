@@ -14,7 +14,6 @@ from scenario_runs import ScenarioRuns  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
 
 UPTIME = {"nodes": {"n1": "echo up $(cut -d . -f 1 /proc/uptime) s; sleep 99"}}
-EARLIER = {"format": 3, "build": "orrery 0.1.0 (0640210, g++ 12.2.0)"}
 
 TIME_SLICE = """import time
 end, rounds = time.monotonic() + 0.1, 0
@@ -44,12 +43,6 @@ class Clocks(ScenarioRuns):
         (words,) = self.printed()
         self.assertLess(int(words[1]), 15_000)
         self.assertLessEqual(int(words[-1]), 4)
-
-    def test_a_failure_that_an_earlier_version_saved_keeps_its_clocks(self) -> None:
-        self.passes(UPTIME, origin=EARLIER)
-        self.assertEqual(self.printed(), [["up", "0", "s"]])
-        self.passes(python(TIME_SLICE), origin=EARLIER)
-        self.assertGreater(int(self.printed()[0][1]), 100_000)
 
     def test_the_time_limit_of_a_run_includes_its_nodes(self) -> None:
         # The simulator's own process takes ten times the limit to notice a node that computes.

@@ -127,10 +127,6 @@ class PrintedEvents(ScenarioRuns):
                             faults=[{"when": f"fact {fact}", "pause": "n1", "for": "2s"}])
                 self.assertEqual(self.seconds(f"| step {step - 1}") + self.seconds(f"| step {step}"), [1, 3])
 
-    def test_a_failure_that_an_earlier_version_saved_has_no_events(self) -> None:
-        origin = {"format": 3, "build": "orrery 0.1.0 (0640210, g++ 12.2.0)"}
-        self.passes(brief_leader("echo leader of term 4; echo follower of term 5"), origin=origin)
-
 
 if __name__ == "__main__":
     sys.exit(run_and_summarise())

@@ -55,11 +55,6 @@ class SavedFailures(ScenarioRuns):
         self.assertEqual(self.failing_seeds("log-line.json#logged", ",".join(map(str, seeds))), seeds)
 
     @slow
-    def test_a_file_of_an_earlier_version_keeps_its_seed(self):
-        earlier = ("--set", 'origin={"build": "orrery 0.1.0 (28a3d8524172, g++ 12.2.0)"}')
-        self.assertEqual(self.failing_seeds("log-line.json#plain", "21..35", *earlier), [22, 32, 35])
-
-    @slow
     def test_a_replay_says_what_has_changed(self):
         self.save()
         self.assertIn("the same run", self.call("run", "saved.json", status=0))

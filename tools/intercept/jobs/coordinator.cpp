@@ -87,7 +87,7 @@ bool Coordinator::is_ready(NodeId node) const {
 }
 
 bool Coordinator::boot(NodeId node, std::uint64_t seed) {
-  if (!std::exchange(has_seed_, true) && !tests_.empty()) tests_.choose_template(seed, config_.draws());
+  if (!std::exchange(has_seed_, true) && !tests_.empty()) tests_.choose_template(seed);
   static_cast<void>(orders_.take(node));  // they were meant for its last start
   tests_.lose_commands_of(node);
   Member& member = members_.at(node);

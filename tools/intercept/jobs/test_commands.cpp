@@ -14,6 +14,7 @@
 #include "algorithms/process/digest.hpp"
 #include "algorithms/process/options.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/intercept/linux/scheduler/random_draws.hpp"
 
 namespace orrery::programs {
 namespace {
@@ -61,7 +62,7 @@ void TestCommands::add_directory(NodeId node, const std::string& directory, cons
                                 fmt::join(command_prefixes, ", ")));
 }
 
-std::size_t TestCommands::random_below(std::size_t count) { return random_.at(seed_, ++draws_) % count; }
+std::size_t TestCommands::random_below(std::size_t count) { return random_draw(seed_, ++draws_) % count; }
 
 TestCommands::Commands TestCommands::of_kinds(std::initializer_list<Kind> kinds) const {
   Commands found;
@@ -71,9 +72,8 @@ TestCommands::Commands TestCommands::of_kinds(std::initializer_list<Kind> kinds)
   return found;
 }
 
-void TestCommands::choose_template(std::uint64_t seed, RandomDraws random) {
+void TestCommands::choose_template(std::uint64_t seed) {
   seed_ = seed;
-  random_ = random;
   chosen_ = &std::next(templates_.begin(), static_cast<std::ptrdiff_t>(random_below(templates_.size())))->second;
   if (const Commands first = of_kinds({Kind::first}); !first.empty()) first_ = first[random_below(first.size())];
   const Commands singletons = of_kinds({Kind::singleton_driver});

@@ -13,7 +13,6 @@
 
 #include "algorithms/process/claim.hpp"
 #include "tools/intercept/jobs/orders.hpp"
-#include "tools/intercept/linux/scheduler/random_draws.hpp"
 #include "tools/intercept/nodes/facts.hpp"
 
 namespace orrery::programs {
@@ -40,7 +39,7 @@ class TestCommands {
   void add_directory(NodeId node, const std::string& directory, const HostPath& on_host);
   [[nodiscard]] bool empty() const { return templates_.empty(); }
   /// Call once, before any of the following.
-  void choose_template(std::uint64_t seed, RandomDraws random);
+  void choose_template(std::uint64_t seed);
 
   // One function for each phase. Each is called after every event, until it returns true.
   [[nodiscard]] bool run_first(Orders& orders);
@@ -83,7 +82,6 @@ class TestCommands {
   std::map<std::string, std::vector<TestCommand>> templates_;
   const std::vector<TestCommand>* chosen_ = nullptr;
   std::uint64_t seed_ = 0;
-  RandomDraws random_;
   std::uint64_t draws_ = 0;
   const TestCommand* first_ = nullptr;      // until it starts
   const TestCommand* singleton_ = nullptr;  // null if the other drivers run instead

@@ -38,16 +38,10 @@ enum class PauseScope : std::uint8_t {
 /// Whether a server that exits on its own is started again.
 enum class RestartPolicy : std::uint8_t { no, on_failure, always };
 
-/// What identifies a random choice, besides the seed.
-enum class Addressing : std::uint8_t {
-  ordinal,  ///< such as the third packet of a flow
-  time      ///< as in failures that were saved before `origin.format` 2
-};
-
 /// What the final checks of a scenario without probes wait for.
 enum class FinalAfter : std::uint8_t {
   recovery,  ///< the recovery period, and then the servers' readiness
-  ready      ///< only their readiness, as in failures that were saved before `origin.format` 3
+  ready      ///< only their readiness
 };
 
 struct Options {
@@ -68,8 +62,6 @@ struct Options {
   std::string errors, harmless_errors;  ///< regular expressions for output lines
   FileSystemKind file_system = FileSystemKind::ext4;
   ThreadStrategy threads = ThreadStrategy::random;
-  Addressing addressing = Addressing::ordinal;
-  std::uint32_t model = 5;  ///< 3, 4: as in failures that were saved with that `origin.format`
   PauseScope pause = PauseScope::process;
   std::string user;                                ///< a name, UID or UID:GID; empty: see default_credentials()
   Texts prepare, ready, waits_for, test_commands;  ///< keyed by lists of nodes; see NodePlan
@@ -121,9 +113,6 @@ struct Config {
   Ratio loss{};                        ///< of the network without faults
   std::vector<MachineFault> faults{};  ///< those that the scenario may inject
   std::shared_ptr<AddressBook> addresses = std::make_shared<AddressBook>();
-
-  /// Programs that talk have no option `model`, so their saved failures need the earliest.
-  [[nodiscard]] RandomDraws draws() const { return {.are_correlated = talks || options.model < 5}; }
 };
 
 }  // namespace orrery::programs

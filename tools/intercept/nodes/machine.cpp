@@ -16,7 +16,6 @@ constexpr Site survival_site{"disk.survival"};
 // Programs take a timer whose last time is 0 to be long overdue. On Linux that is wrong only soon after a boot.
 constexpr Duration uptime_at_first_start = std::chrono::seconds(100'000);
 constexpr Duration uptime_after_power_failure = std::chrono::seconds(30);
-constexpr Duration uptime_of_early_model = std::chrono::milliseconds(10);
 
 }  // namespace
 
@@ -60,7 +59,7 @@ std::vector<Send> Machine::kill_program() {
   if (!program_) return last;
   program_->kill();
   Network& network = program_->network();
-  if (program_->kernel().surroundings.keeps_orphans) orphans_ = network.take_orphans();
+  orphans_ = network.take_orphans();
   for (Network::Packet& each : network.take_packets()) last.push_back({each.to, std::move(each.message), {}});
   program_.reset();
   return last;
@@ -86,7 +85,6 @@ std::vector<Send> Machine::crash(Lose lose, Picker& luck) {
     Survival survival{static_cast<Survival::Manner>(luck.pick(manner_site, enum_names<Survival::Manner>.size()))};
     survival.tears = lose == Lose::torn;
     survival.luck = luck.pick(survival_site, 0xffff'ffffU);
-    if (last_start_) survival.draws = last_start_->second.draws;
     for (std::string& each : disk_.files.lose_power(survival)) losses_.push_back(std::move(each));
   }
   return last;
@@ -111,7 +109,6 @@ void Machine::start(const Command& command, Surroundings surroundings, Wall wall
     sandbox_.emplace(command);
     disk_.inodes.reboot();
     uptime_at_start_ = has_started() ? uptime_after_power_failure : uptime_at_first_start;
-    if (surroundings.has_early_model) uptime_at_start_ = uptime_of_early_model;
     boot_seed_ = surroundings.seed;
   }
   now_ = {};

@@ -75,27 +75,21 @@ void Node::start(Context& context) {
   const Options& options = config_.own.at(self);
   constexpr std::uint32_t usual_depth = 3;
   Surroundings surroundings = surroundings_of(config_, self, seed_);
-  surroundings.order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth, config_.draws())
-                                             : ThreadOrder(options.threads, usual_depth, config_.draws());
+  surroundings.order = config_.pct_depth > 0 ? ThreadOrder(ThreadStrategy::pct, config_.pct_depth)
+                                             : ThreadOrder(options.threads, usual_depth);
   surroundings.first_connection = boot * connections_a_millisecond;
-  if (config_.options.addressing == Addressing::ordinal) {  // earlier versions saved failures without these
-    surroundings.keeps_orphans = true;
-    surroundings.network_choices.draws = config_.draws();
-    surroundings.network_choices.port_seed = mix(seed_, name_hash("ports"));
-    if (context.pick(segments_site, 2) == 1) surroundings.network_choices.segment_seed = mix(seed_, segments_site.id);
-  }
+  surroundings.network_choices.port_seed = mix(seed_, name_hash("ports"));
+  if (context.pick(segments_site, 2) == 1) surroundings.network_choices.segment_seed = mix(seed_, segments_site.id);
   create_initial_files(config_, self, machine_.places().home.kept);
   const std::string& name = config_.names[self.value];
   const char* const prefix = config_.plans.at(self).kind == NodeKind::suite ? "cd '{cwd}' || exit; " : "";
   const std::string line = config_.containers.contains(self) ? "" : filled_in(prefix + options.run, config_, self);
   const Command command = command_of(config_, self, line, machine_.places());
-  const bool stops_at_events = !surroundings.has_early_model;
   if (is_first)
     machine_.start(command, std::move(surroundings), context.wall());
   else
     machine_.restart(command, std::move(surroundings));
-  if (stops_at_events)
-    machine_.program().streams().log().set_event_test(std::bind_front(&NodeOutput::is_event, &output_));
+  machine_.program().streams().log().set_event_test(std::bind_front(&NodeOutput::is_event, &output_));
   deadlock_.clear();
   has_program_ = true;
   face_ = {true, Role::none, {}};

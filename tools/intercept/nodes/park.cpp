@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <pwd.h>
-#include <unistd.h>
 
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/shell_words.hpp"
@@ -131,8 +130,6 @@ Config config_of(const SystemSetup& setup) {
     static_cast<void>(optional_pattern("expected_ends", own.expected_ends));
     check_container_options(config, node);
     if (!own.user.empty() && !has_image) config.users[node] = ids_of_user(own.user);
-    if (own.user.empty() && !has_image && own.addressing == Addressing::time)
-      config.users[node] = {geteuid(), getegid()};  // as when such failures were saved
   }
   return config;
 }

@@ -109,10 +109,7 @@ Surroundings surroundings_of(const Config& config, NodeId self, std::uint64_t se
           .self = self,
           .hosts = hosts_of(config),
           .seed = seed,
-          .host_name = host_name_of(config, self),
-          .logging_takes_time = config.talks || config.options.addressing == Addressing::time,
-          .has_early_model = config.talks || config.options.model < 4,
-          .draws = config.draws()};
+          .host_name = host_name_of(config, self)};
 }
 
 Command command_of(const Config& config, NodeId self, const std::string& line, const Places& places) {

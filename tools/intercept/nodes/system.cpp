@@ -130,14 +130,6 @@ namespace {
       option("needs", &Options::needs,
              "required files and programs: maps each path or program name to the Debian package that provides it"),
       option("file_system", &Options::file_system, "the file system whose rules decide what a power failure loses"),
-      option("addressing", &Options::addressing,
-             "what identifies a random choice: its ordinal, such as the third packet of a connection, or its time, as "
-             "in failures that earlier versions saved"),
-      option(
-          "model", &Options::model,
-          "the version of the machines' scheduling, clocks and random choices; 3 and 4 are for failures that earlier "
-          "versions saved",
-          3, 5),
       option("threads", &Options::threads, "how the next thread of a program is chosen when several are runnable"),
       option(
           "pause", &Options::pause,
@@ -227,8 +219,7 @@ Parts bind(const SystemSetup& setup) {
     if (!hangs.empty() && !remarks.signature.contains(hangs.front().cause))
       remarks.signature += (remarks.signature.empty() ? "" : "; ") + hangs.front().cause;
   };
-  if (config->options.addressing == Addressing::ordinal)
-    parts.flow_of = std::bind_front(&Flows::flow_of, std::make_shared<Flows>());
+  parts.flow_of = std::bind_front(&Flows::flow_of, std::make_shared<Flows>());
   parts.machine = [park](NodeId node) { return park->machine(node); };
   parts.client = [config, clients = setup.clients](NodeId node) {
     const auto rank = std::find(clients.begin(), clients.end(), node) - clients.begin();

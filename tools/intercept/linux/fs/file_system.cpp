@@ -10,6 +10,8 @@
 #include <fmt/format.h>
 #include <sys/stat.h>
 
+#include "tools/intercept/linux/scheduler/random_draws.hpp"
+
 namespace orrery::programs {
 namespace {
 
@@ -187,10 +189,10 @@ std::vector<std::string> FileSystem::lose_power(Survival survival) {
   for (const auto& [number, file] : files_) file.changes.add_numbers(numbers);
   std::sort(numbers.begin(), numbers.end());
   numbers.push_back(stamps_.last + 1);
-  survival.cut = numbers[survival.draws.at(survival.luck, 0) % numbers.size()];
+  survival.cut = numbers[random_draw(survival.luck, 0) % numbers.size()];
 
   if (has_journal() && survival.manner == Survival::Manner::scattered) {
-    const std::size_t count = survival.draws.at(survival.luck, stamps_.last + 1) % (names_.changes().size() + 1);
+    const std::size_t count = random_draw(survival.luck, stamps_.last + 1) % (names_.changes().size() + 1);
     commit(count == 0 ? 0 : names_.changes()[count - 1].number);
   } else {
     write_names([&](const DirtyNames::Change& each) { return survival.keeps(each.number); });

@@ -27,20 +27,19 @@ struct Survival {
   ChangeNumber cut = 0;  ///< for Manner::prefix: the first change that is lost
   bool tears = false;    ///< whether a write may be torn (survive in part)
   std::uint64_t luck = 0;
-  RandomDraws draws{};
 
   [[nodiscard]] bool keeps(ChangeNumber change) const {
-    return manner == Manner::prefix ? change < cut : manner == Manner::scattered && draws.at(luck, change) % 2 == 0;
+    return manner == Manner::prefix ? change < cut : manner == Manner::scattered && random_draw(luck, change) % 2 == 0;
   }
   /// Whether one sector of a write survives. `sector` is its index among the `count` sectors that the write touched.
   [[nodiscard]] bool keeps(ChangeNumber change, std::uint64_t sector, std::uint64_t count) const {
     if (!tears || count == 1) return keeps(change);
-    if (manner == Manner::scattered) return draws.at(mix(luck, change), sector) % 2 == 0;
+    if (manner == Manner::scattered) return random_draw(mix(luck, change), sector) % 2 == 0;
     return manner == Manner::prefix && (change < cut || (change == cut && sector <= luck % (count - 1)));
   }
   /// Whether the file size set by a write survives, regardless of whether the write's data does.
   [[nodiscard]] bool keeps_size(ChangeNumber change) const {
-    return manner == Manner::scattered && draws.at(~luck, change) % 2 == 0;
+    return manner == Manner::scattered && random_draw(~luck, change) % 2 == 0;
   }
 };
 

@@ -133,7 +133,7 @@ std::uint16_t Network::free_port(int type) {
 Segmenter Network::segmenter_for(NodeId peer, std::uint16_t service_port) {
   if (!choices_.segment_seed || peer == self_) return {};
   const std::uint64_t ordinal = ++connections_made_[{peer, service_port}];
-  return Segmenter(mix(mix(*choices_.segment_seed, peer.value), mix(service_port, ordinal)), choices_.draws);
+  return Segmenter(mix(mix(*choices_.segment_seed, peer.value), mix(service_port, ordinal)));
 }
 
 TcpSocket* Network::listener_for(const Endpoint& source, const Endpoint& destination) const {

@@ -28,7 +28,6 @@ class UdpSocket;
 struct NetworkChoices {
   std::optional<std::uint64_t> port_seed{};
   std::optional<std::uint64_t> segment_seed{};
-  RandomDraws draws{};
 };
 
 class Network {

@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "algorithms/process/digest.hpp"
+#include "tools/intercept/linux/scheduler/random_draws.hpp"
 
 namespace orrery::programs {
 
@@ -13,7 +14,7 @@ std::size_t Segmenter::first_part(std::span<const std::size_t> write_sizes) {
     return std::accumulate(sizes.begin(), sizes.end(), std::size_t{0});
   };
   if (!seed_ || write_sizes.empty()) return sum_of(write_sizes);
-  const std::uint64_t random = draws_.at(*seed_, ++turns_);
+  const std::uint64_t random = random_draw(*seed_, ++turns_);
   // The write is chosen first, so that a small header is cut off as often as a large body is cut.
   const std::size_t write = random % write_sizes.size();
   const std::size_t size = write_sizes[write];

@@ -9,8 +9,6 @@
 #include <optional>
 #include <span>
 
-#include "tools/intercept/linux/scheduler/random_draws.hpp"
-
 namespace orrery::programs {
 
 /// The payload of a full segment with an MTU of 1,500 bytes and TCP timestamps.
@@ -21,7 +19,7 @@ class Segmenter {
  public:
   /// Never cuts.
   Segmenter() = default;
-  Segmenter(std::uint64_t seed, RandomDraws draws) : seed_(seed), draws_(draws) {}
+  explicit Segmenter(std::uint64_t seed) : seed_(seed) {}
 
   /// `write_sizes`: of the writes in one turn, none of them 0. Returns how many of their bytes are sent first, before
   /// the rest. That is all of them if there is no cut.
@@ -29,7 +27,6 @@ class Segmenter {
 
  private:
   std::optional<std::uint64_t> seed_;
-  RandomDraws draws_;
   std::uint64_t turns_ = 0;
 };
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
+#include "tools/intercept/linux/scheduler/random_draws.hpp"
 
 namespace orrery::programs {
 
@@ -19,8 +20,7 @@ Kernel::Kernel(Surroundings node, Sandbox& node_sandbox, NodeDisk& node_disk)
       scheduler(*this, surroundings.order) {}
 
 std::uint64_t Kernel::random_bits(TracedProcess& process) const {
-  return surroundings.draws.at(mix(surroundings.seed, static_cast<std::uint64_t>(process.own_id)),
-                               ++process.random_draws);
+  return random_draw(mix(surroundings.seed, static_cast<std::uint64_t>(process.own_id)), ++process.random_draws);
 }
 
 std::string Kernel::random_bytes(TracedProcess& process, std::size_t size) const {

@@ -39,12 +39,8 @@ struct Surroundings {
   std::string host_name = name;
   std::shared_ptr<DnsFaults> dns_faults = std::make_shared<DnsFaults>();
   std::shared_ptr<Middlebox> middlebox = std::make_shared<Middlebox>();
-  SyscallTraps* traps = nullptr;   ///< its machine's, if it has one
-  bool logging_takes_time = true;  ///< otherwise an added log line shifts nothing
-  bool has_early_model = false;    ///< the option `model` is 3: no events, no uptime, and slow loops on the clock
-  RandomDraws draws{};
+  SyscallTraps* traps = nullptr;  ///< its machine's, if it has one
   NetworkChoices network_choices{};
-  bool keeps_orphans = false;  ///< whether connections outlive the processes, until the next start
 };
 
 /// A process that has ended with a status other than 0.

@@ -7,14 +7,9 @@
 
 namespace orrery::programs {
 
-struct RandomDraws {
-  /// As with `model` 4. One mix() of successive ordinals gives only 16 of the 256 series of eight coin tosses.
-  bool are_correlated = false;
-
-  [[nodiscard]] std::uint64_t at(std::uint64_t seed, std::uint64_t ordinal) const {
-    const std::uint64_t mixed = mix(seed, ordinal);
-    return are_correlated ? mixed : mix(mixed, 0);
-  }
-};
+/// One mix() of successive ordinals would give only 16 of the 256 series of eight coin tosses.
+[[nodiscard]] inline std::uint64_t random_draw(std::uint64_t seed, std::uint64_t ordinal) {
+  return mix(mix(seed, ordinal), 0);
+}
 
 }  // namespace orrery::programs

@@ -47,9 +47,10 @@ bool is_call_on_log(Kernel& kernel, Thread& thread) {
   return file && StandardStreams::is_log(*file);
 }
 
+/// Logging takes no time, so that an added log line shifts nothing.
 bool call_takes_time(Kernel& kernel, Thread& thread) {
   const bool is_write = thread.number() == SYS_write || thread.number() == SYS_writev;
-  if (!is_write || kernel.surroundings.logging_takes_time) return syscall_numbered(thread.number()).takes_time;
+  if (!is_write) return syscall_numbered(thread.number()).takes_time;
   return !is_call_on_log(kernel, thread);
 }
 
@@ -162,8 +163,7 @@ Answer::Then Scheduler::count_poll(Thread& thread, std::uint32_t free_polls) {
 }
 
 Answer::Then Scheduler::count_clock_read(Thread& thread) {
-  if (kernel_.surroundings.has_early_model || thread.idle_polls < free_clock_reads)
-    return count_poll(thread, free_clock_reads);
+  if (thread.idle_polls < free_clock_reads) return count_poll(thread, free_clock_reads);
   const std::uint32_t doublings = std::min((thread.idle_polls++ - free_clock_reads) / 2, 12U);
   charge(thread, std::min<Duration>(std::chrono::microseconds(std::int64_t{1} << doublings), time_slice));
   return Answer::Then::yields;

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <tuple>
 
+#include "tools/intercept/linux/scheduler/random_draws.hpp"
 #include "tools/intercept/linux/scheduler/thread.hpp"
 
 namespace orrery::programs {
@@ -25,11 +26,11 @@ void ThreadOrder::begin_turn(Duration clock, Picker& random) {
 
 Thread& ThreadOrder::choose(std::span<Thread* const> runnable) {
   if (period_seed_ != 0 && strategy_ == ThreadStrategy::random)
-    return *runnable[draws_.at(period_seed_, ++choices_) % runnable.size()];
+    return *runnable[random_draw(period_seed_, ++choices_) % runnable.size()];
   // A thread that has yielded is waiting for another, so its priority must not starve that one.
   const auto key = [&](const Thread* thread) {
     const bool by_priority = period_seed_ != 0 && !thread->has_yielded;
-    return std::tuple(!by_priority, by_priority ? draws_.at(period_seed_, static_cast<std::uint64_t>(thread->own_id))
+    return std::tuple(!by_priority, by_priority ? random_draw(period_seed_, static_cast<std::uint64_t>(thread->own_id))
                                                 : thread->order);
   };
   return **std::ranges::min_element(runnable, {}, key);
@@ -37,7 +38,7 @@ Thread& ThreadOrder::choose(std::span<Thread* const> runnable) {
 
 Duration ThreadOrder::not_before(const Thread& thread) const {
   if (period_seed_ == 0 || strategy_ != ThreadStrategy::pct) return Duration::min();
-  const std::uint64_t draw = draws_.at(~period_seed_, static_cast<std::uint64_t>(thread.own_id));
+  const std::uint64_t draw = random_draw(~period_seed_, static_cast<std::uint64_t>(thread.own_id));
   return draw % delayed_among + 1 < depth_ ? period_end_ : Duration::min();
 }
 

@@ -6,7 +6,6 @@
 #include <span>
 
 #include "algorithms/process/choices.hpp"
-#include "tools/intercept/linux/scheduler/random_draws.hpp"
 
 namespace orrery::programs {
 
@@ -23,8 +22,7 @@ enum class ThreadStrategy : std::uint8_t {
 class ThreadOrder {
  public:
   /// `depth`: for pct, one more than the expected number of delayed threads among 24.
-  ThreadOrder(ThreadStrategy strategy, std::uint32_t depth, RandomDraws draws = {})
-      : strategy_(strategy), depth_(depth), draws_(draws) {}
+  ThreadOrder(ThreadStrategy strategy, std::uint32_t depth) : strategy_(strategy), depth_(depth) {}
 
   void begin_turn(Duration clock, Picker& random);
   /// REQUIRES: `runnable` is not empty.
@@ -37,7 +35,6 @@ class ThreadOrder {
  private:
   ThreadStrategy strategy_;
   std::uint32_t depth_;
-  RandomDraws draws_;
   Duration period_end_{};
   std::uint64_t period_seed_ = 0;  // 0, the default choice, means in turn
   std::uint64_t choices_ = 0;
