@@ -28,7 +28,7 @@
 #include "sim/trace/trace_writer.hpp"
 #include "tests/support/tiers.hpp"
 #include "tools/render/events/key_events.hpp"
-#include "tools/render/events/old_traces.hpp"
+#include "tools/render/events/label_meaning.hpp"
 
 namespace orrery::trace::declared_meaning_test {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "sim/language/identifiers.hpp"
 #include "tools/render/diagrams/output/unicode.hpp"
-#include "tools/render/events/old_traces.hpp"
+#include "tools/render/events/label_meaning.hpp"
 #include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {

@@ -8,8 +8,8 @@
 #include <utility>
 #include <variant>
 
+#include "tools/render/events/label_meaning.hpp"
 #include "tools/render/events/log_losses.hpp"
-#include "tools/render/events/old_traces.hpp"
 #include "tools/render/events/state_records.hpp"
 
 namespace orrery::diagrams {

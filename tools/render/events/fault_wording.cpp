@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
-#include "tools/render/events/old_traces.hpp"
+#include "tools/render/events/label_meaning.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {

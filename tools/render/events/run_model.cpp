@@ -14,7 +14,7 @@
 
 #include "sim/trace/reading.hpp"
 #include "tools/render/events/fault_wording.hpp"
-#include "tools/render/events/old_traces.hpp"
+#include "tools/render/events/label_meaning.hpp"
 #include "tools/render/events/state_records.hpp"
 
 namespace orrery::diagrams {

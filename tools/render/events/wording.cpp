@@ -13,7 +13,7 @@
 #include "algorithms/process/visit.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/render/events/fault_wording.hpp"
-#include "tools/render/events/old_traces.hpp"
+#include "tools/render/events/label_meaning.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams {

@@ -1,6 +1,5 @@
-// The only place that reads meaning from labels and sentences. It serves traces that were written before systems
-// declared their meaning, checkers that return nothing but a sentence, and the few texts that records still have in one
-// piece.
+// Reads meaning from labels and sentences. It serves checkers that return nothing but a sentence, and the few texts
+// that records have in one piece.
 #pragma once
 
 #include <string>

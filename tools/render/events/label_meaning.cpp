@@ -1,8 +1,7 @@
-// The guesses fit the built-in systems as they were when traces had no declarations, so they never need to grow.
-#include "tools/render/events/old_traces.hpp"
+// These guesses never need to grow: a system that needs more declares it in its records.
+#include "tools/render/events/label_meaning.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <optional>
 #include <set>
@@ -15,42 +14,12 @@
 #include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
 #include "tools/render/events/identifier_words.hpp"
+#include "tools/render/events/migration/traces.hpp"
 #include "tools/render/events/text.hpp"
 #include "tools/render/traffic/packets.hpp"
 
 namespace orrery::diagrams {
 namespace {
-
-bool sounds_like_refusal(const TraceHeader& header, const Sent& sent) {
-  constexpr std::array words{"no", "refused", "reject", "rejected", "denied", "error", "overloaded"};
-  const auto type = std::ranges::find(header.messages, sent.type, &TraceMessageType::type);
-  return type != header.messages.end() && type->reply && find_word(sent.label, "ok") != 0 &&
-         std::ranges::any_of(words, [&](const char* word) { return has_word(sent.label, word); });
-}
-
-Significance guessed_significance(const TraceHeader& header, const FactObserved& fact) {
-  constexpr std::array routine{"Committed", "SnapshotTaken", "HoldBegan", "WriteAccepted", "Raised"};
-  if (std::ranges::count(header.refusals, fact.type) > 0) return Significance::harm;
-  const bool is_routine = fact.label.empty() || std::ranges::count(routine, fact.type) > 0;
-  return is_routine ? Significance::routine : Significance::decision;
-}
-
-void guess_declarations(TraceFile& trace) {
-  constexpr std::size_t scripted_operations_max = 24;
-  std::vector<OperationStep*> invocations;
-  for (TraceRecord& record : trace.records) {
-    if (auto* const sent = std::get_if<Sent>(&record.what)) sent->refusal |= sounds_like_refusal(trace.header, *sent);
-    if (auto* const fact = std::get_if<FactObserved>(&record.what))
-      fact->significance = std::max(fact->significance, guessed_significance(trace.header, *fact));
-    auto* const step = std::get_if<OperationStep>(&record.what);
-    if (step != nullptr && step->phase == OperationPhase::invoke) invocations.push_back(step);
-  }
-  for (OperationStep* const step : invocations) {
-    step->scripted |= invocations.size() <= scripted_operations_max;
-    std::string verb;
-    if (step->key.empty()) std::istringstream(step->label) >> verb >> step->key;
-  }
-}
 
 /// The words that follow one of the markers, without the punctuation around them.
 std::set<std::string> words_after_markers(const std::set<std::string>& markers, const std::string& text) {
@@ -136,8 +105,7 @@ std::vector<std::string> guessed_identifiers(const TraceFile& trace, const Trace
 }  // namespace
 
 void infer_meaning(TraceFile& trace) {
-  if (!trace.header.declares_meaning) guess_declarations(trace);
-  trace.header.declares_meaning = true;
+  migrate_trace(trace);
   for (TraceRecord& record : trace.records) {
     auto* const violated = std::get_if<ClaimViolated>(&record.what);
     if (violated == nullptr || !violated->keys.empty()) continue;
