@@ -83,17 +83,33 @@ TEST_CASE("an old history gets the same verdict" * tier::components()) {
   check_history("9c976f2", 50, 3);
 }
 
-TEST_CASE("an old report is merged unchanged") {
+/// 8385e27 grouped only equal signatures. Its three are similar, so today they are one group with one file.
+void check_failures(std::string_view version, const Json& now, const Json& stored) {
+  Json expected = stored.at("failures");
+  if (version == "8385e27") {
+    REQUIRE(now.at("groups").size() == 1);
+    const Json& group = now.at("groups").at(0);
+    CHECK(group.at("trails").size() == stored.at("groups").size());
+    for (Json& each : expected) {
+      each["group"] = "raft.monotonic_commit_index-de59d4";
+      for (const char* key : {"file", "shrunk"}) each[key] = group.at(key);
+    }
+  }
+  CHECK(now.at("failures") == expected);
+}
+
+TEST_CASE("an old report keeps its content when it is merged") {
   for (const std::string_view version : kVersions) {
     CAPTURE(version);
     const Json was = Json::parse(*read_file(file(version, "report.json")));
     Json is = Json::parse(orrery({"merge", file(version, "report.json"), "--json"}).out);
     CHECK(is.at("verdict") == "violated");
     for (const char* added : {"verdict", "strict", "evidence", "doubts", "obligations"}) is["results"][0].erase(added);
-    for (const char* key : {"schema", "seeds_run", "events", "sometimes", "results", "failures"}) {
+    for (const char* key : {"schema", "seeds_run", "events", "sometimes", "results"}) {
       CAPTURE(key);
       CHECK(is.at(key) == was.at(key));
     }
+    check_failures(version, is, was);
   }
 }
 
@@ -112,7 +128,7 @@ TEST_CASE("a finished journal restores the whole campaign" * tier::slow()) {
     const Json is = Json::parse(ran.out);
     CHECK(is.at("seeds_run") == 6);
     CHECK(is.at("events") == was.at("events"));
-    CHECK(is.at("failures") == was.at("failures"));
+    check_failures(version, is, was);
   }
 }
 

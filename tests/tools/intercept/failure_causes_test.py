@@ -47,7 +47,7 @@ class FailureCauses(ScenarioRuns):
         [group] = self.fuzz("1", "--no-shrink", "--known", "known", status=1)[1]["groups"]
         self.assertEqual(group["failure"]["trail"][-2:], ["reason: overlap", "fault: network"])
 
-    def test_a_signature_that_was_saved_without_a_cause_still_matches(self) -> None:
+    def test_a_failure_that_was_saved_without_a_cause_gets_that_of_its_replay(self) -> None:
         path = self.keep_failure(CLOCK)
         saved = json.loads(path.read_text())
         del saved["origin"]["signature"]
@@ -55,6 +55,8 @@ class FailureCauses(ScenarioRuns):
         path.unlink()
         path.with_name("old.json").write_text(json.dumps(saved))
         self.fuzz("1", "--no-shrink", "--known", "known", status=0)
+        self.write_lock(CUT, HARMLESS_CLOCK)
+        self.fuzz("1", "--no-shrink", "--known", "known", status=1)
 
     def test_recheck_does_not_take_another_bug_for_the_saved_one(self) -> None:
         path = str(self.keep_failure(CLOCK))

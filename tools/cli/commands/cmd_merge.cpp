@@ -28,10 +28,10 @@ int merge_command(Console& console, const MergeOptions& options) {
   if (options.files.empty()) throw BadInput("nothing selected: expected the report.json of each shard");
   check_csv_path(options.csv);
   check_output(options.summary, OutputKind::summary);
-  std::vector<std::pair<std::string, campaign::Report>> reports;
-  for (const std::string& file : options.files)
-    reports.emplace_back(file, campaign::read_report(file, text_of(file, console)));
-  campaign::Report whole = campaign::merged(reports);
+  std::vector<std::pair<std::string, std::string>> texts;
+  texts.reserve(options.files.size());
+  for (const std::string& file : options.files) texts.emplace_back(file, text_of(file, console));
+  campaign::Report whole = campaign::read_merged_reports(texts);
   for (campaign::ScenarioTally& each : whole.scenarios) each.is_strict |= options.strict;
   if (!options.summary.empty()) write_output(options.summary, OutputKind::summary, markdown_summary(whole));
   if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(whole)));

@@ -4,7 +4,6 @@
 #include "algorithms/process/assertion_names.hpp"
 #include "algorithms/spec/raft_activity.hpp"
 #include "sim/plan/doubts.hpp"
-#include "tools/engine/campaign/old_reports.hpp"
 #include "tools/engine/campaign/raft_activity_tally.hpp"
 #include "tools/engine/campaign/report.hpp"
 
@@ -40,7 +39,7 @@ void add_doubt_about_seeds(const Report& report, ScenarioTally& scenario) {
     add("every seed ended at a known failure",
         R"(fix one of them, run more seeds, or exclude its property in "check")");
   else if (scenario.outcomes[static_cast<std::size_t>(sim::RunOutcome::pass)] > 0)
-    add("an earlier version ran these seeds, and recorded no evidence", "run the campaign again");
+    add("the passing seeds recorded no evidence", "run the campaign again");
 }
 
 void add_doubt_about_elections(ScenarioTally& scenario) {
@@ -62,7 +61,6 @@ std::vector<tools::Tally> tallies_of(const Report& report) {
     all.at(each.scenario).has_failure |= !report.groups.at(each.group).known;
   for (ScenarioTally& scenario : all) {
     scenario.is_partial = report.shard.of > 1 || report.interrupted || report.cut_short;
-    if (scenario.is_old) complete_old_tally(scenario);
     if (report.require_sometimes && !scenario.is_partial) expect_reachability(scenario);
     add_doubt_about_seeds(report, scenario);
     add_doubt_about_elections(scenario);

@@ -15,12 +15,12 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/output/output_file.hpp"
+#include "tools/engine/campaign/migration/journals.hpp"
 
 namespace orrery::campaign {
 namespace {
 
 constexpr std::string_view journal_schema = "orrery.journal/2";
-constexpr std::string_view first_schema = "orrery.journal/1";  // the older format, with unpacked records
 constexpr std::size_t most_journal = 20'000'000'000;
 constexpr std::chrono::seconds between_times{5};
 
@@ -35,8 +35,7 @@ std::string line_of(const JournalHead& head) {
                              {"shard", head.shard},
                              {"scenarios", head.scenarios},
                              {"limits", head.limits},
-                             {"settings", head.settings},
-                             {"by_likeness", head.by_likeness}}) +
+                             {"settings", head.settings}}) +
          '\n';
 }
 
@@ -44,10 +43,8 @@ std::string line_of(std::chrono::milliseconds spent) {
   return trace::line_of(Json{{"spent_ms", spent.count()}}) + '\n';
 }
 
-JournalHead read_head(const Json& json, bool& is_first_version) {
-  const auto schema = json.at("schema").get<std::string>();
-  is_first_version = schema == first_schema;
-  if (!is_first_version && schema != journal_schema) throw std::out_of_range("the schema differs");
+JournalHead read_head(const Json& json) {
+  if (json.at("schema").get<std::string>() != journal_schema) throw std::out_of_range("the schema differs");
   return {json.at("build").get<std::string>(),
           json.at("targets").get<std::vector<std::string>>(),
           json.at("overrides").get<std::vector<std::string>>(),
@@ -56,9 +53,8 @@ JournalHead read_head(const Json& json, bool& is_first_version) {
           json.at("shard").get<std::string>(),
           json.at("scenarios").get<std::string>(),
           json.at("limits").get<std::vector<std::string>>(),
-          json.value("by_likeness", false),
-          json.value("program", std::string()),
-          json.value("settings", std::vector<std::string>())};
+          json.at("program").get<std::string>(),
+          json.at("settings").get<std::vector<std::string>>()};
 }
 
 [[noreturn]] void no_journal(const std::filesystem::path& path, std::string_view why) {
@@ -66,14 +62,11 @@ JournalHead read_head(const Json& json, bool& is_first_version) {
       fmt::format("{}: expected a campaign journal with schema \"{}\": {}", path.string(), journal_schema, why));
 }
 
-void read_line(std::string_view line, JournalContent& content) {
-  const Json json = scenario::parse_json(line);
-  bool is_first_version = false;
+void read_line(std::string_view line, JournalMigration& migration, JournalContent& content) {
+  Json json = scenario::parse_json(line);
+  if (migration.read(json, content)) return;
   if (content.whole == 0 || json.contains("schema")) {
-    content.head = read_head(json, is_first_version);
-    content.is_own_text = content.is_own_text && !is_first_version;
-  } else if (json.contains("scenario")) {
-    content.records.push_back(read_record(line));
+    content.head = read_head(json);
   } else if (json.contains("spent_ms")) {
     content.spent = std::chrono::milliseconds(json.at("spent_ms").get<std::int64_t>());
   } else if (!content.packer.learn(json)) {
@@ -107,11 +100,12 @@ std::optional<JournalContent> read_journal(const std::filesystem::path& path) {
   JournalContent content;
   content.is_own_text = text == *read.bytes;
   try {
+    JournalMigration migration;
     while (content.whole < text.size()) {
       const std::size_t end = text.find('\n', content.whole);
       if (end == std::string::npos) break;
       const std::string_view line = std::string_view(text).substr(content.whole, end - content.whole);
-      if (!line.empty()) read_line(line, content);
+      if (!line.empty()) read_line(line, migration, content);
       content.whole = end + 1;
     }
   } catch (const Json::exception& error) {
@@ -132,7 +126,7 @@ Journal::Journal(const std::filesystem::path& path, const JournalContent& conten
     : noted_(content.spent) {
   if (!content.is_own_text) {
     tools::OutputFile anew(path, tools::OutputKind::any);
-    anew.write(line_of(head));
+    anew.write(line_of(head) + migration_lines(content));
     for (const SeedRecord& record : content.records) anew.write(packer_.lines_of(record) + '\n');
     anew.write(line_of(content.spent));
     anew.commit();

@@ -26,8 +26,7 @@ struct JournalHead {
   std::string shard;                    ///< I/N
   std::string scenarios;                ///< a digest of the files' contents
   std::vector<std::string> limits;      ///< per-seed limits: --seed-time and the like, one word each
-  bool by_likeness = true;              ///< see Report
-  std::string program{};                ///< program_digest() of the program that started it; empty: an older version
+  std::string program{};                ///< program_digest() of the program that started it; empty: unknown
   std::vector<std::string> settings{};  ///< its other command-line arguments
   bool operator==(const JournalHead&) const = default;
 };
@@ -39,6 +38,7 @@ struct JournalContent {
   RecordPacker packer{};               ///< knows all the names that are in it
   std::uint64_t whole = 0;             ///< bytes up to the end of the last complete line
   bool is_own_text = true;             ///< can be appended to: written by this version and not rewritten since
+  bool lacks_obligations = false;      ///< only migration/ sets and reads this
 };
 
 /// Returns nullopt if there is no journal or its first line is incomplete. Throws tools::BadInput if the file is not a
@@ -52,7 +52,7 @@ class Journal {
   /// Starts a new journal, replacing any existing file. Throws tools::BadInput.
   Journal(const std::filesystem::path& path, const JournalHead& head);
   /// Resumes a journal and discards an incomplete last line. `head` is the journal's own header, possibly with new
-  /// settings. A journal from an older version, or one that another program saved, is rewritten in the current format.
+  /// settings. A journal that cannot be appended to is rewritten.
   Journal(const std::filesystem::path& path, const JournalContent& content, const JournalHead& head);
 
   /// `spent`: the total time so far. Throws tools::BadInput with advice on how to resume.

@@ -1,5 +1,5 @@
-// A line of names is {"claims": [[NAME, KIND], ...]}, {"faults": [[ID, OWED], ...]} or {"obligation": ...}; earlier
-// versions wrote {"doubt": [...]} instead. A record's line is [SEED, NUMBERS, {further fields}].
+// A line of names is {"claims": [[NAME, KIND], ...]}, {"faults": [[ID, OWED], ...]} or {"obligation": ...}.
+// A record's line is [SEED, NUMBERS, {further fields}].
 // NUMBERS are those of packed_numbers.hpp.
 #include "tools/engine/campaign/packed_record.hpp"
 
@@ -83,10 +83,6 @@ bool RecordPacker::learn(const Json& line) {
     obligations_.push_back(*obligation);
     return true;
   }
-  if (const auto doubt = line.find("doubt"); doubt != line.end()) {
-    doubts_.push_back(*doubt);
-    return true;
-  }
   const auto faults = line.find("faults");
   if (faults == line.end()) return false;
   FaultNames names;
@@ -119,9 +115,7 @@ SeedRecord RecordPacker::read(const Json& line) const {
   if (!numbers.at_end())
     throw std::out_of_range(
         "a seed's record in the campaign journal has more counters than there are properties and faults");
-  Json rare = line.size() > 2 ? line.at(2) : Json::object();
-  if (const auto doubts = rare.find("doubts"); doubts != rare.end())
-    for (Json& number : *doubts) number = doubts_.at(number.get<std::size_t>());
+  const Json& rare = line.at(2);
   const std::string obligations = rare.value("obligations", "");
   for (Unpacker counts(obligations); !counts.at_end();) {
     const Json& definition = obligations_.at(counts.next());

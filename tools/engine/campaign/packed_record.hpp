@@ -34,7 +34,6 @@ class RecordPacker {
   std::vector<FaultNames> faults_;
   std::vector<Json> obligations_;
   std::map<std::string, std::uint64_t> obligation_numbers_;  // by the line that defines each
-  std::vector<Json> doubts_;                                 // of an earlier version
 };
 
 }  // namespace orrery::campaign

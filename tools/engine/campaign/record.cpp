@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "sim/scenario/guarded_json.hpp"
-#include "tools/engine/campaign/old_reports.hpp"
 #include "tools/engine/campaign/packed_numbers.hpp"
 
 namespace orrery::campaign {
@@ -28,7 +27,6 @@ void add_rare(const SeedRecord& record, Json& json) {
   if (!record.warnings.empty()) json["warnings"] = record.warnings;
   for (const SeedRecord::Claim& each : record.claims)
     if (each.violated) json["violated"].push_back(each.name);
-  if (record.is_old) json["old"] = true;
   if (record.measurements.has_samples() || !record.measurements.limits.empty())
     json["samples"] = packed(record.measurements);
   if (const auto& all = record.evidence)
@@ -50,10 +48,6 @@ void read_rare(const Json& json, SeedRecord& record) {
   if (const auto violated = json.find("violated"); violated != json.end())
     for (SeedRecord::Claim& each : record.claims) each.violated = std::ranges::count(*violated, Json(each.name)) > 0;
   if (json.contains("samples")) record.measurements = unpacked_measurements(json.at("samples").get<std::string>());
-  record.is_old = !json.contains("obligations") || json.contains("old");
-  for (const Json& each : json.value("doubts", Json::array()))
-    record.obligations.push_back(
-        obligation_of_old_doubt({each.at(0), enum_numbered<DoubtKind>(each.at(1)), each.at(2), each.at(3)}));
   if (const auto met = json.find("met"); met != json.end()) record.evidence = {met->at(0), met->at(1), met->at(2)};
 }
 

@@ -77,7 +77,6 @@ struct SeedRecord : tools::RunCounts {
   std::optional<Explored> explored{};
   /// The scenario that a search from a rare moment found: outcome, digest and failure are of its run. Empty: none.
   std::string found{};
-  bool is_old = false;                 ///< it has only doubts for obligations: see old_reports.hpp
   tools::Measurements measurements{};  ///< with rounded samples; their names are not stored
 };
 

@@ -110,7 +110,6 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
   add_explored(into.explored, other.explored);
   into.join(other);
   into.measurements.join(other.measurements);
-  into.is_old = into.is_old || other.is_old;
   into.failed += other.failed;
   into.shown.seeds += other.shown.seeds;
   take_telling(into.shown.telling, other.shown.telling);
@@ -197,7 +196,6 @@ void Report::add(const SeedRecord& record) {
   ScenarioTally& tally = scenarios.at(record.scenario);
   tally.add(record, record.mutations.empty());
   tally.measurements.join(record.measurements);
-  tally.is_old = tally.is_old || record.is_old;
   take_most(tally.choices, record.choices);
   add_explored(tally.explored, record.explored);
   tally.events += record.events;
@@ -240,7 +238,6 @@ void Report::add_failure(const SeedRecord& record) {
 }
 
 void Report::join_groups() {
-  if (!by_likeness) return;
   std::vector<Group> apart;
   for (auto& [id, group] : groups) {
     Group whole = std::move(group);
@@ -346,7 +343,6 @@ Report merged(const std::vector<std::pair<std::string, Report>>& named) {
     whole.failures.insert(whole.failures.end(), other.failures.begin(), other.failures.end());
     for (const auto& [id, group] : other.groups)
       if (const auto [place, fresh] = whole.groups.try_emplace(id, group); !fresh) join(place->second, group);
-    whole.by_likeness = whole.by_likeness && other.by_likeness;
     whole.interrupted = whole.interrupted || other.interrupted;
     whole.cut_short = whole.cut_short || other.cut_short;
     whole.wall_ns = std::max(whole.wall_ns, other.wall_ns);

@@ -59,7 +59,6 @@ struct ScenarioTally : tools::Tally {
   std::map<std::string, std::uint64_t> deeds{};  ///< each of deeds_of(), and in how many seeds it was done
   std::optional<Choices> choices{};              ///< pct: the most of each that a run had
   std::optional<Explored> explored{};            ///< nothing: no seed was to be searched from its rare moments
-  bool is_old = false;                           ///< see old_reports.hpp
   /// The seeds that this process had run, and how long they took together. No report stores them.
   std::uint64_t timed_seeds = 0;
   std::uint64_t timed_ns = 0;
@@ -115,7 +114,7 @@ struct Group {
 struct Report {
   std::string build;
   sim::Strategy strategy{};
-  std::string contents;  ///< a digest of the scenarios; empty: an earlier version did not record it
+  std::string contents;  ///< a digest of the scenarios; empty: unknown
   std::string seeds;     ///< those that were asked for, of all shards
   Shard shard;
   std::vector<std::string> overrides;  ///< what the command line changes in scenarios, as its words
@@ -123,7 +122,6 @@ struct Report {
   bool interrupted = false;            ///< somebody ended it early
   bool cut_short = false;              ///< it ended at the greatest number of failures
   bool require_sometimes = false;
-  bool by_likeness = true;  ///< failures with like trails are one group; false: of an older program, with equal ones
   std::vector<ScenarioTally> scenarios;
   std::vector<FailedSeed> failures;  ///< by seed, then scenario
   std::map<std::string, Group> groups;

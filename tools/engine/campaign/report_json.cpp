@@ -10,7 +10,7 @@
 #include "sim/scenario/json_trouble.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/engine/campaign/old_reports.hpp"
+#include "tools/engine/campaign/migration/reports.hpp"
 #include "tools/engine/campaign/packed_numbers.hpp"
 #include "tools/engine/verdict/tally_json.hpp"
 
@@ -30,7 +30,7 @@ T get(const Json& json, const char* key) {
   return json.at(key).template get<T>();
 }
 
-/// Of a key that older reports of the same schema do not have.
+/// Of a key that may be absent or null.
 template <class T>
 T get_or(const Json& json, const char* key, T otherwise) {
   return json.contains(key) && !json.at(key).is_null() ? json.at(key).template get<T>() : otherwise;
@@ -95,7 +95,7 @@ Json json_of(const ScenarioTally& scenario, const tools::Tally& tally, std::uint
             {"simulated_ns", scenario.simulated_ns},
             {"digest", to_string(scenario.digest)}};
   tools::add_tally_json(tally, json);
-  if (!scenario.measurements.main.empty() || !scenario.measurements.limits.empty()) {  // not in an old report
+  if (!scenario.measurements.main.empty() || !scenario.measurements.limits.empty()) {
     tools::add_measurements_json(scenario.measurements, json);
     json["samples"] = packed(scenario.measurements);
   }
@@ -126,24 +126,9 @@ Digest read_digest(const std::string& text) {
   return {std::stoull(text.substr(16), nullptr, 16), std::stoull(text.substr(0, 16), nullptr, 16)};
 }
 
-void read_old_doubts(const Json& json, ScenarioTally& scenario) {
-  scenario.is_old = true;
-  for (const Json& each : json.value("doubts_of_seeds", Json::array())) {
-    const Doubt doubt{each.at("name"), enum_of<DoubtKind>(each.at("kind")), each.at("reason"), each.at("remedy")};
-    scenario.obligations[obligation_of_old_doubt(doubt).id].join(
-        {.runs_unmet = each.at("runs"),
-         .level = ObligationLevel::wanted,
-         .doubt = doubt,
-         .seed = each.at("seed").is_null() ? std::nullopt : std::optional(get<Number>(each, "seed")),
-         .file = each.at("file")});
-    scenario.warnings.erase(doubt.reason);
-  }
-}
-
 ScenarioTally read_scenario(const Json& json) {
   ScenarioTally scenario;
   tools::read_tally_json(json, scenario);
-  if (!json.contains("obligations")) read_old_doubts(json, scenario);
   scenario.measurements = tools::read_measurement_names(json);
   if (json.contains("samples")) scenario.measurements.join(unpacked_measurements(get<Text>(json, "samples")));
   scenario.file = get<Text>(json, "file");
@@ -222,17 +207,14 @@ Group read_group(const Json& json) {
   group.seed = get<Number>(json, "seed");
   group.outcome = enum_of<sim::RunOutcome>(get<Text>(json, "outcome"));
   group.failure = read_failure(json.at("failure"));
-  if (json.contains("trails"))
-    for (const Json& each : json.at("trails"))
-      group.trails[get<Text>(each, "id")] = {get<Texts>(each, "trail"), get<Number>(each, "seeds")};
-  else
-    group.trails[group.id] = {group.failure.trail, group.seeds};
-  if (json.contains("mutations")) group.mutations = read_mutations(json.at("mutations"));
+  for (const Json& each : json.at("trails"))
+    group.trails[get<Text>(each, "id")] = {get<Texts>(each, "trail"), get<Number>(each, "seeds")};
+  group.mutations = read_mutations(json.at("mutations"));
   group.found = get_or<Text>(json, "found", "");
-  group.reproduction = {get<Text>(json, "file"),           get<Text>(json, "diagram"),
-                        get_or<Text>(json, "picks", ""),   get<bool>(json, "shrunk"),
-                        get<Text>(json, "shrinking"),      get_or<Text>(json, "page", ""),
-                        get_or<Text>(json, "decided", ""), get_or<bool>(json, "cut_short", false)};
+  group.reproduction = {get<Text>(json, "file"),      get<Text>(json, "diagram"),
+                        get<Text>(json, "picks"),     get<bool>(json, "shrunk"),
+                        get<Text>(json, "shrinking"), get<Text>(json, "page"),
+                        get<Text>(json, "decided"),   get_or<bool>(json, "cut_short", false)};
   group.reproduction.log = get_or<Text>(json, "log", "");
   return group;
 }
@@ -279,8 +261,6 @@ Json shortfalls_json(const std::vector<tools::Tally>& tallies) {
 }
 
 Report report_of(const Json& json) {
-  if (get<Text>(json, "schema") != fuzz_schema)
-    throw std::out_of_range(fmt::format("its schema is \"{}\"", get<Text>(json, "schema")));
   Report report;
   report.build = get<Text>(json, "build");
   report.strategy.kind = enum_of<sim::StrategyKind>(get<Text>(json, "strategy"));
@@ -288,13 +268,12 @@ Report report_of(const Json& json) {
   report.contents = get_or<Text>(json, "contents", "");
   report.seeds = get<Text>(json, "seeds");
   report.overrides = get<Texts>(json, "overrides");
-  report.limits = get_or<Texts>(json, "limits", {});
+  report.limits = get<Texts>(json, "limits");
   if (const Json& shard = json.at("shard"); !shard.is_null())
     report.shard = {get<Number>(shard, "index"), get<Number>(shard, "of")};
   report.interrupted = get<bool>(json, "interrupted");
   report.cut_short = get<bool>(json, "cut_short");
   report.require_sometimes = get<bool>(json, "require_sometimes");
-  report.by_likeness = get_or<bool>(json, "by_likeness", false);
   for (const Json& each : json.at("results")) report.scenarios.push_back(read_scenario(each));
   for (const Json& each : json.at("groups")) {
     Group group = read_group(each);
@@ -308,8 +287,30 @@ Report report_of(const Json& json) {
   }
   report.wall_ns = get<Number>(json.at("timing"), "wall_ns");
   report.jobs = get<Number>(json.at("timing"), "jobs");
-  report.second_chances = get_or<Number>(json.at("timing"), "second_chances", 0);
+  report.second_chances = get<Number>(json.at("timing"), "second_chances");
   return report;
+}
+
+/// Sets `lacks_obligations` if the caller has to derive them, and otherwise leaves it unchanged.
+Report parse_report(const std::string& file, std::string_view text, bool& lacks_obligations) {
+  Json json = scenario::guarded_json(text);
+  if (json.is_discarded()) throw tools::BadInput(fmt::format("{}: {}", file, scenario::why_no_json(text)));
+  const auto bad = [&](std::string_view why) {
+    throw tools::BadInput(
+        fmt::format("{}: expected a report from orrery fuzz with schema \"{}\": {}", file, fuzz_schema, why));
+  };
+  try {
+    if (get<Text>(json, "schema") != fuzz_schema) bad(fmt::format("its schema is \"{}\"", get<Text>(json, "schema")));
+    add_missing_report_keys(json);
+    Report report = report_of(json);
+    if (migrate_doubts(json, report)) lacks_obligations = true;
+    return report;
+  } catch (const Json::exception& error) {
+    bad(json_reason(error));
+  } catch (const std::out_of_range& error) {
+    bad(error.what());
+  }
+  return {};
 }
 
 }  // namespace
@@ -323,7 +324,7 @@ Json json_of(const Report& report) {
   json["interrupted"] = report.interrupted;
   json["cut_short"] = report.cut_short;
   json["require_sometimes"] = report.require_sometimes;
-  json["by_likeness"] = report.by_likeness;
+  json["by_likeness"] = true;
   json["seeds_run"] = report.seeds_run();
   json["events"] = report.events();
   const std::vector<tools::Tally> tallies = tallies_of(report);
@@ -354,20 +355,20 @@ std::string text_of(const Report& report) {
 }
 
 Report read_report(const std::string& file, std::string_view text) {
-  const Json json = scenario::guarded_json(text);
-  if (json.is_discarded()) throw tools::BadInput(fmt::format("{}: {}", file, scenario::why_no_json(text)));
-  const auto bad = [&](std::string_view why) {
-    throw tools::BadInput(
-        fmt::format("{}: expected a report from orrery fuzz with schema \"{}\": {}", file, fuzz_schema, why));
-  };
-  try {
-    return report_of(json);
-  } catch (const Json::exception& error) {
-    bad(json_reason(error));
-  } catch (const std::out_of_range& error) {
-    bad(error.what());
-  }
-  return {};
+  bool lacks_obligations = false;
+  Report report = parse_report(file, text, lacks_obligations);
+  if (lacks_obligations) derive_obligations(report);
+  return report;
+}
+
+Report read_merged_reports(const std::vector<std::pair<std::string, std::string>>& texts) {
+  bool lacks_obligations = false;
+  std::vector<std::pair<std::string, Report>> shards;
+  shards.reserve(texts.size());
+  for (const auto& [file, text] : texts) shards.emplace_back(file, parse_report(file, text, lacks_obligations));
+  Report whole = merged(shards);
+  if (lacks_obligations) derive_obligations(whole);
+  return whole;
 }
 
 }  // namespace orrery::campaign

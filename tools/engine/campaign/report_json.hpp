@@ -4,6 +4,9 @@
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "tools/engine/campaign/report.hpp"
 
@@ -14,5 +17,7 @@ namespace orrery::campaign {
 [[nodiscard]] std::string text_of(const Report& report);
 /// Throws tools::BadInput, which names the file, when the text is no such report.
 [[nodiscard]] Report read_report(const std::string& file, std::string_view text);
+/// Reads the reports of all shards, given as file names with their texts, and merges them. Throws tools::BadInput.
+[[nodiscard]] Report read_merged_reports(const std::vector<std::pair<std::string, std::string>>& texts);
 
 }  // namespace orrery::campaign

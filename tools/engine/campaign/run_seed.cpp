@@ -145,7 +145,6 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
         record.failure->trail.clear();
       record.failure->trail.push_back(std::string(output_mark) + again.remarks.signature);
     }
-    // The cause comes last, so that the rest is the signature that older versions saved.
     const auto run = [&](const sim::Plan& changed) { return tools::run_here(changed, spec).result; };
     if (const std::optional<FailureCause> cause = is_same ? find_cause(plan, again, run) : std::nullopt)
       std::ranges::copy(cause->parts(), std::back_inserter(record.failure->trail));

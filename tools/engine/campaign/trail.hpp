@@ -24,8 +24,8 @@ inline constexpr std::string_view output_mark = "output: ";
   return !trail.empty() && trail.back().starts_with(output_mark);
 }
 
-/// The signature as older versions wrote it: without a cause or a program's output, and without the "(copy)" or
-/// "(late)" mark on its last message.
+/// The signature without a cause or a program's output, and without the "(copy)" or "(late)" mark on its last
+/// message.
 [[nodiscard]] std::vector<std::string> without_mark(std::vector<std::string> trail);
 
 /// Observes a run and computes its signature, which has at most two parts, in this order:

@@ -12,6 +12,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/strategy_words.hpp"
+#include "tools/engine/campaign/migration/journals.hpp"
 #include "tools/engine/campaign/program_digest.hpp"
 #include "tools/engine/campaign/same_cause.hpp"
 #include "tools/engine/fuzz/baseline.hpp"
@@ -88,7 +89,6 @@ class Fuzzer {
             fmt::format("{}/{}", request_.shard.index, request_.shard.of),
             digest_of_contents(request_.scenarios),
             request_.limit_words,
-            true,
             campaign::program_digest(),
             request_.setting_words};
   }
@@ -103,7 +103,6 @@ class Fuzzer {
     report_.overrides = head_.overrides;
     report_.limits = head_.limits;
     report_.require_sometimes = request_.requires_sometimes;
-    report_.by_likeness = journal() == nullptr || journal()->head.by_likeness;
     report_.jobs = request_.limits.workers.workers;
   }
 
@@ -116,7 +115,10 @@ class Fuzzer {
       return limits.spent + std::chrono::duration_cast<milliseconds>(std::chrono::steady_clock::now() - begin);
     };
     campaign::Campaign campaign(request_.scenarios, request_.seeds, request_.shard, limits, report_);
-    if (journal() != nullptr) campaign.resume(journal()->records);
+    if (journal() != nullptr) {
+      campaign.resume(journal()->records);
+      campaign::finish_migration(*journal(), report_);
+    }
     for (const auto& [id, group] : report_.groups) seen_.push_back(group.failure);
     std::optional<campaign::Journal> writer;
     if (directory_) writer.emplace(directory_->open_journal(head_));
@@ -153,7 +155,7 @@ class Fuzzer {
         journal() == nullptr || (journal()->head.build == head_.build && journal()->head.program == head_.program);
     if (found_here || finished != nullptr) check_determinism(request_.scenarios, request_.limits, finished, report_);
     sample_.check(request_.scenarios, request_.limits, report_);
-    if (report_.by_likeness) campaign::join_same_cause(request_.scenarios, request_.limits, report_);
+    campaign::join_same_cause(request_.scenarios, request_.limits, report_);
     known_.mark(report_);
   }
 

@@ -1,8 +1,7 @@
-// A saved failure is rechecked at most once, when a new failure first matches its signature.
+// A saved failure is rechecked at most once, when a new failure first may match it.
 #include "tools/engine/fuzz/known_failures.hpp"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <filesystem>
 #include <system_error>
@@ -18,7 +17,6 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/engine/campaign/going_past.hpp"
-#include "tools/engine/campaign/trail.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/fuzz/in_worker.hpp"
 #include "tools/engine/replay/recheck.hpp"
@@ -26,16 +24,22 @@
 namespace orrery::tools {
 namespace {
 
-/// A file that cannot be loaded, such as one of another system, stays known by its name.
-bool is_fixed(const std::string& file, const WorkerLimits& workers, const TargetLoader& load) try {
-  return std::ranges::all_of(load({file, {}}, {}), [&](const scenario::Scenario& saved) {
-    return recheck(saved, {.workers = workers, .time = std::chrono::minutes(1), .load = load}).verdict ==
-           Recheck::Verdict::gone;
-  });
+/// Returns "fixed", or the failure that the file shows as JSON, or else nothing. So a file that cannot be loaded, such
+/// as one of another system, stays known by its name.
+std::string recheck_known_file(const std::string& file, const WorkerLimits& workers, const TargetLoader& load) try {
+  for (const scenario::Scenario& saved : load({file, {}}, {})) {
+    const Recheck result = recheck(saved, {.workers = workers, .time = std::chrono::minutes(1), .load = load});
+    if (result.verdict == Recheck::Verdict::gone) continue;
+    // The seeds of the original scenario may have found another bug.
+    const bool is_own =
+        result.verdict == Recheck::Verdict::present && result.stages.back().kind != RecheckStage::Kind::original;
+    return is_own && result.failing ? trace::line_of(campaign::json_of(result.failing->group.failure)) : "";
+  }
+  return "fixed";
 } catch (const scenario::BadScenario&) {
-  return false;
+  return "";
 } catch (const BadInput&) {
-  return false;
+  return "";
 }
 
 }  // namespace
@@ -75,33 +79,41 @@ KnownFailures::KnownFailures(const std::string& folder, WorkerLimits limits, Tar
 bool KnownFailures::Kept::matches(const campaign::Failure& failure) const {
   if (const std::optional<campaign::FailureCause> own = campaign::cause_in_trail(failure.trail); cause && own)
     return campaign::file_stem_of(claim) == campaign::file_stem_of(failure.claim) && cause->explains(*own);
-  // Older versions wrote shorter signatures.
-  const std::array trails{failure.trail, campaign::without_cause(failure.trail), campaign::without_mark(failure.trail)};
-  return std::ranges::any_of(trails, [&](const std::vector<std::string>& trail) {
-    campaign::Failure older = failure;
-    older.trail = trail;
-    return groups.contains(campaign::group_of(older));
-  });
+  return groups.contains(campaign::group_of(failure));
+}
+
+bool KnownFailures::Kept::has_property_of(const campaign::Failure& failure) const {
+  const std::string stem = campaign::file_stem_of(failure.claim);
+  return campaign::file_stem_of(claim) == stem ||
+         std::ranges::any_of(groups, [&](const std::string& id) { return id.substr(0, id.rfind('-')) == stem; });
 }
 
 bool KnownFailures::has(const campaign::Failure& failure) {
-  // Try all matches, so that every fixed one is reported.
-  return std::ranges::count_if(
-             kept_, [&](const Kept& kept) { return kept.matches(failure) && saved_failure_reproduces(kept.file); }) > 0;
+  const auto is_known_by = [&](const Kept& kept) {
+    if (kept.matches(failure)) return !rechecked(kept.file).is_fixed;
+    if (kept.cause || !kept.has_property_of(failure)) return false;
+    const std::optional<Kept>& replayed = rechecked(kept.file).replayed;
+    return replayed && replayed->matches(failure);
+  };
+  return std::ranges::count_if(kept_, is_known_by) > 0;  // tries all, so that every fixed one is reported
 }
 
-bool KnownFailures::saved_failure_reproduces(const std::string& file) {
-  if (const auto known = tried_.find(file); known != tried_.end()) return known->second;
+const KnownFailures::Rechecked& KnownFailures::rechecked(const std::string& file) {
+  if (const auto known = rechecked_.find(file); known != rechecked_.end()) return known->second;
   WorkerLimits supervisor = limits_;
   supervisor.set_total_time(std::chrono::nanoseconds(0));
-  const auto answer = run_in_worker(supervisor, std::chrono::milliseconds(0),
-                                    [&] { return is_fixed(file, limits_, load_) ? "fixed" : ""; });
-  const bool is_gone = answer && answer->text == "fixed";
-  if (is_gone)
+  const auto answer =
+      run_in_worker(supervisor, std::chrono::milliseconds(0), [&] { return recheck_known_file(file, limits_, load_); });
+  Rechecked result{.is_fixed = answer && answer->text == "fixed"};
+  if (const trace::Json json = scenario::guarded_json(answer ? answer->text : ""); json.contains("trail")) {
+    const campaign::Failure shown = campaign::read_failure(json);
+    result.replayed = Kept{file, {campaign::group_of(shown)}, shown.claim, campaign::cause_in_trail(shown.trail)};
+  }
+  if (result.is_fixed)
     listener_.on_warning(
         fmt::format("{}: {} no longer fails and can be removed; failures with the same signature count as new",
                     program_name(), file));
-  return tried_[file] = !is_gone;
+  return rechecked_.emplace(file, std::move(result)).first->second;
 }
 
 void KnownFailures::look_past(const scenario::Scenario& scenario, const campaign::CampaignLimits& limits,

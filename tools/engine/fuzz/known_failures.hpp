@@ -40,15 +40,20 @@ class KnownFailures {
     std::optional<campaign::FailureCause> cause{};  ///< if it has one, the ids do not count
 
     [[nodiscard]] bool matches(const campaign::Failure& failure) const;
+    [[nodiscard]] bool has_property_of(const campaign::Failure& failure) const;
+  };
+  struct Rechecked {
+    bool is_fixed = false;
+    std::optional<Kept> replayed{};  ///< with the signature of its replay, for a file that records no cause
   };
   [[nodiscard]] static std::vector<Kept> kept_below(const std::string& folder);
-  [[nodiscard]] bool saved_failure_reproduces(const std::string& file);
+  [[nodiscard]] const Rechecked& rechecked(const std::string& file);
 
   std::vector<Kept> kept_;
   WorkerLimits limits_;
   TargetLoader load_;
   FuzzListener& listener_;
-  std::map<std::string, bool> tried_;  // by file: whether it still fails
+  std::map<std::string, Rechecked> rechecked_;  // by file
 };
 
 }  // namespace orrery::tools

@@ -11,9 +11,9 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/plain_text.hpp"
-#include "tools/base/input/shipped.hpp"
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/engine/campaign/record.hpp"
+#include "tools/engine/replay/migration/saved_failures.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -41,33 +41,15 @@ trace::Json original_json(const OriginalScenario& original) {
   return json;
 }
 
-/// Earlier versions wrote only the label `FILE#variant [sweep point]`, in which any name may contain those marks. So
-/// this takes the longest beginning that is a file, and all of its variants unless the rest can only be one's name.
-Target target_of_old_label(const std::string& label) {
-  if (generated_system(label)) return {label.substr(0, label.find(" [")), {}};
-  for (std::size_t end = label.size(); end > 0; --end) {
-    const std::string file = label.substr(0, end);
-    const std::string rest = label.substr(end);
-    if (!rest.empty() && !rest.starts_with('#') && !rest.starts_with(" [")) continue;
-    if (std::error_code failed; is_regular_file(located(file), failed))
-      return {file, rest.empty() || rest.contains(" [") ? "" : rest.substr(1)};
-  }
-  return {};
-}
-
-/// Earlier versions wrote only the scenario's name and the seed, directly in `origin`.
-OriginalScenario read_original(const trace::Json& origin) {
-  const trace::Json json = origin.value("original", origin);
-  OriginalScenario original{.label = json.value("scenario", json.value("campaign", "")),
+OriginalScenario read_original(const trace::Json& json) {
+  OriginalScenario original{.label = json.value("scenario", ""),
+                            .target = {json.value("file", ""), json.value("variant", "")},
                             .seed = json.value("seed", std::uint64_t{1}),
                             .rate = {json.value("failed", std::uint64_t{0}), json.value("of_seeds", std::uint64_t{0}),
                                      json.value("checked_in_passes", false)}};
-  original.target =
-      json.contains("file") ? Target{json.at("file"), json.value("variant", "")} : target_of_old_label(original.label);
   if (original.rate.failed > original.rate.seeds) throw BadInput(R"(expected "failed" to be at most "of_seeds")");
   for_each_kept_override(original.overrides, [&](const char* key, auto& list) { list = json.value(key, list); });
-  if (origin.contains("original") && json.contains("strategy"))
-    original.strategy = strategy_of(read_strategy(json.at("strategy").get<std::string>()));
+  if (json.contains("strategy")) original.strategy = strategy_of(read_strategy(json.at("strategy").get<std::string>()));
   return original;
 }
 
@@ -117,8 +99,9 @@ SavedOrigin read_origin(const scenario::Scenario& saved) {
   const scenario::JsonValue* const value = saved.document.root.find("origin");
   if (value == nullptr || value->find("build") == nullptr) return origin;
   read_or_report(saved.file + R"(: "origin")", [&] {
-    const trace::Json json = scenario::parse_json(scenario::canonical_text(*value));
-    origin = {.original = read_original(json),
+    trace::Json json = scenario::parse_json(scenario::canonical_text(*value));
+    migrate_origin(json);
+    origin = {.original = read_original(json.at("original")),
               .claim = json.value("claim", ""),
               .signature = json.value("signature", ""),
               .build = json.at("build"),

@@ -11,9 +11,9 @@
 
 #include "sim/language/text_values.hpp"
 #include "sim/language/value_error.hpp"
-#include "sim/plan/backend.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/base/input/shipped.hpp"
+#include "tools/engine/replay/migration/saved_failures.hpp"
 #include "tools/engine/shrink/fault_model.hpp"
 
 namespace orrery::tools {
@@ -84,10 +84,7 @@ std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& save
 std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved, const OriginalScenario& original,
                                                const std::vector<std::string>& set, const TargetLoader& load,
                                                std::set<std::string>& warnings) {
-  // Earlier versions did not record the campaign's overrides, which then survive only in the saved scenario.
-  const trace::Json own = scenario_json(saved);
-  const bool lacks_overrides = !own.at("origin").contains("original");
-  if (lacks_overrides && own.at("origin").contains("campaign")) return {expecting_pass(saved)};  // it is not minimized
+  if (is_own_original(saved)) return {expecting_pass(saved)};
   trace::Json file;
   if (can_be_loaded_again(original.target))
     for (const scenario::Scenario& each : load(original.target, original.overrides))
@@ -101,9 +98,7 @@ std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved, 
     file = original.copy;
   }
   if (!file.is_object()) return {};
-  if (lacks_overrides && sim::backend_of(*saved.system).runs_binaries)
-    for (const auto& [key, value] : own.at("system").items())
-      if (key == "environment" || !file["system"].contains(key)) file["system"][key] = value;
+  restore_overrides(saved, file);
   file["mutants"] = saved.plan.mutants;
   if (saved.plan.mutants.empty() && set.empty()) file.erase("mutants");  // `--set mutants=null` needs the key
   const auto version_of = [&](const trace::Json& json) {

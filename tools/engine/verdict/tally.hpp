@@ -46,7 +46,7 @@ struct RunCounts {
   std::vector<Fault> faults{};
   std::vector<Obligation> obligations{};
   std::vector<std::string> warnings{};
-  std::optional<PassEvidence> evidence{};  ///< nothing: its process died, or an early version recorded the run
+  std::optional<PassEvidence> evidence{};  ///< nothing: none was recorded, as when its process died
 };
 
 [[nodiscard]] RunCounts counts_of(const sim::Plan& plan, const sim::RunResult& run);

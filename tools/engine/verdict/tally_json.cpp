@@ -95,7 +95,6 @@ void add_tally_json(const Tally& tally, trace::Json& object) {
 
 void read_tally_json(const trace::Json& object, Tally& tally) {
   if (object.contains("warnings")) object.at("warnings").get_to(tally.warnings);
-  if (!object.contains("evidence")) return;  // from before there were verdicts
   const trace::Json& evidence = object.at("evidence");
   tally.is_strict = object.at("strict");
   tally.evidence = {evidence.at("faults_fired"), evidence.at("operations_succeeded"),

@@ -12,7 +12,7 @@ namespace orrery::tools {
 /// A long list is cut short. Returns nothing if the file cannot be read.
 [[nodiscard]] std::vector<std::string> saved_steps(const std::filesystem::path& file);
 
-/// Returns the key events that a minimized scenario lists in its `origin`; nothing for the file of an earlier version.
+/// Returns the key events that a minimized scenario lists in its `origin`; nothing if it lists none.
 [[nodiscard]] std::vector<std::string> saved_key_events(std::string_view scenario_text);
 
 }  // namespace orrery::tools

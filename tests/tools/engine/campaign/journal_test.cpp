@@ -20,7 +20,7 @@ namespace {
 using std::chrono::milliseconds;
 
 JournalHead head() {
-  return {"a build", {"a.json"}, {}, "random", "1..9", "1/1", "0123", {}, true, "4567", {"--known", "k"}};
+  return {"a build", {"a.json"}, {}, "random", "1..9", "1/1", "0123", {}, "4567", {"--known", "k"}};
 }
 
 /// As Raft's swarm makes them: 72 claims, 37 faults.

@@ -74,7 +74,6 @@ std::set<std::string> shortfalls(const Report& report) {
 
 TEST_CASE("a failure that needs two kinds of fault does not link the bugs that need one each") {
   Report report = empty_report();
-  report.by_likeness = true;
   std::uint64_t seed = 0;
   for (const FailureCause& cause : std::vector<FailureCause>{
            {"a", {"clock", "network"}}, {"a", {"clock"}}, {"a", {"clock"}}, {"a", {"network"}}, {"b", {"clock"}}}) {
