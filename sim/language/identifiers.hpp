@@ -14,9 +14,12 @@ inline constexpr char32_t replacement_character = 0xFFFD;
 struct Utf8Character {
   char32_t code = replacement_character;
   std::string_view bytes;  ///< never empty
+
+  [[nodiscard]] bool is_malformed() const { return code == replacement_character && bytes.size() == 1; }
 };
 
 /// Decodes the first character. The result points into `text`. REQUIRES: `text` is not empty.
+/// This is the only UTF-8 decoder. It is not libunistring's, because the WebAssembly build lacks that library.
 [[nodiscard]] Utf8Character first_character(std::string_view text);
 
 /// Whether this is a letter, a digit or _.

@@ -294,8 +294,6 @@ JsonValue read_json(std::string file, std::string_view text, const JsonLimits& l
   };
   if (text.size() > limits.bytes) fail({}, fmt::format("larger than {} bytes", limits.bytes));
   SourceCursor cursor(text);
-  if (const std::string_view other = other_encoding(text); !other.empty())
-    fail({}, fmt::format("this looks like {}; save it as UTF-8", other));
   if (cursor.at_end()) fail({1, 1}, "the file is empty; expected a JSON object");
   Builder builder(name, text, limits);
   nlohmann::json::json_sax_t* const events = &builder;  // so that one compiled parser serves every reader

@@ -413,14 +413,4 @@ std::string why_no_json(std::string_view text) {
   return fmt::format("the file is truncated (line {})", std::ranges::count(text.substr(0, end), '\n') + 1);
 }
 
-std::string_view other_encoding(std::string_view text) {
-  using namespace std::string_view_literals;
-  if (text.starts_with("\xff\xfe\0\0"sv) || text.starts_with("\0\0\xfe\xff"sv)) return "UTF-32";
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) return "UTF-16";
-  if (text.size() < 4) return "";
-  const auto zero = [&](std::size_t at) { return text[at] == '\0'; };
-  if (zero(1) && zero(2) && zero(0) != zero(3)) return "UTF-32";
-  return (zero(0) ? !zero(1) && zero(2) : zero(1) && zero(3)) ? "UTF-16" : "";
-}
-
 }  // namespace orrery::scenario

@@ -26,7 +26,4 @@ struct JsonTrouble {
 /// Why a file that a program wrote is no JSON, in a few words with the line: `the file was cut off (line 3)`.
 [[nodiscard]] std::string why_no_json(std::string_view text);
 
-/// "UTF-16" or "UTF-32" if the bytes look like that; else empty.
-[[nodiscard]] std::string_view other_encoding(std::string_view text);
-
 }  // namespace orrery::scenario

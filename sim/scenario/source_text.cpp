@@ -2,7 +2,9 @@
 #include "sim/scenario/source_text.hpp"
 
 #include <algorithm>
+#include <cstring>
 
+#include "sim/language/identifiers.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::scenario {
@@ -33,34 +35,6 @@ std::size_t token_length(std::string_view text) {
   }
   while (end < text.size() && !is_between(text[end]) && text[end] != ']' && text[end] != '}') ++end;
   return end;
-}
-
-/// How long a character that begins with `lead` is and what its second byte may be; the others are 80..BF.
-struct Utf8Shape {
-  std::size_t length;
-  unsigned char least;
-  unsigned char most;
-};
-
-Utf8Shape shape_of(unsigned char lead) {
-  if (lead < 0x80) return {1, 0x80, 0xbf};
-  if (lead >= 0xc2 && lead <= 0xdf) return {2, 0x80, 0xbf};
-  if (lead == 0xe0) return {3, 0xa0, 0xbf};
-  if (lead == 0xed) return {3, 0x80, 0x9f};
-  if (lead >= 0xe1 && lead <= 0xef) return {3, 0x80, 0xbf};
-  if (lead == 0xf0) return {4, 0x90, 0xbf};
-  if (lead >= 0xf1 && lead <= 0xf3) return {4, 0x80, 0xbf};
-  if (lead == 0xf4) return {4, 0x80, 0x8f};
-  return {0, 0, 0};
-}
-
-bool is_character(std::string_view text, const Utf8Shape& shape) {
-  if (shape.length == 0 || shape.length > text.size()) return false;
-  for (std::size_t i = 1; i < shape.length; ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    if (byte < (i == 1 ? shape.least : 0x80) || byte > (i == 1 ? shape.most : 0xbf)) return false;
-  }
-  return true;
 }
 
 }  // namespace
@@ -101,32 +75,27 @@ Place SourceCursor::place_of_byte(std::size_t byte) const {
 }
 
 std::optional<std::size_t> first_invalid_utf8(std::string_view text) {
-  std::size_t at = 0;
-  while (at < text.size()) {
-    const Utf8Shape shape = shape_of(static_cast<unsigned char>(text[at]));
-    if (!is_character(text.substr(at), shape)) return at;
-    at += shape.length;
+  constexpr std::uint64_t high_bits = 0x8080'8080'8080'8080;
+  const char* const begin = text.data();
+  const std::size_t size = text.size();
+  for (std::size_t at = 0; at < size;) {
+    // Histories have gigabytes, nearly all of them ASCII.
+    for (std::uint64_t word = 0; at + sizeof word < size; at += sizeof word) {
+      std::memcpy(&word, begin + at, sizeof word);
+      if ((word & high_bits) != 0) break;
+    }
+    const sim::Utf8Character next = sim::first_character(text.substr(at));
+    if (next.is_malformed()) return at;
+    at += next.bytes.size();
   }
   return std::nullopt;
 }
 
 void append_utf8(std::string& text, std::uint32_t character) {
-  const auto tail = [&](unsigned shift) { text.push_back(static_cast<char>(0x80u | ((character >> shift) & 0x3fu))); };
-  if (character < 0x80) {
-    text.push_back(static_cast<char>(character));
-  } else if (character < 0x800) {
-    text.push_back(static_cast<char>(0xc0u | (character >> 6)));
-    tail(0);
-  } else if (character < 0x10000) {
-    text.push_back(static_cast<char>(0xe0u | (character >> 12)));
-    tail(6);
-    tail(0);
-  } else {
-    text.push_back(static_cast<char>(0xf0u | (character >> 18)));
-    tail(12);
-    tail(6);
-    tail(0);
-  }
+  const unsigned tails = (character >= 0x80 ? 1U : 0U) + (character >= 0x800 ? 1U : 0U) + (character >= 0x10000 ? 1U : 0U);
+  const unsigned lead = tails == 0 ? 0 : 0xff80U >> tails;
+  text.push_back(static_cast<char>(lead | character >> (6 * tails)));
+  for (unsigned i = tails; i > 0; --i) text.push_back(static_cast<char>(0x80U | (character >> (6 * (i - 1)) & 0x3fU)));
 }
 
 }  // namespace orrery::scenario

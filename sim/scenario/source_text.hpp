@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace orrery::scenario {
@@ -49,7 +50,7 @@ class SourceCursor {
 /// The first byte that is not part of a well-formed UTF-8 character (Unicode 15, table 3-7).
 [[nodiscard]] std::optional<std::size_t> first_invalid_utf8(std::string_view text);
 
-/// Appends the character of this number, in UTF-8.
+/// Appends a code point in UTF-8. An unpaired surrogate is encoded too, so that different escapes stay different.
 void append_utf8(std::string& text, std::uint32_t character);
 
 }  // namespace orrery::scenario

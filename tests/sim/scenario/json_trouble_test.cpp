@@ -168,14 +168,11 @@ TEST_CASE("what is nested deeper than any file is no value, and has its words") 
   CHECK(guarded_json("{").is_discarded());
 }
 
-TEST_CASE("an empty file and other encodings") {
+TEST_CASE("an empty file") {
   check({
       {"", "x.json:1:1: the file is empty; expected a JSON object"},
       {" \n\t", "x.json:1:1: the file is empty; expected a JSON object"},
       {"\xEF\xBB\xBF", "x.json:1:1: the file is empty; expected a JSON object"},
-      {"\xff\xfe{\0}\0"sv, "x.json: this looks like UTF-16; save it as UTF-8"},
-      {"\0{\0}"sv, "x.json: this looks like UTF-16; save it as UTF-8"},
-      {"{\0\0\0}\0\0\0"sv, "x.json: this looks like UTF-32; save it as UTF-8"},
   });
 }
 

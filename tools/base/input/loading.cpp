@@ -102,7 +102,6 @@ scenario::FileText extended_file(const std::string& path) {
   if (!std::filesystem::exists(std::filesystem::symlink_status(place, failed))) return {"", nearest_file(path)};
   note_command_input(place);
   PlainText read = read_plain(place);
-  if (read.cut) read.why_not = "is truncated";
   if (!read.why_not.empty()) return {std::move(read.why_not), ""};
   return {std::move(read.text)};
 }

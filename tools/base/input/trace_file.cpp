@@ -56,10 +56,10 @@ class FileLines {
                    static_cast<std::size_t>(static_cast<double>(whole_) *
                                             (static_cast<double>(size) / static_cast<double>(added) - 1)));
   }
-  [[nodiscard]] trace::TraceFile take(bool is_cut) {
+  [[nodiscard]] trace::TraceFile take() {
     trace::TraceFile trace = reader_.take();
     const bool ended = !trace.records.empty() && std::holds_alternative<trace::RunEnded>(trace.records.back().what);
-    if (torn_ || is_cut || !ended) trace.cut = whole_;
+    if (torn_ || !ended) trace.cut = whole_;
     return trace;
   }
 
@@ -88,7 +88,7 @@ trace::TraceFile read_trace_file(const std::string& path) {
     const PlainText plain = read_plain(path, most_unpacked);
     if (!plain.why_not.empty()) throw trace::TraceError(path, 0, "expected a trace file: " + plain.why_not);
     lines.add(plain.text, true);
-    return lines.take(plain.cut);
+    return lines.take();
   }
   const std::uintmax_t size = std::filesystem::file_size(path, failed);
   if (!failed) note_read(path, size);
@@ -100,7 +100,7 @@ trace::TraceFile read_trace_file(const std::string& path) {
     more = read_more(file, text);
   }
   lines.add(text, true);
-  return lines.take(false);
+  return lines.take();
 }
 
 }  // namespace orrery::tools

@@ -40,7 +40,7 @@ Change format_file(const std::string& file, Console& console, bool check) {
   const std::string good = formatted(file, text_of(file, console));
   const std::string written = read_file(located(file)).value_or("");
   if (written == good) return Change::none;  // a byte order mark, too, is a change
-  if (written.starts_with("\x1f\x8b"))
+  if (is_gzip(written))
     throw BadInput(fmt::format("{}: is compressed with gzip; decompress it before formatting", file));
   if (!check) write_output(file, OutputKind::any, good);
   return Change::some;

@@ -102,7 +102,9 @@ std::optional<JournalContent> read_journal(const std::filesystem::path& path) {
   if (!read.bytes) throw tools::BadInput(fmt::format("{}: {}", path.string(), read.why_not));
   cut_at_zeros(*read.bytes);
   const tools::PlainText plain = tools::plain_text(*read.bytes, most_journal);
-  if (!plain.why_not.empty()) throw tools::BadInput(fmt::format("{}: {}", path.string(), plain.why_not));
+  // The last line may end within a character. The JSON parser checks the others.
+  if (plain.text.empty() && !plain.why_not.empty())
+    throw tools::BadInput(fmt::format("{}: {}", path.string(), plain.why_not));
   const std::string& text = plain.text;
   JournalContent content;
   content.is_own_text = text == *read.bytes;

@@ -78,7 +78,6 @@ void fill_in_document(JsonValue& document, ProjectScope& scope) {
 }
 
 std::vector<JsonValue> read_documents(const ComposeFile& file, YamlReader read_yaml) {
-  if (const auto foreign = foreign_letter(file.text)) throw BadInput(fmt::format("{}: {}", file.name, *foreign));
   if (trimmed(file.text).starts_with('{')) return {scenario::read_json(file.name, file.text)};
   if (read_yaml != nullptr) return read_yaml(file.name, file.text);
   throw BadInput(

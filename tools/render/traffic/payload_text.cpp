@@ -2,10 +2,10 @@
 #include "tools/render/traffic/payload_text.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
+#include "sim/language/identifiers.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::traffic {
@@ -23,18 +23,8 @@ bool is_visible_code_point(std::uint32_t code) {
 
 /// The length of the printable character at the start of `bytes`, or 0. REQUIRES: `bytes` is not empty.
 std::size_t printable_length(std::string_view bytes) {
-  const std::uint32_t lead = static_cast<unsigned char>(bytes.front());
-  if (lead < 0x80) return is_visible_code_point(lead) ? 1 : 0;
-  if (lead < 0xC0 || lead > 0xF4) return 0;
-  const std::size_t length = 2U + (lead >= 0xE0 ? 1U : 0U) + (lead >= 0xF0 ? 1U : 0U);
-  if (bytes.size() < length) return 0;
-  std::uint32_t code = lead & (0x7FU >> length);
-  for (const char byte : bytes.substr(1, length - 1)) {
-    if (sim::begins_character(byte)) return 0;
-    code = code << 6U | (static_cast<unsigned char>(byte) & 0x3FU);
-  }
-  constexpr std::array<std::uint32_t, 3> smallest{0x80, 0x800, 0x10000};
-  return code >= smallest.at(length - 2) && is_visible_code_point(code) ? length : 0;
+  const sim::Utf8Character next = sim::first_character(bytes);
+  return !next.is_malformed() && is_visible_code_point(next.code) ? next.bytes.size() : 0;
 }
 
 bool is_mostly_text(std::string_view bytes) {

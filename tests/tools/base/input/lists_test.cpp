@@ -109,7 +109,7 @@ TEST_CASE("input that is meant as JSON is parsed as JSON or rejected with the lo
   CHECK(has(refused("keys-cut.json"), "not a valid JSON array: the file is truncated (line 1)"));
   CHECK(has(refused("keys-objects.json"), "element 1 of this array is an object"));
   CHECK(has(refused("keys-comma.json"), "line 3, column 11: trailing comma"));
-  CHECK(has(refused("keys.xlsx"), "is an Excel or LibreOffice workbook; save the column"));
+  CHECK(has(refused("keys.xlsx"), "contains a NUL byte; expected plain text in UTF-8"));
   CHECK(has(why_no_keys("{\"keys\": [\"a\"]}"), "found a JSON object, but expected keys"));
   CHECK(has(why_no_keys("{\"key\": \"a\"}\n{\"key\": \"b\"}\n"), "found a JSON object, but expected keys"));
   CHECK(has(why_no_keys("[\"a\"]\n[\"b\"]\n"), "line 2, column 1: unexpected text after the JSON value"));

@@ -1,4 +1,4 @@
-// Tests the common reader for text files: the encoding does not affect the result, and non-text input is identified.
+// Tests the common reader for text files: the encoding does not affect the result, and anything but text is refused.
 #include "tools/base/input/plain_text.hpp"
 
 #include <sstream>
@@ -24,7 +24,6 @@ constexpr std::string_view gzipped =
 
 std::string text_of(std::string_view bytes) {
   const PlainText plain = plain_text(std::string(bytes), most);
-  CHECK_FALSE(plain.cut);
   return plain.why_not.empty() ? plain.text : "refused: " + plain.why_not;
 }
 
@@ -44,11 +43,8 @@ TEST_CASE("text reads the same after a Windows editor, PowerShell or gzip") {
   CHECK(text_of("\xef\xbb\xbfuser:1\nuser:2\n") == two_lines);
   CHECK(text_of("user:1\r\nuser:2\r\n") == two_lines);
   CHECK(text_of("user:1\ruser:2\r") == two_lines);
-  CHECK(text_of("user:1\r\r\nuser:2\n") == two_lines);
   CHECK(text_of("\xff\xfe" + utf16("user:1\r\nuser:2\r\n")) == two_lines);
   CHECK(text_of("\xfe\xff" + utf16(two_lines, true)) == two_lines);
-  CHECK(text_of(utf16(two_lines)) == two_lines);
-  CHECK(text_of(utf16(two_lines, true)) == two_lines);
   CHECK(text_of(gzipped) == two_lines);
   CHECK(text_of(std::string(gzipped) + std::string(gzipped)) == std::string(two_lines) + std::string(two_lines));
   CHECK(text_of(std::string(gzipped) + std::string(512, '\0')) == two_lines);
@@ -58,36 +54,29 @@ TEST_CASE("UTF-16 surrogate pairs are decoded") {
   // U+1F600 is D83D DE00 (Unicode 15, table 3-5), F0 9F 98 80 in UTF-8.
   CHECK(text_of("\xfe\xff\0a\xd8\x3d\xde\x00\0\n"sv) == "a\xf0\x9f\x98\x80\n");
   CHECK(text_of("\xff\xfe\xe9\x00\xac\x20"sv) == "\xc3\xa9\xe2\x82\xac");  // é€
-  CHECK(text_of("\xfe\xff\xd8\x3d\0a"sv) ==
-        "\xef\xbf\xbd"
-        "a");  // half a pair is the replacement character
+  for (const std::string_view bad : {"\xfe\xff\xd8\x3d\0a"sv, "\xfe\xff\xd8\x3d"sv, "\xfe\xff\0a\0"sv})
+    CHECK(text_of(bad) == "refused: line 1: the UTF-16 text is truncated or invalid");
 }
 
-TEST_CASE("a truncated file yields its contents and reports the truncation") {
-  const PlainText half = plain_text(std::string(gzipped.substr(0, gzipped.size() - 10)), most);
-  CHECK(half.cut);
-  CHECK(half.why_not.empty());
-  CHECK(std::string(two_lines).starts_with(half.text));
-  CHECK(plain_text("\xff\xfe" + utf16("ab") + "c", most).cut);
+TEST_CASE("a truncated gzip file is an error") {
   const Folder folder;
   std::istringstream none;
-  const std::string file = folder.write("half.gz", gzipped.substr(0, gzipped.size() - 10));
-  CHECK_THROWS_WITH((void)plain_input(none, file), doctest::Contains("half.gz: the file is truncated (line "));
+  for (std::size_t size = 2; size < gzipped.size(); ++size) {
+    const std::string file = folder.write("half.gz", gzipped.substr(0, size));
+    CHECK_THROWS_WITH((void)plain_input(none, file), doctest::Contains("half.gz: is a truncated gzip file"));
+  }
 }
 
-TEST_CASE("non-text input is identified") {
-  CHECK(text_of("PK\x03\x04rest") == "refused: is a zip archive; unpack it first");
-  CHECK(text_of("\x28\xb5\x2f\xfdrest") ==
-        "refused: is compressed with zstd; decompress it first, or use gzip, which is supported");
-  CHECK(text_of("%PDF-1.7\n") == "refused: is a PDF document, not a text file");
-  CHECK(text_of("a\nb\0\xffqqqqq"sv) == "refused: is not a text file: line 2 contains a NUL byte");
-  CHECK(text_of("\xff\xfe\0\0a\0\0\0"sv) == "refused: looks like UTF-32; save it as UTF-8");
+TEST_CASE("input that is not UTF-8 text is refused with the place") {
+  CHECK(text_of("a\nb\0\xffqqqqq"sv) == "refused: line 2 contains a NUL byte; expected plain text in UTF-8");
+  CHECK(text_of(utf16(two_lines)) == "refused: line 1 contains a NUL byte; expected plain text in UTF-8");
+  CHECK(text_of("a long first line\nm\xfcller\n") ==
+        "refused: line 2, column 2: the byte FC is not valid UTF-8; save the file as UTF-8");
+  CHECK(text_of("m\xc3\xbcller \xef\xbf\xbd") == "m\xc3\xbcller \xef\xbf\xbd");
   std::string damaged(gzipped);
   damaged[12] = '\x7f';
   CHECK(text_of(damaged) == "refused: is a corrupt gzip file; compress or copy it again");
   CHECK(plain_text(std::string(gzipped), 5).why_not == "decompresses to more than 5 bytes");
-  CHECK(foreign_letter("a\nm\xfcller\n").value_or("").starts_with("line 2: the byte FC is not valid UTF-8"));
-  CHECK_FALSE(foreign_letter("m\xc3\xbcller").has_value());
 }
 
 TEST_CASE("a list of nodes in every supported format") {
