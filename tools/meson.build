@@ -54,7 +54,7 @@ libraries = {
   'raft': {'level': warm, 'args': is_fully_optimized ? [] : ['-DORRERY_FLATTEN='],
     'sources': [echo_sources, kv_sources, raft_sources, spec_sources, sim_search_sources, sim_shrink_sources]},
   'rings_and_locks': {'level': warm,
-    'sources': [hashing_sources, placement_sources, store_sources, locking_sources, hash_command_sources]},
+    'sources': [hashing_sources, placement_sources, store_sources, locking_sources, node_list_sources, hash_command_sources]},
   'clusters': {'level': warm,
     'sources': [failover_sources, membership_sources, monitoring_sources, balancing_sources, cluster_sources]},
   'explore': {'level': warm,

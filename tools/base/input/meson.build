@@ -10,8 +10,6 @@ input_sources = files(
   'moment.cpp',
   'name_list.cpp',
   'needed_programs.cpp',
-  'node_forms.cpp',
-  'nodes.cpp',
   'picks_file.cpp',
   'plain_text.cpp',
   'program_versions.cpp',
@@ -24,6 +22,11 @@ input_sources = files(
 # Only components use the rest.
 http_syntax_sources = files(
   'http_syntax.cpp',
+)
+node_list_sources = files(
+  'node_forms.cpp',
+  'nodes.cpp',
+  'table.cpp',
 )
 variables_sources = files(
   'scenario_variables.cpp',

@@ -13,6 +13,7 @@
 #include "sim/scenario/json_document.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/cells.hpp"
+#include "tools/base/input/table.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <ostream>
 #include <utility>
 
@@ -12,9 +13,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/cells.hpp"
-#include "tools/base/input/name_list.hpp"
 #include "tools/base/input/node_forms.hpp"
 #include "tools/base/input/plain_text.hpp"
+#include "tools/base/input/table.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -77,19 +78,70 @@ bool is_heading(const std::vector<std::string_view>& words) {
   return words.size() < 2 || sim::contains(headings, words.front()) || (words[0] == "To" && words[1] == "view");
 }
 
-}  // namespace
-
-GivenList given_list(Console& console, std::string_view option, const std::string& given) {
-  if (!given.starts_with('@')) return {std::string(option), given};
-  return {fmt::format("{} {}", option, given), plain_input(console.in, given.substr(1))};
+/// Whether the text is one JSON object, or one per line. `{user1}.name` is a key, not an object.
+bool is_object(std::string_view text) {
+  text = trimmed(text);
+  if (!text.starts_with('{')) return false;
+  const std::string_view inside = trimmed(text.substr(1), " \t");
+  return inside.empty() || std::string_view("\"'\n").contains(inside.front());
 }
 
-std::vector<std::string> names_of(const GivenList& list) {
-  try {
-    return names_in(list.text);
-  } catch (const NoList& error) {
-    throw BadInput(fmt::format("{}: {}", list.name, error.what()));
+/// The key column of a table whose header names it. Returns nothing if each line is a key. Throws NoList if there is a
+/// header above numbers that names no key column.
+std::optional<KeyList> key_column(const std::vector<std::string_view>& lines) {
+  const Table table = table_of(from_heading(lines, {"key", "keys"}));
+  if (table.rows.empty()) return std::nullopt;
+  const std::size_t column = table.column_called({"key", "keys"});
+  if (column < table.columns()) {
+    KeyList list;
+    for (std::size_t row = 1; row < table.rows.size(); ++row) {
+      list.keys.push_back(table.rows[row][column]);
+      if (list.keys.back().empty()) throw NoList(fmt::format("row {} of this table has no key", row + 1));
+    }
+    list.notes.push_back(
+        fmt::format("read as a table, with the keys in the column \"{}\"", visible(table.rows.front()[column])));
+    return list;
   }
+  for (std::size_t i = 0; i < table.columns(); ++i)
+    if (table.has_numbers(i) && !is_number(table.rows.front()[i]))
+      throw NoList(
+          fmt::format("this table has {} columns, and none is named \"key\": rename the column of keys, or save it on "
+                      "its own; write keys that contain commas as [\"...\", \"...\"]",
+                      table.columns()));
+  return std::nullopt;
+}
+
+}  // namespace
+
+KeyList keys_in(std::string_view text) {
+  if (auto items = items_in(text)) return {*std::move(items), {}};
+  if (is_object(text))
+    throw NoList(
+        "found a JSON object, but expected keys, one per line or as [\"...\", \"...\"]; put a key that looks like an "
+        "object in quotes");
+  std::vector<std::string_view> keys = lines_of(text);
+  for (const std::string_view key : keys)
+    if (trimmed(key).starts_with("[\"") || key.starts_with("```"))
+      throw NoList("there is extra text around this list, such as a comment or a code fence; remove it");
+  if (auto column = key_column(keys)) return *std::move(column);
+  KeyList list;
+  if (keys.empty()) return list;
+  std::size_t trimmed_keys = 0;
+  for (std::string_view& key : keys) {
+    const std::string_view whole = std::exchange(key, trimmed(key));
+    if (key.size() != whole.size()) ++trimmed_keys;
+  }
+  if (trimmed_keys > 0) list.notes.push_back(fmt::format("removed the spaces around {}", counted(trimmed_keys, "key")));
+  if (keys.front().find_first_of(",;\t") != std::string_view::npos)
+    list.notes.emplace_back("read each whole line as one key, including its commas, semicolons and tabs");
+  const bool quoted = std::ranges::all_of(keys, is_quoted);
+  if (quoted) list.notes.emplace_back("removed the quotes around the keys");
+  list.keys.reserve(keys.size());
+  for (const std::string_view key : keys) list.keys.push_back(quoted ? unquoted(key) : std::string(key));
+  if (list.keys.size() > 1 && (list.keys.front() == "key" || list.keys.front() == "keys"))
+    list.notes.push_back(
+        fmt::format("the first line, \"{}\", was also read as a key; remove it if it is a header", list.keys.front()));
+  return list;
 }
 
 std::vector<hashing::Member> nodes_of(const GivenList& list) {
@@ -129,7 +181,6 @@ std::vector<std::string> keys_of(Console& console, const std::string& file) {
   } catch (const NoList& error) {
     throw BadInput(fmt::format("{}: {}", shown_name(file), error.what()));
   }
-  if (const auto foreign = foreign_letter(text)) list.notes.push_back(*foreign + "; the keys are hashed unchanged");
   if (console.verbosity >= 0)
     for (const std::string& note : list.notes) console.err << fmt::format("note: {}: {}\n", shown_name(file), note);
   return std::move(list.keys);

@@ -9,19 +9,9 @@
 
 #include "algorithms/hashing/members.hpp"
 #include "tools/base/console/console.hpp"
+#include "tools/base/input/name_list.hpp"
 
 namespace orrery::tools {
-
-/// The list passed to an option, and its name in error messages.
-struct GivenList {
-  std::string name;  ///< `--nodes`, `--nodes @FILE`
-  std::string text;
-};
-/// The text itself, or for `@FILE` what is in that file. Throws BadInput.
-[[nodiscard]] GivenList given_list(Console& console, std::string_view option, const std::string& given);
-
-/// The names of a list (names_in()). Throws BadInput.
-[[nodiscard]] std::vector<std::string> names_of(const GivenList& list);
 
 /// Parses a list such as `a,b:11211@zone=2.5`: a name, an optional zone after `@`, and an optional weight (default 1)
 /// after `=` or a space. Also accepts the formats of node_forms.hpp. The placement validates names and weights. Throws
@@ -30,6 +20,16 @@ struct GivenList {
 
 /// Assigns zones from a list such as `a=east,b=west`. Throws BadInput for an unknown node or one with two zones.
 void add_zones(std::vector<hashing::Member>& nodes, const GivenList& zones);
+
+struct KeyList {
+  std::vector<std::string> keys;
+  std::vector<std::string> notes;  ///< how the text was read, to show to the user
+};
+
+/// Parses keys, which may contain any character: one per line, a JSON or YAML list, or the column `key` of a table.
+/// Quotes are removed only if every key has them. Throws NoList like items_in(), and for a table whose header names no
+/// key column.
+[[nodiscard]] KeyList keys_in(std::string_view text);
 
 /// The keys of a file, or of standard input for `-`, as keys_in() finds them; its notes go to standard error. Throws
 /// BadInput: a file that can't be read, or is no list.

@@ -17,7 +17,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/base/input/nodes.hpp"
+#include "tools/base/input/name_list.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/real/host/host.hpp"
 

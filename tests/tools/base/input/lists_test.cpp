@@ -9,6 +9,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/base/input/name_list.hpp"
+#include "tools/base/input/nodes.hpp"
 
 namespace orrery::tools::lists_test {
 namespace {
@@ -85,7 +86,7 @@ TEST_CASE("nodes with ambiguous names are rejected") {
         Row{"a=2,5\n", "a=2,5: write a weight with a decimal point"},
         Row{"server a:80 weight=5;\n", "\"server a:80 weight\" is not a valid node name"},
         Row{"a:\nb:\n", "is not a valid node name"},
-        Row{"- name: a\n  weight: 2\n", "the weight \"a\" is not a number"},
+        Row{"- name: a\n  weight: 2\n", "line 1: expected one name in each item of the YAML list"},
         Row{"[\"a\", \"b\"", "is truncated (line 1)"}, Row{"{a,b}", "a key needs quotes: \"a\""},
         Row{"{\"a\": [1]}", "expected the weight of this node"},
         Row{"[{\"name\": \"a\", \"port\": 1}]", "unknown key for a node"},
@@ -115,7 +116,8 @@ TEST_CASE("input that is meant as JSON is parsed as JSON or rejected with the lo
   CHECK(has(why_no_keys("[\"a\"]\n[\"b\"]\n"), "line 2, column 1: unexpected text after the JSON value"));
   CHECK(has(why_no_keys("[\"a\", null]"), "element 2 of this array is null"));
   CHECK(has(why_no_keys(std::string(200'000, '[')), "element 1 of this array is an array"));
-  CHECK(has(why_no_keys("['a', 'b'"), "has no closing ]"));
+  CHECK(has(why_no_keys("['a', 'b'"), "not a valid YAML list: line "));
+  CHECK(has(why_no_keys("- a\n---\n- b\n"), "expected a single YAML list"));
 }
 
 TEST_CASE("keys that merely start like JSON are read as keys") {
@@ -127,7 +129,7 @@ TEST_CASE("keys that merely start like JSON are read as keys") {
 TEST_CASE("keys are read from a named column and from a YAML list") {
   const Strings two{"user:1", "user:2"};
   for (const std::string_view text : {"key,size\nuser:1,10\nuser:2,20\n", "Size;Key\n10;user:1\n20;user:2\n",
-                                      "\"key\"\t\"x\"\n\"user:1\"\t\"y\"\nuser:2\tz\n", "- user:1\n- user:2\n",
+                                      "\"key\"\t\"x\"\n\"user:1\"\t\"y\"\nuser:2\tz\n", "- user:1 # the first\n- user:2\n",
                                       "# of May\nkey,size\nuser:1,1\n,\nuser:2,2\n",
                                       "keys:\n  - \"user:1\"\n  - \"user:2\"\n", "['user:1', 'user:2',]"}) {
     CAPTURE(text);

@@ -9,6 +9,7 @@
 
 #include "tests/tools/program.hpp"
 #include "tools/base/input/name_list.hpp"
+#include "tools/base/input/nodes.hpp"
 
 namespace orrery::tools::plain_text_test {
 namespace {
@@ -101,13 +102,14 @@ TEST_CASE("keys may contain anything, and ambiguous ones are reported") {
   };
   for (const Row& row :
        {Row{"user:1\nuser:2", 0}, Row{"user:1\n\nuser:2\n\n  \n", 0}, Row{"[\"user:1\",\n\"user:2\"]", 0},
-        Row{"user:1,user:2", 1}, Row{"user:1; user:2\n", 1}, Row{"user:1 \nuser:2 \n", 1},
-        Row{"\"user:1\"\n\"user:2\"\n", 1}, Row{"user:1,\nuser:2\n", 1}, Row{"\"user:1\",\"user:2\"", 2}}) {
+        Row{"user:1 \nuser:2 \n", 1}, Row{"\"user:1\"\n\"user:2\"\n", 1}}) {
     CAPTURE(row.text);
     const KeyList list = keys_in(row.text);
     CHECK(list.keys == two);
     CHECK(list.notes.size() == row.notes);
   }
+  CHECK(keys_in("Smith, John\n").keys == std::vector<std::string>{"Smith, John"});
+  CHECK(keys_in("a;b;c").notes.size() == 1);
   CHECK(keys_in("a,1\nb,2\n").keys == std::vector<std::string>{"a,1", "b,2"});
   CHECK(keys_in("a,1\nb,2\n").notes.size() == 1);
   CHECK(keys_in("a,1\nb\n\"c\"\n").keys == std::vector<std::string>{"a,1", "b", "\"c\""});
